@@ -1,8 +1,9 @@
-"""A keep-alive HTTP/1.1 client of a screen: cheap enough that a dozen of them do not disturb the nodes they watch."""
+"""A small keep-alive HTTP/1.1 client. It costs so little that dozens of them do not slow down the nodes under test."""
 
 import asyncio
+import re
 from collections.abc import Callable, Coroutine
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, cast
 
 import orjson
 
@@ -17,6 +18,7 @@ Leaves = Callable[[], Coroutine[Any, Any, None]]
 
 CONNECT_S = 5.0
 """The machine may be busy: a node that is not there refuses at once."""
+_HEAD = re.compile(rb"HTTP/1.1 (\d+) .*?\r\n(?i:content-length): (\d+)\r\n(?:[^\r]+\r\n)*\r\n", re.DOTALL)
 
 
 class NotSent(Exception):
@@ -33,7 +35,7 @@ class Connection:
     def __init__(self, port: int, host: str = "127.0.0.1") -> None:
         self._port = port
         self._host = host
-        self._streams: tuple[asyncio.StreamReader, asyncio.StreamWriter] | None = None
+        self._protocol: _ReplyReader | None = None
 
     async def post(self, path: str, body: dict[str, Any], timeout_s: float, *, leaves: Leaves | None = None) -> Reply:
         """Raises NotSent, or OSError, EOFError or TimeoutError when it is not known what the node did.
@@ -50,54 +52,77 @@ class Connection:
     async def _ask(
         self, method: str, path: str, content: bytes, timeout_s: float, leaves: Leaves | None = None
     ) -> Reply:
-        reader, writer = await self._connected()
+        protocol = self._protocol
+        if protocol is None or protocol.transport.is_closing():
+            protocol = self._protocol = await self._connect()
         head = f"{method} {path} HTTP/1.1\r\nHost: localhost\r\nContent-Length: {len(content)}\r\n\r\n"
-        answered = False
+        loop = asyncio.get_running_loop()
+        answer = protocol.answer = loop.create_future()
+        deadline = loop.call_later(timeout_s, protocol.fail, TimeoutError)
+        is_reusable = False
         try:
-            async with asyncio.timeout(timeout_s):
-                writer.write(head.encode() + content)
-                reply = await (_read(reader) if leaves is None else _read_or_leave(reader, writer, leaves))
-            answered = leaves is None
+            protocol.transport.write(head.encode() + content)
+            reply = await (answer if leaves is None else _answer_or_leave(answer, protocol.transport, leaves))
+            is_reusable = leaves is None
             return reply
         finally:
-            if not answered:
+            deadline.cancel()
+            if not is_reusable:
                 self.close()
 
     def close(self) -> None:
-        if self._streams is not None:
-            self._streams[1].transport.abort()
-            self._streams = None
+        if self._protocol is not None:
+            self._protocol.transport.abort()
+            self._protocol = None
 
-    async def _connected(self) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:
-        if self._streams is not None and self._streams[0].at_eof():
-            self.close()
-        if self._streams is None:
-            try:
-                async with asyncio.timeout(CONNECT_S):
-                    self._streams = await asyncio.open_connection(self._host, self._port)
-            except (OSError, TimeoutError) as error:
-                raise NotSent(str(error)) from error
-        return self._streams
+    async def _connect(self) -> "_ReplyReader":
+        try:
+            async with asyncio.timeout(CONNECT_S):
+                return (await asyncio.get_running_loop().create_connection(_ReplyReader, self._host, self._port))[1]
+        except (OSError, TimeoutError) as error:
+            raise NotSent(str(error)) from error
 
 
-async def _read_or_leave(reader: asyncio.StreamReader, writer: asyncio.StreamWriter, leaves: Leaves) -> Reply:
-    reading, leaving = asyncio.ensure_future(_read(reader)), asyncio.ensure_future(leaves())
+class _ReplyReader(asyncio.Protocol):
+    """Puts the next reply into the future `answer`."""
+
+    def __init__(self) -> None:
+        self.transport: asyncio.Transport
+        self.answer: asyncio.Future[Reply] | None = None
+        self._received = bytearray()
+
+    def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        self.transport = cast("asyncio.Transport", transport)
+
+    def data_received(self, data: bytes) -> None:
+        received = self._received
+        received += data
+        head = _HEAD.match(received)
+        if head and len(received) >= head.end() + int(head[2]):
+            reply = Reply(int(head[1]), orjson.loads(received[head.end() :]))
+            received.clear()
+            if self.answer is not None and not self.answer.done():
+                self.answer.set_result(reply)
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        self.fail(exc or EOFError)
+
+    def fail(self, error: Exception | type[Exception]) -> None:
+        if self.answer is not None and not self.answer.done():
+            self.answer.set_exception(error)
+
+
+async def _answer_or_leave(answer: asyncio.Future[Reply], transport: asyncio.Transport, leaves: Leaves) -> Reply:
+    leaving = asyncio.ensure_future(leaves())
     try:
-        await asyncio.wait([reading, leaving], return_when=asyncio.FIRST_COMPLETED)
-        if not reading.done():
-            writer.write_eof()
-            await asyncio.wait([reading])
-            if isinstance(reading.exception(), EOFError | ConnectionError):
+        either: list[asyncio.Future[Any]] = [answer, leaving]
+        await asyncio.wait(either, return_when=asyncio.FIRST_COMPLETED)
+        if not answer.done():
+            transport.write_eof()
+            await asyncio.wait([answer])
+            if isinstance(answer.exception(), EOFError | ConnectionError):
                 raise Left
-        return await reading
+        return await answer
     finally:
-        reading.cancel()
+        answer.cancel()
         leaving.cancel()
-
-
-async def _read(reader: asyncio.StreamReader) -> Reply:
-    head = await reader.readuntil(b"\r\n\r\n")
-    lines = head.split(b"\r\n")
-    headers = dict(line.lower().split(b": ", 1) for line in lines[1:] if line)
-    body = await reader.readexactly(int(headers[b"content-length"]))
-    return Reply(int(lines[0].split(b" ", 2)[1]), orjson.loads(body))
