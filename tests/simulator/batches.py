@@ -11,9 +11,12 @@ import csv
 import os
 import subprocess
 import sys
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from math import ceil
 from pathlib import Path
 from typing import NamedTuple
+
+from rich.progress import track
 
 from tests.simulator.life import Life
 from tests.simulator.plan import Spec
@@ -37,14 +40,14 @@ class Batch(NamedTuple):
     requests: int
     failures: int
 
-    def with_lives(self, lives: Sequence[Life]) -> Batch:
-        """The next seeds have been run, too."""
+    def with_life(self, life: Life) -> Batch:
+        """This batch and the run of the next seed."""
         return self._replace(
-            last_seed=self.last_seed + len(lives),
-            runs=self.runs + len(lives),
-            faults=self.faults + sum(len(life.faults) for life in lives),
-            requests=self.requests + sum(life.requests for life in lives),
-            failures=self.failures + sum(bool(life.shows) for life in lives),
+            last_seed=self.last_seed + 1,
+            runs=self.runs + 1,
+            faults=self.faults + len(life.faults),
+            requests=self.requests + life.requests,
+            failures=self.failures + bool(life.shows),
         )
 
 
@@ -66,11 +69,21 @@ def following(revision: str, earlier: Sequence[Batch]) -> Batch:
     return Batch(revision, _PYTHON, first, first - 1, 0, 0, 0, 0)
 
 
-def grow(batch: Batch, seeds: int, jobs: int) -> tuple[Batch, list[Life]]:
-    """With so many more seeds, and the runs that broke a promise."""
-    first = batch.last_seed + 1
-    ended = list(lives([Spec(seed) for seed in range(first, first + seeds)], jobs))
-    return batch.with_lives(ended), [life for life in ended if life.shows]
+def grow(batch: Batch, ended: Iterable[Life]) -> Iterator[Batch]:
+    """The batch after each run that extends it. Runs may end in any order, but a batch has no gaps."""
+    ahead: dict[int, Life] = {}
+    for life in ended:
+        ahead[life.spec.seed] = life
+        while batch.last_seed + 1 in ahead:
+            batch = batch.with_life(ahead.pop(batch.last_seed + 1))
+            yield batch
+
+
+def _reported(ended: Iterable[Life]) -> Iterator[Life]:
+    for life in ended:
+        if life.shows:
+            print(f"{life.shows}: {life.spec.command}", flush=True)
+        yield life
 
 
 def _revision() -> str:
@@ -97,17 +110,15 @@ def main(arguments: Sequence[str]) -> int:
         print(why_not)
         return 2
     earlier = read()
-    batch, is_broken = following(_revision(), earlier), False
-    while batch.runs < options.seeds:
-        # Those that share a start. Whoever stops this loses only the last ones.
-        batch, broken = grow(batch, options.jobs * SEEDS_A_START, options.jobs)
-        write([*earlier, batch])
-        is_broken |= bool(broken)
-        for life in broken:
-            print(f"{life.shows}: {life.spec.command}", flush=True)
+    empty = following(_revision(), earlier)
+    count = ceil(options.seeds / SEEDS_A_START) * SEEDS_A_START
+    specs = [Spec(empty.first_seed + number) for number in range(count)]
+    for batch in track(grow(empty, _reported(lives(specs, options.jobs))), "runs", len(specs), refresh_per_second=1):
+        if batch.runs % SEEDS_A_START == 0:  # so an interrupted command loses only its last runs
+            write([*earlier, batch])
     batches = read()
     print(f"{batches[-1].runs:,} runs, {sum(one.runs for one in batches):,} in all; see {TABLE.relative_to(ROOT)}")
-    return 1 if is_broken else 0
+    return 1 if batches[-1].failures else 0
 
 
 if __name__ == "__main__":
