@@ -52,7 +52,7 @@ def main(arguments: Sequence[str]) -> int:
         console.print(why_not)
         return 2
     if options.seed is not None:
-        spec = Spec(options.seed, options.faults, options.clients, options.luck)
+        spec = Spec(options.seed, options.faults, options.clients, options.luck, wants_digest=True)
         return _show(console, next(iter(lives([spec], 1))), STORY_LINES * 1_000 if options.story else STORY_LINES)
     return _sweep(console, options)
 
@@ -97,7 +97,8 @@ def _explain(console: Console, failing: Life, jobs: int) -> int:
         return lives(specs, jobs)
 
     console.print(f"{failing.shows}; looking for a smaller run that shows it")
-    return _show(console, shrink(failing, run), STORY_LINES)
+    (smallest,) = run([shrink(failing, run).spec._replace(wants_digest=True)])
+    return _show(console, smallest, STORY_LINES)
 
 
 def _show(console: Console, life: Life, lines: int) -> int:

@@ -39,9 +39,9 @@ class Clocks:
             return 0.0  # work takes no time, see Process
         return self.steady_s
 
-    def us_until(self, loop_s: float) -> int:
-        """How much of the world's time passes until the event loop's clock says `loop_s`."""
-        return max(0, ceil((loop_s - self.loop_s) / self.rate * S))
+    def world_us_at(self, loop_s: float) -> int:
+        """The world's time at which the event loop's clock shows `loop_s`."""
+        return self._since_us + ceil((loop_s + self.asleep_s - self._since_s) / self.rate * S)
 
     def run_at(self, rate: float) -> None:
         self._since_s, self._since_us = self.steady_s, self._world.now_us

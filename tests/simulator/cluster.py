@@ -104,9 +104,10 @@ def simulated_cluster(seed: int | str, valkey: ValkeyUnderClock, **env: str) -> 
     surroundings.make_what_all_share()
     with surroundings.simulated():
         cluster = Cluster(seed, valkey, **env)
-        notes, log = _Notes(cluster.world), logging.getLogger("simpul")
+        notes, log, servers_log = _Notes(cluster.world), logging.getLogger("simpul"), logging.getLogger("uvicorn")
         log.addHandler(notes)
         log.setLevel(logging.INFO)
+        servers_log.addHandler(notes)
         # When Python looks for garbage depends on what the process did before.
         gc.disable()
         try:
@@ -114,3 +115,4 @@ def simulated_cluster(seed: int | str, valkey: ValkeyUnderClock, **env: str) -> 
         finally:
             gc.enable()
             log.removeHandler(notes)
+            servers_log.removeHandler(notes)

@@ -52,7 +52,8 @@ class Disk:
         return self.dice.randrange(*FLUSH_US) + self.slow_us
 
     def written(self) -> None:
-        self.world.note("disk", self.name, repr(self._under_way))
+        if self.world.trace.is_complete:
+            self.world.note("disk", self.name, repr(self._under_way))
         for job in self._under_way:
             self._write(job)
         self._under_way = []

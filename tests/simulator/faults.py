@@ -114,7 +114,7 @@ async def node_clock_is_set(cluster: Cluster, dice: Random) -> None:
 async def node_clock_drifts(cluster: Cluster, dice: Random) -> None:
     machine = dice.choice(cluster.nodes).machine
     machine.clocks.run_at(1 + dice.choice((CLOCK_DRIFT_MAX, -CLOCK_DRIFT_MAX)))
-    machine.loop.plan_anew()
+    machine.loop.plan()
 
 
 # -- ways

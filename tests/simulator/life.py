@@ -54,6 +54,7 @@ def prepare(cluster: Cluster) -> None:
 def live(cluster: Cluster, spec: Spec) -> Life:
     """Only in a process that ends by `forks.in_fork`, for it leaves a cluster in disorder."""
     planned = plan(spec)
+    cluster.world.trace.is_complete = spec.wants_digest
     cluster.clients.clocks.run_at(planned.surroundings.client_rate)
     recorder = Recorder(lambda: cluster.clients.clocks.steady_s)
     for node in cluster.nodes:
@@ -72,7 +73,7 @@ def live(cluster: Cluster, spec: Spec) -> Life:
         len(history),
         violations,
         defects,
-        cluster.world.trace.digest(),
+        cluster.world.trace.digest() if spec.wants_digest else "",
         dict(cluster.network.moments.passed),
         tuple(struck),
         tell(cluster.world.trace, history, violations, client_rate) if violations or defects else (),

@@ -12,6 +12,7 @@ from collections import deque
 from collections.abc import Callable
 from contextlib import suppress
 from contextvars import Context, copy_context
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from tests.simulator import surroundings
@@ -23,21 +24,21 @@ GRAIN_S = 1e-6
 """A timer this early counts as due: the world's time has no smaller unit."""
 THREAD_US_MAX = 2_000
 """What is given to a thread is done after at most this long."""
-
+_NEVER = 2**62
+_set_running_loop = asyncio._set_running_loop
 
 _AsyncioLoop: Any = asyncio.AbstractEventLoop
 """It has forty methods that nothing calls here."""
 
 
 class _Handle(list[Any]):
-    """What is to be run, and with what; empty once it is cancelled.
+    """A context, a callback and its arguments; empty once it is cancelled.
 
-    One is made for each step of a task, and a list is made without a call of a Python function."""
+    Each step of a task makes one. It is a list, because making a list calls no Python function."""
 
     __slots__ = ()
 
-    def cancel(self) -> None:
-        self.clear()
+    cancel = list.clear
 
     def cancelled(self) -> bool:
         return not self
@@ -49,43 +50,55 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
         self.world = machine.world
         self.is_dead = False
         self.is_paused = False
+        self._clocks = machine.clocks
         self._ready: deque[_Handle] = deque()
         self._timers: list[tuple[float, int, _Handle]] = []
         self._timer_count = 0
         self._is_in_turn = False
         self._busy_until_us = 0
-        self._wakes_at_us = -1
-        """When the next turn is due; -1: nothing is to be done."""
+        self._wakes_at_us = _NEVER
+        """When the next turn is due."""
+        self._wake_ups_us: set[int] = set()
+        """The times at which the world calls `_wake`. A timer gets one call, however many turns come before it."""
         self._now_s = machine.clocks.loop_s
         self._tasks: set[asyncio.Task[Any]] = set()
+        self.create_future: Callable[[], asyncio.Future[Any]] = partial(asyncio.Future, loop=self)
 
     # -- turns
 
-    def _turn(self, planned_us: int) -> None:
-        """All turns until something else happens in the world."""
-        if planned_us != self._wakes_at_us or self.is_dead or self.is_paused:
-            return  # planned anew since
+    def _wake(self, planned_us: int) -> None:
+        self._wake_ups_us.discard(planned_us)
+        if planned_us == self._wakes_at_us and not self.is_dead and not self.is_paused:
+            self._run_turns()
+
+    def on_input(self, callback: Callable[[], None]) -> None:
+        """Like `call_soon`, for an event of the world that ends with this call. An idle loop runs it at once."""
+        if self.is_dead or self.is_paused or self.world.now_us < self._busy_until_us:
+            self.call_soon(callback)
+        else:
+            self._ready.append(_Handle((copy_context(), callback, ())))
+            self._run_turns()
+
+    def _run_turns(self) -> None:
+        """Runs turns until something else happens in the world."""
         surroundings.move_to(self.machine)
-        world, next_us = self.world, self.world.now_us
         self._is_in_turn = True
-        asyncio._set_running_loop(self)
+        _set_running_loop(self)
         try:
-            while next_us == world.now_us or world.skip_to(next_us):
-                self._run_ready()
+            while True:
+                self._run_turn()
                 next_us = self._next_turn_us()
-                if next_us < 0:
+                if not self.world.skip_to(next_us):
                     break
         finally:
-            asyncio._set_running_loop(None)
+            _set_running_loop(None)
             self._is_in_turn = False
-        self._wakes_at_us = next_us
-        if next_us >= 0:
-            world.at(next_us, self._turn, next_us)
+        self._wake_at(next_us)
 
-    def _run_ready(self) -> None:
-        now_s = self._now_s = self.machine.clocks.loop_s
+    def _run_turn(self) -> None:
+        now_s = self._now_s = self._clocks.loop_s
         ready, timers = self._ready, self._timers
-        while timers and (not timers[0][2] or timers[0][0] <= now_s + GRAIN_S):
+        while timers and timers[0][0] <= now_s + GRAIN_S:
             if timer := heapq.heappop(timers)[2]:
                 ready.append(timer)
         if not ready:
@@ -95,38 +108,37 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
             handle = ready.popleft()
             if not handle:
                 continue
-            run, called = handle
+            context, callback, arguments = handle
             try:
-                run(*called)
+                context.run(callback, *arguments)
             except Exception as error:
-                name = getattr(called[0], "__qualname__", type(called[0]).__name__)
+                name = getattr(callback, "__qualname__", type(callback).__name__)
                 self.call_exception_handler({"message": f"Exception in callback {name}", "exception": error})
-            if self._ready is not ready:
-                return  # it was killed
+            if self.is_dead:
+                return
 
     def _next_turn_us(self) -> int:
-        """When there is something to do; -1: never."""
         if self.is_dead or self.is_paused:
-            return -1
+            return _NEVER
         if self._ready:
-            at_us = self.world.now_us
-        elif self._timers:
-            at_us = self.world.now_us + self.machine.clocks.us_until(self._timers[0][0])
-        else:
-            return -1
-        return max(at_us, self._busy_until_us)
+            return max(self.world.now_us, self._busy_until_us)
+        timers = self._timers
+        while timers and not timers[0][2]:
+            heapq.heappop(timers)
+        if not timers:
+            return _NEVER
+        return max(self.world.now_us, self._busy_until_us, self._clocks.world_us_at(timers[0][0]))
+
+    def _wake_at(self, at_us: int) -> None:
+        self._wakes_at_us = at_us
+        if at_us != _NEVER and at_us not in self._wake_ups_us:
+            self._wake_ups_us.add(at_us)
+            self.world.at(at_us, self._wake, at_us)
 
     def plan(self) -> None:
-        """Have the next turn when there is something to do."""
-        at_us = -1 if self._is_in_turn else self._next_turn_us()
-        if at_us >= 0 and (self._wakes_at_us < 0 or at_us < self._wakes_at_us):
-            self._wakes_at_us = at_us
-            self.world.at(at_us, self._turn, at_us)
-
-    def plan_anew(self) -> None:
-        """The machine's clocks have changed."""
-        self._wakes_at_us = -1
-        self.plan()
+        """Plans the next turn after work was added, or after the machine's clocks have changed."""
+        if not self._is_in_turn:
+            self._wake_at(self._next_turn_us())
 
     def kill(self) -> None:
         """Nothing of this process happens any more: its tasks are kept, or Python would tidy them up."""
@@ -151,10 +163,10 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
     # -- what asyncio asks of a loop
 
     def time(self) -> float:
-        return self._now_s if self._is_in_turn else self.machine.clocks.loop_s
+        return self._now_s if self._is_in_turn else self._clocks.loop_s
 
     def call_soon(self, callback: Callable[..., Any], *args: Any, context: Context | None = None) -> _Handle:
-        handle = _Handle(((copy_context() if context is None else context).run, (callback, *args)))
+        handle = _Handle((copy_context() if context is None else context, callback, args))
         if not self.is_dead:
             self._ready.append(handle)
             if not self._is_in_turn:
@@ -169,16 +181,13 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
         return self.call_at(self.time() + delay, callback, *args, context=context)
 
     def call_at(self, when: float, callback: Callable[..., Any], *args: Any, context: Context | None = None) -> _Handle:
-        timer = _Handle(((copy_context() if context is None else context).run, (callback, *args)))
+        timer = _Handle((copy_context() if context is None else context, callback, args))
         if not self.is_dead:
             self._timer_count += 1
             heapq.heappush(self._timers, (when, self._timer_count, timer))
             if not self._is_in_turn:
                 self.plan()
         return timer
-
-    def create_future(self) -> asyncio.Future[Any]:
-        return asyncio.Future(loop=self)
 
     def create_task(self, coro: Any, *, name: str | None = None, context: Context | None = None) -> asyncio.Task[Any]:
         return asyncio.Task(coro, loop=self, name=name, context=context)

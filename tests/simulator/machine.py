@@ -66,7 +66,7 @@ class Machine:
         """`slept_s`: the whole machine was suspended for so long."""
         self.clocks.asleep_s += slept_s
         self.loop.is_paused = False
-        self.loop.plan_anew()
+        self.loop.plan()
 
     def stopped_by_defect(self) -> None:
         """A task ended that a node cannot live without."""

@@ -7,7 +7,7 @@ Redis after a script has granted a lock and before the node has noted it, far mo
 from __future__ import annotations
 
 import asyncio
-from collections import Counter
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from random import Random
 from typing import TYPE_CHECKING, NamedTuple
@@ -69,7 +69,7 @@ class _Awaited(NamedTuple):
 
 class Moments:
     def __init__(self) -> None:
-        self.passed: Counter[tuple[str, str]] = Counter()
+        self.passed: defaultdict[tuple[str, str], int] = defaultdict(int)
         """By kind and what it is about: where a fault could strike."""
         self._awaited: list[_Awaited] = []
 
@@ -95,9 +95,12 @@ class Moments:
 
     def reached(self, kind: str, node: str, about: Sequence[str] = ()) -> int:
         """For how long it is to be held, in microseconds."""
-        found = [(kind, one) for one in about or ("",)]
-        for one in found:
-            self.passed[one] += 1
+        passed = self.passed
+        for one in about or ("",):
+            passed[kind, one] += 1
+        return self._strike(kind, node, [(kind, one) for one in about or ("",)]) if self._awaited else 0
+
+    def _strike(self, kind: str, node: str, found: list[tuple[str, str]]) -> int:
         for awaited in self._awaited:
             wanted = next((one for one in found if one in awaited.kinds), None)
             if wanted is None or awaited.node not in ("", node):

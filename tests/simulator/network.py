@@ -1,6 +1,6 @@
 """Connections between simulated machines, in memory, as TCP would have them.
 
-What is written arrives in order, after a delay, whole or in pieces. A way between two machines can be cut: nothing is
+What is written arrives in order, after a delay, whole or in segments. A way between two machines can be cut: nothing is
 lost then, but held until it is healed, as TCP sends again. So both ends of a connection may believe in it for long.
 """
 
@@ -21,6 +21,8 @@ if TYPE_CHECKING:
     from tests.simulator.machine import Machine
 
 Address = tuple[str, int]
+Route = tuple[str, str]
+"""The names of two machines: from where, and to where."""
 
 KERNEL_BYTES = 256 * 1024
 """What the kernels on both sides keep of what was written and not read. More waits in the transport."""
@@ -29,7 +31,7 @@ HIGH_BYTES, LOW_BYTES = 64 * 1024, 16 * 1024
 READ_BYTES = 256 * 1024
 """What a transport reads at a time, as asyncio's and uvloop's."""
 SYN_AGAIN_US = 1 * S
-PIECES = 0.02
+SPLIT_SHARE = 0.02
 """How often what is written in one go arrives in two."""
 
 
@@ -41,49 +43,50 @@ _MOMENTS = {
 }
 
 
-class Piece:
-    """Bytes on their way. `end` says what comes behind them: "", "eof" or "reset"."""
+class Segment:
+    """Bytes on their way. `end` says what follows them: "", "eof" or "reset"."""
 
-    __slots__ = ("data", "end", "is_old", "scripts", "sent_at_us")
+    __slots__ = ("data", "end", "scripts", "sent_at_us")
 
     def __init__(self, data: bytes, end: str, sent_at_us: int, scripts: tuple[str, ...] = ()) -> None:
         self.data, self.end, self.sent_at_us = data, end, sent_at_us
         self.scripts = scripts
-        """Those that this answers."""
-        self.is_old = False
-        """A fault has had its chance."""
+        """The scripts whose replies are in the data."""
 
 
-class End(Protocol):
-    """Where a way leads to."""
+class Receiver(Protocol):
+    """The end of a connection to which a pipe leads."""
 
     machine: Machine
 
-    def arrived(self, piece: Piece) -> None: ...
+    def arrived(self, segment: Segment, *, is_last: bool = False) -> None:
+        """`is_last`: the world's current event ends with this call."""
 
 
-class Way:
+class Pipe:
     """One direction of a connection."""
 
-    def __init__(self, network: Network, name: str, source: Machine, target: End) -> None:
+    def __init__(self, network: Network, name: str, source: Machine, receiver: Receiver) -> None:
+        target = receiver.machine
         self.name = name
-        self.source = source
-        self.target = target
+        self.route = source.name, target.name
+        self.receiver = receiver
         self.unread_bytes = 0
         self.on_read: Callable[[], None] | None = None
-        """Called, a little later, when the target has read something."""
-        self.is_cut_up = True
-        """What is written in one go may arrive in two."""
+        """Called, a little later, when the receiver has read something."""
+        self.splits = True
+        """Whether the data of one write may arrive in two segments."""
         self.scripts_in: Callable[[bytes], tuple[str, ...]] | None = None
-        """Which of Redis's scripts are called by what is sent."""
+        """Returns the scripts that the data calls."""
+        self.is_broken = False
+        """Whether everything in it is lost."""
         self._network = network
         self._world = network.world
-        self._free_at_us = 0
-        """What is sent next arrives later than that."""
-        self.is_broken = False
-        """What is on it is lost."""
-        self._last: Piece | None = None
-        self._held: deque[Piece] = deque()
+        self._moment = _MOMENTS.get((source.role, target.role))
+        self._waiting_node = source.name if self._moment == "call" else target.name
+        self._last_arrival_us = 0
+        self._last: Segment | None = None
+        self._held: deque[Segment] = deque()
 
     def send(self, data: bytes, end: str = "", scripts: tuple[str, ...] = ()) -> None:
         now_us, last = self._world.now_us, self._last
@@ -94,63 +97,53 @@ class Way:
             last.scripts += scripts
             return
         dice = self._network.dice
-        if self.is_cut_up and len(data) > 1 and dice.random() < PIECES:
+        if self.splits and dice.random() < SPLIT_SHARE and len(data) > 1:
             cut = dice.randrange(1, len(data))
-            self._begin(Piece(data[:cut], "", now_us))
+            self._transmit(Segment(data[:cut], "", now_us))
             data = data[cut:]
-        self._last = Piece(data, end, now_us, scripts)
-        self._begin(self._last)
+        self._transmit(Segment(data, end, now_us, scripts))
 
-    def _begin(self, piece: Piece) -> None:
-        delay_us = self._network.delay_us(self.source, self.target.machine)
-        self._free_at_us = max(self._world.now_us + delay_us, self._free_at_us + 1)
-        self._world.at(self._free_at_us, self._arrive, piece)
+    def _transmit(self, segment: Segment) -> None:
+        self._last = segment
+        arrival_us = segment.sent_at_us + self._network.delay_us(self.route)
+        self._last_arrival_us = arrival_us if arrival_us > self._last_arrival_us else self._last_arrival_us + 1
+        self._world.at(self._last_arrival_us, self._arrive, segment)
 
-    def _arrive(self, piece: Piece) -> None:
-        if self._last is piece:
-            self._last = None
+    def _arrive(self, segment: Segment) -> None:
         if self.is_broken:
             return
-        if self._held or self._network.is_cut(self.source, self.target.machine):
-            self._held.append(piece)
-            return
-        if piece.data and not piece.is_old and (held_us := self._held_us(piece)):
-            self._held.append(piece)
+        if self._held or self.route in self._network.cuts:
+            self._held.append(segment)
+        elif self._moment and segment.data and (held_us := self._held_us(self._moment, segment)):
+            self._held.append(segment)
             self._world.after(held_us, self._let_through)
-            return
-        self._deliver(piece)
+        else:
+            self._deliver(segment, is_last=True)
 
-    def _deliver(self, piece: Piece) -> None:
-        self._world.note("bytes", self.name, piece.data + piece.end.encode())
-        self.target.arrived(piece)
+    def _deliver(self, segment: Segment, *, is_last: bool = False) -> None:
+        if self._world.trace.is_complete:
+            self._world.note("bytes", self.name, segment.data + segment.end.encode())
+        self.receiver.arrived(segment, is_last=is_last)
 
-    def _held_us(self, piece: Piece) -> int:
-        """For how long, because a fault strikes before this arrives."""
-        piece.is_old = True
-        here, there = self.source.role, self.target.machine.role
-        kind = _MOMENTS.get((here, there))
-        node = self.source if kind == "call" else self.target.machine
-        if kind is None:
-            return 0
-        about = self.scripts_in(piece.data) if self.scripts_in else piece.scripts
-        if kind == "word" and piece.data.startswith(b"POST "):
-            about = (piece.data.split(b" ", 2)[1].decode(),)
-        return self._network.moments.reached(kind, node.name, about)
+    def _held_us(self, moment: str, segment: Segment) -> int:
+        """How long a segment is held, because a fault strikes before it arrives."""
+        about = self.scripts_in(segment.data) if self.scripts_in else segment.scripts
+        return self._network.moments.reached(moment, self._waiting_node, about)
 
-    def go_on(self) -> None:
-        """What was held arrives soon, if the way is open."""
+    def resume(self) -> None:
+        """What was held arrives soon, unless the route is cut."""
         if self._held:
-            self._world.after(self._network.delay_us(self.source, self.target.machine), self._let_through)
+            self._world.after(self._network.delay_us(self.route), self._let_through)
 
     def _let_through(self) -> None:
-        # What arrives meanwhile is held as well: so all of it stays in order.
-        while self._held and not self.is_broken and not self._network.is_cut(self.source, self.target.machine):
+        # What arrives meanwhile is held as well, so the order is kept.
+        while self._held and not self.is_broken and self.route not in self._network.cuts:
             self._deliver(self._held.popleft())
 
     def was_read(self, count: int) -> None:
         self.unread_bytes -= count
         if self.on_read is not None:
-            self._world.after(self._network.delay_us(self.target.machine, self.source), self.on_read)
+            self._world.after(self._network.delay_us((self.route[1], self.route[0])), self.on_read)
 
 
 class Transport(asyncio.Transport):
@@ -161,10 +154,10 @@ class Transport(asyncio.Transport):
         self.loop = loop
         self.machine = loop.machine
         self.number = number
-        self.arrivals: deque[Piece] = deque()
+        self.arrivals: deque[Segment] = deque()
         """In the kernel: this process has not read them yet."""
-        self.out: Way
-        self.back: Way
+        self.out: Pipe
+        self.back: Pipe
         self._addresses = here, there
         self._protocol: asyncio.BaseProtocol | None = None
         self._is_reading = True
@@ -182,13 +175,15 @@ class Transport(asyncio.Transport):
 
     # -- from the other side
 
-    def arrived(self, piece: Piece) -> None:
+    def arrived(self, segment: Segment, *, is_last: bool = False) -> None:
         if self.loop.is_dead or self._is_lost:
-            if piece.end != "reset" and self.machine.is_on:
+            if segment.end != "reset" and self.machine.is_on:
                 self.out.send(b"", "reset")  # the kernel says that nobody is there any more
             return
-        self.arrivals.append(piece)
-        self._read_soon()
+        self.arrivals.append(segment)
+        if self._is_reading and not self._will_read and self._protocol is not None:
+            self._will_read = True
+            (self.loop.on_input if is_last else self.loop.call_soon)(self._read)
 
     def _read_soon(self) -> None:
         if self.arrivals and self._is_reading and not self._will_read and self._protocol is not None:
@@ -199,7 +194,7 @@ class Transport(asyncio.Transport):
         self._will_read = False
         if not self._is_reading or self._is_closing or not self.arrivals:
             return
-        protocol = cast("asyncio.Protocol", self._protocol)
+        protocol: Any = self._protocol
         data, end = self._take()
         if data:
             self.back.was_read(len(data))
@@ -208,26 +203,29 @@ class Transport(asyncio.Transport):
             self._lose(ConnectionResetError(104, "Connection reset by peer"))
         elif end == "eof" and not protocol.eof_received():
             self.close()
-        self._read_soon()
+        if self.arrivals:
+            self._read_soon()
 
     def _take(self) -> tuple[bytes, str]:
         """What one recv(2) gives: bytes, or how they end."""
         arrivals, data = self.arrivals, b""
+        if len(arrivals) == 1 and not arrivals[0].end and len(arrivals[0].data) <= READ_BYTES:
+            return arrivals.pop().data, ""
         while arrivals and (arrivals[0].data or not data) and len(data) < READ_BYTES:
-            piece = arrivals.popleft()
-            if not piece.data:
-                return b"", piece.end
+            segment = arrivals.popleft()
+            if not segment.data:
+                return b"", segment.end
             room = READ_BYTES - len(data)
-            data += piece.data[:room]
-            if piece.end or len(piece.data) > room:
-                arrivals.appendleft(Piece(piece.data[room:], piece.end, piece.sent_at_us))
+            data += segment.data[:room]
+            if segment.end or len(segment.data) > room:
+                arrivals.appendleft(Segment(segment.data[room:], segment.end, segment.sent_at_us))
                 break
         return data, ""
 
     def state(self) -> int:
         """As poll(2) says it."""
         found = select.POLLIN if self.arrivals else 0
-        if any(piece.end for piece in self.arrivals):
+        if any(segment.end for segment in self.arrivals):
             found |= select.POLLRDHUP
         return found
 
@@ -237,7 +235,7 @@ class Transport(asyncio.Transport):
         if self._is_closing or self._has_ended or not data or self.loop.is_dead:
             return
         self.out.send(bytes(data))
-        if not self._is_paused and self.get_write_buffer_size() > HIGH_BYTES:
+        if self.out.unread_bytes > KERNEL_BYTES + HIGH_BYTES and not self._is_paused:
             self._is_paused = True
             self.out.on_read = self._drained
             cast("asyncio.Protocol", self._protocol).pause_writing()
@@ -346,20 +344,17 @@ class Listener:
 
     def __init__(self, network: Network, loop: Loop, factory: Callable[[], Any], address: Address) -> None:
         self.loop = loop
-        self.machine = loop.machine
         self._network = network
         self._factory = factory
         self._address = address
 
-    def accept(self, dialer: Transport, name: str) -> End:
-        """The end of a new connection on this side."""
+    def accept(self, dialer: Transport) -> None:
         here, there = dialer._addresses
         transport = self._network.make_end(self.loop, there, here)
-        transport.back = dialer.out
-        transport.out = dialer.back = Way(self._network, f"{name} back", self.machine, dialer)
+        self._network.join(dialer, transport)
+        transport.out, transport.back = dialer.back, dialer.out
         self._network.add(transport)
         self.loop.call_soon(lambda: transport.begin(self._factory()))
-        return transport
 
     def close(self) -> None:
         self._network.listeners.pop(self._address, None)
@@ -368,9 +363,8 @@ class Listener:
 
 
 class Accepting(Protocol):
-    machine: Machine
-
-    def accept(self, dialer: Transport, name: str) -> End: ...
+    def accept(self, dialer: Transport) -> None:
+        """Makes this side's end of a new connection, and calls `Network.join`."""
 
 
 class Network:
@@ -381,10 +375,10 @@ class Network:
         self.moments = Moments()
         self.machines: dict[str, Machine] = {}
         """By host."""
-        self.slow_us: dict[tuple[str, str], int] = {}
+        self.slow_us: dict[Route, int] = {}
         """How much longer the way takes, by the names of its machines."""
-        self._cuts: set[tuple[str, str]] = set()
-        self._ways: list[Way] = []
+        self.cuts: set[Route] = set()
+        self._pipes: list[Pipe] = []
         self._transports: dict[int, Transport] = {}
         self._count = 0
 
@@ -392,40 +386,37 @@ class Network:
 
     def cut(self, source: str, target: str) -> None:
         """Nothing arrives from `source` at `target`."""
-        self._cuts.add((source, target))
+        self.cuts.add((source, target))
 
     def break_connections(self, one: str, other: str) -> None:
         """Both sides are told, and what is on its way between them is lost."""
         connected = [transport for transport in self._transports.values() if hasattr(transport, "out")]
         for transport in connected:
-            if {transport.machine.name, transport.out.target.machine.name} != {one, other} or transport.out.is_broken:
+            if set(transport.out.route) != {one, other} or transport.out.is_broken:
                 continue
-            there = transport.out.target
+            there = transport.out.receiver
             transport.out.is_broken = transport.back.is_broken = True
             for end in (transport, there):
-                self.world.after(1, end.arrived, Piece(b"", "reset", self.world.now_us))
+                self.world.after(1, end.arrived, Segment(b"", "reset", self.world.now_us))
 
     def mend(self, source: str, target: str) -> None:
         """What `source` has sent to `target` meanwhile arrives soon."""
-        self._cuts.discard((source, target))
-        for way in self._ways:
-            if (way.source.name, way.target.machine.name) == (source, target):
-                way.go_on()
+        self.cuts.discard((source, target))
+        for pipe in self._pipes:
+            if pipe.route == (source, target):
+                pipe.resume()
 
     def heal(self) -> None:
         """Everything can arrive again, and soon."""
-        self._cuts.clear()
-        for way in self._ways:
-            way.go_on()
+        self.cuts.clear()
+        for pipe in self._pipes:
+            pipe.resume()
 
-    def is_cut(self, source: Machine, target: Machine) -> bool:
-        return bool(self._cuts) and (source.name, target.name) in self._cuts
-
-    def delay_us(self, source: Machine, target: Machine) -> int:
-        """Mostly a tenth of a millisecond, now and then some of them."""
+    def delay_us(self, route: Route) -> int:
+        """Mostly a tenth of a millisecond, and sometimes up to three milliseconds."""
         luck = self.dice.random()
         delay_us = 40 + int(120 * luck) if luck < 0.97 else int(100_000 * (luck - 0.97))
-        return delay_us + (self.slow_us.get((source.name, target.name), 0) if self.slow_us else 0)
+        return delay_us + self.slow_us.get(route, 0)
 
     # -- what a loop does
 
@@ -456,10 +447,10 @@ class Network:
             return
         here, (host, port) = transport.machine, transport._addresses[1]
         there = self.machines[host]
-        if self.is_cut(here, there) or self.is_cut(there, here) or not there.is_on:
+        if {(here.name, there.name), (there.name, here.name)} & self.cuts or not there.is_on:
             self.world.after(SYN_AGAIN_US, self._knock, transport, connected)
             return
-        self.world.after(self.delay_us(here, there), self._arrive, transport, connected, (host, port))
+        self.world.after(self.delay_us((here.name, there.name)), self._arrive, transport, connected, (host, port))
 
     def _arrive(self, transport: Transport, connected: asyncio.Future[None], address: Address) -> None:
         if connected.done() or transport.loop.is_dead:
@@ -471,12 +462,16 @@ class Network:
             refused = ConnectionRefusedError(111, f"Connect call failed {address}")
             outcome = lambda: None if connected.done() else connected.set_exception(refused)  # noqa: E731
         else:
-            name = f"{here.name}>{there.name}:{address[1]}#{transport.number}"
-            way = transport.out = Way(self, name, here, cast("End", None))
-            way.target = listener.accept(transport, name)
-            self._ways += [way, transport.back]
-            self.add(transport)
-        self.world.after(self.delay_us(there, here), transport.loop.call_soon, outcome)
+            listener.accept(transport)
+        self.world.after(self.delay_us((there.name, here.name)), transport.loop.call_soon, outcome)
+
+    def join(self, dialer: Transport, receiver: Receiver) -> None:
+        """Makes both pipes of a new connection."""
+        name = f"{dialer.machine.name}>{receiver.machine.name}:{dialer._addresses[1][1]}#{dialer.number}"
+        dialer.out = Pipe(self, name, dialer.machine, receiver)
+        dialer.back = Pipe(self, f"{name} back", receiver.machine, dialer)
+        self._pipes += [dialer.out, dialer.back]
+        self.add(dialer)
 
     def make_end(self, loop: Loop, here: Address, there: Address) -> Transport:
         self._count += 1

@@ -79,6 +79,8 @@ class Spec(NamedTuple):
     """The places in the plan of those that come; None: all."""
     luck: int = 0
     """Another one gives the same plan other delays."""
+    wants_digest: bool = False
+    """Whether every byte is recorded, for the digest of the trace. The run is the same without it."""
 
     @property
     def command(self) -> str:

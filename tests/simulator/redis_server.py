@@ -7,7 +7,7 @@ from functools import cache
 
 from service.store.bundle import shipped
 from tests.simulator.machine import Machine
-from tests.simulator.network import End, Network, Piece, Transport, Way
+from tests.simulator.network import Network, Pipe, Segment, Transport
 from tests.simulator.redis.connection import read_commands
 from tests.simulator.redis.server import ValkeyUnderClock
 from tests.simulator.world import World
@@ -29,28 +29,23 @@ class RedisServer:
         """The primary whose replica it was. The next replica takes its process."""
         network.listeners[(self.machine.host, PORT)] = self
 
-    def accept(self, dialer: Transport, name: str) -> End:
+    def accept(self, dialer: Transport) -> None:
         session = self.sessions[dialer.number] = Session(self, dialer.number)
-        session.back = dialer.back = Way(self._network, f"{name} back", self.machine, dialer)
-        session.there = dialer.out
+        self._network.join(dialer, session)
+        session.there, session.back = dialer.out, dialer.back
         # Redis would wait for the second half of a command and then do as it does here.
-        session.there.is_cut_up = False
-        session.there.scripts_in = _scripts_in
+        dialer.out.splits = False
+        dialer.out.scripts_in = _scripts_in
         self._set_time()
         self.valkey.open_connection(session.number)
-        return session
 
     def _set_time(self) -> None:
         self.valkey.set_time_ms(int(self.machine.clocks.wall_s * 1000))
 
     def exchange(self, session: Session, data: bytes) -> None:
-        scripts: tuple[str, ...] = ()
-        for command in read_commands(data).commands:
-            match command:
-                case [b"EVALSHA", sha, *_]:
-                    scripts += (_names().get(sha, ""),)
-                case [b"SUBSCRIBE" | b"UNSUBSCRIBE", *_]:
-                    session.subscribing += data
+        scripts = _scripts_in(data)
+        if not read_commands(data).names.isdisjoint((b"SUBSCRIBE", b"UNSUBSCRIBE")):
+            session.subscribing += data
         self._set_time()
         for to, received in self.valkey.exchange(session.number, data):
             answered = scripts if to == session.number else ("publication",)
@@ -91,12 +86,11 @@ class SharedAddress:
     """Leads the nodes with these names to another server than the others."""
 
     def __init__(self, server: RedisServer, other: RedisServer, names: Collection[str]) -> None:
-        self.machine = server.machine
         self._server, self._other, self._names = server, other, names
 
-    def accept(self, dialer: Transport, name: str) -> End:
+    def accept(self, dialer: Transport) -> None:
         server = self._other if dialer.machine.name in self._names else self._server
-        return server.accept(dialer, name)
+        server.accept(dialer)
 
 
 class Session:
@@ -105,26 +99,31 @@ class Session:
     def __init__(self, server: RedisServer, number: int) -> None:
         self.machine = server.machine
         self.number = number
-        self.back: Way
-        self.there: Way
+        self.there: Pipe
+        self.back: Pipe
         self.subscribing = b""
         """What it sent to hear channels."""
         self._server = server
 
-    def arrived(self, piece: Piece) -> None:
+    def arrived(self, segment: Segment, *, is_last: bool = False) -> None:
         if self.number not in self._server.sessions:
             return
-        if piece.data:
-            self.there.was_read(len(piece.data))
-            self._server.exchange(self, piece.data)
-        if piece.end:
+        if segment.data:
+            self.there.was_read(len(segment.data))
+            self._server.exchange(self, segment.data)
+        if segment.end:
             self._server.close(self.number)
-            if piece.end == "eof":
+            if segment.end == "eof":
                 self.back.send(b"", "eof")
 
 
 def _scripts_in(data: bytes) -> tuple[str, ...]:
-    return tuple(_names().get(command[1], "") for command in read_commands(data).commands if command[0] == b"EVALSHA")
+    return _names_of(read_commands(data).hashes)
+
+
+@cache
+def _names_of(hashes: tuple[bytes, ...]) -> tuple[str, ...]:
+    return tuple(_names().get(sha, "") for sha in hashes)
 
 
 @cache

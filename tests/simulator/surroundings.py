@@ -18,6 +18,7 @@ from service.api import OPERATIONS
 from service.decisions.leader import membership
 from service.decisions.node import fence_scripts, reporter
 from service.http.operation_endpoint import checks_of
+from service.queue.schedule_times import zone_of
 from service.runtime import background, system_calls
 from service.store import bundle, redis_error_texts, scripts
 from service.store.script_call import commands_of
@@ -26,9 +27,9 @@ if TYPE_CHECKING:
     from tests.simulator.machine import Machine
 
 
-PARTITIONS = 8
-"""Of simulated clusters. After a loss of data nodes look at each partition: with 64 of them that would be most of what
-happens in a run. With few of them more names share one."""
+PARTITIONS = 4
+"""Number of partitions of a simulated cluster. Each node owns one, and one node owns two. After a loss of data the
+nodes check each partition, so with 64 these checks would be most of a run."""
 
 
 class _Here:
@@ -104,6 +105,7 @@ def make_what_all_share() -> None:
         _commands_of(script, script)
     for operation in OPERATIONS:
         checks_of(operation.requests, operation.replies)
+    zone_of("UTC")
 
 
 @contextmanager

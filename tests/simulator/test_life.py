@@ -36,7 +36,7 @@ def test_no_promise_is_broken() -> None:
 
 
 def test_a_seed_repeats_a_run_byte_for_byte_with_all_its_faults_and_clients() -> None:
-    spec = Spec(8)  # with programs, and faults of many kinds
+    spec = Spec(8, wants_digest=True)  # with programs, and faults of many kinds
     new_request_id()  # as other tests of this process have done
     (life,) = lives([spec], jobs=1)
     # Python gives strings other hashes in each process, and sets another order.

@@ -17,6 +17,8 @@ class Event(NamedTuple):
 class Trace:
     def __init__(self) -> None:
         self.events: list[Event] = []
+        self.is_complete = False
+        """Whether it also has every byte that is sent or written. That takes time, and only a digest needs it."""
 
     def digest(self) -> str:
         return blake2b(msgspec.msgpack.encode(self.events), digest_size=16).hexdigest()

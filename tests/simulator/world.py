@@ -22,7 +22,6 @@ class World:
     def __init__(self, seed: int | str) -> None:
         self.seed = seed
         self.now_us = 0
-        self.steps = 0
         self.trace = Trace()
         self._count = 0
         self._dice: dict[str, Random] = {}
@@ -49,14 +48,14 @@ class World:
         heapq.heappush(self._events, (time_us, self._count, action, args))
 
     def after(self, delay_us: int, action: Callable[..., object], *args: Any) -> None:
-        self.at(self.now_us + delay_us, action, *args)
+        self._count += 1
+        heapq.heappush(self._events, (self.now_us + delay_us, self._count, action, args))
 
     def skip_to(self, time_us: int) -> bool:
         """Make it that late, if nothing else is to happen before: cheaper than `at` for what goes on and on."""
         if time_us > self._until_us or (self._events and self._events[0][0] <= time_us):
             return False
         self.now_us = time_us
-        self.steps += 1
         return True
 
     def run_until(self, time_us: int, stop: Callable[[], object] | None = None) -> bool:
@@ -64,7 +63,6 @@ class World:
         events, self._until_us = self._events, time_us
         while events and events[0][0] <= time_us:
             self.now_us, _, action, args = heapq.heappop(events)
-            self.steps += 1
             action(*args)
             if stop is not None and stop():
                 return True

@@ -2,9 +2,7 @@
 
 import socket
 import struct
-from contextlib import suppress
-from functools import lru_cache
-from typing import Any, NamedTuple
+from typing import Any
 
 import hiredis
 
@@ -89,17 +87,34 @@ class Connection:
         self._socket.close()
 
 
-class Sent(NamedTuple):
-    """What clients send: whole commands, and whether nothing is missing at the end."""
+class Sent:
+    """What a client sent."""
 
-    commands: list[Any]
-    is_whole: bool
+    __slots__ = ("commands", "hashes", "is_whole", "names")
+
+    def __init__(self, commands: list[Any], is_whole: bool) -> None:
+        self.commands = commands
+        self.is_whole = is_whole
+        """Whether the last command is complete."""
+        self.names = {command[0] for command in commands}
+        self.hashes = tuple([command[1] for command in commands if command[0] == b"EVALSHA"])
+        """The hashes of the scripts that are called."""
 
 
-@lru_cache(maxsize=1)  # asked when it is sent, when it arrives, and when it is done
+_last_read = b"", Sent([], is_whole=False)
+
+
 def read_commands(data: bytes) -> Sent:
-    """Commands have the form of replies. So when a number follows the last one, and not a part of it, it is read as
-    that number."""
+    """Parses the data. Several callers ask for the same data in a row, so the last result is kept."""
+    global _last_read  # noqa: PLW0603 - lru_cache would hash a megabyte of scripts
+    if data is not _last_read[0]:
+        _last_read = data, _parse(data)
+    return _last_read[1]
+
+
+def _parse(data: bytes) -> Sent:
+    """Commands have the form of replies. A number is appended, and is read as that number only if the last command is
+    complete."""
     if not data.startswith(b"*"):
         # Only PING is sent as a word, and only by subscribers.
         return Sent([], data.endswith(b"PING\r\n"))
@@ -107,8 +122,11 @@ def read_commands(data: bytes) -> Sent:
     reader.feed(data)
     reader.feed(b":7\r\n")
     found: list[Any] = []
-    with suppress(hiredis.ProtocolError):  # the number stands in the middle of a command
+    try:
         while (command := reader.gets()) is not False:
+            if command == 7:
+                return Sent(found, is_whole=True)
             found.append(command)
-    is_whole = bool(found) and found[-1] == 7
-    return Sent(found[:-1] if is_whole else found, is_whole)
+    except hiredis.ProtocolError:
+        pass  # the number is in the middle of a command
+    return Sent(found, is_whole=False)

@@ -35,9 +35,10 @@ class KnownScripts:
 
     def translate(self, data: bytes) -> bytes:
         """Whole commands, to which the process gives the answers of a server that knows these scripts only."""
-        if b"\r\nEVAL" not in data and b"\r\nSCRIPT\r\n" not in data:
+        sent = read_commands(data)
+        if sent.names.isdisjoint((b"EVAL", b"SCRIPT")) and all(map(self.sources.__contains__, sent.hashes)):
             return data
-        commands = [tuple(command) for command in read_commands(data).commands]
+        commands = [tuple(command) for command in sent.commands]
         loads = {at: hash_of(command[2]) for at, command in enumerate(commands) if command[:2] == (b"SCRIPT", b"LOAD")}
         compiled = dict(zip(loads, self._compiled([*loads.values()]), strict=True)) if loads else {}
         is_changed = False

@@ -19,7 +19,7 @@ from typing import Any, Literal
 
 import hiredis
 
-from tests.simulator.redis.connection import Connection
+from tests.simulator.redis.connection import Connection, read_commands
 from tests.simulator.redis.identity import Identity
 from tests.simulator.redis.known_scripts import KnownScripts
 from tests.simulator.redis.sealed import Clocks
@@ -43,7 +43,12 @@ _OPTIONS = {
     "jemalloc-bg-thread": "no",
 }
 _INFO_REPLY = re.compile(rb"\$(\d+)\r\n(?=# \w+\r\n)")
-_SAME_IN_EACH_RUN = re.compile(rb"#|\r|(valkey_version|redis_version|redis_mode|role|loading|maxmemory|db\d+):")
+_SHOWN = (
+    b"valkey_version|redis_version|redis_mode|role|loading|maxmemory|db[0-9]+"
+    b"|run_id|master_replid|master_replid2|used_memory"
+)
+"""The fields of INFO that are the same in each run, and those that get other values here."""
+_SHOWN_LINE = re.compile(rb"\n((?:#|(%b):)[^\r]*|(?=\r))" % _SHOWN)
 
 Refusal = Literal["READONLY", "NOREPLICAS", "OOM", "MISCONF", "NOPERM"]
 _REFUSES: dict[Refusal, tuple[str, ...]] = {
@@ -135,16 +140,17 @@ class ValkeyUnderClock:
         commands = connection.whole(data)
         if not commands:
             return []
-        answer = connection.ask(self.scripts.translate(commands))
-        if len(commands) > _AT_ONCE_BYTES or len(answer) > _AT_ONCE_BYTES:
+        translated = self.scripts.translate(commands)
+        answer = connection.ask(translated)
+        if len(translated) > _AT_ONCE_BYTES or len(answer) > _AT_ONCE_BYTES:
             self._control.ask(b"")  # another turn, after which publications have been sent, too
-        if b"\r\nINFO\r\n" in commands:
+        if b"INFO" in read_commands(commands).names:
             answer = self._without_chance(answer)
         received: Chunks = [(id, answer)] if answer else []
-        heard = dict(self._ears.poll(0)) if self._subscribed else {}
-        for other_id, other in self._subscribed.items():
-            if other_id != id and other.number in heard and (said := other.heard()):
-                received.append((other_id, said))
+        if readable := dict(self._ears.poll(0)):
+            for other_id, other in self._subscribed.items():
+                if other_id != id and other.number in readable and (said := other.heard()):
+                    received.append((other_id, said))
         if connection.is_subscribed != (id in self._subscribed):
             self._listen(id, connection)
         return received
@@ -176,13 +182,10 @@ class ValkeyUnderClock:
         ids = {b"run_id": self.identity.run_id, b"master_replid": self.identity.replication_id}
         ids[b"master_replid2"] = self.identity.earlier_replication_id
         ids[b"used_memory"] = "1"  # so much as _REFUSES allows
-        lines = []
-        for line in info.splitlines(keepends=True):
-            name = line.partition(b":")[0]
-            if name in ids:
-                lines.append(b"%b:%b\r\n" % (name, ids[name].encode()))
-            elif _SAME_IN_EACH_RUN.match(line):
-                lines.append(line)
+        lines = (
+            b"%b:%b\r\n" % (name, ids[name].encode()) if name in ids else line + b"\r\n"
+            for line, name in _SHOWN_LINE.findall(b"\n" + info)
+        )
         return b"".join(lines)
 
     def reset(self, scripts: Iterable[bytes] = ()) -> None:
