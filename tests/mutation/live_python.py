@@ -65,32 +65,25 @@ def put_in(mutation: Mutation) -> Callable[[], None]:
     path = ROOT / mutation.file
     shipped, changed = _codes(compile(path.read_text(), path, "exec")), _codes(python.code_with(mutation))
     differing = {place for place, code in changed.items() if shipped[place] != code}
-    found = [(one, one.__code__) for one in _functions_of(path) if _place_of(one.__code__) in differing]
-    for function, code in found:
-        function.__code__ = changed[_place_of(code)]
-    _forget_answers(path)
+    functions, caches = _functions_of(path)
+    found = [(one, one.__code__) for one in functions if _place_of(one.__code__) in differing]
 
-    def take_out() -> None:
+    def use(code_for: Callable[[CodeType], CodeType]) -> None:
         for function, code in found:
-            function.__code__ = code
-        _forget_answers(path)
+            function.__code__ = code_for(code)
+        for cache in caches:
+            cache.cache_clear()
 
-    return take_out
-
-
-def _functions_of(path: Path) -> Iterator[FunctionType]:
-    for one in gc.get_objects():
-        if isinstance(one, FunctionType) and one.__code__.co_filename == str(path):
-            yield one
+    use(lambda code: changed[_place_of(code)])
+    return lambda: use(lambda code: code)
 
 
-def _forget_answers(path: Path) -> None:
-    """Those that functools keeps."""
-    for one in gc.get_objects():
-        # One of sqlite3 wraps no function.
-        code = getattr(one.__wrapped__, "__code__", None) if isinstance(one, _lru_cache_wrapper) else None
-        if code is not None and code.co_filename == str(path):
-            one.cache_clear()
+def _functions_of(path: Path) -> tuple[list[FunctionType], list[Any]]:
+    """The functions of a file, and the caches that functools has put around them."""
+    name, kinds = str(path), (FunctionType, _lru_cache_wrapper)
+    callables = [one for one in gc.get_objects() if type(one) in kinds]
+    functions = [one for one in callables if type(one) is FunctionType and one.__code__.co_filename == name]
+    return functions, [one for one in callables if type(one) is _lru_cache_wrapper and one.__wrapped__ in functions]
 
 
 def _place_of(code: CodeType) -> _Function:
