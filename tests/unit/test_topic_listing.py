@@ -19,7 +19,9 @@ from tests.script_replies import read_reply
 
 TOPICS = 100_000
 NAMES = [b"%d" % (number * 7919 % TOPICS) for number in range(TOPICS)]
-TURN_S_MAX = 0.05
+PAGE = 250
+"""Number of names in a reply of lua/queue/topics.lua."""
+TURN_S_MAX = 0.025
 KEYS = Keys("simpul")
 
 
@@ -29,9 +31,13 @@ class _Store:
     def __init__(self) -> None:
         self.told = b""
 
-    async def call(self, script: Script, place: Partition, *_: Any, report: bytes = b"", **__: Any) -> Reply:
+    async def call(
+        self, script: Script, place: Partition, *_: Any, cursor: int = 0, report: bytes = b"", **__: Any
+    ) -> Reply:
         if script is TOPICS_SCRIPT:
-            return read_reply(script.name, [b"ok", b"0", *(NAMES if place is KEYS.partitions[0] else ())])
+            await asyncio.sleep(0)
+            page = NAMES[cursor : cursor + PAGE] if place is KEYS.partitions[0] else []
+            return read_reply(script.name, [b"ok", b"%d" % (cursor + PAGE if page else 0), *page])
         if script is REPORTS:
             return read_reply(script.name, [b"ok", b""])
         self.told = report
