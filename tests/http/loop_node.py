@@ -37,8 +37,8 @@ class LoopNode(HttpNode):
         self.port, self.plain_port = free_port(), free_port()
         self.tls = tls
         self.url = f"http{'s' if tls else ''}://127.0.0.1:{self.port}"
-        settings = {"SIMPUL_DATA": str(folder), "REDIS_URL": redis_url, "HTTP_PORT": str(self.port), **env}
-        self.context = assemble(config.load(settings))
+        self.env = {"SIMPUL_DATA": str(folder), "REDIS_URL": redis_url, "HTTP_PORT": str(self.port), **env}
+        self.context = assemble(config.load(self.env))
         self.loop = uvloop.new_event_loop()
         self._is_up = threading.Event()
         self._collections = ShortCollections()

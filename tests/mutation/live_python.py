@@ -31,6 +31,8 @@ class LivePython:
 
     def __init__(self, folder: Path, fixtures: dict[str, Any]) -> None:
         self._coverage = Coverage(data_file=None, include=[str(ROOT / "service" / one / "*") for one in MUTATED])
+        # From Python 3.14 on, the default core reports each line only once, so only to the first test that runs it.
+        self._coverage.set_option("run:core", "ctrace")
         self._blocks = 0
 
     @contextmanager

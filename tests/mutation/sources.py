@@ -15,7 +15,7 @@ NOUNS = Suite(
     LivePython,
     ("service/lock", "service/queue", "service/cache", "service/decisions"),
     ("tests/unit", "tests/lock", "tests/near", "tests/deadlock", "tests/http", "tests/cluster"),
-    without=("tests/http/test_openapi.py", "tests/http/test_turns.py"),
+    without=tuple(f"tests/http/test_{name}.py" for name in ("bad_input", "openapi", "turns")),
     cpu_most_s=8,
 )
 _RULES = "changes core election follower leader log members progress quorum reads state"
