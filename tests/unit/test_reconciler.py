@@ -255,7 +255,7 @@ class TestTrouble:
         lead.redis.trouble = None
         await asyncio.sleep(1.1)
         lead.redis.trouble = Refused(READ_ONLY)
-        await asyncio.sleep(1)
+        await asyncio.sleep(1.1)
         assert 0.05 in lead.redis.pauses_s
 
     async def test_other_trouble_is_looked_at_again_soon_and_a_calm_redis_once_a_second(self, lead: Leader) -> None:
