@@ -55,7 +55,7 @@ def ready_at(node: TimedNode) -> Answer | None:
         (empty, "was emptied"),
         (restart_empty, "was restarted or replaced, and is empty"),
         (restart, "was restarted or replaced, and may have lost its latest writes"),
-        (evict, "lost keys in 1 of 8 partitions"),
+        (evict, "lost keys in 1 of 4 partitions"),
         (restore, "has older data than before"),
     ],
 )

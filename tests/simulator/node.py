@@ -16,7 +16,8 @@ from tests.simulator.machine import Machine
 from tests.simulator.network import Socket
 from tests.simulator.world import S
 
-PORT = 8001
+PORT = 8010
+"""Owners of partitions are chosen by a hash of their URLs. With this port, each of the three nodes owns a partition."""
 SECRET = "the secret of simulated nodes"
 STARTS_AGAIN_US = 1 * S
 
