@@ -27,7 +27,7 @@ def empty(cluster: TimedCluster) -> None:
 
 
 def evict(cluster: TimedCluster) -> None:
-    cluster.redis.evict([Keys("simpul").partitions[7].fence])
+    cluster.redis.evict([Keys("simpul").partitions[3].fence])
 
 
 def restore(cluster: TimedCluster) -> None:
