@@ -113,7 +113,7 @@ class Auditor(background.Daemon, work="near cache audit"):
         good_until, now = self._near.freshness.good_until, steady_s()
         weights = [size * (good > now) for size, good in zip(self._near.sizes(), good_until, strict=True)]
         if any(weights):
-            (partition,) = system_calls.dice.choices(self._partitions, weights)
+            (partition,) = system_calls.rng.choices(self._partitions, weights)
             await self._look(partition, self._per_s)
 
     async def audit(self, most: int) -> CacheAudit:
@@ -124,7 +124,7 @@ class Auditor(background.Daemon, work="near cache audit"):
         async with self._turn:
             sizes = self._near.sizes()
             held = sum(sizes)
-            drawn = system_calls.dice.sample(range(len(sizes)), min(most, held), counts=sizes) if held else []
+            drawn = system_calls.rng.sample(range(len(sizes)), min(most, held), counts=sizes) if held else []
             looks = await asyncio.gather(
                 *(self._look(self._partitions[number], share) for number, share in Counter(drawn).items())
             )
@@ -156,7 +156,7 @@ class Auditor(background.Daemon, work="near cache audit"):
     def _draw(self, number: int, most: int) -> dict[bytes, Entry]:
         """Copies of the partition drawn at random, without those that may not be served now."""
         keys, copies = self._near.keys_of(number), {}
-        places = sorted(system_calls.dice.sample(range(len(keys)), min(most, len(keys))))
+        places = sorted(system_calls.rng.sample(range(len(keys)), min(most, len(keys))))
         walk, at = iter(keys), 0
         for place in places:
             key = next(islice(walk, place - at, None))

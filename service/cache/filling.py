@@ -213,7 +213,7 @@ class Filler:
         """
         if not request.fill_ms or not entry.delta_ms:
             return answer
-        if steady_s() - entry.delta_ms / 1000 * math.log(1.0 - system_calls.dice.random()) < entry.expires_at:
+        if steady_s() - entry.delta_ms / 1000 * math.log(1.0 - system_calls.rng.random()) < entry.expires_at:
             return answer
         try:
             reply, _ = await self._reader.read_or_fill(partition, key, fill_ms=request.fill_ms, is_early=True)

@@ -79,7 +79,7 @@ class Member:
         identity = Identity(config.cluster_name, name, config.node_id, config.founders, disk)
         try:
             loaded = self.writer.load(identity)
-            core = Raft(raft_config_of(config, loaded.identity), system_calls.dice, loaded.stored)
+            core = Raft(raft_config_of(config, loaded.identity), system_calls.rng, loaded.stored)
         except BaseException:
             self.writer.stop(0)
             raise

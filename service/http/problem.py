@@ -44,7 +44,7 @@ def problem(error: SimpulError, extra: dict[str, Any] | None = None) -> tuple[in
     headers = headers_of(body, "application/problem+json")
     if error.status in (429, 503):
         is_one_of_many = error.code == _TOO_MANY
-        pause_s = system_calls.dice.randint(1, RETRY_AFTER_S_MAX) if is_one_of_many else RETRY_AFTER_S
+        pause_s = system_calls.rng.randint(1, RETRY_AFTER_S_MAX) if is_one_of_many else RETRY_AFTER_S
         headers.append((b"retry-after", b"%d" % pause_s))
     if error.status == 415:
         headers.append((b"accept-encoding", b"identity"))

@@ -14,7 +14,7 @@ Result = TypeVar("Result")
 
 log = logging.getLogger("simpul.node")
 
-phase_s = system_calls.dice.random()
+phase_s = system_calls.rng.random()
 """A random offset, so that the nodes on one machine do not all wake at the same time."""
 _TOO_SOON_S = 0.05
 """A timer may fire slightly early, and work that was just done need not be repeated."""

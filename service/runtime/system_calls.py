@@ -16,7 +16,7 @@ clock_s: Callable[[int], float] = time.clock_gettime
 """The time of one of the machine's clocks: see service.runtime.clock."""
 random_bytes: Callable[[int], bytes] = os.urandom
 """Random bytes for secrets, and for names that must be unique."""
-dice: Random = Random()  # noqa: S311
+rng: Random = Random()  # noqa: S311
 """All other random numbers."""
 poll: Callable[[], Any] = select.poll
 """Tells whether sockets have data that the event loop has not read yet."""
@@ -34,4 +34,4 @@ def _terminate() -> None:
 stop_process: Callable[[], None] = _terminate
 """Asks this process to stop, as an operator does."""
 
-os.register_at_fork(after_in_child=dice.seed)
+os.register_at_fork(after_in_child=rng.seed)

@@ -178,7 +178,7 @@ class Link(background.Daemon, work="redis link"):
             except (DialError, SimpulError, TimeoutError, OSError) as error:
                 self.explain(error)
                 backoff_s = min(backoff_s * 2, BACKOFF_MOST_S)
-            await self._pause(backoff_s * system_calls.dice.uniform(0.5, 1.0))
+            await self._pause(backoff_s * system_calls.rng.uniform(0.5, 1.0))
 
     async def _pause(self, most_s: float) -> None:
         """Waits between two attempts. If `reconnect` was called during the last one, that is the shortest time."""

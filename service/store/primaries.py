@@ -67,7 +67,7 @@ class Primaries(Routes):
         """
         while not (up := [link for link in self.links if link.is_up]):
             await self.changed()
-        return self._redis_url.server(system_calls.dice.choice(up).address)
+        return self._redis_url.server(system_calls.rng.choice(up).address)
 
     def trip(self, partition: Partition) -> Trip | None:
         """The redirection of a refused call; None if Redis is not a cluster."""

@@ -142,7 +142,7 @@ class Subscriber(background.Daemon, work="redis subscriber"):
             except (DialError, SimpulError, TimeoutError, OSError) as error:
                 log.debug("subscription not possible: %s", error)
                 backoff_s = min(backoff_s * 2, BACKOFF_MOST_S)
-            await asyncio.sleep(backoff_s * system_calls.dice.uniform(0.5, 1.0))
+            await asyncio.sleep(backoff_s * system_calls.rng.uniform(0.5, 1.0))
 
     async def _carry_one_connection(self) -> str:
         server = await self._locate()

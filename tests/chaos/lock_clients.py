@@ -14,7 +14,7 @@ from typing import Any
 from tests.chaos.checkers.lease import lease_end_ms, token_of
 from tests.chaos.checkers.register import GUARDED, PLAIN
 from tests.chaos.history import LEFT, Event, Outcome
-from tests.chaos.run_context import EXCLUSIVE, RunContext, a_node
+from tests.chaos.run_context import EXCLUSIVE, RunContext, random_node
 
 MIXED = "rw"
 """Taken by readers and writers."""
@@ -22,33 +22,33 @@ FORCED = "forced"
 """Its holders renew for ever, and an operator ends their holds."""
 JOBS = ("job0", "job1")
 """Held for long by whoever does the job, while others wait to take over."""
-ENTERED = "entered"
-SEATS, LIMIT = "seats", 3
+REENTRANT = "entered"
+SEMAPHORE, LIMIT = "seats", 3
 TTL_MS = (300, 1000)
-SENDS_MOST = 3
+SENDS_MAX = 3
 """How often a request is sent, with one request id, while its outcome is unknown."""
 REFUSALS_IGNORED = 40
 """By a client that renews for ever."""
-TOLD = {name: name for name in ("token", "ttl_ms", "waited_ms")}
-TOLD_OF_CHANGE = {"token": "new_token", "ttl_ms": "ttl_ms", "waited_ms": "waited_ms"}
+GRANT_FIELDS = {name: name for name in ("token", "ttl_ms", "waited_ms")}
+CHANGE_FIELDS = {"token": "new_token", "ttl_ms": "ttl_ms", "waited_ms": "waited_ms"}
 
 LockClient = Callable[[RunContext, str], Coroutine[Any, Any, None]]
 
 
-class Party:
+class LockSession:
     """One client, who is the owner of what it holds."""
 
     def __init__(self, context: RunContext, name: str) -> None:
         self.context = context
         self.name = name
-        self.client, self.chance = context.client(name)
-        self.home: int | None = None
+        self.client, self.rng = context.client(name)
+        self.pinned_node: int | None = None
         """The node that it goes to; None: any."""
         self.answers_lost = context.answers_lost
         self._requests = 0
 
     async def send(
-        self, path: str, target: str, body: dict[str, Any], keep: Mapping[str, str] = TOLD, **note: Any
+        self, path: str, target: str, body: dict[str, Any], keep: Mapping[str, str] = GRANT_FIELDS, **note: Any
     ) -> Event:
         """With a request id, until the outcome is known. Now and then the answer is lost, and the client takes up to
         most of a lease to repeat the request."""
@@ -62,21 +62,21 @@ class Party:
         sent: list[Event] = []
         self._requests += 1
         body = {"owner": self.name, "request_id": f"{self.name}-{self._requests}", **body}
-        for left in reversed(range(SENDS_MOST)):
-            note["loses_answer"] = left == SENDS_MOST - 1 and self.chance.random() < self.answers_lost
-            node = a_node(self.chance) if self.home is None else self.home
+        for left in reversed(range(SENDS_MAX)):
+            note["loses_answer"] = left == SENDS_MAX - 1 and self.rng.random() < self.answers_lost
+            node = random_node(self.rng) if self.pinned_node is None else self.pinned_node
             sent.append(await self.client.exchange(node, path, target, body, keep, **note))
             if sent[-1].outcome != "unknown" or sent[-1].code == LEFT:
                 break
             note["asked_ms"] = sent[0].invoked_ms
-            await self.context.rest(self.chance.choice((0, 0.8)) * self.chance.random() * _lease_s(body))
+            await self.context.rest(self.rng.choice((0, 0.8)) * self.rng.random() * _lease_s(body))
         return sent
 
     def ttl_ms(self) -> int:
-        return self.chance.randint(*TTL_MS)
+        return self.rng.randint(*TTL_MS)
 
     async def pause(self, least_s: float, most_s: float) -> None:
-        await asyncio.sleep(self.chance.uniform(least_s, most_s))
+        await asyncio.sleep(self.rng.uniform(least_s, most_s))
 
 
 def _lease_s(body: dict[str, Any]) -> float:
@@ -87,49 +87,49 @@ def _lease_s(body: dict[str, Any]) -> float:
 class Holder:
     """A client with a grant. It counts on the hold as docs/reference/answers.md says, and acts on that."""
 
-    def __init__(self, party: Party, grant: Event) -> None:
-        self._party, self._chance, self._grant = party, party.chance, grant
-        self._register = party.context.registers.get(grant.target)
+    def __init__(self, session: LockSession, grant: Event) -> None:
+        self._session, self._rng, self._grant = session, session.rng, grant
+        self._register = session.context.registers.get(grant.target)
         self._token = int(grant.values["token"])
         self._ends_ms = lease_end_ms(grant)
         self._is_shared = grant.values["mode"] == "shared"
 
     @property
     def _holds(self) -> bool:
-        return self._party.context.recorder.now_ms() < self._ends_ms
+        return self._session.context.recorder.now_ms() < self._ends_ms
 
     @property
     def _who(self) -> tuple[str, int, str]:
         """Client, token, owner."""
-        return self._party.name, self._token, self._party.name
+        return self._session.name, self._token, self._session.name
 
     async def hold(self) -> None:
-        chance = self._chance
+        rng = self._rng
         register = self._register
         guarded = register.read(GUARDED, *self._who) if register else None
         plain = register.read(PLAIN, *self._who) if register and self._holds else None
         # Some hold briefly, so that grants are many; most hold long, so that at any moment some lock is held.
-        await asyncio.sleep(chance.choice((0.05, 0.7, 0.7)) * chance.random() * min(self._left_s(), 1))
-        if chance.random() < 0.35 and not await self._renew():
+        await asyncio.sleep(rng.choice((0.05, 0.7, 0.7)) * rng.random() * min(self._left_s(), 1))
+        if rng.random() < 0.35 and not await self._renew():
             plain = None
-        if self._grant.target == MIXED and chance.random() < 0.3:
+        if self._grant.target == MIXED and rng.random() < 0.3:
             await self._change_mode()
-        if chance.random() < 0.12:
+        if rng.random() < 0.12:
             await self._overstay()
         # Between this look at the clock and the write nothing else runs.
         if register and plain is not None and self._holds:
             register.write(PLAIN, *self._who, plain)
         if register and guarded is not None:
             register.write(GUARDED, *self._who, guarded)
-        if chance.random() < 0.85:
+        if rng.random() < 0.85:
             await self.release()
 
     def _left_s(self) -> float:
-        return max(self._ends_ms - self._party.context.recorder.now_ms(), 0) / 1000
+        return max(self._ends_ms - self._session.context.recorder.now_ms(), 0) / 1000
 
     async def _renew(self, ttl_ms: int = 0) -> bool:
         """Whether the hold certainly goes on. For longer or for shorter than before."""
-        return await self._ask("renew", {"ttl_ms": ttl_ms or self._party.ttl_ms()})
+        return await self._ask("renew", {"ttl_ms": ttl_ms or self._session.ttl_ms()})
 
     async def renew(self, **options: int) -> None:
         """For as long as the longest lease that it had, or for `ttl_ms`."""
@@ -138,14 +138,14 @@ class Holder:
     async def _change_mode(self) -> None:
         """A reader becomes the writer, or a writer a reader."""
         if self._is_shared:
-            body = {"ttl_ms": self._party.ttl_ms(), "timeout": self._chance.choice((0, 0.3))}
+            body = {"ttl_ms": self._session.ttl_ms(), "timeout": self._rng.choice((0, 0.3))}
             self._is_shared = not await self._ask("upgrade", body)
         else:
             self._is_shared = await self._ask("downgrade", {})
 
     async def _ask(self, operation: str, body: dict[str, Any]) -> bool:
         body = {"resource": self._grant.target, "token": self._token, **body}
-        event = await self._party.send(f"/lock/{operation}", self._grant.target, body, TOLD_OF_CHANGE)
+        event = await self._session.send(f"/lock/{operation}", self._grant.target, body, CHANGE_FIELDS)
         if event.outcome == "ok":
             self._ends_ms = max(self._ends_ms, lease_end_ms(event))
             self._token = token_of(event)
@@ -155,86 +155,86 @@ class Holder:
 
     async def _overstay(self) -> None:
         """As a holder that was paused: it wakes up after its lease, and does not know."""
-        await asyncio.sleep(min(self._left_s(), 1) + self._chance.uniform(0, 0.3))
+        await asyncio.sleep(min(self._left_s(), 1) + self._rng.uniform(0, 0.3))
 
     async def release(self) -> None:
         body = {"resource": self._grant.target, "token": self._token}
-        event = await self._party.send("/lock/release", self._grant.target, body)
+        event = await self._session.send("/lock/release", self._grant.target, body)
         self._ends_ms = min(self._ends_ms, event.invoked_ms)
 
     async def work(self, lease_ms: int) -> None:
         """Renew now and then, early for much less or late for nearly as much. Mostly work until the lease ends, or the
         run does."""
-        while self._party.context.running and self._holds:
-            is_early = self._chance.random() < 0.5
-            await self._party.context.rest(self._left_s() * (0.2 if is_early else 0.8))
-            what = self._chance.random()
+        while self._session.context.running and self._holds:
+            is_early = self._rng.random() < 0.5
+            await self._session.context.rest(self._left_s() * (0.2 if is_early else 0.8))
+            what = self._rng.random()
             if what < 0.05:
                 await self.release()
             elif what < 0.25:
-                await self._party.context.rest(self._left_s())
+                await self._session.context.rest(self._left_s())
             else:
                 await self._renew(lease_ms // 5 if is_early else lease_ms - 10)
 
     async def keep(self, lease_ms: int) -> None:
         """To the end of the lease, as a job does that never releases. Before that it may renew it: early or late, for
         less, for as much, or for as long as before."""
-        while self._holds and self._party.context.running and self._chance.random() < 0.3:
-            await self._party.context.rest(self._left_s() * self._chance.choice((0.2, 0.8)))
-            await self._ask("renew", self._chance.choice(({}, {"ttl_ms": lease_ms // 5}, {"ttl_ms": lease_ms})))
-        await self._party.context.rest(self._left_s())
+        while self._holds and self._session.context.running and self._rng.random() < 0.3:
+            await self._session.context.rest(self._left_s() * self._rng.choice((0.2, 0.8)))
+            await self._ask("renew", self._rng.choice(({}, {"ttl_ms": lease_ms // 5}, {"ttl_ms": lease_ms})))
+        await self._session.context.rest(self._left_s())
 
     async def renew_for_ever(self) -> None:
         """As a watchdog that does not look at its answers: for some time after the hold has ended, too."""
         refusals = 0
-        while self._party.context.running and refusals < REFUSALS_IGNORED:
-            await self._party.pause(0.05, 0.15)
+        while self._session.context.running and refusals < REFUSALS_IGNORED:
+            await self._session.pause(0.05, 0.15)
             refusals += not await self._ask("renew", {})
 
 
 async def _contender(context: RunContext, name: str) -> None:
-    party = Party(context, name)
+    session = LockSession(context, name)
     while context.running:
-        resource = party.chance.choice((*EXCLUSIVE, MIXED))
-        shared = resource == MIXED and party.chance.random() < 0.7
-        timeout_s = party.chance.choice((0, 0, 0.2, 0.5, 2))
+        resource = session.rng.choice((*EXCLUSIVE, MIXED))
+        shared = resource == MIXED and session.rng.random() < 0.7
+        timeout_s = session.rng.choice((0, 0, 0.2, 0.5, 2))
         body = {
             "resource": resource,
             "mode": "shared" if shared else "exclusive",
-            "ttl_ms": party.ttl_ms(),
+            "ttl_ms": session.ttl_ms(),
             "timeout": timeout_s,
         }
-        leaves = partial(asyncio.sleep, party.chance.uniform(0, timeout_s)) if party.chance.random() < 0.05 else None
-        grant = await party.send("/lock/acquire", resource, body, leaves=leaves)
+        leaves = partial(asyncio.sleep, session.rng.uniform(0, timeout_s)) if session.rng.random() < 0.05 else None
+        grant = await session.send("/lock/acquire", resource, body, leaves=leaves)
         if grant.outcome == "ok":
-            await Holder(party, grant).hold()
+            await Holder(session, grant).hold()
         else:
-            await party.pause(0.01, 0.05)
-    party.client.close()
+            await session.pause(0.01, 0.05)
+    session.client.close()
 
 
-async def _taker_of_several(context: RunContext, name: str) -> None:
+async def _multi_lock_client(context: RunContext, name: str) -> None:
     """Two locks at once."""
-    party = Party(context, name)
+    session = LockSession(context, name)
     while context.running:
-        chosen = party.chance.sample(EXCLUSIVE, 2)
-        body = {"resources": chosen, "mode": "exclusive", "ttl_ms": party.ttl_ms(), "timeout": 1}
+        chosen = session.rng.sample(EXCLUSIVE, 2)
+        body = {"resources": chosen, "mode": "exclusive", "ttl_ms": session.ttl_ms(), "timeout": 1}
         kept = {"tokens": "tokens", "ttl_ms": "ttl_ms", "waited_ms": "waited_ms"}
-        events = await party.exchange("/lock/acquire", "", body, kept)
+        events = await session.exchange("/lock/acquire", "", body, kept)
         tokens = events[-1].values.pop("tokens", {})
-        _record_several(context, events, chosen, tokens)
+        _record_multi_lock(context, events, chosen, tokens)
         if events[-1].outcome != "ok":
-            await party.pause(0.01, 0.1)
+            await session.pause(0.01, 0.1)
             continue
-        await party.pause(0, 0.3)
-        for operation in ("renew", "release") if party.chance.random() < 0.5 else ("release",):
+        await session.pause(0, 0.3)
+        for operation in ("renew", "release") if session.rng.random() < 0.5 else ("release",):
             body = {"resources": chosen, "tokens": tokens}
-            body |= {"ttl_ms": party.ttl_ms()} if operation == "renew" else {}
-            _record_several(context, await party.exchange(f"/lock/{operation}", "", body, kept), chosen, tokens)
-    party.client.close()
+            body |= {"ttl_ms": session.ttl_ms()} if operation == "renew" else {}
+            _record_multi_lock(context, await session.exchange(f"/lock/{operation}", "", body, kept), chosen, tokens)
+    session.client.close()
 
 
-def _record_several(context: RunContext, events: list[Event], resources: list[str], tokens: dict[str, int]) -> None:
+def _record_multi_lock(context: RunContext, events: list[Event], resources: list[str], tokens: dict[str, int]) -> None:
     """As one operation on each lock. A refused renewal or release speaks of one of them: the outcome of the others is
     not known."""
     for event in events:
@@ -247,114 +247,114 @@ def _record_several(context: RunContext, events: list[Event], resources: list[st
 
 async def _worker(context: RunContext, name: str, *, resource: str) -> None:
     """Holds a lock for a long piece of work, or waits until it may. All workers go to one node, and to no other."""
-    party = Party(context, name)
-    party.home = context.seed % 3
+    session = LockSession(context, name)
+    session.pinned_node = context.seed % 3
     while context.running:
         body = {"resource": resource, "mode": "exclusive", "ttl_ms": context.job_ms, "timeout": 1}
-        grant = await party.send("/lock/acquire", resource, body)
+        grant = await session.send("/lock/acquire", resource, body)
         if grant.outcome == "ok":
-            await Holder(party, grant).work(context.job_ms)
+            await Holder(session, grant).work(context.job_ms)
         else:
-            await party.pause(0.05, 0.1)
-    party.client.close()
+            await session.pause(0.05, 0.1)
+    session.client.close()
 
 
 async def _visitor(context: RunContext, name: str) -> None:
     """Wants a lock of the workers for a moment, and waits for it."""
-    party = Party(context, name)
+    session = LockSession(context, name)
     while context.running:
-        resource = party.chance.choice(JOBS)
-        body = {"resource": resource, "mode": "exclusive", "ttl_ms": party.ttl_ms(), "timeout": 1}
-        grant = await party.send("/lock/acquire", resource, body)
+        resource = session.rng.choice(JOBS)
+        body = {"resource": resource, "mode": "exclusive", "ttl_ms": session.ttl_ms(), "timeout": 1}
+        grant = await session.send("/lock/acquire", resource, body)
         if grant.outcome == "ok":
-            await party.pause(0, 0.1)
-            await Holder(party, grant).release()
-        await party.pause(0.05, 0.3)
-    party.client.close()
+            await session.pause(0, 0.1)
+            await Holder(session, grant).release()
+        await session.pause(0.05, 0.3)
+    session.client.close()
 
 
 async def _watchdog(context: RunContext, name: str) -> None:
     """Holds one lock for long, and renews it whatever it is told."""
-    party = Party(context, name)
+    session = LockSession(context, name)
     while context.running:
         body = {"resource": FORCED, "mode": "exclusive", "ttl_ms": context.watchdog_ms, "timeout": 0.5}
-        grant = await party.send("/lock/acquire", FORCED, body)
+        grant = await session.send("/lock/acquire", FORCED, body)
         if grant.outcome == "ok":
-            await Holder(party, grant).renew_for_ever()
-    party.client.close()
+            await Holder(session, grant).renew_for_ever()
+    session.client.close()
 
 
 async def _operator(context: RunContext, name: str) -> None:
     """Ends holds by force."""
-    party = Party(context, name)
+    session = LockSession(context, name)
     while context.running:
-        await party.pause(0.2, 0.6)
-        await end_by_force(party, FORCED)
-    party.client.close()
+        await session.pause(0.2, 0.6)
+        await force_release(session, FORCED)
+    session.client.close()
 
 
-async def end_by_force(party: Party, resource: str) -> None:
+async def force_release(session: LockSession, resource: str) -> None:
     """The hold that stands now."""
-    holders = (await party.client.look(a_node(party.chance), f"/lock/{resource}")).get("holders")
+    holders = (await session.client.look(random_node(session.rng), f"/lock/{resource}")).get("holders")
     if holders:
         named = {"owner": holders[0]["owner"], "token": holders[0]["token"]}
         body = {"resource": resource, "reason": "it is wanted", **named}
-        await party.send("/lock/force-release", resource, body, {}, operation="force_release")
+        await session.send("/lock/force-release", resource, body, {}, operation="force_release")
 
 
-async def _entering(context: RunContext, name: str) -> None:
+async def _reentrant_client(context: RunContext, name: str) -> None:
     """Enters a re-entrant lock up to three times, and leaves it as often, through any nodes."""
-    party = Party(context, name)
-    client, chance = party.client, party.chance
+    session = LockSession(context, name)
+    client, rng = session.client, session.rng
     number = 0
     while context.running:
         number += 1
         owner, token, depth = f"{name}-{number}", 0, 0
-        for _ in range(chance.randint(1, 3)):
-            body = {"resource": ENTERED, "owner": owner, "reentrant": True, "ttl_ms": 1000, "timeout": 0.3}
-            kept = {**TOLD, "holds": "holds"}
-            entered = await client.ask(a_node(chance), "/lock/acquire", ENTERED, body, kept, operation="enter")
+        for _ in range(rng.randint(1, 3)):
+            body = {"resource": REENTRANT, "owner": owner, "reentrant": True, "ttl_ms": 1000, "timeout": 0.3}
+            kept = {**GRANT_FIELDS, "holds": "holds"}
+            entered = await client.ask(random_node(rng), "/lock/acquire", REENTRANT, body, kept, operation="enter")
             if entered.outcome != "ok":
                 break
             token, depth = int(entered.values["token"]), depth + 1
-            await party.pause(0, 0.05)
-        for _ in range(depth if chance.random() < 0.9 else 0):
-            body = {"resource": ENTERED, "owner": owner, "token": token}
+            await session.pause(0, 0.05)
+        for _ in range(depth if rng.random() < 0.9 else 0):
+            body = {"resource": REENTRANT, "owner": owner, "token": token}
             left = await client.ask(
-                a_node(chance), "/lock/release", ENTERED, body, {"holds": "holds"}, operation="leave"
+                random_node(rng), "/lock/release", REENTRANT, body, {"holds": "holds"}, operation="leave"
             )
             if left.outcome != "ok":
                 break
-        await party.pause(0.01, 0.05)
+        await session.pause(0.01, 0.05)
     client.close()
 
 
-async def _seated(context: RunContext, name: str) -> None:
+async def _semaphore_client(context: RunContext, name: str) -> None:
     """Takes one or two permits of a semaphore."""
-    party = Party(context, name)
+    session = LockSession(context, name)
     number = 0
     while context.running:
         number += 1
         body = {
-            "resource": SEATS,
+            "resource": SEMAPHORE,
             "owner": f"{name}-{number}",
             "limit": LIMIT,
-            "permits": party.chance.choice((1, 1, 2)),
+            "permits": session.rng.choice((1, 1, 2)),
             "ttl_ms": 600,
-            "timeout": party.chance.choice((0, 0.3)),
+            "timeout": session.rng.choice((0, 0.3)),
         }
-        taken = await party.send("/lock/acquire", SEATS, body, operation="take")
+        taken = await session.send("/lock/acquire", SEMAPHORE, body, operation="take")
         if taken.outcome == "ok":
-            await party.pause(0, 0.2)
-            if party.chance.random() < 0.9:
-                back = {"resource": SEATS, "owner": body["owner"], "token": taken.values["token"]}
-                await party.send("/lock/release", SEATS, back, {}, operation="give")
-        await party.pause(0.01, 0.05)
-    party.client.close()
+            await session.pause(0, 0.2)
+            if session.rng.random() < 0.9:
+                back = {"resource": SEMAPHORE, "owner": body["owner"], "token": taken.values["token"]}
+                await session.send("/lock/release", SEMAPHORE, back, {}, operation="give")
+        await session.pause(0.01, 0.05)
+    session.client.close()
 
 
-CONTENDING: tuple[LockClient, ...] = (*[_contender] * 6, _taker_of_several)
+CONTENTION: tuple[LockClient, ...] = (*[_contender] * 6, _multi_lock_client)
 WORKING: tuple[LockClient, ...] = (*(partial(_worker, resource=one) for one in JOBS), *[_visitor] * 2)
-FORCED_OUT: tuple[LockClient, ...] = (*[_watchdog] * 2, _operator)
-ENTERING: tuple[LockClient, ...] = (*[_entering] * 2, *[_seated] * 2)
-LOCK_CLIENTS = (*CONTENDING, *WORKING, *FORCED_OUT, *ENTERING)
+FORCED_RELEASE: tuple[LockClient, ...] = (*[_watchdog] * 2, _operator)
+REENTRANT_AND_SEMAPHORE: tuple[LockClient, ...] = (*[_reentrant_client] * 2, *[_semaphore_client] * 2)
+LOCK_CLIENTS = (*CONTENTION, *WORKING, *FORCED_RELEASE, *REENTRANT_AND_SEMAPHORE)

@@ -95,7 +95,7 @@ class _Client:
     """An acquire that it may repeat."""
 
 
-def play(chance: random.Random, *, clients: int, operations: int, shared: bool, bug: Bug = "") -> list[Event]:
+def run_workload(rng: random.Random, *, clients: int, operations: int, shared: bool, bug: Bug = "") -> list[Event]:
     """A history: each operation takes its way to the lock, is carried out, and its answer takes its way back.
 
     Some answers are lost, some requests too. A client has one operation at a time.
@@ -104,20 +104,20 @@ def play(chance: random.Random, *, clients: int, operations: int, shared: bool, 
     history: list[Event] = []
     arrivals: list[tuple[float, str, _Client, Event]] = []
     for number in range(clients):
-        _send(arrivals, _Client(f"c{number}"), chance.uniform(0, 50), chance, shared=shared)
+        _send(arrivals, _Client(f"c{number}"), rng.uniform(0, 50), rng, shared=shared)
     while len(history) < operations:
         now_ms, _, client, event = heapq.heappop(arrivals)
         outcome: Outcome
-        outcome, code, answer = ("unknown", "", {}) if chance.random() < 0.05 else lock.run(event, int(now_ms))
-        if outcome != "unknown" and chance.random() < 0.05:
+        outcome, code, answer = ("unknown", "", {}) if rng.random() < 0.05 else lock.run(event, int(now_ms))
+        if outcome != "unknown" and rng.random() < 0.05:
             outcome, code, answer = "unknown", "", {}
-        completed_ms = now_ms + chance.choice((0.1, 1, 20, 200)) * chance.random()
+        completed_ms = now_ms + rng.choice((0.1, 1, 20, 200)) * rng.random()
         values = event.values | answer
         done = Event(client.name, event.operation, "r", event.invoked_ms, completed_ms, outcome, code, "n1", values)
         history.append(done)
         client.token = _held_after(client, done)
         client.unanswered = event if (event.operation, outcome) == ("acquire", "unknown") else None
-        _send(arrivals, client, completed_ms + chance.choice((1, 100, 500)) * chance.random(), chance, shared=shared)
+        _send(arrivals, client, completed_ms + rng.choice((1, 100, 500)) * rng.random(), rng, shared=shared)
     return history
 
 
@@ -131,23 +131,23 @@ def _send(
     arrivals: list[tuple[float, str, _Client, Event]],
     client: _Client,
     at_ms: float,
-    chance: random.Random,
+    rng: random.Random,
     *,
     shared: bool,
 ) -> None:
-    values: dict[str, object] = {"ttl_ms": chance.randint(50, 500)}
+    values: dict[str, object] = {"ttl_ms": rng.randint(50, 500)}
     operation = "acquire"
-    if client.unanswered and chance.random() < 0.8:
+    if client.unanswered and rng.random() < 0.8:
         values = {**client.unanswered.values, "asked_ms": client.unanswered.asked_ms}
-    elif client.token and chance.random() < 0.9:
-        operation = chance.choice(("renew", "release"))
+    elif client.token and rng.random() < 0.9:
+        operation = rng.choice(("renew", "release"))
         values["token"] = client.token
         if operation == "release":
             del values["ttl_ms"]
     else:
         client.requests += 1
         values["request_id"] = f"{client.name}-{client.requests}"
-        values["mode"] = chance.choice(("shared", "exclusive")) if shared else "exclusive"
+        values["mode"] = rng.choice(("shared", "exclusive")) if shared else "exclusive"
     event = Event(client.name, operation, "r", at_ms, at_ms, "unknown", values=values)
     # Two may arrive at one moment: names keep their order the same in every run, and a client is in there once.
-    heapq.heappush(arrivals, (at_ms + chance.choice((0.1, 1, 50)) * chance.random(), client.name, client, event))
+    heapq.heappush(arrivals, (at_ms + rng.choice((0.1, 1, 50)) * rng.random(), client.name, client, event))

@@ -18,7 +18,7 @@ from tests.chaos.checkers.payloads import LETTERS
 from tests.chaos.history import LEFT, Event, Outcome
 from tests.chaos.http_client import Leaves
 from tests.chaos.recorder import Client
-from tests.chaos.run_context import RunContext, a_node
+from tests.chaos.run_context import RunContext, random_node
 
 PLAIN, KEYED, RANKED = "t", "keyed", "ranked"
 TOPICS = (PLAIN, KEYED, RANKED)
@@ -32,23 +32,23 @@ DELAYS_MS = (0, 0, 0, 60, 150)
 KEYS = ("k0", "k1", "k2")
 MANY_DELIVERIES = 1_000
 """So that what lapses of many faults is not dead, and holds its key up."""
-SENDS_MOST = 3
+SENDS_MAX = 3
 """How often a publish or a consume is sent, with one request id, while its outcome is unknown."""
-LATER_MOST, LATER_S = 20, 0.05
+RETRIES_MAX, RETRY_S = 20, 0.05
 """How often, and how soon, what was refused for now is sent again."""
-DRAIN_MOST_S = 8.0
-TOLD = {name: name for name in ("id", "receipt", "attempt", "message", "messages")}
+DRAIN_IDLE_S = 8.0
+DELIVERY_FIELDS = {name: name for name in ("id", "receipt", "attempt", "message", "messages")}
 STATES = ("ready", "delayed", "inflight", "waiting", "dead")
 
 QueueClient = Callable[[RunContext, str], Coroutine[Any, Any, None]]
 
 
 @dataclass
-class Party:
+class QueueSession:
     """One client of one topic. It settles a delivery with the payload as `data`, by which it is known."""
 
     client: Client
-    chance: random.Random
+    rng: random.Random
     topic: str
     subscription: str = ""
     number: int = 0
@@ -67,15 +67,15 @@ class Party:
         return f"{self.client.name}{self.subscription}-{self.number}"
 
     async def ask(self, path: str, body: dict[str, Any], **note: Any) -> Event:
-        return await self.client.ask(a_node(self.chance), path, self.target, {**self.names, **body}, **note)
+        return await self.client.ask(random_node(self.rng), path, self.target, {**self.names, **body}, **note)
 
     async def send(self, path: str, body: dict[str, Any], keep: dict[str, str], **how: Any) -> Event:
         """With a request id, again and again until the outcome is known; the events but the last are recorded. `how`:
         see `Client.exchange`."""
         body = {**self.names, "request_id": f"{self.name()}-{path[-7:]}", **body}
         note: dict[str, Any] = {}
-        for left in reversed(range(SENDS_MOST)):
-            event = await self.client.exchange(a_node(self.chance), path, self.target, body, keep, **how, **note)
+        for left in reversed(range(SENDS_MAX)):
+            event = await self.client.exchange(random_node(self.rng), path, self.target, body, keep, **how, **note)
             if event.outcome != "unknown" or event.code == LEFT or not left:
                 break
             self._record(event, body)
@@ -91,10 +91,10 @@ class Party:
     async def take(self, *, leaves: Leaves | None = None, **body: Any) -> list[Event]:
         """The deliveries, each an event of its own. Returns a little later when it was refused for now."""
         body = {"consumer": self.client.name, "visibility_ms": VISIBILITY_MS, **body}
-        answer = await self.send("/queue/consume", body, TOLD, leaves=leaves)
+        answer = await self.send("/queue/consume", body, DELIVERY_FIELDS, leaves=leaves)
         events = self._record(answer, body)
         if answer.values.get("retry") == "later":
-            await asyncio.sleep(LATER_S)
+            await asyncio.sleep(RETRY_S)
         return [event for event in events if "id" in event.values]
 
     def _record(self, event: Event, body: dict[str, Any]) -> list[Event]:
@@ -114,7 +114,7 @@ class Party:
 
     async def settle(self, taken: Event) -> None:
         """Mostly an ack in time."""
-        chance, what = self.chance, self.chance.random()
+        rng, what = self.rng, self.rng.random()
         note = {"id": taken.values["id"], "data": taken.values["data"]}
         body = {"receipt": taken.values["receipt"]}
         if what < 0.03:
@@ -122,7 +122,7 @@ class Party:
         if what < 0.06:
             await asyncio.sleep(1.5 * VISIBILITY_MS / 1000)
         elif what < 0.16:
-            await self.ask("/queue/nack", {**body, "delay_ms": chance.choice(DELAYS_MS)}, **note)
+            await self.ask("/queue/nack", {**body, "delay_ms": rng.choice(DELAYS_MS)}, **note)
             return
         elif what < 0.19:
             await self.ask("/queue/bury", body, **note)
@@ -135,11 +135,11 @@ class Party:
     async def acknowledge(self, taken: Event) -> None:
         """Again while the refusal says that it may be accepted later."""
         note = {"id": taken.values["id"], "data": taken.values["data"]}
-        for _ in range(LATER_MOST):
+        for _ in range(RETRIES_MAX):
             event = await self.ask("/queue/ack", {"receipt": taken.values["receipt"]}, **note)
             if event.values.get("retry") != "later":
                 return
-            await asyncio.sleep(LATER_S)
+            await asyncio.sleep(RETRY_S)
 
     async def finish(self, taken: Event) -> None:
         """Acknowledge, and publish what came of it, in one group: again with its request id while its outcome is
@@ -152,11 +152,11 @@ class Party:
         )
         body = {"operations": [acked, {**published, **effect}], "request_id": effect["id"]}
         sent: list[Event] = []
-        while len(sent) < LATER_MOST:
-            sent.append(await self.client.exchange(a_node(self.chance), "/atomic", self.target, body))
+        while len(sent) < RETRIES_MAX:
+            sent.append(await self.client.exchange(random_node(self.rng), "/atomic", self.target, body))
             if sent[-1].outcome != "unknown" and sent[-1].values.get("retry") != "later":
                 break
-            await asyncio.sleep(LATER_S)
+            await asyncio.sleep(RETRY_S)
         last = sent[-1]
         # One that was not answered may come about as long as it is not known that a later one did.
         is_open = last.outcome != "ok" and any(event.outcome == "unknown" for event in sent)
@@ -174,80 +174,80 @@ def _flat(values: dict[str, Any]) -> dict[str, Any]:
 
 
 async def _plain(context: RunContext, name: str) -> None:
-    party = Party(*context.client(name), PLAIN)
+    session = QueueSession(*context.client(name), PLAIN)
     while context.running:
-        await party.publish([{}])
-        for taken in await party.take():
-            await party.settle(taken)
-        await context.pause(party.chance, 0.01, 0.04)
-    party.client.close()
+        await session.publish([{}])
+        for taken in await session.take():
+            await session.settle(taken)
+        await context.pause(session.rng, 0.01, 0.04)
+    session.client.close()
 
 
 async def _publisher_of_keys(context: RunContext, name: str) -> None:
-    party = Party(*context.client(name), KEYED)
-    await party.ask("/queue/settings", {"max_deliveries": MANY_DELIVERIES})
+    session = QueueSession(*context.client(name), KEYED)
+    await session.ask("/queue/settings", {"max_deliveries": MANY_DELIVERIES})
     while context.running:
-        chance = party.chance
-        count = chance.choice((1, 1, 3))
+        rng = session.rng
+        count = rng.choice((1, 1, 3))
         context.published.set()
-        await party.publish([{"key": chance.choice(KEYS)} for _ in range(count)])
-        await context.pause(chance, 0.02, 0.08)
-    party.client.close()
+        await session.publish([{"key": rng.choice(KEYS)} for _ in range(count)])
+        await context.pause(rng, 0.02, 0.08)
+    session.client.close()
 
 
-async def _parked(context: RunContext, name: str) -> None:
+async def _waiting_consumer(context: RunContext, name: str) -> None:
     """Waits for messages, and often goes away just when one comes."""
-    party = Party(*context.client(name), KEYED)
+    session = QueueSession(*context.client(name), KEYED)
     while context.running:
-        wait_ms = party.chance.choice((0, 200, 600))
-        leaves = partial(_next_publish, context, party.chance) if party.chance.random() < 0.5 else None
-        for taken in await party.take(max=party.chance.choice((1, 1, 3)), wait_ms=wait_ms, leaves=leaves):
-            await party.settle(taken)
+        wait_ms = session.rng.choice((0, 200, 600))
+        leaves = partial(_next_publish, context, session.rng) if session.rng.random() < 0.5 else None
+        for taken in await session.take(max=session.rng.choice((1, 1, 3)), wait_ms=wait_ms, leaves=leaves):
+            await session.settle(taken)
         if not wait_ms:
-            await context.pause(party.chance, 0.01, 0.04)
-    party.client.close()
+            await context.pause(session.rng, 0.01, 0.04)
+    session.client.close()
 
 
-async def _next_publish(context: RunContext, chance: random.Random) -> None:
+async def _next_publish(context: RunContext, rng: random.Random) -> None:
     """Until a message is on its way to those who wait."""
     context.published.clear()
     await context.published.wait()
-    await asyncio.sleep(chance.uniform(0, chance.choice((0.001, 0.001, 0.01))))
+    await asyncio.sleep(rng.uniform(0, rng.choice((0.001, 0.001, 0.01))))
 
 
 async def _ranked(context: RunContext, name: str) -> None:
     """Publishes by twos and takes by twos, so that there mostly is something to choose from."""
-    party = Party(*context.client(name), RANKED)
+    session = QueueSession(*context.client(name), RANKED)
     while context.running:
-        chance = party.chance
-        await party.publish(
-            [{"priority": chance.choice((0, 5, 9)), "delay_ms": chance.choice(DELAYS_MS)} for _ in range(2)]
+        rng = session.rng
+        await session.publish(
+            [{"priority": rng.choice((0, 5, 9)), "delay_ms": rng.choice(DELAYS_MS)} for _ in range(2)]
         )
         for _ in range(2):
-            for taken in await party.take():
-                await party.settle(taken)
-            await context.pause(chance, 0.01, 0.04)
-    party.client.close()
+            for taken in await session.take():
+                await session.settle(taken)
+            await context.pause(rng, 0.01, 0.04)
+    session.client.close()
 
 
 async def _publisher_to_all(context: RunContext, name: str) -> None:
-    party = Party(*context.client(name), FANNED)
-    while context.running and context.keeps_all:
-        chance = party.chance
-        await party.publish([{"delay_ms": chance.choice(DELAYS_MS)} for _ in range(chance.choice((1, 1, 2)))])
-        await context.pause(chance, 0.03, 0.08)
-    party.client.close()
+    session = QueueSession(*context.client(name), FANNED)
+    while context.running and context.lossless:
+        rng = session.rng
+        await session.publish([{"delay_ms": rng.choice(DELAYS_MS)} for _ in range(rng.choice((1, 1, 2)))])
+        await context.pause(rng, 0.03, 0.08)
+    session.client.close()
 
 
 async def _subscriber(context: RunContext, name: str, subscription: str, wait_ms: int) -> None:
-    party = Party(*context.client(name), FANNED, subscription)
-    while context.running and context.keeps_all:
+    session = QueueSession(*context.client(name), FANNED, subscription)
+    while context.running and context.lossless:
         waiting: dict[str, Any] = {"wait_ms": wait_ms} if wait_ms else {}
-        for taken in await party.take(max=party.chance.choice((1, 1, 3)), **waiting):
-            await party.settle(taken)
+        for taken in await session.take(max=session.rng.choice((1, 1, 3)), **waiting):
+            await session.settle(taken)
         if not wait_ms:
-            await context.pause(party.chance, 0.01, 0.04)
-    party.client.close()
+            await context.pause(session.rng, 0.01, 0.04)
+    session.client.close()
 
 
 async def _mail(context: RunContext, name: str) -> None:
@@ -259,60 +259,60 @@ async def _audit(context: RunContext, name: str) -> None:
 
 
 async def _publisher_of_work(context: RunContext, name: str) -> None:
-    party = Party(*context.client(name), WORK)
+    session = QueueSession(*context.client(name), WORK)
     while context.running:
-        await party.publish([{} for _ in range(party.chance.choice((1, 1, 2)))])
-        await context.pause(party.chance, 0.03, 0.1)
-    party.client.close()
+        await session.publish([{} for _ in range(session.rng.choice((1, 1, 2)))])
+        await context.pause(session.rng, 0.03, 0.1)
+    session.client.close()
 
 
 async def _worker(context: RunContext, name: str) -> None:
     """Now and then one is killed at its work, or is late."""
-    party = Party(*context.client(name), WORK)
+    session = QueueSession(*context.client(name), WORK)
     while context.running:
-        for taken in await party.take(max=party.chance.choice((1, 2))):
-            what = party.chance.random()
+        for taken in await session.take(max=session.rng.choice((1, 2))):
+            what = session.rng.random()
             if what < 0.08:
                 await asyncio.sleep(1.1 * VISIBILITY_MS / 1000)
             if what > 0.06:
-                await party.finish(taken)
-        await context.pause(party.chance, 0.01, 0.05)
-    party.client.close()
+                await session.finish(taken)
+        await context.pause(session.rng, 0.01, 0.05)
+    session.client.close()
 
 
 async def _slow_worker(context: RunContext, name: str) -> None:
     """Its work may outlast a restart of Redis."""
-    party = Party(*context.client(name), WORK)
+    session = QueueSession(*context.client(name), WORK)
     while context.running:
-        for taken in await party.take(visibility_ms=LONG_WORK_MS):
-            await asyncio.sleep(party.chance.uniform(0.2, 0.5) * LONG_WORK_MS / 1000)
-            await party.finish(taken)
-        await asyncio.sleep(party.chance.uniform(0.02, 0.1))
-    party.client.close()
+        for taken in await session.take(visibility_ms=LONG_WORK_MS):
+            await asyncio.sleep(session.rng.uniform(0.2, 0.5) * LONG_WORK_MS / 1000)
+            await session.finish(taken)
+        await asyncio.sleep(session.rng.uniform(0.02, 0.1))
+    session.client.close()
 
 
-async def _taker_of_effects(context: RunContext, name: str) -> None:
-    party = Party(*context.client(name), EFFECTS)
+async def _effects_consumer(context: RunContext, name: str) -> None:
+    session = QueueSession(*context.client(name), EFFECTS)
     while context.running:
-        for taken in await party.take(max=2):
-            await party.settle(taken)
-        await context.pause(party.chance, 0.02, 0.06)
-    party.client.close()
+        for taken in await session.take(max=2):
+            await session.settle(taken)
+        await context.pause(session.rng, 0.02, 0.06)
+    session.client.close()
 
 
-async def _clock(context: RunContext, name: str) -> None:
-    party = Party(*context.client(name), CLOCK)
-    while context.running and context.keeps_all:
-        for taken in await party.take(max=2, wait_ms=300):
-            await party.settle(taken)
-    party.client.close()
+async def _tick_consumer(context: RunContext, name: str) -> None:
+    session = QueueSession(*context.client(name), CLOCK)
+    while context.running and context.lossless:
+        for taken in await session.take(max=2, wait_ms=300):
+            await session.settle(taken)
+    session.client.close()
 
 
 async def prepare(context: RunContext) -> None:
     """Before anything fails and anybody publishes."""
-    if not context.keeps_all:
+    if not context.lossless:
         return
-    fanned, clock = Party(*context.client("prepare"), FANNED), Party(*context.client("prepare"), CLOCK)
+    fanned, clock = QueueSession(*context.client("prepare"), FANNED), QueueSession(*context.client("prepare"), CLOCK)
     made = [await fanned.ask("/queue/subscribe", {"subscription": name}) for name in SUBSCRIPTIONS]
     for number, name in enumerate(SCHEDULES):
         # One after the other, a quarter of a second apart.
@@ -325,18 +325,18 @@ async def prepare(context: RunContext) -> None:
     clock.client.close()
 
 
-SHARING: tuple[QueueClient, ...] = (_plain, _plain, _ranked, _ranked)
-LEAVING: tuple[QueueClient, ...] = (_publisher_of_keys, _parked, _parked)
-SUBSCRIBING: tuple[QueueClient, ...] = (_publisher_to_all, _mail, _audit, _clock)
-HAVING_EFFECTS: tuple[QueueClient, ...] = (_publisher_of_work, _worker, _slow_worker, _taker_of_effects)
-QUEUE_CLIENTS = (*SHARING, *LEAVING, *SUBSCRIBING, *HAVING_EFFECTS)
+PLAIN_AND_PRIORITY: tuple[QueueClient, ...] = (_plain, _plain, _ranked, _ranked)
+ORDERING_KEYS: tuple[QueueClient, ...] = (_publisher_of_keys, _waiting_consumer, _waiting_consumer)
+SUBSCRIPTIONS_AND_SCHEDULES: tuple[QueueClient, ...] = (_publisher_to_all, _mail, _audit, _tick_consumer)
+ATOMIC_GROUPS: tuple[QueueClient, ...] = (_publisher_of_work, _worker, _slow_worker, _effects_consumer)
+QUEUE_CLIENTS = (*PLAIN_AND_PRIORITY, *ORDERING_KEYS, *SUBSCRIPTIONS_AND_SCHEDULES, *ATOMIC_GROUPS)
 
 
 async def drain(context: RunContext) -> None:
     """Take what is left in the topics, also what has died, until nothing is."""
     queues = [(topic, "") for topic in (*TOPICS, WORK)]
-    if context.keeps_all:
-        await _stop_the_clock(Party(*context.client("stop-the-clock"), CLOCK))
+    if context.lossless:
+        await _remove_schedules(QueueSession(*context.client("stop-the-clock"), CLOCK))
         queues += [(CLOCK, ""), *((FANNED, subscription) for subscription in SUBSCRIPTIONS)]
     await drain_all(context, published(context, queues))
     await drain_all(context, published(context, [(EFFECTS, "")]))
@@ -353,34 +353,34 @@ async def drain_all(context: RunContext, queues: list[tuple[str, str]]) -> None:
     await asyncio.gather(*(_drain(_draining(context, topic, subscription)) for topic, subscription in queues))
 
 
-async def _stop_the_clock(party: Party) -> None:
+async def _remove_schedules(session: QueueSession) -> None:
     for name in SCHEDULES:
-        await party.send("/queue/unschedule", {"name": name}, {})
-    party.client.close()
+        await session.send("/queue/unschedule", {"name": name}, {})
+    session.client.close()
 
 
-def _draining(context: RunContext, topic: str, subscription: str) -> Party:
-    return Party(*context.client(f"drain-{topic}-{subscription}"), topic, subscription)
+def _draining(context: RunContext, topic: str, subscription: str) -> QueueSession:
+    return QueueSession(*context.client(f"drain-{topic}-{subscription}"), topic, subscription)
 
 
-async def _drain(party: Party) -> None:
-    """Until it is empty, or until nothing has come for DRAIN_MOST_S."""
+async def _drain(session: QueueSession) -> None:
+    """Until it is empty, or until nothing has come for DRAIN_IDLE_S."""
     loop = asyncio.get_running_loop()
-    ends_at = loop.time() + DRAIN_MOST_S
+    ends_at = loop.time() + DRAIN_IDLE_S
     while loop.time() < ends_at:
-        taken = await party.take(max=10, visibility_ms=LONG_WORK_MS)
-        ends_at = loop.time() + DRAIN_MOST_S if taken else ends_at
+        taken = await session.take(max=10, visibility_ms=LONG_WORK_MS)
+        ends_at = loop.time() + DRAIN_IDLE_S if taken else ends_at
         for one in taken:
-            if party.topic == WORK:
-                await party.finish(one)
+            if session.topic == WORK:
+                await session.finish(one)
             else:
-                await party.acknowledge(one)
+                await session.acknowledge(one)
         if taken:
             continue
-        await party.ask("/queue/redrive", {}, keep={"redriven": "redriven"})
-        of = f"?subscription={party.subscription}" if party.subscription else ""
-        state = await party.client.look(a_node(party.chance), f"/queue/{party.topic}{of}")
+        await session.ask("/queue/redrive", {}, keep={"redriven": "redriven"})
+        of = f"?subscription={session.subscription}" if session.subscription else ""
+        state = await session.client.look(random_node(session.rng), f"/queue/{session.topic}{of}")
         if state and not any(state[name] for name in STATES):
             break
         await asyncio.sleep(0.02)
-    party.client.close()
+    session.client.close()

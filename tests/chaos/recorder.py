@@ -12,7 +12,7 @@ from tests.chaos.http_client import Connection, Leaves, Left, NotSent, Reply
 
 Address = tuple[str, int]
 
-PATIENCE_S = 3.0
+TIMEOUT_MARGIN_S = 3.0
 """How much longer than its own waiting time a request may take before its client gives up."""
 
 NOTHING: Mapping[str, str] = MappingProxyType({})
@@ -35,7 +35,7 @@ class Recorder:
         self.history: list[Event] = []
         self._grown = asyncio.Event()
         self._awaited: Callable[[Request], bool] | None = None
-        self._came: Future[Request] = Future()
+        self._matched: Future[Request] = Future()
 
     def now_ms(self) -> float:
         return (self._clock_s() - self._origin_s) * 1000
@@ -60,14 +60,14 @@ class Recorder:
         """A client is about to send this."""
         if self._awaited is not None and self._awaited(request):
             self._awaited = None
-            self._came.set_result(request)
+            self._matched.set_result(request)
 
     def next_request(self, wanted: Callable[[Request], bool], most_s: float) -> Request | None:
         """Wait in another thread until a client sends such a request: None if none does in this time."""
-        self._came = Future()
+        self._matched = Future()
         self._awaited = wanted
         try:
-            return self._came.result(most_s)
+            return self._matched.result(most_s)
         except TimeoutError:
             self._awaited = None
             return None
@@ -120,14 +120,14 @@ class Client:
         """The same, for the caller to record. The client may go away when `leaves` returns, or the answer be lost on
         its way: then the outcome is unknown here, whatever it was."""
         recorder, operation = self.recorder, operation or path.rpartition("/")[2]
-        values = {name: value for name, value in body.items() if name in _ASKED} | note
+        values = {name: value for name, value in body.items() if name in _RECORDED_FIELDS} | note
         recorder.sends(Request(node, path, body))
         invoked_ms = recorder.now_ms()
         outcome: Outcome
         answer: dict[str, Any] = {}
         try:
-            patience_s = _waits_s(body) + PATIENCE_S
-            reply = await self._connections[node].post(path, body, patience_s, leaves=leaves)
+            timeout_s = _waits_s(body) + TIMEOUT_MARGIN_S
+            reply = await self._connections[node].post(path, body, timeout_s, leaves=leaves)
             outcome, code, answer = *classify(reply), reply.body
             if loses_answer:
                 outcome, code, answer = "unknown", LOST, {}
@@ -147,7 +147,7 @@ class Client:
     async def look(self, node: int, path: str) -> dict[str, Any]:
         """What a GET answers, which is no part of the history; empty if nothing came of it."""
         try:
-            reply = await self._connections[node].get(path, PATIENCE_S)
+            reply = await self._connections[node].get(path, TIMEOUT_MARGIN_S)
         except (NotSent, OSError, EOFError, TimeoutError):
             return {}
         return reply.body if reply.status == 200 else {}
@@ -157,8 +157,19 @@ class Client:
             connection.close()
 
 
-_ASKED = {"owner", "mode", "ttl_ms", "timeout", "token", "limit", "permits", "consistency", "value"}
-_ASKED |= {"id", "data", "key", "priority", "delay_ms", "receipt", "visibility_ms", "wait_ms", "max", "max_deliveries"}
+_RECORDED_FIELDS = {"owner", "mode", "ttl_ms", "timeout", "token", "limit", "permits", "consistency", "value"}
+_RECORDED_FIELDS |= {
+    "id",
+    "data",
+    "key",
+    "priority",
+    "delay_ms",
+    "receipt",
+    "visibility_ms",
+    "wait_ms",
+    "max",
+    "max_deliveries",
+}
 
 
 def _waits_s(body: dict[str, Any]) -> float:

@@ -16,7 +16,7 @@ class RunContext:
     recorder: Recorder
     nodes: list[Address]
     seed: int
-    keeps_all: bool
+    lossless: bool
     """Whether Redis keeps everything that it acknowledges, whatever fails in this run."""
     job_ms: int = 1000
     """Lease of those who do a long piece of work. Beyond what is announced, a quarantine may outlast the run."""
@@ -45,12 +45,12 @@ class RunContext:
             async with asyncio.timeout(most_s):
                 await self.over.wait()
 
-    async def pause(self, chance: random.Random, least_s: float, most_s: float) -> None:
-        await asyncio.sleep(self.pace * chance.uniform(least_s, most_s))
+    async def pause(self, rng: random.Random, least_s: float, most_s: float) -> None:
+        await asyncio.sleep(self.pace * rng.uniform(least_s, most_s))
 
     def client(self, name: str) -> tuple[Client, random.Random]:
         return Client(name, self.recorder, self.nodes), random.Random(f"{self.seed}-{name}")
 
 
-def a_node(chance: random.Random) -> int:
-    return chance.randrange(3)
+def random_node(rng: random.Random) -> int:
+    return rng.randrange(3)

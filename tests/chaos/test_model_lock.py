@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from tests.chaos.checkers import LOCKS
 from tests.chaos.history import History
-from tests.chaos.model_lock import Bug, play
+from tests.chaos.model_lock import Bug, run_workload
 
 SEEDS = 40
 """Histories tried until one shows a bug."""
@@ -20,9 +20,9 @@ def rules_broken(history: History) -> set[str]:
 
 
 @settings(max_examples=50, deadline=None)
-@given(chance=st.randoms(use_true_random=False), clients=st.integers(1, 7), shared=st.booleans())
-def test_a_right_lock_is_never_flagged(chance: random.Random, clients: int, shared: bool) -> None:
-    history = play(chance, clients=clients, operations=60, shared=shared)
+@given(rng=st.randoms(use_true_random=False), clients=st.integers(1, 7), shared=st.booleans())
+def test_a_right_lock_is_never_flagged(rng: random.Random, clients: int, shared: bool) -> None:
+    history = run_workload(rng, clients=clients, operations=60, shared=shared)
     assert rules_broken(history) == set()
 
 
@@ -40,7 +40,7 @@ SHOWN_BY: dict[Bug, str] = {
 @pytest.mark.parametrize("bug", SHOWN_BY)
 def test_a_wrong_lock_is_flagged(bug: Bug) -> None:
     for seed in range(SEEDS):
-        history = play(random.Random(seed), clients=5, operations=100, shared=bug == "lets readers in", bug=bug)
+        history = run_workload(random.Random(seed), clients=5, operations=100, shared=bug == "lets readers in", bug=bug)
         if SHOWN_BY[bug] in rules_broken(history):
             return
     pytest.fail(f"no history of {SEEDS} shows a lock that {bug}")

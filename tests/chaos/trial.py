@@ -14,7 +14,7 @@ from tests.chaos.history import Event, Violation, select
 from tests.chaos.nemeses import NEMESES, Nemesis
 from tests.chaos.recorder import Recorder
 from tests.chaos.run_context import RunContext
-from tests.chaos.workload import play
+from tests.chaos.workload import run_workload
 from tests.chaos.world import World, world
 
 WARM_S = (0.8, 1.2)
@@ -63,11 +63,11 @@ def run_trial(name: str, seed: int, folder: Path) -> Trial:
 
 async def _record(nemesis: Nemesis, seed: int, made: World) -> Trial:
     made.recorder = recorder = Recorder()
-    chance = random.Random(f"{seed}-{nemesis.name}")
-    leases_ms = nemesis.job_ms or chance.choice(JOBS_MS), nemesis.watchdog_ms
+    rng = random.Random(f"{seed}-{nemesis.name}")
+    leases_ms = nemesis.job_ms or rng.choice(JOBS_MS), nemesis.watchdog_ms
     context = RunContext(recorder, made.addresses, seed, not nemesis.loses, *leases_ms)
-    fault = asyncio.create_task(_strike(nemesis, made, recorder, chance))
-    await play(context, fault)
+    fault = asyncio.create_task(_strike(nemesis, made, recorder, rng))
+    await run_workload(context, fault)
     began_ms, ended_ms = await fault
     history = recorder.history
     return Trial(
@@ -82,11 +82,11 @@ async def _record(nemesis: Nemesis, seed: int, made: World) -> Trial:
     )
 
 
-async def _strike(nemesis: Nemesis, made: World, recorder: Recorder, chance: random.Random) -> tuple[float, float]:
+async def _strike(nemesis: Nemesis, made: World, recorder: Recorder, rng: random.Random) -> tuple[float, float]:
     """When the fault began, and when the time to recover from it was over."""
-    await _let_work(recorder, chance.uniform(*WARM_S), WARM_EVENTS)
+    await _let_work(recorder, rng.uniform(*WARM_S), WARM_EVENTS)
     began_ms = recorder.now_ms()
-    await asyncio.to_thread(nemesis.fault, made, chance)
+    await asyncio.to_thread(nemesis.fault, made, rng)
     recorder.fault(nemesis.name, began_ms, loses=nemesis.loses, clock_steps=nemesis.clock_steps)
     await _let_work(recorder, TAIL_S, TAIL_EVENTS)
     return began_ms, recorder.now_ms()

@@ -12,30 +12,32 @@ from tests.chaos import dead_letter_clients, queue_clients
 from tests.chaos.dead_letter_clients import DEAD_LETTER_CLIENTS
 from tests.chaos.lock_clients import LOCK_CLIENTS
 from tests.chaos.queue_clients import QUEUE_CLIENTS
-from tests.chaos.run_context import RunContext, a_node
+from tests.chaos.run_context import RunContext, random_node
 
-PlaysPart = Callable[[RunContext, str], Coroutine[Any, Any, None]]
+ClientFunction = Callable[[RunContext, str], Coroutine[Any, Any, None]]
 """One client; it ends when the context says so."""
 KEYS = ("k0", "k1", "k2")
 
 
-async def play(context: RunContext, until: asyncio.Future[Any], clients: Sequence[PlaysPart] | None = None) -> None:
+async def run_workload(
+    context: RunContext, until: asyncio.Future[Any], clients: Sequence[ClientFunction] | None = None
+) -> None:
     """Run all clients, or these, until a task is done, then drain the topics."""
     await asyncio.gather(queue_clients.prepare(context), dead_letter_clients.prepare(context))
     async with asyncio.TaskGroup() as group:
-        for number, part in enumerate(CLIENTS if clients is None else clients):
-            group.create_task(part(context, f"c{number}"))
+        for number, client_function in enumerate(CLIENTS if clients is None else clients):
+            group.create_task(client_function(context, f"c{number}"))
         await until
         context.over.set()
     await asyncio.gather(queue_clients.drain(context), dead_letter_clients.drain(context))
 
 
 async def _cache_client(context: RunContext, name: str) -> None:
-    client, chance = context.client(name)
+    client, rng = context.client(name)
     number = 0
     while context.running:
         number += 1
-        key, node, what = chance.choice(KEYS), a_node(chance), chance.random()
+        key, node, what = rng.choice(KEYS), random_node(rng), rng.random()
         if what < 0.2:
             body = {"key": key, "value": f"{name}-{number}"}
             await client.ask(node, "/cache/put", key, body, keep={"version": "version"})
@@ -45,9 +47,9 @@ async def _cache_client(context: RunContext, name: str) -> None:
             how = {"consistency": "strong"} if what > 0.9 else {}
             body = {"key": key, **how}
             await client.ask(node, "/cache/get", key, body, keep={"version": "version", "value": "value"})
-        await context.pause(chance, 0.005, 0.02)
+        await context.pause(rng, 0.005, 0.02)
     client.close()
 
 
-CACHE_CLIENTS: tuple[PlaysPart, ...] = (_cache_client, _cache_client)
+CACHE_CLIENTS: tuple[ClientFunction, ...] = (_cache_client, _cache_client)
 CLIENTS = (*LOCK_CLIENTS, *QUEUE_CLIENTS, *DEAD_LETTER_CLIENTS, *CACHE_CLIENTS)

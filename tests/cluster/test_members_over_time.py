@@ -7,7 +7,7 @@ from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 @on_virtual_time
 def test_a_host_is_not_replaced_before_the_new_one_has_joined(cluster: TimedCluster) -> None:
     leader, gone, _ = cluster.cast()
-    gone.node.crash(in_silence=True)
+    gone.node.crash(power_loss=True)
     cluster.pass_time(2)
     asked = {"url": gone.url, "in_place_of": gone.url}
     answer = leader.post("/cluster/promote-node", asked)
@@ -25,7 +25,7 @@ def test_a_host_is_not_replaced_before_the_new_one_has_joined(cluster: TimedClus
 def test_a_lost_voter_is_shown_while_another_node_waits_at_its_address(cluster: TimedCluster) -> None:
     leader, lost, _ = cluster.cast()
     disk = leader.get("/cluster").json["nodes"][lost.url]["disk"]
-    lost.node.crash(in_silence=True)
+    lost.node.crash(power_loss=True)
     cluster.pass_time(12)
     lost.node.move_to_new_host(leader.url)
     lost.node.restart()
@@ -53,7 +53,7 @@ def test_a_learner_that_is_silent_for_a_day_is_removed_and_costs_nothing(cluster
     assert leader.post("/cluster/demote-node", {"url": silent.url}).status == 200
     cluster.wait_until(lambda: _partitions(leader, silent), "duties")
     assert silent.post("/lock/acquire", {"resource": "a", "owner": "me", "ttl_ms": 60_000}).status == 200
-    silent.node.crash(in_silence=True)
+    silent.node.crash(power_loss=True)
     cluster.wait_until(lambda: not _partitions(leader, silent), "others to take over its duties")
 
     _be_silent(leader, silent, LEARNER_SILENT_S - 100)

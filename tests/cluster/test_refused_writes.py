@@ -8,7 +8,7 @@ from typing import Any, Protocol
 import pytest
 
 from tests.redis_servers import ask
-from tests.simulator.redis.server import ValkeyUnderClock
+from tests.simulator.redis.server import DeterministicValkey
 from tests.simulator.timed import TimedCluster, on_virtual_time
 from tests.support import Answer, NodeProcess, RedisServer, wait_until
 
@@ -40,11 +40,11 @@ def generation(node: Asked) -> int:
     return int(node.get("/raft/state").json["generation"])
 
 
-def take_right(right: str, redis: ValkeyUnderClock) -> None:
+def take_right(right: str, redis: DeterministicValkey) -> None:
     redis.command(f"ACL SETUSER default -{right}")
 
 
-REASONS: dict[str, tuple[str, Callable[[ValkeyUnderClock], None]]] = {
+REASONS: dict[str, tuple[str, Callable[[DeterministicValkey], None]]] = {
     "no replica": ("store_too_few_replicas", lambda redis: redis.refuse_writes("NOREPLICAS")),
     "no memory": ("store_out_of_memory", lambda redis: redis.refuse_writes("OOM")),
     "no disk": ("store_disk_failed", lambda redis: redis.refuse_writes("MISCONF")),

@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator
 import pytest
 
 from tests.lock.nodes import LockNode, Redis, nodes
-from tests.simulator.redis import sealed
+from tests.simulator.redis import determinism
 from tests.simulator.timed import shared_valkey
 from tests.virtual_time import VIRTUAL_TIME, Backend
 
@@ -17,8 +17,8 @@ def anyio_backend() -> Backend:
 
 @pytest.fixture
 async def redis(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Redis]:
-    if why_not := sealed.why_not():
-        pytest.skip(why_not)
+    if skip_reason := determinism.skip_reason():
+        pytest.skip(skip_reason)
     made = Redis(shared_valkey(), monkeypatch)
     nodes(made, "n1", "n2")
     yield made

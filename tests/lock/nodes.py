@@ -44,7 +44,7 @@ from service.store.bundle import shipped
 from service.store.incarnation import Incarnation
 from service.store.script_call import Script
 from service.store.scripts import Scripts
-from tests.simulator.redis.server import ValkeyUnderClock
+from tests.simulator.redis.server import DeterministicValkey
 from tests.unit.fenced_redis import Log
 
 _INSTALL = Script("fence.install")
@@ -126,7 +126,7 @@ def loading() -> None:
 class Redis:
     """One server. All nodes follow one log."""
 
-    def __init__(self, valkey: ValkeyUnderClock, monkeypatch: pytest.MonkeyPatch) -> None:
+    def __init__(self, valkey: DeterministicValkey, monkeypatch: pytest.MonkeyPatch) -> None:
         self.valkey = valkey
         valkey.reset(script.source.encode() for script in shipped().scripts.values())
         self.keys = Keys("simpul")

@@ -19,7 +19,7 @@ from tests.mutation.mutation import Mutation
 from tests.mutation.sources import NOUNS, SCRIPTS, SUITES, mutations_of
 from tests.mutation.worker import Measure, Measured
 from tests.mutation.workers import Workers, started
-from tests.simulator.redis import sealed
+from tests.simulator.redis import determinism
 
 
 class Judged(NamedTuple):
@@ -98,8 +98,8 @@ def _with_runs(judged: list[Judged], jobs: int, console: Console) -> Iterator[Ju
     """Simulated runs see some of what survived."""
     yield from (one for one in judged if not one.has_survived)
     survivors = [one.mutation for one in judged if one.has_survived]
-    if why_not := sealed.why_not():
-        console.print(f"no simulated runs: {why_not}")
+    if skip_reason := determinism.skip_reason():
+        console.print(f"no simulated runs: {skip_reason}")
         yield from (Judged(one, "") for one in survivors)
         return
     for mutation, seen_by in simulated.judge(survivors, jobs) if survivors else ():

@@ -14,17 +14,17 @@ from tests.mutation.live_python import LivePython, put_in
 from tests.mutation.mutation import Mutation
 from tests.mutation.reached import load, save
 from tests.mutation.worker import Measured, Suite
-from tests.simulator.breaks import search
+from tests.simulator.checkpoint import Checkpoint
 from tests.simulator.cluster import Cluster
-from tests.simulator.forked_start import Start
 from tests.simulator.forks import ForkFailed, in_fork
-from tests.simulator.life import live
+from tests.simulator.known_bugs import search
 from tests.simulator.plan import Spec
-from tests.simulator.sweep import OF_RUNS, SEEDS_A_START, limited_run, results
+from tests.simulator.run import simulate
+from tests.simulator.sweep import DEFAULT_SETUP, SEEDS_PER_CHECKPOINT, limited_run, results
 
 RUNS = Suite("runs", LivePython, (), ("tests/simulator", "tests/chaos"))
 SEEDS = 24
-assert SEEDS <= SEEDS_A_START
+assert SEEDS <= SEEDS_PER_CHECKPOINT
 SHOWN_MOST = 8
 """To each mutation, of the runs that reach its statement."""
 STARTS_SHOWN = 2
@@ -34,7 +34,7 @@ STARTS_SHOWN = 2
 def judge(mutations: Iterable[Mutation], jobs: int) -> Iterator[tuple[Mutation, str]]:
     """Each with what failed; empty if nothing did."""
     reached, left = _reached(jobs), []
-    for mutation, seen_by in results([*mutations], jobs, partial(_judge, reached), _one, OF_RUNS):
+    for mutation, seen_by in results([*mutations], jobs, partial(_judge, reached), _one, DEFAULT_SETUP):
         if seen_by:
             yield mutation, seen_by
         else:
@@ -52,16 +52,16 @@ def _reached(jobs: int) -> dict[str, Measured]:
     names = [f"{seed} 0" for seed in range(SEEDS)]
     measured = load(RUNS, names)
     if new := [name for name in names if name not in measured]:
-        measured |= results(new, jobs, _measure, _one, OF_RUNS)
+        measured |= results(new, jobs, _measure, _one, DEFAULT_SETUP)
         save(RUNS, measured)
     return {name: one for name, one in measured.items() if not one.failure}
 
 
 def _run(name: str, cluster: Cluster) -> str:
-    return live(cluster, Spec(int(name.partition(" ")[0]))).shows
+    return simulate(cluster, Spec(int(name.partition(" ")[0]))).failure
 
 
-def _measure(start: Start, name: str) -> tuple[str, Measured]:
+def _measure(checkpoint: Checkpoint, name: str) -> tuple[str, Measured]:
     def watched(cluster: Cluster) -> Measured:
         began_s = time.process_time()
         with LivePython(Path(), {}).watched() as reached:
@@ -69,12 +69,12 @@ def _measure(start: Start, name: str) -> tuple[str, Measured]:
         return Measured(failure, time.process_time() - began_s, reached)
 
     try:
-        return name, limited_run(start, name, watched)
+        return name, limited_run(checkpoint, name, watched)
     except ForkFailed as error:
         return name, Measured(str(error), 0.0, set())
 
 
-def _judge(reached: dict[str, Measured], start: Start, mutation: Mutation) -> tuple[Mutation, str]:
+def _judge(reached: dict[str, Measured], checkpoint: Checkpoint, mutation: Mutation) -> tuple[Mutation, str]:
     """With what failed."""
     reaching = [name for name, one in reached.items() if mutation.place in one.reached]
     shown = Random(mutation.name).sample(reaching, min(SHOWN_MOST, len(reaching)))
@@ -82,16 +82,16 @@ def _judge(reached: dict[str, Measured], start: Start, mutation: Mutation) -> tu
     def first_failure() -> str:
         put_in(mutation)
         for name in sorted(shown, key=lambda name: reached[name].cpu_s):
-            if failure := _failure(start, name):
+            if failure := _failure(checkpoint, name):
                 return f"{name}: {failure}"
         return ""
 
     return mutation, in_fork(first_failure) if shown else ""
 
 
-def _failure(start: Start, name: str) -> str:
+def _failure(checkpoint: Checkpoint, name: str) -> str:
     try:
-        return limited_run(start, name, partial(_run, name))
+        return limited_run(checkpoint, name, partial(_run, name))
     except ForkFailed as error:
         return str(error).strip().splitlines()[-1]
 

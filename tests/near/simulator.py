@@ -480,5 +480,5 @@ def live(seed: int, *, is_calm: bool = False) -> int:
     with ExitStack() as stack:
         for module in (near_cache, anti_entropy, filling):
             stack.enter_context(patch.object(module, "steady_s", clock))
-        stack.enter_context(patch.object(system_calls, "dice", random.Random(seed)))
+        stack.enter_context(patch.object(system_calls, "rng", random.Random(seed)))
         return asyncio.run(begin())

@@ -18,10 +18,10 @@ from typing import NamedTuple
 
 from rich.progress import track
 
-from tests.simulator.life import Life
 from tests.simulator.plan import Spec
-from tests.simulator.redis import sealed
-from tests.simulator.sweep import SEEDS_A_START, lives
+from tests.simulator.redis import determinism
+from tests.simulator.run import RunResult
+from tests.simulator.sweep import SEEDS_PER_CHECKPOINT, run_specs
 from tests.support import ROOT
 
 TABLE = Path(__file__).with_name("batches.csv")
@@ -40,14 +40,14 @@ class Batch(NamedTuple):
     requests: int
     failures: int
 
-    def with_life(self, life: Life) -> Batch:
+    def with_result(self, result: RunResult) -> Batch:
         """This batch and the run of the next seed."""
         return self._replace(
             last_seed=self.last_seed + 1,
             runs=self.runs + 1,
-            faults=self.faults + len(life.faults),
-            requests=self.requests + life.requests,
-            failures=self.failures + bool(life.shows),
+            faults=self.faults + len(result.faults),
+            requests=self.requests + result.requests,
+            failures=self.failures + bool(result.failure),
         )
 
 
@@ -63,40 +63,40 @@ def write(batches: Iterable[Batch], table: Path = TABLE) -> None:
         csv.writer(file, lineterminator="\n").writerows([Batch._fields, *batches])
 
 
-def following(revision: str, earlier: Sequence[Batch]) -> Batch:
+def next_batch(revision: str, earlier: Sequence[Batch]) -> Batch:
     """The next one, of which nothing has been run."""
     first = earlier[-1].last_seed + 1 if earlier else 0
     return Batch(revision, _PYTHON, first, first - 1, 0, 0, 0, 0)
 
 
-def grow(batch: Batch, ended: Iterable[Life]) -> Iterator[Batch]:
+def grow(batch: Batch, results: Iterable[RunResult]) -> Iterator[Batch]:
     """The batch after each run that extends it. Runs may end in any order, but a batch has no gaps."""
-    ahead: dict[int, Life] = {}
-    for life in ended:
-        ahead[life.spec.seed] = life
-        while batch.last_seed + 1 in ahead:
-            batch = batch.with_life(ahead.pop(batch.last_seed + 1))
+    out_of_order: dict[int, RunResult] = {}
+    for result in results:
+        out_of_order[result.spec.seed] = result
+        while batch.last_seed + 1 in out_of_order:
+            batch = batch.with_result(out_of_order.pop(batch.last_seed + 1))
             yield batch
 
 
-def _reported(ended: Iterable[Life]) -> Iterator[Life]:
-    for life in ended:
-        if life.shows:
-            print(f"{life.shows}: {life.spec.command}", flush=True)
-        yield life
+def _print_failures(results: Iterable[RunResult]) -> Iterator[RunResult]:
+    for result in results:
+        if result.failure:
+            print(f"{result.failure}: {result.spec.command}", flush=True)
+        yield result
 
 
 def _revision() -> str:
     """Raises SystemExit if nobody else could have these sources."""
     git = ["git", "-C", str(ROOT)]
     changed = [*git, "status", "--porcelain", "--", "service", "client", "lua", "tests/simulator", "tests/chaos"]
-    others = [line for line in _said(changed).splitlines() if not line.endswith(TABLE.name)]
+    others = [line for line in _output(changed).splitlines() if not line.endswith(TABLE.name)]
     if others:
         sys.exit("commit first, for a row names the revision that was run:\n" + "\n".join(others))
-    return _said([*git, "rev-parse", "--short=10", "HEAD"]).strip()
+    return _output([*git, "rev-parse", "--short=10", "HEAD"]).strip()
 
 
-def _said(command: Sequence[str]) -> str:
+def _output(command: Sequence[str]) -> str:
     return subprocess.run(command, check=True, capture_output=True, text=True).stdout
 
 
@@ -106,15 +106,17 @@ def main(arguments: Sequence[str]) -> int:
     parser.add_argument("--seeds", type=int, default=1_000, help="how many to run, rounded up to hundreds")
     parser.add_argument("--jobs", type=int, default=os.cpu_count() or 1, help="how many at a time")
     options = parser.parse_args(arguments)
-    if why_not := sealed.why_not():
-        print(why_not)
+    if skip_reason := determinism.skip_reason():
+        print(skip_reason)
         return 2
     earlier = read()
-    empty = following(_revision(), earlier)
-    count = ceil(options.seeds / SEEDS_A_START) * SEEDS_A_START
+    empty = next_batch(_revision(), earlier)
+    count = ceil(options.seeds / SEEDS_PER_CHECKPOINT) * SEEDS_PER_CHECKPOINT
     specs = [Spec(empty.first_seed + number) for number in range(count)]
-    for batch in track(grow(empty, _reported(lives(specs, options.jobs))), "runs", len(specs), refresh_per_second=1):
-        if batch.runs % SEEDS_A_START == 0:  # so an interrupted command loses only its last runs
+    for batch in track(
+        grow(empty, _print_failures(run_specs(specs, options.jobs))), "runs", len(specs), refresh_per_second=1
+    ):
+        if batch.runs % SEEDS_PER_CHECKPOINT == 0:  # so an interrupted command loses only its last runs
             write([*earlier, batch])
     batches = read()
     print(f"{batches[-1].runs:,} runs, {sum(one.runs for one in batches):,} in all; see {TABLE.relative_to(ROOT)}")

@@ -12,11 +12,11 @@ from rich.console import Console
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeRemainingColumn
 
 from tests.simulator.coverage import Coverage
-from tests.simulator.life import Life
 from tests.simulator.plan import Spec, plan
-from tests.simulator.redis import sealed
+from tests.simulator.redis import determinism
+from tests.simulator.run import RunResult
 from tests.simulator.shrink import shrink
-from tests.simulator.sweep import lives
+from tests.simulator.sweep import run_specs
 
 STORY_LINES = 80
 """The last ones, before the violation; --story prints them all."""
@@ -36,7 +36,9 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
     parser.add_argument(
         "--clients", type=_numbers, help="use only those with these numbers, separated by commas, or `none`"
     )
-    parser.add_argument("--luck", type=int, default=0, help="use other random delays for the same plan")
+    parser.add_argument(
+        "--timing-seed", "--luck", type=int, default=0, help="use other random delays for the same plan"
+    )
     parser.add_argument("--story", action="store_true", help="print everything that happened in the run of --seed")
     return parser.parse_args(arguments)
 
@@ -48,12 +50,12 @@ def _numbers(text: str) -> tuple[int, ...]:
 def main(arguments: Sequence[str]) -> int:
     """Exit status 1 if a promise was broken."""
     options, console = parse(arguments), Console(highlight=False, soft_wrap=True)
-    if why_not := sealed.why_not():
-        console.print(why_not)
+    if skip_reason := determinism.skip_reason():
+        console.print(skip_reason)
         return 2
     if options.seed is not None:
-        spec = Spec(options.seed, options.faults, options.clients, options.luck, wants_digest=True)
-        return _show(console, next(iter(lives([spec], 1))), STORY_LINES * 1_000 if options.story else STORY_LINES)
+        spec = Spec(options.seed, options.faults, options.clients, options.timing_seed, with_digest=True)
+        return _show(console, next(iter(run_specs([spec], 1))), STORY_LINES * 1_000 if options.story else STORY_LINES)
     return _sweep(console, options)
 
 
@@ -64,14 +66,14 @@ def _sweep(console: Console, options: argparse.Namespace) -> int:
     began_s, first = time.monotonic(), None
     with Progress(*columns, TimeRemainingColumn(), console=console) as progress:
         task = progress.add_task("runs", total=len(specs), rate="")
-        for done, life in enumerate(lives(specs, options.jobs), 1):
-            coverage.add(life)
-            requests += life.requests
-            faults.update(life.faults)
-            if life.shows:
-                failed[life.shows] += 1
-                first = first or life
-                progress.console.print(f"{life.shows}: {life.spec.command}")
+        for done, result in enumerate(run_specs(specs, options.jobs), 1):
+            coverage.add(result)
+            requests += result.requests
+            faults.update(result.faults)
+            if result.failure:
+                failed[result.failure] += 1
+                first = first or result
+                progress.console.print(f"{result.failure}: {result.spec.command}")
                 if not options.all:
                     break
             rate = 60 * done / (time.monotonic() - began_s)
@@ -90,27 +92,27 @@ def _sweep(console: Console, options: argparse.Namespace) -> int:
     return 1 if failed else 0
 
 
-def _explain(console: Console, failing: Life, jobs: int) -> int:
+def _explain(console: Console, failing: RunResult, jobs: int) -> int:
     """Say what broke, in the smallest run that breaks it."""
 
-    def run(specs: Iterable[Spec]) -> Iterable[Life]:
-        return lives(specs, jobs)
+    def run(specs: Iterable[Spec]) -> Iterable[RunResult]:
+        return run_specs(specs, jobs)
 
-    console.print(f"{failing.shows}; looking for a smaller run that shows it")
-    (smallest,) = run([shrink(failing, run).spec._replace(wants_digest=True)])
+    console.print(f"{failing.failure}; looking for a smaller run that shows it")
+    (smallest,) = run([shrink(failing, run).spec._replace(with_digest=True)])
     return _show(console, smallest, STORY_LINES)
 
 
-def _show(console: Console, life: Life, lines: int) -> int:
-    for strike in plan(life.spec).strikes:
-        console.print(f"fault {strike}", markup=False)
-    for line in life.story[-lines:]:
+def _show(console: Console, result: RunResult, lines: int) -> int:
+    for scheduled in plan(result.spec).schedule:
+        console.print(f"fault {scheduled}", markup=False)
+    for line in result.story[-lines:]:
         console.print(line, markup=False)
-    for found in (*life.violations[:3], *life.defects[:3]):
+    for found in (*result.violations[:3], *result.defects[:3]):
         console.print(str(found), markup=False)
-    outcome = f"BROKEN: {life.shows}" if life.shows else "every promise was kept"
-    console.print(f"{life.spec.command}: {life.requests} requests, trace {life.digest}, {outcome}", markup=False)
-    return 1 if life.shows else 0
+    outcome = f"BROKEN: {result.failure}" if result.failure else "every promise was kept"
+    console.print(f"{result.spec.command}: {result.requests} requests, trace {result.digest}, {outcome}", markup=False)
+    return 1 if result.failure else 0
 
 
 def run() -> None:

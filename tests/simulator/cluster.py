@@ -9,11 +9,11 @@ from collections.abc import Callable, Coroutine, Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from tests.simulator import surroundings
+from tests.simulator import fake_system
 from tests.simulator.machine import Machine
 from tests.simulator.network import Network
 from tests.simulator.node import Node, url_of
-from tests.simulator.redis.server import ValkeyUnderClock
+from tests.simulator.redis.server import DeterministicValkey
 from tests.simulator.redis_server import PORT as REDIS_PORT
 from tests.simulator.redis_server import RedisServer
 from tests.simulator.world import S, Stuck, World
@@ -23,7 +23,7 @@ NODES = 3
 
 
 class Cluster:
-    def __init__(self, seed: int | str, valkey: ValkeyUnderClock, **env: str) -> None:
+    def __init__(self, seed: int | str, valkey: DeterministicValkey, **env: str) -> None:
         self.world = World(seed)
         self.network = Network(self.world)
         self.folder = valkey.folder / "nodes"
@@ -58,12 +58,12 @@ class Cluster:
         leaders = [node for node in self.nodes if node.leads]
         return max(leaders, key=lambda node: node.context.member.runner.soft_state.term, default=None)
 
-    def tidy_up(self) -> None:
+    def clean_up(self) -> None:
         """End all of its processes, for one of ours that goes on. The coroutines of theirs are closed as if they had
         been cancelled, and what they say then is nobody's concern."""
         logging.disable()
         for machine in self.network.machines.values():
-            machine.tidy_up()
+            machine.clean_up()
         logging.disable(logging.NOTSET)
 
     def run_until(self, condition: Callable[[], Any], what: str, most_s: float = 30.0) -> None:
@@ -77,11 +77,11 @@ class Cluster:
         try:
             self.run_until(task.done, "the clients", most_s)
         except Stuck as stuck:
-            raise Stuck(f"{stuck}, who wait at {'; '.join(self.clients.loop.awaited())}") from None
+            raise Stuck(f"{stuck}, who wait at {'; '.join(self.clients.loop.waiting_at())}") from None
         return task.result()
 
 
-class _Notes(logging.Handler):
+class _TraceHandler(logging.Handler):
     """What nodes log goes into the trace."""
 
     def __init__(self, world: World) -> None:
@@ -93,26 +93,30 @@ class _Notes(logging.Handler):
         if record.exc_info:
             what += "\n" + "".join(traceback.format_exception(record.exc_info[1]))
         # The same in each clone.
-        self._world.note("log", surroundings.here(), what.replace(f"{ROOT}/", ""))
+        self._world.note("log", fake_system.current_machine(), what.replace(f"{ROOT}/", ""))
 
 
 @contextmanager
-def simulated_cluster(seed: int | str, valkey: ValkeyUnderClock, **env: str) -> Iterator[Cluster]:
+def simulated_cluster(seed: int | str, valkey: DeterministicValkey, **env: str) -> Iterator[Cluster]:
     """`valkey` runs already. The cluster leaves dead nodes: only for a process that ends by `forks.in_fork`,
     or that tidies up."""
     valkey.reset()
-    surroundings.make_what_all_share()
-    with surroundings.simulated():
+    fake_system.warm_caches()
+    with fake_system.simulated():
         cluster = Cluster(seed, valkey, **env)
-        notes, log, servers_log = _Notes(cluster.world), logging.getLogger("simpul"), logging.getLogger("uvicorn")
-        log.addHandler(notes)
+        handler, log, servers_log = (
+            _TraceHandler(cluster.world),
+            logging.getLogger("simpul"),
+            logging.getLogger("uvicorn"),
+        )
+        log.addHandler(handler)
         log.setLevel(logging.INFO)
-        servers_log.addHandler(notes)
+        servers_log.addHandler(handler)
         # When Python looks for garbage depends on what the process did before.
         gc.disable()
         try:
             yield cluster
         finally:
             gc.enable()
-            log.removeHandler(notes)
-            servers_log.removeHandler(notes)
+            log.removeHandler(handler)
+            servers_log.removeHandler(handler)

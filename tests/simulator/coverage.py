@@ -8,10 +8,10 @@ from rich.table import Table
 
 from service.store.bundle import shipped
 from tests.simulator.faults import FAULTS
-from tests.simulator.life import Life
 from tests.simulator.member_changes import MEMBER_CHANGES
+from tests.simulator.run import RunResult
 
-Moment = tuple[str, str]
+PointType = tuple[str, str]
 """Its kind and script, see moments.py."""
 
 LETTERS = dict(zip((fault.name for fault in (*FAULTS, *MEMBER_CHANGES)), ascii_letters, strict=False))
@@ -19,33 +19,33 @@ LETTERS = dict(zip((fault.name for fault in (*FAULTS, *MEMBER_CHANGES)), ascii_l
 
 class Coverage:
     def __init__(self) -> None:
-        self._passed: Counter[Moment] = Counter()
-        self._struck: Counter[tuple[Moment, str]] = Counter()
+        self._hits: Counter[PointType] = Counter()
+        self._triggered: Counter[tuple[PointType, str]] = Counter()
 
-    def add(self, life: Life) -> None:
-        self._passed.update(life.passed)
-        for fault, kind, script in life.struck:
-            self._struck[(kind, script), fault] += 1
+    def add(self, result: RunResult) -> None:
+        self._hits.update(result.hits)
+        for fault, kind, script in result.triggered:
+            self._triggered[(kind, script), fault] += 1
 
     @property
     def pairs(self) -> int:
         """Of a moment and a fault that have met."""
-        return len(self._struck)
+        return len(self._triggered)
 
     def table(self) -> Table:
         """A row for each moment: how often it was there, and how often each fault struck just then."""
         table = Table("moment", "passed", *LETTERS.values(), box=None, padding=(0, 1, 0, 0))
-        for moment in sorted(self._passed, key=lambda one: (one[1], one[0])):
-            times = (self._struck[moment, fault] for fault in LETTERS)
+        for point in sorted(self._hits, key=lambda one: (one[1], one[0])):
+            times = (self._triggered[point, fault] for fault in LETTERS)
             table.add_row(
-                " ".join(reversed(moment)).strip(), f"{self._passed[moment]:,}", *(str(one or ".") for one in times)
+                " ".join(reversed(point)).strip(), f"{self._hits[point]:,}", *(str(one or ".") for one in times)
             )
         return table
 
     def summary(self) -> Iterator[str]:
         """What the letters mean, and what no run reached."""
         yield ", ".join(f"{letter} {fault}" for fault, letter in LETTERS.items())
-        called = {script for _, script in self._passed}
+        called = {script for _, script in self._hits}
         yield f"never called: {', '.join(sorted(set(shipped().scripts) - called)) or 'no script'}"
-        cells = len(self._passed) * len(LETTERS)
+        cells = len(self._hits) * len(LETTERS)
         yield f"{self.pairs:,} of {cells:,} pairs of a moment and a fault have met"

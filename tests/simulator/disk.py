@@ -15,7 +15,7 @@ from service.raft.messages import Entry, EntryKind, HardState, NodeId, Snapshot
 from service.raft.state import Stored
 from service.raft.storage import Compact, Identity, Job, Loaded, Register, Save
 from service.runtime.histogram import LatencyHistogram
-from tests.simulator.moments import Moments
+from tests.simulator.injection_points import InjectionPoints
 from tests.simulator.world import MS, World
 
 if TYPE_CHECKING:
@@ -27,11 +27,11 @@ FLUSH_US = 300, 3 * MS
 class Disk:
     """Survives the processes that use it."""
 
-    def __init__(self, world: World, moments: Moments, name: str) -> None:
+    def __init__(self, world: World, injection_points: InjectionPoints, name: str) -> None:
         self.world = world
-        self.moments = moments
+        self.injection_points = injection_points
         self.name = name
-        self.dice = world.dice(f"disk of {name}")
+        self.rng = world.rng(f"disk of {name}")
         self.hung = False
         self.slow_us = 0
         self._identity: Identity | None = None
@@ -39,7 +39,7 @@ class Disk:
         self._snapshot: Snapshot | None = None
         self._entries: dict[int, Entry] = {}
         self._peers: dict[NodeId, str] = {}
-        self._under_way: list[Job] = []
+        self._in_flight: list[Job] = []
 
     def load(self, expected: Identity) -> Loaded:
         self._identity = self._identity or expected
@@ -48,24 +48,24 @@ class Disk:
 
     def begin(self, jobs: list[Job]) -> int:
         """How long it takes to write them."""
-        self._under_way = jobs
-        return self.dice.randrange(*FLUSH_US) + self.slow_us
+        self._in_flight = jobs
+        return self.rng.randrange(*FLUSH_US) + self.slow_us
 
     def written(self) -> None:
         if self.world.trace.is_complete:
-            self.world.note("disk", self.name, repr(self._under_way))
-        for job in self._under_way:
+            self.world.note("disk", self.name, repr(self._in_flight))
+        for job in self._in_flight:
             self._write(job)
-        self._under_way = []
+        self._in_flight = []
 
     def crash(self) -> None:
-        if self._under_way and self.dice.random() < 0.5:
+        if self._in_flight and self.rng.random() < 0.5:
             self.written()
-        self._under_way = []
+        self._in_flight = []
 
     def wipe(self) -> None:
         """An empty disk takes its place."""
-        self.__init__(self.world, self.moments, self.name)  # type: ignore[misc]
+        self.__init__(self.world, self.injection_points, self.name)  # type: ignore[misc]
 
     def _write(self, job: Job) -> None:
         if isinstance(job, Register):
@@ -131,9 +131,9 @@ class Writer:
         self._disk.written()
         self.flushes += 1
         decisions = [name for job, _ in batch if isinstance(job, Save) for name in _decisions(job)]
-        self._world.after(self._disk.moments.reached("write", self._disk.name, decisions), self._tell, batch)
+        self._world.after(self._disk.injection_points.reached("write", self._disk.name, decisions), self._notify, batch)
 
-    def _tell(self, batch: list[tuple[Job, Callable[[], None]]]) -> None:
+    def _notify(self, batch: list[tuple[Job, Callable[[], None]]]) -> None:
         self._loop.call_soon(self._done, batch)
         self._write()
 

@@ -15,16 +15,16 @@ class TimedStream(Heard):
     def __init__(self, cluster: TimedCluster, last_id: str) -> None:
         super().__init__(last_id)
         self._cluster = cluster
-        self._told: deque[Told] = deque()
+        self._events: deque[Told] = deque()
 
     def _take(self, deadline_s: float) -> Told:
-        self._cluster.wait_until(lambda: self._told, f"an event after {self.seen}", deadline_s)
-        return self._told.popleft()
+        self._cluster.wait_until(lambda: self._events, f"an event after {self.seen}", deadline_s)
+        return self._events.popleft()
 
     async def read(self, node: TimedNode, path: str) -> None:
         async for line in _lines(node, path, self.last_id):
-            if told := self._parser.event_of(line):
-                self._told.append(told)
+            if event := self._parser.event_of(line):
+                self._events.append(event)
 
 
 async def _lines(node: TimedNode, path: str, last_id: str) -> AsyncIterator[str]:

@@ -33,11 +33,11 @@ def in_fork(work: Callable[[], Result]) -> Result:
         _work(work, writing)
     os.close(writing)
     with os.fdopen(reading, "rb") as pipe:
-        said = pipe.read()
+        pickled = pipe.read()
     _, status = os.waitpid(child, 0)
-    if not said:
+    if not pickled:
         raise ForkFailed(f"it ended with status {status}")
-    is_done, result = pickle.loads(said)  # noqa: S301 - from a process of our own
+    is_done, result = pickle.loads(pickled)  # noqa: S301 - from a process of our own
     if not is_done:
         raise ForkFailed(result)
     return result  # type: ignore[no-any-return]
@@ -46,11 +46,11 @@ def in_fork(work: Callable[[], Result]) -> Result:
 def _work(work: Callable[[], object], writing: int) -> None:
     """Never returns."""
     try:
-        said = pickle.dumps((True, work()))
+        pickled = pickle.dumps((True, work()))
     except BaseException:
-        said = pickle.dumps((False, traceback.format_exc()))
+        pickled = pickle.dumps((False, traceback.format_exc()))
     try:
         with os.fdopen(writing, "wb") as pipe:
-            pipe.write(said)
+            pipe.write(pickled)
     finally:
         os._exit(0)

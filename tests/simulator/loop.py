@@ -15,7 +15,7 @@ from contextvars import Context, copy_context
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from tests.simulator import surroundings
+from tests.simulator import fake_system
 
 if TYPE_CHECKING:
     from tests.simulator.machine import Machine
@@ -81,7 +81,7 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
 
     def _run_turns(self) -> None:
         """Runs turns until something else happens in the world."""
-        surroundings.move_to(self.machine)
+        fake_system.switch_to(self.machine)
         self._is_in_turn = True
         _set_running_loop(self)
         try:
@@ -135,7 +135,7 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
             self._wake_ups_us.add(at_us)
             self.world.at(at_us, self._wake, at_us)
 
-    def plan(self) -> None:
+    def reschedule(self) -> None:
         """Plans the next turn after work was added, or after the machine's clocks have changed."""
         if not self._is_in_turn:
             self._wake_at(self._next_turn_us())
@@ -147,7 +147,7 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
         self._ready = deque()
         self._timers = []
 
-    def tidy_up(self) -> None:
+    def clean_up(self) -> None:
         """Close its tasks, once it is dead."""
         for task in self._tasks:
             task._log_destroy_pending = False  # type: ignore[attr-defined]
@@ -155,7 +155,7 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
             with suppress(BaseException):  # they wait for others when they are closed, which is not possible
                 coroutine.close()
 
-    def awaited(self) -> list[str]:
+    def waiting_at(self) -> list[str]:
         """Where its tasks wait."""
         frames = (frame for task in asyncio.all_tasks(self) for frame in task.get_stack(limit=1))
         return sorted(f"{frame.f_code.co_qualname}, line {frame.f_lineno}" for frame in frames)
@@ -170,7 +170,7 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
         if not self.is_dead:
             self._ready.append(handle)
             if not self._is_in_turn:
-                self.plan()
+                self.reschedule()
         return handle
 
     call_soon_threadsafe = call_soon
@@ -186,7 +186,7 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
             self._timer_count += 1
             heapq.heappush(self._timers, (when, self._timer_count, timer))
             if not self._is_in_turn:
-                self.plan()
+                self.reschedule()
         return timer
 
     def create_task(self, coro: Any, *, name: str | None = None, context: Context | None = None) -> asyncio.Task[Any]:
@@ -204,7 +204,7 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
             except Exception as error:
                 future.set_exception(error)
 
-        delay_us = self.machine.dice.randrange(1, THREAD_US_MAX)
+        delay_us = self.machine.rng.randrange(1, THREAD_US_MAX)
         self.world.after(delay_us, self.call_soon, work)
         return future
 
@@ -212,9 +212,9 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
         if self.is_dead:
             return
         error = context.get("exception")
-        said = f"{context.get('message')}: {error!r}"
-        self.machine.defects.append(said)
-        self.world.note("defect", self.machine.name, said)
+        message = f"{context.get('message')}: {error!r}"
+        self.machine.defects.append(message)
+        self.world.note("defect", self.machine.name, message)
 
     async def create_connection(self, protocol_factory: Any, host: Any = None, port: Any = None, **options: Any) -> Any:
         address = options["sock"].getpeername() if options.get("sock") else (host, port)

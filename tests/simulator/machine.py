@@ -20,10 +20,10 @@ class Machine:
         self.name = name
         self.role = role
         self.host = host
-        self.dice = world.dice(name)
-        self.clocks = Clocks(world, up_s=self.dice.uniform(1_000, 1_000_000))
-        self.disk = Disk(world, network.moments, name)
-        self.turn_us = self.dice.randrange(5, 60)
+        self.rng = world.rng(name)
+        self.clocks = Clocks(world, up_s=self.rng.uniform(1_000, 1_000_000))
+        self.disk = Disk(world, network.injection_points, name)
+        self.turn_us = self.rng.randrange(5, 60)
         """How long a turn of its event loop takes."""
         self.is_on = True
         self.loop = Loop(self)
@@ -36,23 +36,23 @@ class Machine:
         """Have its process do this."""
         return self.loop.create_task(work, name=name)
 
-    def end_process(self, *, in_silence: bool = False) -> None:
-        """It never runs again. `in_silence`: the machine loses its power, so that nobody is told."""
+    def end_process(self, *, power_loss: bool = False) -> None:
+        """It never runs again. `power_loss`: the machine loses its power, so that nobody is told."""
         self.loop.kill()
-        self.network.process_ended(self.loop, in_silence=in_silence)
+        self.network.process_ended(self.loop, power_loss=power_loss)
         self.disk.crash()
-        self.is_on = not in_silence
+        self.is_on = not power_loss
         self._dead.append(self.loop)
 
     def begin_process(self) -> None:
         self.is_on = True
         self.loop = Loop(self)
 
-    def tidy_up(self) -> None:
+    def clean_up(self) -> None:
         """Nothing is left of any of its processes."""
         self.end_process()
         for loop in self._dead:
-            loop.tidy_up()
+            loop.clean_up()
 
     @property
     def has_ended_processes(self) -> bool:
@@ -66,7 +66,7 @@ class Machine:
         """`slept_s`: the whole machine was suspended for so long."""
         self.clocks.asleep_s += slept_s
         self.loop.is_paused = False
-        self.loop.plan()
+        self.loop.reschedule()
 
     def stopped_by_defect(self) -> None:
         """A task ended that a node cannot live without."""

@@ -9,17 +9,17 @@ from typing import Any, cast
 from service import config
 from service.assembly import NodeContext, assemble
 from service.node import Server
-from tests.simulator import surroundings
+from tests.simulator import fake_system
 from tests.simulator.disk import opener
 from tests.simulator.loop import Loop
 from tests.simulator.machine import Machine
-from tests.simulator.network import Socket
+from tests.simulator.transport import Socket
 from tests.simulator.world import S
 
 PORT = 8010
 """Owners of partitions are chosen by a hash of their URLs. With this port, each of the three nodes owns a partition."""
 SECRET = "the secret of simulated nodes"
-STARTS_AGAIN_US = 1 * S
+RESTART_DELAY_US = 1 * S
 
 
 def url_of(machine: Machine) -> str:
@@ -68,9 +68,9 @@ class Node:
     def start(self) -> None:
         machine = self.machine
         self._server = None
-        surroundings.move_to(machine)
+        fake_system.switch_to(machine)
         self.context = assemble(self._config, opener(machine.disk, machine.loop))
-        self.context.member.end_process = self._ends_itself
+        self.context.member.end_process = self._crash_and_restart
         machine.start(self._serve(Socket(0, self._config.peer_socket)), "node")
 
     async def _serve(self, for_peers: Any) -> None:
@@ -86,23 +86,23 @@ class Node:
             self.machine.world.note("fault", self.name, "has stopped")
             self.machine.end_process()
 
-    def _ends_itself(self) -> None:
+    def _crash_and_restart(self) -> None:
         """For it can no longer take part. Whoever runs nodes starts them again."""
         self.crash()
-        self.machine.world.after(STARTS_AGAIN_US, self.restart)
+        self.machine.world.after(RESTART_DELAY_US, self.restart)
 
     def stop(self) -> None:
         """As SIGTERM."""
         if self._server is None:
             self.crash()
             return
-        surroundings.move_to(self.machine)
+        fake_system.switch_to(self.machine)
         self._server.handle_exit(signal.SIGTERM, None)
 
-    def crash(self, *, in_silence: bool = False) -> None:
-        """As SIGKILL; `in_silence` as a power cut."""
-        self.machine.world.note("fault", self.name, "crashes" + " without a word" * in_silence)
-        self.machine.end_process(in_silence=in_silence)
+    def crash(self, *, power_loss: bool = False) -> None:
+        """As SIGKILL; `power_loss` as a power cut."""
+        self.machine.world.note("fault", self.name, "crashes" + " without a word" * power_loss)
+        self.machine.end_process(power_loss=power_loss)
 
     def move_to_new_host(self, join: str) -> None:
         """At the same address and with nothing on its disk. There it joins the cluster of the node at `join`."""

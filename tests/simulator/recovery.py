@@ -9,17 +9,17 @@ from tests.chaos.history import Event
 from tests.chaos.recorder import Client
 from tests.chaos.run_context import RunContext
 from tests.chaos.world import SETTINGS
-from tests.simulator.clients.watchers import ASKS, PAGES, says_fine
+from tests.simulator.clients.status_probes import PROBE_REQUESTS, STATUS_PAGES, healthy_pages
 from tests.simulator.cluster import Cluster
 
-SERVES_AGAIN_S = 8.0
+RECOVERY_S_MAX = 8.0
 """After the last fault. The longest wait is for the leases of a node that was silent when Redis lost its data: one
 second of delegation, one of lease and one for an election in these runs."""
-FORGOTTEN_S = 6.0
+CLEANUP_S = 6.0
 """After the last request: leases have ended, and what could not be withdrawn at once has been."""
 ANNOUNCED_MS = int(SETTINGS["SIMPUL_LEASE_COVER_MS"])
 _PAUSE_S = 0.2
-_LOOKS_EVERY_S = 0.25
+_POLL_S = 0.25
 _TTL_MS = 200
 
 _CALLS: tuple[tuple[str, dict[str, Any]], ...] = (
@@ -30,30 +30,30 @@ _CALLS: tuple[tuple[str, dict[str, Any]], ...] = (
 )
 _HELD = ("lock:", "readers:", "reader_holds:")
 """Beginnings of the names of keys that are there only while somebody holds a lock."""
-_IN_LINE = ("waiters:", "waiter_info:", "takers:")
+_WAITING = ("waiters:", "waiter_info:", "takers:")
 """The same of those that wait."""
 
 
-async def serves_again(stage: RunContext) -> None:
+async def probe_recovery(context: RunContext) -> None:
     """Ask every node for everything until it is done. The judge looks at how long that took."""
-    began_ms = stage.recorder.now_ms()
-    client, _ = stage.client("alive")
-    for node in range(len(stage.nodes)):
+    began_ms = context.recorder.now_ms()
+    client, _ = context.client("alive")
+    for node in range(len(context.nodes)):
         # The leases of a silent node may have been longer than those of this run by what is announced at a time.
-        for path, body in _CALLS[stage.job_ms > ANNOUNCED_MS :]:
+        for path, body in _CALLS[context.job_ms > ANNOUNCED_MS :]:
             event = await _until_done(client, node, path, body)
-            stage.recorder.instant("alive", "serves", f"n{node + 1} {path}", event.outcome, since_ms=began_ms)
-        await _until_fine(client, node, began_ms, has_locks=stage.job_ms <= ANNOUNCED_MS)
+            context.recorder.instant("alive", "serves", f"n{node + 1} {path}", event.outcome, since_ms=began_ms)
+        await _until_healthy(client, node, began_ms, has_locks=context.job_ms <= ANNOUNCED_MS)
     client.close()
 
 
-async def _until_fine(client: Client, node: int, since_ms: float, *, has_locks: bool) -> None:
+async def _until_healthy(client: Client, node: int, since_ms: float, *, has_locks: bool) -> None:
     """Until the node says itself that it serves again."""
-    ends_ms = client.recorder.now_ms() + 2_000 * SERVES_AGAIN_S
-    left = {kind for kind in ASKS if has_locks or kind != "locks"}
+    ends_ms = client.recorder.now_ms() + 2_000 * RECOVERY_S_MAX
+    left = {kind for kind in PROBE_REQUESTS if has_locks or kind != "locks"}
     while client.recorder.now_ms() < ends_ms:
-        fine = await says_fine(client, node)
-        left = {kind for kind in left if len(fine[kind]) < PAGES}
+        healthy = await healthy_pages(client, node)
+        left = {kind for kind in left if len(healthy[kind]) < STATUS_PAGES}
         if not left:
             break
         await asyncio.sleep(_PAUSE_S)
@@ -61,7 +61,7 @@ async def _until_fine(client: Client, node: int, since_ms: float, *, has_locks: 
 
 
 async def _until_done(client: Client, node: int, path: str, body: dict[str, Any]) -> Event:
-    ends_ms = client.recorder.now_ms() + 2_000 * SERVES_AGAIN_S
+    ends_ms = client.recorder.now_ms() + 2_000 * RECOVERY_S_MAX
     for number in count():
         # A name of its own, for an answer may have been lost.
         own = {**body, "resource": f"alive-{node}-{number}"} if "resource" in body else body
@@ -72,16 +72,16 @@ async def _until_done(client: Client, node: int, path: str, body: dict[str, Any]
     raise AssertionError
 
 
-async def left_behind(cluster: Cluster, *, keeps_all: bool, lease_ms: int) -> list[str]:
-    """What is still there though nobody has asked for anything since FORGOTTEN_S. `lease_ms`: the longest lease."""
-    for _ in range(int(FORGOTTEN_S / _LOOKS_EVERY_S)):
-        if not _left(cluster, keeps_all, lease_ms):
+async def find_leaks(cluster: Cluster, *, lossless: bool, lease_ms: int) -> list[str]:
+    """What is still there though nobody has asked for anything since CLEANUP_S. `lease_ms`: the longest lease."""
+    for _ in range(int(CLEANUP_S / _POLL_S)):
+        if not _leaks(cluster, lossless, lease_ms):
             break
-        await asyncio.sleep(_LOOKS_EVERY_S)
-    return _left(cluster, keeps_all, lease_ms)
+        await asyncio.sleep(_POLL_S)
+    return _leaks(cluster, lossless, lease_ms)
 
 
-def _left(cluster: Cluster, keeps_all: bool, lease_ms: int) -> list[str]:
+def _leaks(cluster: Cluster, lossless: bool, lease_ms: int) -> list[str]:
     """Places of a node that ended, and what a loss of data brought back, stay in Redis until they expire."""
     found = []
     for node in cluster.nodes:
@@ -94,21 +94,21 @@ def _left(cluster: Cluster, keeps_all: bool, lease_ms: int) -> list[str]:
             "waits for values": context.caches.filler.parked,
         }
         found += [f"{node.name} still has {number} {what}" for what, number in counted.items() if number]
-    return found + [f"Redis still has {name.decode()}" for name in _kept(cluster, keeps_all, lease_ms)]
+    return found + [f"Redis still has {name.decode()}" for name in _leaked_keys(cluster, lossless, lease_ms)]
 
 
-def _kept(cluster: Cluster, keeps_all: bool, lease_ms: int) -> Iterator[bytes]:
+def _leaked_keys(cluster: Cluster, lossless: bool, lease_ms: int) -> Iterator[bytes]:
     valkey = cluster.redis.valkey
     has_ended_nodes = any(node.machine.has_ended_processes for node in cluster.nodes)
     contexts = [node.context for node in cluster.nodes]
-    living = [session for one in contexts for session in (one.waiting.session, one.waiting_consumers.session)]
+    live_sessions = [session for one in contexts for session in (one.waiting.session, one.waiting_consumers.session)]
     for name in valkey.names():
         kind = _kind(name.decode())
         if kind.startswith(_HELD):
-            may_stay = lease_ms > 1_000 * FORGOTTEN_S or has_ended_nodes or not keeps_all
-        elif kind.startswith(_IN_LINE):
+            may_stay = lease_ms > 1_000 * CLEANUP_S or has_ended_nodes or not lossless
+        elif kind.startswith(_WAITING):
             places = valkey.members(name)
-            may_stay = not keeps_all or not any(place.startswith(one) for place in places for one in living)
+            may_stay = not lossless or not any(place.startswith(one) for place in places for one in live_sessions)
         else:
             continue
         if not (may_stay and valkey.expires(name)):

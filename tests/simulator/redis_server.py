@@ -7,9 +7,11 @@ from functools import cache
 
 from service.store.bundle import shipped
 from tests.simulator.machine import Machine
-from tests.simulator.network import Network, Pipe, Segment, Transport
+from tests.simulator.network import Network
+from tests.simulator.pipe import Pipe, Segment
 from tests.simulator.redis.connection import read_commands
-from tests.simulator.redis.server import ValkeyUnderClock
+from tests.simulator.redis.server import DeterministicValkey
+from tests.simulator.transport import Transport
 from tests.simulator.world import World
 
 PORT = 6379
@@ -18,34 +20,34 @@ PORT = 6379
 class RedisServer:
     """One server with its address. `valkey` is its process."""
 
-    def __init__(self, world: World, network: Network, valkey: ValkeyUnderClock, number: int = 1) -> None:
+    def __init__(self, world: World, network: Network, valkey: DeterministicValkey, number: int = 1) -> None:
         self.machine = Machine(world, network, f"redis{number}", f"10.0.1.{number}", "redis")
         self._number = number
         self.url = f"redis://{self.machine.host}:{PORT}/0"
         self.valkey = valkey
-        self.sessions: dict[int, Session] = {}
+        self.sessions: dict[int, ServerConnection] = {}
         self._network = network
-        self._followed: RedisServer | None = None
+        self._old_primary: RedisServer | None = None
         """The primary whose replica it was. The next replica takes its process."""
         network.listeners[(self.machine.host, PORT)] = self
 
-    def accept(self, dialer: Transport) -> None:
-        session = self.sessions[dialer.number] = Session(self, dialer.number)
-        self._network.join(dialer, session)
-        session.there, session.back = dialer.out, dialer.back
+    def accept(self, client: Transport) -> None:
+        session = self.sessions[client.number] = ServerConnection(self, client.number)
+        self._network.join(client, session)
+        session.incoming, session.back = client.out, client.back
         # Redis would wait for the second half of a command and then do as it does here.
-        dialer.out.splits = False
-        dialer.out.scripts_in = _scripts_in
+        client.out.splits = False
+        client.out.scripts_in = _scripts_in
         self._set_time()
         self.valkey.open_connection(session.number)
 
     def _set_time(self) -> None:
         self.valkey.set_time_ms(int(self.machine.clocks.wall_s * 1000))
 
-    def exchange(self, session: Session, data: bytes) -> None:
+    def exchange(self, session: ServerConnection, data: bytes) -> None:
         scripts = _scripts_in(data)
         if not read_commands(data).names.isdisjoint((b"SUBSCRIBE", b"UNSUBSCRIBE")):
-            session.subscribing += data
+            session.subscribe_commands += data
         self._set_time()
         for to, received in self.valkey.exchange(session.number, data):
             answered = scripts if to == session.number else ("publication",)
@@ -59,18 +61,18 @@ class RedisServer:
         """A server beside this one that was its replica until now, and takes writes."""
         spare, self.valkey.spare = self.valkey.spare, None
         assert spare is not None
-        if self._followed is not None:
-            self._followed.sessions.clear()
+        if self._old_primary is not None:
+            self._old_primary.sessions.clear()
         spare.reset()
         spare.identity = self.valkey.identity
         promoted = RedisServer(self.machine.world, self._network, spare, self._number + 1)
-        promoted._followed = self
+        promoted._old_primary = self
         promoted._set_time()
         spare.fail_over(self.valkey.copy())
         spare.spare = self.valkey
         return promoted
 
-    def put_back(self, data: bytes) -> None:
+    def restore(self, data: bytes) -> None:
         """Have this data, and the scripts and connections that this object knows of, after another run used Valkey."""
         valkey = self.valkey
         valkey.reset([*valkey.scripts.sources.values()])
@@ -78,8 +80,8 @@ class RedisServer:
         valkey.go_back(data)
         for number, session in self.sessions.items():
             valkey.open_connection(number)
-            if session.subscribing:
-                valkey.exchange(number, session.subscribing)
+            if session.subscribe_commands:
+                valkey.exchange(number, session.subscribe_commands)
 
 
 class SharedAddress:
@@ -88,20 +90,20 @@ class SharedAddress:
     def __init__(self, server: RedisServer, other: RedisServer, names: Collection[str]) -> None:
         self._server, self._other, self._names = server, other, names
 
-    def accept(self, dialer: Transport) -> None:
-        server = self._other if dialer.machine.name in self._names else self._server
-        server.accept(dialer)
+    def accept(self, client: Transport) -> None:
+        server = self._other if client.machine.name in self._names else self._server
+        server.accept(client)
 
 
-class Session:
+class ServerConnection:
     """A connection on the side of Redis."""
 
     def __init__(self, server: RedisServer, number: int) -> None:
         self.machine = server.machine
         self.number = number
-        self.there: Pipe
+        self.incoming: Pipe
         self.back: Pipe
-        self.subscribing = b""
+        self.subscribe_commands = b""
         """What it sent to hear channels."""
         self._server = server
 
@@ -109,7 +111,7 @@ class Session:
         if self.number not in self._server.sessions:
             return
         if segment.data:
-            self.there.was_read(len(segment.data))
+            self.incoming.was_read(len(segment.data))
             self._server.exchange(self, segment.data)
         if segment.end:
             self._server.close(self.number)

@@ -2,39 +2,39 @@
 
 from collections.abc import Callable, Iterable, Iterator
 
-from tests.simulator.life import Life
 from tests.simulator.plan import Spec, plan
+from tests.simulator.run import RunResult
 
-Lives = Callable[[Iterable[Spec]], Iterable[Life]]
+RunSpecs = Callable[[Iterable[Spec]], Iterable[RunResult]]
 """What becomes of runs, in any order."""
 
-LUCKS = 6
+TIMING_SEEDS = 6
 """With other delays a smaller run may fail that did not with these."""
 
 
-def shrink(failing: Life, lives: Lives) -> Life:
+def shrink(failing: RunResult, run_specs: RunSpecs) -> RunResult:
     """The smallest run found that breaks the same rule."""
-    best = _named(failing)
-    while (smaller := _smaller(best, lives)) is not None:
+    best = _with_explicit_lists(failing)
+    while (smaller := _smaller(best, run_specs)) is not None:
         best = smaller
     return best
 
 
-def _named(life: Life) -> Life:
+def _with_explicit_lists(result: RunResult) -> RunResult:
     """The same, with all that it has of faults and clients by number."""
-    spec, planned = life.spec, plan(life.spec)
-    faults = tuple(strike.number for strike in planned.strikes)
+    spec, planned = result.spec, plan(result.spec)
+    faults = tuple(scheduled.number for scheduled in planned.schedule)
     clients = spec.clients if spec.clients is not None else tuple(range(len(planned.clients)))
-    return life._replace(spec=spec._replace(faults=faults, clients=clients))
+    return result._replace(spec=spec._replace(faults=faults, clients=clients))
 
 
-def _smaller(best: Life, lives: Lives) -> Life | None:
+def _smaller(best: RunResult, run_specs: RunSpecs) -> RunResult | None:
     """The first that still fails of those without much, then of those without one."""
     for candidates in (_without_half(best.spec), _without_one(best.spec)):
-        specs = [spec._replace(luck=luck) for luck in range(LUCKS) for spec in candidates]
-        for life in lives(specs):
-            if life.shows == best.shows:
-                return life
+        specs = [spec._replace(timing_seed=timing_seed) for timing_seed in range(TIMING_SEEDS) for spec in candidates]
+        for result in run_specs(specs):
+            if result.failure == best.failure:
+                return result
     return None
 
 

@@ -6,10 +6,10 @@ from tests.chaos.history import NEMESIS, Event, Violation
 from tests.simulator.trace import Trace
 from tests.simulator.world import S
 
-TOLD = ("fault", "log", "defect")
+SHOWN_KINDS = ("fault", "log", "defect")
 
 
-def tell(
+def format_story(
     trace: Trace, history: Sequence[Event], violations: Sequence[Violation], client_rate: float
 ) -> tuple[str, ...]:
     """One line an event, in the order in which they were over, by the clock of the clients."""
@@ -17,18 +17,18 @@ def tell(
     lines = [
         ((one.at_us / S - began_s) * client_rate, f"{one.who}: {one.what!s}")
         for one in trace.events
-        if one.kind in TOLD
+        if one.kind in SHOWN_KINDS
     ]
     shown = violations[0].events if violations else ()
     targets, clients = {event.target for event in shown}, {event.client for event in shown}
     for event in history:
         if event in shown or (event.operation != NEMESIS and event.target in targets and event.client in clients):
-            lines.append((event.completed_ms / 1000, _about(event) + "   <--" * (event in shown)))
+            lines.append((event.completed_ms / 1000, _describe(event) + "   <--" * (event in shown)))
     return tuple(f"{at_s:8.3f} s  {what}" for at_s, what in sorted(lines))
 
 
-def _about(event: Event) -> str:
-    told = " ".join(f"{name}={value}" for name, value in event.values.items())
+def _describe(event: Event) -> str:
+    values = " ".join(f"{name}={value}" for name, value in event.values.items())
     through = f" through {event.node}" if event.node else ""
     asked = f", asked at {event.invoked_ms / 1000:.3f} s"
-    return f"{event.client}: {event.operation} {event.target}{through}{asked}: {event.outcome} {event.code} {told}"
+    return f"{event.client}: {event.operation} {event.target}{through}{asked}: {event.outcome} {event.code} {values}"

@@ -3,9 +3,9 @@
 from itertools import pairwise
 from pathlib import Path
 
-from tests.simulator.batches import Batch, following, grow, read, write
-from tests.simulator.life import Life
+from tests.simulator.batches import Batch, grow, next_batch, read, write
 from tests.simulator.plan import Spec
+from tests.simulator.run import RunResult
 
 
 def test_each_seed_stands_in_the_table_once() -> None:
@@ -16,10 +16,10 @@ def test_each_seed_stands_in_the_table_once() -> None:
 
 def test_a_batch_begins_where_the_last_one_ended_and_adds_up(tmp_path: Path) -> None:
     before = Batch("abc", "3.9", 0, 99, 100, 500, 20_000, 0)
-    sound = Life(Spec(100), ("node_hangs", "node_crashes"), 250, [], [], "", {}, (), ())
-    broken = sound._replace(spec=Spec(101), defects=["a task ended"])
-    after_a_gap = sound._replace(spec=Spec(103))
-    *_, added = grow(following("def", [before]), [broken, after_a_gap, sound])
+    passing = RunResult(Spec(100), ("node_hangs", "node_crashes"), 250, [], [], "", {}, (), ())
+    failing = passing._replace(spec=Spec(101), defects=["a task ended"])
+    after_a_gap = passing._replace(spec=Spec(103))
+    *_, added = grow(next_batch("def", [before]), [failing, after_a_gap, passing])
     assert added == Batch("def", added.python, 100, 101, runs=2, faults=4, requests=500, failures=1)
     table = tmp_path / "table.csv"
     write([before, added], table)

@@ -6,9 +6,10 @@ from typing import Any
 
 import pytest
 
+from tests.simulator.injection_points import InjectionPoint, Trigger
 from tests.simulator.machine import Machine
-from tests.simulator.moments import Aim, Moment
-from tests.simulator.network import HIGH_BYTES, KERNEL_BYTES, Network
+from tests.simulator.network import Network
+from tests.simulator.transport import HIGH_BYTES, KERNEL_BYTES
 from tests.simulator.world import S, World
 
 PORT = 80
@@ -75,7 +76,7 @@ def pair() -> Iterator[Pair]:
 
 @pytest.mark.parametrize("seed", range(20))
 def test_what_a_cut_way_held_arrives_before_what_was_sent_later(pair: Pair, seed: int) -> None:
-    pair.world.begin_anew(str(seed))
+    pair.world.reseed(str(seed))
 
     async def send() -> None:
         _, writer = await pair.connect()
@@ -109,15 +110,15 @@ def test_a_writer_is_paused_until_the_other_side_reads(pair: Pair) -> None:
     assert pair.read == sent
 
 
-@pytest.mark.parametrize("in_silence", [False, True])
-def test_a_process_that_ends_is_noticed_unless_its_machine_has_no_power(pair: Pair, in_silence: bool) -> None:
+@pytest.mark.parametrize("power_loss", [False, True])
+def test_a_process_that_ends_is_noticed_unless_its_machine_has_no_power(pair: Pair, power_loss: bool) -> None:
     async def wait() -> bytes:
         reader, _ = await pair.connect()
-        pair.world.after(1000, lambda: pair.server.end_process(in_silence=in_silence))
+        pair.world.after(1000, lambda: pair.server.end_process(power_loss=power_loss))
         async with asyncio.timeout(5):
             return await reader.read(1)
 
-    if in_silence:
+    if power_loss:
         with pytest.raises(TimeoutError):
             pair.run(wait())
     else:
@@ -147,26 +148,26 @@ def test_a_broken_connection_loses_what_was_on_its_way_and_both_sides_hear_of_it
 
 
 def test_a_fault_that_awaits_a_moment_strikes_before_the_message_arrives(pair: Pair) -> None:
-    struck: list[Moment | None] = []
+    triggered: list[InjectionPoint | None] = []
 
-    async def strike() -> None:
-        aim = Aim("a fault", 0.0, pair.world.dice("fault"))
-        struck.append(await pair.network.moments.next(pair.client.loop, aim))
+    async def scheduled() -> None:
+        trigger = Trigger("a fault", 0.0, pair.world.rng("fault"))
+        triggered.append(await pair.network.injection_points.next(pair.client.loop, trigger))
         pair.network.break_connections("client", "server")
 
     async def send() -> None:
         _, writer = await pair.connect()
         writer.write(b"a")
         await asyncio.sleep(0.1)
-        fault = asyncio.create_task(strike())
+        fault = asyncio.create_task(scheduled())
         for _ in range(10):
             await asyncio.sleep(0.01)
             writer.write(b"b")
         await fault
 
     pair.run(send())
-    assert struck[0] is not None
-    assert struck[0].kind == "word"
+    assert triggered[0] is not None
+    assert triggered[0].kind == "word"
     assert pair.read.count(b"b") < 5
 
 

@@ -2,29 +2,32 @@
 
 from collections.abc import Iterable
 
-from tests.simulator.life import Life
 from tests.simulator.plan import Spec, plan
+from tests.simulator.run import RunResult
 from tests.simulator.shrink import shrink
 
-SEED = next(seed for seed in range(100) if len(plan(Spec(seed)).strikes) == 8)
+SEED = next(seed for seed in range(100) if len(plan(Spec(seed)).schedule) == 8)
 
 
-def _life(spec: Spec) -> Life:
+def _result(spec: Spec) -> RunResult:
     """It fails when faults 2 and 5 strike, client 1 is there, and the delays are these."""
-    faults = {strike.number for strike in plan(spec).strikes}
-    fails = {2, 5} <= faults and (spec.clients is None or 1 in spec.clients) and spec.luck != 1
-    return Life(spec, (), 0, [], ["two holders"] if fails else [], "", {}, (), ())
+    faults = {scheduled.number for scheduled in plan(spec).schedule}
+    fails = {2, 5} <= faults and (spec.clients is None or 1 in spec.clients) and spec.timing_seed != 1
+    return RunResult(spec, (), 0, [], ["two holders"] if fails else [], "", {}, (), ())
 
 
-def _lives(specs: Iterable[Spec]) -> Iterable[Life]:
-    return map(_life, specs)
+def _run_specs(specs: Iterable[Spec]) -> Iterable[RunResult]:
+    return map(_result, specs)
 
 
 def test_only_the_faults_and_clients_are_left_that_it_takes() -> None:
-    small = shrink(_life(Spec(SEED)), _lives)
+    small = shrink(_result(Spec(SEED)), _run_specs)
     assert small.spec.faults == (2, 5)
     assert small.spec.clients == (1,)
 
 
 def test_the_command_repeats_the_run() -> None:
-    assert Spec(7, (2, 5), (), 3).command == "python -m tests.simulator --seed 7 --faults 2,5 --clients none --luck 3"
+    assert (
+        Spec(7, (2, 5), (), 3).command
+        == "python -m tests.simulator --seed 7 --faults 2,5 --clients none --timing-seed 3"
+    )

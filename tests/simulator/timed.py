@@ -25,21 +25,21 @@ from typing import Any, Concatenate, ParamSpec, TypeVar
 import pytest
 
 from tests import support
+from tests.simulator.checkpoint import Checkpoint
 from tests.simulator.cluster import Cluster, simulated_cluster
-from tests.simulator.forked_start import Start
 from tests.simulator.forks import ForkFailed, end_with_parent
 from tests.simulator.http import Answer, Http
-from tests.simulator.moments import Aim
+from tests.simulator.injection_points import Trigger
 from tests.simulator.node import PORT, Node
-from tests.simulator.redis import sealed
-from tests.simulator.redis.server import ValkeyUnderClock
+from tests.simulator.redis import determinism
+from tests.simulator.redis.server import DeterministicValkey
 from tests.simulator.world import MS, S
 from tests.support import DEADLINE_S
 
 _Parameters = ParamSpec("_Parameters")
 _Value = TypeVar("_Value")
 _fork = get_context("fork")
-LOOKS_EVERY_S = 0.02
+POLL_S = 0.02
 
 
 class TimedNode:
@@ -124,7 +124,7 @@ class TimedCluster:
         ends_s = self.now_s + most_s
         while not (value := condition()):
             assert self.now_s < ends_s, f"waited {most_s:g} s in vain for {what}"
-            self.pass_time(LOOKS_EVERY_S)
+            self.pass_time(POLL_S)
         return value
 
     def logged(self, words: str) -> int:
@@ -168,10 +168,10 @@ class TimedCluster:
 
     def lose_answer(self, script: str, node: TimedNode, then: Callable[[], None]) -> asyncio.Task[None]:
         """The next answer of this script to a node, with its connection; `then` is done before."""
-        aim = Aim("an answer is lost", 0.0, Random(0), frozenset({("answer", script)}), node.node.name)
+        trigger = Trigger("an answer is lost", 0.0, Random(0), frozenset({("answer", script)}), node.node.name)
 
         async def lose() -> None:
-            found = await self._cluster.network.moments.next(self._cluster.clients.loop, aim, DEADLINE_S)
+            found = await self._cluster.network.injection_points.next(self._cluster.clients.loop, trigger, DEADLINE_S)
             assert found, f"{script} was not called"
             then()
             self._cluster.network.break_connections(node.node.name, self._cluster.redis.machine.name)
@@ -212,7 +212,7 @@ def on_virtual_time(test: Test[_Parameters]) -> Callable[_Parameters, None]:
     run.__signature__ = signature.replace(parameters=[*signature.parameters.values()][1:])  # type: ignore[attr-defined]
     del run.__wrapped__
     tests[test.__module__, test.__qualname__] = test
-    return pytest.mark.skipif(bool(sealed.why_not()), reason=sealed.why_not() or "it can run")(run)
+    return pytest.mark.skipif(bool(determinism.skip_reason()), reason=determinism.skip_reason() or "it can run")(run)
 
 
 def is_on_virtual_time(test: Callable[..., object]) -> bool:
@@ -230,13 +230,13 @@ def _run_here(test: Callable[[TimedCluster], None]) -> None:
             begin(cluster)
             test(TimedCluster(cluster))
         finally:
-            cluster.tidy_up()
+            cluster.clean_up()
 
 
 @cache
-def shared_valkey() -> ValkeyUnderClock:
+def shared_valkey() -> DeterministicValkey:
     """One for all tests of this process."""
-    valkey = ValkeyUnderClock()
+    valkey = DeterministicValkey()
     valkey.start()
     atexit.register(valkey.stop)
     return valkey
@@ -254,15 +254,15 @@ def _host() -> Connection:
 def _serve(requests: Connection) -> None:
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     end_with_parent(signal.SIGTERM)
-    valkey = ValkeyUnderClock()
+    valkey = DeterministicValkey()
     try:
         valkey.start()
         with simulated_cluster("tests", valkey) as cluster:
             begin(cluster)
-            start = Start(cluster)
+            checkpoint = Checkpoint(cluster)
             while True:
                 module, name, args, named = requests.recv()
-                requests.send(_failure(start, lambda one: tests[module, name](one, *args, **named)))  # noqa: B023
+                requests.send(_failure(checkpoint, lambda one: tests[module, name](one, *args, **named)))  # noqa: B023
     finally:
         valkey.stop()
 
@@ -284,10 +284,10 @@ def _serves(cluster: Cluster) -> bool:
         return False
 
 
-def _failure(start: Start, test: Callable[[TimedCluster], None]) -> str:
+def _failure(checkpoint: Checkpoint, test: Callable[[TimedCluster], None]) -> str:
     """The traceback of a test that fails."""
     try:
-        start.run("a test", lambda cluster: test(TimedCluster(cluster)))
+        checkpoint.run("a test", lambda cluster: test(TimedCluster(cluster)))
     except ForkFailed as error:
         return str(error)
     return ""

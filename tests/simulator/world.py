@@ -24,21 +24,21 @@ class World:
         self.now_us = 0
         self.trace = Trace()
         self._count = 0
-        self._dice: dict[str, Random] = {}
+        self._rngs: dict[str, Random] = {}
         self._events: list[tuple[int, int, Callable[..., object], tuple[Any, ...]]] = []
         self._until_us = 0
 
-    def dice(self, name: str) -> Random:
+    def rng(self, name: str) -> Random:
         """A stream of its own for each part of the world, so that what one draws never shifts another's."""
-        made = self._dice[name] = Random(f"{self.seed}:{name}")
+        made = self._rngs[name] = Random(f"{self.seed}:{name}")
         return made
 
-    def begin_anew(self, seed: str) -> None:
+    def reseed(self, seed: str) -> None:
         """From now on another seed decides."""
         self.seed = seed
         self.trace.events.clear()
-        for name, dice in self._dice.items():
-            dice.seed(f"{seed}:{name}")
+        for name, rng in self._rngs.items():
+            rng.seed(f"{seed}:{name}")
 
     def note(self, kind: str, who: str, what: str | bytes) -> None:
         self.trace.events.append(Event(self.now_us, kind, who, what))

@@ -312,7 +312,7 @@ async def test_a_value_that_took_long_to_make_is_made_anew_before_it_ends(
     await asyncio.sleep(0.005)
     await put(hearing, "k", ttl_ms=60_000, fill_token=token)
     assert "fill_token" not in await get(hearing, "k", fill_ms=5_000)
-    monkeypatch.setattr("service.runtime.system_calls.dice.random", lambda: 0.5)
+    monkeypatch.setattr("service.runtime.system_calls.rng.random", lambda: 0.5)
     monkeypatch.setattr("service.cache.filling.steady_s", lambda: 1e12)
     hearing.scripts.before["cache.get_or_lease"] = _full_disk_once
     assert "fill_token" not in await get(hearing, "k", fill_ms=5_000), "another reader tries again"

@@ -74,7 +74,7 @@ CACHES: tuple[Checker, ...] = (no_stale_read, no_stale_strong_read, no_refused_v
 CHECKERS = LOCKS + QUEUES + CACHES
 
 
-NEEDS_EVEN_CLOCK: dict[str, tuple[Checker, ...]] = {
+NEEDS_STEADY_CLOCK: dict[str, tuple[Checker, ...]] = {
     "back": (only_a_current_receipt_acts,),
     "forwards": (
         no_two_holders,
@@ -95,5 +95,5 @@ NEEDS_EVEN_CLOCK: dict[str, tuple[Checker, ...]] = {
 
 def violations(history: History) -> list[Violation]:
     steps = {str(fault.values.get("clock_steps", "")) for fault in select(history, NEMESIS)}
-    excused = {checker for step in steps for checker in NEEDS_EVEN_CLOCK.get(step, ())}
+    excused = {checker for step in steps for checker in NEEDS_STEADY_CLOCK.get(step, ())}
     return [found for checker in CHECKERS if checker not in excused for found in checker(history)]

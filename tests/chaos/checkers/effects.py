@@ -24,11 +24,11 @@ def each_message_has_one_effect(history: History) -> list[Violation]:
     found = []
     for one in known[WORK].messages.values():
         if one.publishes and one.asked_ms > lost_until_ms:
-            found += _judge(one, effects.get(one.id, []))
+            found += _check(one, effects.get(one.id, []))
     return found
 
 
-def _judge(one: Message, of_it: list[Message]) -> list[Violation]:
+def _check(one: Message, of_it: list[Message]) -> list[Violation]:
     if len(of_it) > 1:
         says = f"{one.id} had {len(of_it)} effects: {', '.join(effect.id for effect in of_it)}"
         return [conflict("more than one effect", says, *(effect.deliveries[0].event for effect in of_it))]

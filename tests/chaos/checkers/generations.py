@@ -7,7 +7,7 @@ from tests.chaos.checkers.lease import token_of
 from tests.chaos.history import NEMESIS, Event, History, Violation, conflict, select
 
 COUNTER = 2**36
-RAISES_MOST = 3
+RAISES_MAX = 3
 """For a fault that does not say: a new leader raises the generation again when it cannot know what the last one did."""
 
 
@@ -18,7 +18,7 @@ def generations_are_not_wasted(history: History) -> list[Violation]:
     first, last = min(numbered, key=_number), max(numbered, key=_number)
     raised = _number(last) // COUNTER - _number(first) // COUNTER
     faults = [fault for fault in select(history, NEMESIS) if fault.target != "calm"]
-    allowed = sum(int(fault.values.get("generations", RAISES_MOST)) for fault in faults) if faults else RAISES_MOST
+    allowed = sum(int(fault.values.get("generations", RAISES_MAX)) for fault in faults) if faults else RAISES_MAX
     if raised <= allowed:
         return []
     return [conflict("generations wasted", f"{len(faults)} faults raised the generation {raised} times", first, last)]

@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from tests.chaos.checkers.lease import lease_end_ms, token_of
 from tests.chaos.history import Event, History, Violation, by_target, conflict, select
 
-SAYS_LOST = ("lock_lost", "lock_not_held", "token_stale")
+LOST_CODES = ("lock_lost", "lock_not_held", "token_stale")
 """Refusals that tell a holder that it holds no more."""
 ROUNDING_MS = 1.0
 """What is left of a lease is answered in whole milliseconds, cut off."""
@@ -76,7 +76,7 @@ def _end_by(event: Event) -> float:
     """When the holds before this event end because of it, at the earliest."""
     if event.outcome == "refused":
         # Any other refusal changed nothing: the lease runs on.
-        return event.completed_ms if event.code in SAYS_LOST else float("inf")
+        return event.completed_ms if event.code in LOST_CODES else float("inf")
     return event.invoked_ms if event.operation == "release" else float("inf")
 
 
@@ -109,12 +109,12 @@ def no_two_holders(history: History) -> list[Violation]:
             rivals = [one for one in running if one.grant is not hold.grant and (one.is_exclusive or hold.is_exclusive)]
             if rivals:
                 rival = max(rivals, key=lambda one: one.end_ms)
-                found.append(conflict("two holders", _says(resource, rival, hold), rival.since, hold.since))
+                found.append(conflict("two holders", _describe(resource, rival, hold), rival.since, hold.since))
             running.append(hold)
     return found
 
 
-def _says(resource: str, one: Hold, other: Hold) -> str:
+def _describe(resource: str, one: Hold, other: Hold) -> str:
     return (
         f"{one.client} holds {resource} until {one.end_ms:.2f} ms, {other.client} from "
         f"{other.start_ms:.2f} ms: {min(one.end_ms, other.end_ms) - other.start_ms:.2f} ms together"

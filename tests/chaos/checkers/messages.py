@@ -15,7 +15,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
-from tests.chaos.checkers.payloads import FAMILY
+from tests.chaos.checkers.payloads import LINKED_TOPICS
 from tests.chaos.history import LEFT, NEMESIS, Event, History, by_target, losses, select
 
 GRAIN_MS = 1.0
@@ -44,7 +44,7 @@ class Delivery:
         return self.event.asked_ms
 
     @property
-    def told_ms(self) -> float:
+    def received_ms(self) -> float:
         """Nor after this."""
         return self.event.completed_ms
 
@@ -112,7 +112,7 @@ class Topic:
             self._of[operations] = [event for event in self.events if event.operation in operations]
         return self._of[operations]
 
-    def forgot(self, since_ms: float, until_ms: float) -> bool:
+    def may_have_lost_data(self, since_ms: float, until_ms: float) -> bool:
         """Whether data may have been lost between these."""
         return any(loss.completed_ms >= since_ms and loss.invoked_ms <= until_ms for loss in self.lost)
 
@@ -126,22 +126,22 @@ class Topic:
             for event in self.of("redrive")
         )
 
-    def hidden(self, until_ms: float) -> int:
+    def unobserved_deliveries(self, until_ms: float) -> int:
         """How many deliveries there may have been of which nobody heard.
 
         None to a client that went away, unless a fault kept its node from giving the message back.
         """
-        return sum(int(one.values.get("max", 1)) for one in self._unheard(until_ms))
+        return sum(int(one.values.get("max", 1)) for one in self._unobserved_consumes(until_ms))
 
-    def was_away(self, since_ms: float, until_ms: float) -> bool:
+    def may_have_requeued(self, since_ms: float, until_ms: float) -> bool:
         """Whether messages may have been delivered between these to somebody who heard nothing, and given back."""
-        return any(one.completed_ms + GIVING_BACK_MS >= since_ms for one in self._unheard(until_ms))
+        return any(one.completed_ms + GIVING_BACK_MS >= since_ms for one in self._unobserved_consumes(until_ms))
 
-    def _unheard(self, until_ms: float) -> Iterator[Event]:
+    def _unobserved_consumes(self, until_ms: float) -> Iterator[Event]:
         unknown = (event for event in self.of("consume") if event.outcome == "unknown" and event.invoked_ms <= until_ms)
-        return (event for event in unknown if event.code != LEFT or self._was_disturbed(event))
+        return (event for event in unknown if event.code != LEFT or self._overlaps_fault(event))
 
-    def _was_disturbed(self, one: Event) -> bool:
+    def _overlaps_fault(self, one: Event) -> bool:
         return any(
             # Data that a fault held back arrives after its end.
             fault.completed_ms + fault.values.get("held_ms", 0) >= one.invoked_ms
@@ -158,7 +158,7 @@ class Topic:
         """Of too many deliveries, known or not."""
         known = sum(delivery.asked_ms <= until_ms for delivery in one.deliveries)
         least = MAX_DELIVERIES if self.lost else self.max_deliveries
-        return known + self.hidden(until_ms) >= least
+        return known + self.unobserved_deliveries(until_ms) >= least
 
 
 _latest: tuple[History, int, list[Topic]] = (), 0, []
@@ -177,7 +177,7 @@ def _read(history: History) -> Iterator[Topic]:
     operations = ("publish", "consume", "ack", "nack", "bury", "extend", "redrive", "settings", "schedule")
     lost, faults = losses(history), select(history, NEMESIS)
     for name, events in by_target(select(history, *operations)).items():
-        if name.partition("/")[0] in FAMILY:
+        if name.partition("/")[0] in LINKED_TOPICS:
             continue
         topic = Topic(name, events, lost, faults)
         for event in events:
@@ -210,7 +210,7 @@ def _set_ends(delivery: Delivery, one: Message) -> None:
     """An acknowledgement ends nothing: after it the message is not to come at all."""
     visibility_ms = float(delivery.event.values["visibility_ms"])
     delivery.ends_ms = delivery.asked_ms + at_least_ms(visibility_ms)
-    delivery.over_ms = delivery.told_ms + at_most_ms(visibility_ms)
+    delivery.over_ms = delivery.received_ms + at_most_ms(visibility_ms)
     of_this = [event for event in one.settled if event.values["receipt"] == delivery.event.values["receipt"]]
     for event in of_this:
         if event.operation != "extend" or event.outcome == "refused":

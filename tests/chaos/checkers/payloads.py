@@ -9,7 +9,7 @@ from collections import Counter
 
 from tests.chaos.history import NEMESIS, Event, History, Violation, conflict, losses, select
 
-ORDERS, BILLS, RETURNS, LETTERS, GRAVES = FAMILY = ("orders", "bills", "returns", "letters", "graves")
+ORDERS, BILLS, RETURNS, LETTERS, GRAVES = LINKED_TOPICS = ("orders", "bills", "returns", "letters", "graves")
 
 
 def every_payload_is_somewhere(history: History) -> list[Violation]:
@@ -17,19 +17,21 @@ def every_payload_is_somewhere(history: History) -> list[Violation]:
     there were subscriptions to it."""
     lost_until_ms = max((loss.completed_ms for loss in losses(history)), default=float("-inf"))
     acks = {
-        (e.target, e.values["data"], e.values["receipt"]) for e in _of_family(history, "ack") if e.outcome != "refused"
+        (e.target, e.values["data"], e.values["receipt"])
+        for e in _of_linked_topics(history, "ack")
+        if e.outcome != "refused"
     }
     acked = Counter(data for _, data, _ in acks)
-    deliveries = _of_family(history, "consume")
+    deliveries = _of_linked_topics(history, "consume")
     found = []
-    for event in _of_family(history, "publish"):
+    for event in _of_linked_topics(history, "publish"):
         data = event.values["data"]
         if event.outcome != "ok" or event.invoked_ms <= lost_until_ms or "duplicate" in event.values:
             continue
         acked[data] -= 1
         if acked[data] < 0:
             seen = [one for one in deliveries if one.values.get("data") == data][-1:]
-            says = f"{data} was acknowledged in {event.target}, and is in none of {', '.join(FAMILY)}"
+            says = f"{data} was acknowledged in {event.target}, and is in none of {', '.join(LINKED_TOPICS)}"
             found.append(conflict("payload lost", says, event, *seen))
     return found
 
@@ -39,14 +41,14 @@ def no_payload_is_in_two_places(history: History) -> list[Violation]:
     may have been moved twice."""
     if any(fault.target != "calm" for fault in select(history, NEMESIS)):
         return []
-    published = {(e.values["data"], e.target) for e in _of_family(history, "publish") if e.outcome != "refused"}
+    published = {(e.values["data"], e.target) for e in _of_linked_topics(history, "publish") if e.outcome != "refused"}
     copies = Counter(data for data, _ in published)
     acks: dict[str, list[Event]] = {}
-    for event in _of_family(history, "ack"):
+    for event in _of_linked_topics(history, "ack"):
         if event.outcome == "ok":
             acks.setdefault(event.values["data"], []).append(event)
     found = []
-    for event in _of_family(history, "consume"):
+    for event in _of_linked_topics(history, "consume"):
         before = [ack for ack in acks.get(str(event.values.get("data")), ()) if ack.completed_ms < event.asked_ms]
         if len(before) >= copies[event.values.get("data")] > 0:
             says = f"{event.values['data']} was acked in {before[0].target}, and then delivered in {event.target}"
@@ -54,5 +56,5 @@ def no_payload_is_in_two_places(history: History) -> list[Violation]:
     return found
 
 
-def _of_family(history: History, operation: str) -> list[Event]:
-    return [event for event in select(history, operation) if event.target.partition("/")[0] in FAMILY]
+def _of_linked_topics(history: History, operation: str) -> list[Event]:
+    return [event for event in select(history, operation) if event.target.partition("/")[0] in LINKED_TOPICS]

@@ -9,7 +9,7 @@ from itertools import combinations
 from tests.chaos.checkers.messages import Delivery, Message, Topic, at_least_ms, topics
 from tests.chaos.history import Event, History, Violation, conflict, losses
 
-SAYS_OVER = ("receipt_expired", "receipt_superseded")
+EXPIRED_CODES = ("receipt_expired", "receipt_superseded")
 
 
 def no_acknowledged_message_is_lost(history: History) -> list[Violation]:
@@ -36,11 +36,11 @@ def nothing_unexpected_comes(history: History) -> list[Violation]:
         found
         for topic in topics(history)
         for one in topic.messages.values()
-        for found in (*_strangers(topic, one), *_revenants(topic, one))
+        for found in (*_unpublished_deliveries(topic, one), *_deliveries_after_ack(topic, one))
     ]
 
 
-def _strangers(topic: Topic, one: Message) -> list[Violation]:
+def _unpublished_deliveries(topic: Topic, one: Message) -> list[Violation]:
     found = []
     receipts: dict[str, Event] = {}
     for event in (delivery.event for delivery in one.deliveries):
@@ -58,12 +58,12 @@ def _strangers(topic: Topic, one: Message) -> list[Violation]:
     return found
 
 
-def _revenants(topic: Topic, one: Message) -> list[Violation]:
+def _deliveries_after_ack(topic: Topic, one: Message) -> list[Violation]:
     """The retry of a publish brings nothing back, for it has its first one's request id."""
     for ack in one.tried("ack"):
         for delivery in one.deliveries:
             is_late = ack.outcome == "ok" and delivery.asked_ms > ack.completed_ms
-            if is_late and not topic.forgot(ack.invoked_ms, delivery.told_ms):
+            if is_late and not topic.may_have_lost_data(ack.invoked_ms, delivery.received_ms):
                 says = f"{topic.name}: {one.id} was delivered after it had been acked"
                 return [conflict("acked message delivered", says, ack, delivery.event)]
     return []
@@ -75,36 +75,38 @@ def duplicates_have_a_reason(history: History) -> list[Violation]:
     for topic in topics(history):
         for one in topic.messages.values():
             for first, second in combinations(one.deliveries, 2):
-                if not topic.forgot(min(first.asked_ms, second.asked_ms), max(first.told_ms, second.told_ms)):
-                    found += _judge_pair(topic, one, first, second)
-            found += _judge_deaths(topic, one)
+                if not topic.may_have_lost_data(
+                    min(first.asked_ms, second.asked_ms), max(first.received_ms, second.received_ms)
+                ):
+                    found += _check_pair(topic, one, first, second)
+            found += _check_dead_letters(topic, one)
     return found
 
 
-def _judge_pair(topic: Topic, one: Message, first: Delivery, second: Delivery) -> list[Violation]:
+def _check_pair(topic: Topic, one: Message, first: Delivery, second: Delivery) -> list[Violation]:
     name = f"{topic.name}: {one.id}"
-    if second.told_ms < first.ends_ms and first.told_ms < second.ends_ms:
+    if second.received_ms < first.ends_ms and first.received_ms < second.ends_ms:
         early, late = sorted((first, second), key=lambda delivery: delivery.asked_ms)
-        says = f"{name} was delivered again {early.ends_ms - late.told_ms:.2f} ms before its visibility ended"
+        says = f"{name} was delivered again {early.ends_ms - late.received_ms:.2f} ms before its visibility ended"
         return [conflict("delivered in flight", says, early.event, late.event)]
     for early, late in ((first, second), (second, first)):
-        falls = early.told_ms < late.asked_ms and early.attempt >= late.attempt
-        if falls and not topic.redrive(early.asked_ms, late.told_ms):
+        falls = early.received_ms < late.asked_ms and early.attempt >= late.attempt
+        if falls and not topic.redrive(early.asked_ms, late.received_ms):
             says = f"{name} was delivered for the {late.attempt}. time after the {early.attempt}."
             return [conflict("attempts do not rise", says, early.event, late.event)]
     return []
 
 
-def _judge_deaths(topic: Topic, one: Message) -> list[Violation]:
+def _check_dead_letters(topic: Topic, one: Message) -> list[Violation]:
     found = []
     for delivery in one.deliveries:
         if delivery.attempt > topic.max_deliveries:
             says = f"{topic.name}: {one.id} was delivered for the {delivery.attempt}. time"
             found.append(conflict("delivered too often", says, delivery.event))
         for bury in (event for event in one.tried("bury") if event.outcome == "ok"):
-            since_ms, until_ms = bury.invoked_ms, delivery.told_ms
+            since_ms, until_ms = bury.invoked_ms, delivery.received_ms
             if delivery.asked_ms > bury.completed_ms and not (
-                topic.redrive(since_ms, until_ms) or topic.forgot(since_ms, until_ms)
+                topic.redrive(since_ms, until_ms) or topic.may_have_lost_data(since_ms, until_ms)
             ):
                 says = f"{topic.name}: {one.id} was delivered though it was dead, and nobody had redriven it"
                 found.append(conflict("dead letter delivered", says, bury, delivery.event))
@@ -117,8 +119,8 @@ def every_attempt_was_heard_of(history: History) -> list[Violation]:
     for topic in topics(history):
         for one in topic.messages.values():
             for last in one.deliveries:
-                others = {d.event.values["receipt"] for d in one.deliveries if d.asked_ms <= last.told_ms}
-                possible = len(others) + topic.hidden(last.told_ms)
+                others = {d.event.values["receipt"] for d in one.deliveries if d.asked_ms <= last.received_ms}
+                possible = len(others) + topic.unobserved_deliveries(last.received_ms)
                 if last.attempt > possible:
                     says = f"{topic.name}: {one.id} came for the {last.attempt}. time, and clients heard of {possible}"
                     found.append(conflict("attempt of nobody", says, last.event))
@@ -135,20 +137,20 @@ def only_a_current_receipt_acts(history: History) -> list[Violation]:
             for event in (event for event in one.settled if event.outcome == "ok"):
                 own = by_receipt.get(event.values["receipt"])
                 if own is not None:
-                    found += _judge_receipt(topic, one, own, event)
+                    found += _check_receipt(topic, one, own, event)
     return found
 
 
-def _judge_receipt(topic: Topic, one: Message, own: Delivery, event: Event) -> list[Violation]:
+def _check_receipt(topic: Topic, one: Message, own: Delivery, event: Event) -> list[Violation]:
     name = f"{topic.name}: {event.operation} of {one.id} by a receipt"
     if event.invoked_ms > own.over_ms:
         says = f"{name} {event.invoked_ms - own.over_ms:.2f} ms after its time"
         return [conflict("expired receipt taken", says, own.event, event)]
     for later in one.deliveries:
         # One asked for after the other was answered is the later one, whatever a counter that was lost says.
-        is_later = later.asked_ms > own.told_ms and later.told_ms < event.invoked_ms
+        is_later = later.asked_ms > own.received_ms and later.received_ms < event.invoked_ms
         # A loss may take the later delivery back: then the earlier one counts again.
-        if is_later and not topic.forgot(later.asked_ms, event.completed_ms):
+        if is_later and not topic.may_have_lost_data(later.asked_ms, event.completed_ms):
             says = f"{name} after it was delivered again"
             return [conflict("superseded receipt taken", says, own.event, later.event, event)]
     return []
@@ -165,13 +167,13 @@ def refusals_have_a_reason(history: History) -> list[Violation]:
             by_receipt = {delivery.event.values["receipt"]: delivery for delivery in one.deliveries}
             for event in (event for event in one.settled if event.outcome == "refused"):
                 own = by_receipt.get(event.values["receipt"])
-                if own is None or topic.forgot(own.asked_ms, event.completed_ms):
+                if own is None or topic.may_have_lost_data(own.asked_ms, event.completed_ms):
                     continue
                 acked = any(ack.invoked_ms < event.completed_ms for ack in one.tried("ack"))
                 if event.code == "already_acked" and not acked:
                     says = f"{topic.name}: {one.id} is said to be acked, and nobody had acked it"
                     found.append(conflict("refused without a reason", says, own.event, event))
-                if event.code in SAYS_OVER and event.completed_ms < own.ends_ms:
+                if event.code in EXPIRED_CODES and event.completed_ms < own.ends_ms:
                     says = f"{topic.name}: the delivery of {one.id} is said to be over, and ran"
                     found.append(conflict("refused without a reason", says, own.event, event))
     return found
@@ -191,8 +193,8 @@ def nothing_comes_before_its_time(history: History) -> list[Violation]:
             for nack in (event for event in one.tried("nack") if event.outcome == "ok" and event.values["delay_ms"]):
                 back_ms = nack.invoked_ms + at_least_ms(nack.values["delay_ms"])
                 for again in one.deliveries:
-                    comes_early = again.asked_ms > nack.completed_ms and again.told_ms < back_ms
-                    if comes_early and not topic.forgot(nack.invoked_ms, again.told_ms):
-                        says = f"{name} came {back_ms - again.told_ms:.2f} ms before it was to come back"
+                    comes_early = again.asked_ms > nack.completed_ms and again.received_ms < back_ms
+                    if comes_early and not topic.may_have_lost_data(nack.invoked_ms, again.received_ms):
+                        says = f"{name} came {back_ms - again.received_ms:.2f} ms before it was to come back"
                         found.append(conflict("delivered early", says, nack, again.event))
     return found

@@ -19,22 +19,22 @@ def messages_of_a_key_come_in_order(history: History) -> list[Violation]:
                 by_key.setdefault(one.value("key"), []).append(one)
         for key, of_key in by_key.items():
             for first, second in combinations(sorted(of_key, key=_asked), 2):
-                found += _judge_pair(topic, str(key), first, second)
+                found += _check_pair(topic, str(key), first, second)
     return found
 
 
-def _judge_pair(topic: Topic, key: str, first: Message, second: Message) -> list[Violation]:
+def _check_pair(topic: Topic, key: str, first: Message, second: Message) -> list[Violation]:
     """`first` is the one that was asked for first."""
     one, other = _first(first), _first(second)
-    if topic.forgot(first.asked_ms, max(one.told_ms, other.told_ms)):
+    if topic.may_have_lost_data(first.asked_ms, max(one.received_ms, other.received_ms)):
         return []
-    if _may_have_left(topic, first, other.told_ms):
+    if _may_have_left(topic, first, other.received_ms):
         return []
     shown = (one.event, other.event)
     if first.came_before(second) and not first.value("delay_ms"):
         says = f"{topic.name}: {second.id} of key {key} was delivered before {first.id}, which came before it, was done"
         return [conflict("order of a key", says, first.publishes[0], second.publishes[0], *shown)]
-    if not _may_have_left(topic, second, one.told_ms):
+    if not _may_have_left(topic, second, one.received_ms):
         says = f"{topic.name}: {first.id} and {second.id} of key {key} were under way at the same time"
         return [conflict("two of a key", says, *shown)]
     return []
@@ -45,7 +45,7 @@ def _asked(one: Message) -> tuple[float, int]:
 
 
 def _first(one: Message) -> Delivery:
-    return min(one.deliveries, key=lambda delivery: delivery.told_ms)
+    return min(one.deliveries, key=lambda delivery: delivery.received_ms)
 
 
 def _may_have_left(topic: Topic, one: Message, until_ms: float) -> bool:
@@ -59,14 +59,14 @@ def the_next_message_comes_first(history: History) -> list[Violation]:
     found = []
     for topic in topics(history):
         everything = [
-            (delivery.asked_ms, delivery.told_ms, one, delivery)
+            (delivery.asked_ms, delivery.received_ms, one, delivery)
             for one in topic.messages.values()
             for delivery in one.deliveries
         ]
         for first, own in _waiting(topic):
             stored_ms, taken_ms = first.stored_ms, own.asked_ms
-            for asked_ms, told_ms, second, passing in everything:
-                if not (stored_ms < asked_ms and told_ms < taken_ms):
+            for asked_ms, received_ms, second, passing in everything:
+                if not (stored_ms < asked_ms and received_ms < taken_ms):
                     continue
                 # What comes back stands at the head.
                 is_behind = second.priority < first.priority or (
@@ -108,7 +108,7 @@ def _waiting(topic: Topic) -> Iterator[tuple[Message, Delivery]]:
         if not one.publishes or not one.deliveries or not one.is_plain:
             continue
         own = _first(one)
-        since_ms, until_ms = one.asked_ms, own.told_ms
-        moved = (topic.forgot, topic.redrive, topic.was_away)
+        since_ms, until_ms = one.asked_ms, own.received_ms
+        moved = (topic.may_have_lost_data, topic.redrive, topic.may_have_requeued)
         if own.attempt == 1 and not any(may_have(since_ms, until_ms) for may_have in moved):
             yield one, own

@@ -18,11 +18,11 @@ def every_tick_comes(history: History) -> list[Violation]:
         for topic in topics(history)
         for said in topic.of("schedule")
         if said.outcome == "ok"
-        for found in _judge(topic, said)
+        for found in _check(topic, said)
     ]
 
 
-def _judge(topic: Topic, said: Event) -> list[Violation]:
+def _check(topic: Topic, said: Event) -> list[Violation]:
     name, every_ms, first = str(said.values["name"]), int(said.values["every_ms"]), int(said.values["next_ms"][0])
     came = {
         int(one.id.rpartition("@")[2]): one.deliveries[0].event

@@ -13,11 +13,11 @@ FAST, SLOW = Setup(redis_clock="x1.02"), Setup(redis_clock="x0.98")
 
 
 @nemesis("clocks", setup=Setup(node_clocks=True))
-def clock_jumps(world: World, chance: random.Random) -> None:
+def clock_jumps(world: World, rng: random.Random) -> None:
     """A node's wall clock is set an hour forwards or back, twice: nodes' clocks decide nothing."""
     for _ in range(2):
-        number = chance.randrange(NODES)
-        world.faketime_file(number).write_text(f"{chance.choice((3600, -3600)):+d}\n")
+        number = rng.randrange(NODES)
+        world.faketime_file(number).write_text(f"{rng.choice((3600, -3600)):+d}\n")
         time.sleep(FAULT_S / 2)
 
 
@@ -39,12 +39,12 @@ def redis_clock_is_slow(_: World, __: random.Random) -> None:
 
 
 @nemesis("clocks", clock_steps="back", setup=Setup(redis_clock=SETTABLE))
-def redis_clock_goes_back(world: World, chance: random.Random) -> None:
+def redis_clock_goes_back(world: World, rng: random.Random) -> None:
     """It is stepped, and not slewed: leases last longer."""
-    world.redis.set_clock(-chance.uniform(0.1, FAULT_S))
+    world.redis.set_clock(-rng.uniform(0.1, FAULT_S))
 
 
 @nemesis("clocks", clock_steps="forwards", setup=Setup(redis_clock=SETTABLE))
-def redis_clock_goes_forwards(world: World, chance: random.Random) -> None:
+def redis_clock_goes_forwards(world: World, rng: random.Random) -> None:
     """Leases end early: that is not promised to be safe, but tokens still rise and nothing is lost."""
-    world.redis.set_clock(chance.uniform(0.1, FAULT_S))
+    world.redis.set_clock(rng.uniform(0.1, FAULT_S))

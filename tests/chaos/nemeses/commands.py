@@ -15,9 +15,9 @@ def command(server: RedisServer, *parts: str) -> None:
     assert answer[:1] in b"+:", f"{' '.join(parts)}: {answer!r}"
 
 
-def delete(world: World, pattern: str, chance: random.Random, *, every: bool = False) -> None:
+def delete(world: World, pattern: str, rng: random.Random, *, every: bool = False) -> None:
     """One key of this pattern, or all."""
     with world.primary.client() as client:
         keys = sorted(client.scan_iter(pattern, count=1000))
         assert keys, f"there is no {pattern} to delete"
-        client.delete(*(keys if every else [chance.choice(keys)]))
+        client.delete(*(keys if every else [rng.choice(keys)]))

@@ -26,19 +26,19 @@ def flushall(world: World, _: random.Random) -> None:
 
 
 @nemesis("redis forgets", loses=True)
-def flush_twice(world: World, chance: random.Random) -> None:
+def flush_twice(world: World, rng: random.Random) -> None:
     """Two losses at a short distance: the second may come while the first is being dealt with."""
     command(world.primary, "FLUSHALL")
-    time.sleep(chance.uniform(0, 0.3))
+    time.sleep(rng.uniform(0, 0.3))
     command(world.primary, "FLUSHALL")
 
 
 @nemesis("redis forgets", loses=True)
-def old_snapshot(world: World, chance: random.Random) -> None:
+def old_snapshot(world: World, rng: random.Random) -> None:
     """The running server gets the data back that it had, as when a virtual machine is reset to a snapshot. No
     connection survives that."""
     command(world.primary, "SAVE")
-    time.sleep(chance.uniform(1.5, 2.5) * FAULT_S)
+    time.sleep(rng.uniform(1.5, 2.5) * FAULT_S)
     with world.primary.client() as client, client.pipeline(transaction=False) as at_once:
         at_once.execute_command("DEBUG", "RELOAD", "NOSAVE")
         at_once.client_kill_filter(_type="normal", skipme=True)
@@ -52,12 +52,12 @@ def restart_empty(world: World, _: random.Random) -> None:
 
 
 @nemesis("redis forgets", loses=True)
-def restart_with_truncated_aof(world: World, chance: random.Random) -> None:
+def restart_with_truncated_aof(world: World, rng: random.Random) -> None:
     """The last part of the append-only file never reached the disk."""
     world.primary.kill()
     (log,) = (world.folder / "primary" / "appendonlydir").glob("*.incr.aof")
     content = log.read_bytes()
-    log.write_bytes(content[: int(len(content) * chance.uniform(0.3, 0.9))])
+    log.write_bytes(content[: int(len(content) * rng.uniform(0.3, 0.9))])
     world.primary.start("--aof-load-truncated", "yes")
 
 
@@ -98,13 +98,13 @@ def promote_by_hand(world: World, _: random.Random) -> None:
 
 
 @nemesis("another primary", loses=True, setup=WITH_REPLICA)
-def two_primaries(world: World, chance: random.Random) -> None:
+def two_primaries(world: World, rng: random.Random) -> None:
     """A replica is promoted while the old primary goes on: for a while some nodes reach the one, some the other."""
     assert world.replica
     old, new = world.primary, world.replica
     command(new, "REPLICAOF", "NO", "ONE")
-    order = chance.sample(range(NODES), NODES)
-    for number in order[: chance.choice((1, 2))]:
+    order = rng.sample(range(NODES), NODES)
+    for number in order[: rng.choice((1, 2))]:
         world.to_redis[number].retarget(new.port)
     time.sleep(2 * FAULT_S)
     world.move_to(new)
@@ -142,10 +142,10 @@ def _works_everywhere(node: NodeProcess) -> bool:
 
 
 @nemesis("redis forgets", loses=True)
-def delete_a_fence(world: World, chance: random.Random) -> None:
-    delete(world, "*:fence", chance)
+def delete_a_fence(world: World, rng: random.Random) -> None:
+    delete(world, "*:fence", rng)
 
 
 @nemesis("redis forgets", loses=True)
-def delete_all_counters(world: World, chance: random.Random) -> None:
-    delete(world, "*:tokens", chance, every=True)
+def delete_all_counters(world: World, rng: random.Random) -> None:
+    delete(world, "*:tokens", rng, every=True)

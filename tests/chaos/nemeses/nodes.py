@@ -9,8 +9,8 @@ from tests.cluster.raft_cluster import kill, pause, resume
 
 
 @nemesis("nodes")
-def kill_a_node(world: World, chance: random.Random) -> None:
-    node = chance.choice(world.nodes)
+def kill_a_node(world: World, rng: random.Random) -> None:
+    node = rng.choice(world.nodes)
     kill(node)
     node.start()
 
@@ -23,8 +23,8 @@ def kill_the_leader(world: World, _: random.Random) -> None:
 
 
 @nemesis("nodes")
-def pause_a_node(world: World, chance: random.Random) -> None:
-    _pause(world, chance.randrange(NODES))
+def pause_a_node(world: World, rng: random.Random) -> None:
+    _pause(world, rng.randrange(NODES))
 
 
 @nemesis("nodes")
@@ -39,10 +39,10 @@ def _pause(world: World, number: int) -> None:
 
 
 @nemesis("partitions")
-def isolate_a_follower(world: World, chance: random.Random) -> None:
+def isolate_a_follower(world: World, rng: random.Random) -> None:
     """Cut off from the other nodes, not from Redis and clients."""
     leader = world.leader
-    isolate(world, chance.choice([number for number in range(NODES) if number != leader]))
+    isolate(world, rng.choice([number for number in range(NODES) if number != leader]))
 
 
 @nemesis("partitions")

@@ -10,43 +10,43 @@ from tests.chaos.world import World
 
 
 @nemesis("way to redis")
-def one_node_loses_redis(world: World, chance: random.Random) -> None:
-    proxy = chance.choice(world.to_redis)
+def one_node_loses_redis(world: World, rng: random.Random) -> None:
+    proxy = rng.choice(world.to_redis)
     proxy.refuse()
     time.sleep(FAULT_S)
     proxy.heal()
 
 
 @nemesis("way to redis")
-def answers_of_redis_lost(world: World, chance: random.Random) -> None:
+def answers_of_redis_lost(world: World, rng: random.Random) -> None:
     """What one node asks is done, and it never hears of it."""
-    proxy = chance.choice(world.to_redis)
+    proxy = rng.choice(world.to_redis)
     proxy.mute(FROM_TARGET)
     time.sleep(FAULT_S)
     proxy.heal()
 
 
 @nemesis("way to redis")
-def slow_redis(world: World, chance: random.Random) -> None:
-    proxy = chance.choice(world.to_redis)
-    proxy.delay(chance.uniform(50, 200))
+def slow_redis(world: World, rng: random.Random) -> None:
+    proxy = rng.choice(world.to_redis)
+    proxy.delay(rng.uniform(50, 200))
     time.sleep(FAULT_S)
     proxy.heal()
 
 
 @nemesis("way to redis")
-def a_node_is_deaf(world: World, chance: random.Random) -> None:
+def a_node_is_deaf(world: World, rng: random.Random) -> None:
     """Its subscription is open and carries nothing; what it asks is answered."""
-    proxy = chance.choice(world.to_redis)
+    proxy = rng.choice(world.to_redis)
     proxy.deafen()
     time.sleep(2 * FAULT_S)
     proxy.heal()
 
 
 @nemesis("way to redis")
-def messages_are_lost(world: World, chance: random.Random) -> None:
+def messages_are_lost(world: World, rng: random.Random) -> None:
     """Subscriptions end again and again, and what is published meanwhile reaches nobody."""
     ends_at = time.monotonic() + FAULT_S
     while time.monotonic() < ends_at:
         command(world.primary, "CLIENT", "KILL", "TYPE", "pubsub")
-        time.sleep(chance.uniform(0.02, 0.2))
+        time.sleep(rng.uniform(0.02, 0.2))

@@ -38,23 +38,23 @@ LOSING: tuple[Fault, ...] = (data_loss.flushall, data_loss.lagging_failover, dat
 
 
 @nemesis("two in a row")
-def two_faults(world: World, chance: random.Random) -> None:
+def two_faults(world: World, rng: random.Random) -> None:
     """Of those in which Redis keeps its data."""
-    _one_after_the_other(world, chance, chance.sample(KEEPING, 2))
+    _one_after_the_other(world, rng, rng.sample(KEEPING, 2))
 
 
 @nemesis("two in a row", loses=True, setup=Setup(replica=True))
-def two_faults_and_a_loss(world: World, chance: random.Random) -> None:
+def two_faults_and_a_loss(world: World, rng: random.Random) -> None:
     """One of the two is a loss of data."""
-    chosen = [chance.choice(KEEPING), chance.choice(LOSING)]
-    chance.shuffle(chosen)
-    _one_after_the_other(world, chance, chosen)
+    chosen = [rng.choice(KEEPING), rng.choice(LOSING)]
+    rng.shuffle(chosen)
+    _one_after_the_other(world, rng, chosen)
 
 
-def _one_after_the_other(world: World, chance: random.Random, faults: list[Fault]) -> None:
+def _one_after_the_other(world: World, rng: random.Random, faults: list[Fault]) -> None:
     for fault in faults:
-        fault(world, chance)
-        time.sleep(chance.uniform(0, FAULT_S / 2))
+        fault(world, rng)
+        time.sleep(rng.uniform(0, FAULT_S / 2))
 
 
 @nemesis("two in a row", loses=True)
@@ -103,10 +103,10 @@ def _force_release(world: World, number: int) -> None:
 
 
 @nemesis("two in a row", loses=True, job_ms=2_000)
-def flush_during_a_renewal(world: World, chance: random.Random) -> None:
+def flush_during_a_renewal(world: World, rng: random.Random) -> None:
     """A node hangs, and another may want to hear of it before it answers a renewal. Meanwhile Redis forgets."""
     granting = _granted_jobs(world)
-    hung = world.nodes[(granting + chance.choice((1, 2))) % NODES]
+    hung = world.nodes[(granting + rng.choice((1, 2))) % NODES]
     pause(hung)
     world.recorder.next_request(lambda one: _asks_for_a_long_lease(one) and one.path == "/lock/renew", WAITS_MOST_S)
     time.sleep(0.03)

@@ -5,21 +5,21 @@ They come in groups, for what one does shows in what it does to others.
 
 from tests.chaos import lock_clients, queue_clients
 from tests.chaos.dead_letter_clients import DEAD_LETTER_CLIENTS
-from tests.chaos.workload import CACHE_CLIENTS, PlaysPart
+from tests.chaos.workload import CACHE_CLIENTS, ClientFunction
 from tests.simulator.clients import programs
-from tests.simulator.clients.keepers import KEEPERS
-from tests.simulator.clients.watchers import WATCHERS
+from tests.simulator.clients.lease_holders import LEASE_HOLDERS
+from tests.simulator.clients.status_probes import STATUS_PROBES
 
-IN_EACH_RUN = *WATCHERS, *KEEPERS
-SCENES: tuple[tuple[PlaysPart, ...], ...] = (
-    lock_clients.CONTENDING[2:],
-    lock_clients.FORCED_OUT,
-    lock_clients.ENTERING,
+ALWAYS_ON = *STATUS_PROBES, *LEASE_HOLDERS
+WORKLOADS: tuple[tuple[ClientFunction, ...], ...] = (
+    lock_clients.CONTENTION[2:],
+    lock_clients.FORCED_RELEASE,
+    lock_clients.REENTRANT_AND_SEMAPHORE,
     programs.LOCKING,
-    queue_clients.SHARING,
-    queue_clients.LEAVING,
-    queue_clients.SUBSCRIBING,
-    queue_clients.HAVING_EFFECTS,
+    queue_clients.PLAIN_AND_PRIORITY,
+    queue_clients.ORDERING_KEYS,
+    queue_clients.SUBSCRIPTIONS_AND_SCHEDULES,
+    queue_clients.ATOMIC_GROUPS,
     DEAD_LETTER_CLIENTS,
     programs.WORKING,
     (*CACHE_CLIENTS, *programs.CACHING),

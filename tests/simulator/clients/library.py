@@ -8,8 +8,8 @@ import aiohttp.connector
 from simpul import AsyncSimpul, clock, hold, message, nodes, owner, request_id, retry_policy
 
 from tests.simulator.loop import Loop
-from tests.simulator.network import Socket
 from tests.simulator.patches import replace
+from tests.simulator.transport import Socket
 
 
 def library(urls: list[str]) -> AsyncSimpul:
@@ -24,7 +24,7 @@ def library(urls: list[str]) -> AsyncSimpul:
     replace(connector, "monotonic", steady_s)
     replace(connector.aiohappyeyeballs, "start_connection", _start_connection)
     for module in (retry_policy, hold, message, nodes):
-        replace(module, "random", machine.dice)
+        replace(module, "random", machine.rng)
     # Drawn anew in each process.
     request_id._prefix = "request-"
     owner._process.name = "simulated"

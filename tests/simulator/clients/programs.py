@@ -15,23 +15,23 @@ from tests.chaos.lock_clients import MIXED
 from tests.chaos.run_context import EXCLUSIVE, RunContext
 from tests.simulator.clients.library import library
 
-LOOKS_EVERY_S = 0.05
+POLL_S = 0.05
 DRAIN_S_MAX = 60.0
 """A worker whose node lost its power hears nothing of it: it waits until its request for messages is over."""
 JOBS, PRICES = "jobs", "prices"
 
 
 class Program:
-    def __init__(self, stage: RunContext, name: str) -> None:
-        self.stage = stage
+    def __init__(self, context: RunContext, name: str) -> None:
+        self.context = context
         self.name = name
-        self.dice = Random(f"{stage.seed}-{name}")
-        self.sp: AsyncSimpul = library([f"http://{host}:{port}" for host, port in stage.nodes])
+        self.rng = Random(f"{context.seed}-{name}")
+        self.sp: AsyncSimpul = library([f"http://{host}:{port}" for host, port in context.nodes])
 
-    def note(
+    def record(
         self, operation: str, target: str, began_ms: float, outcome: Any = "ok", code: str = "", **values: Any
     ) -> Event:
-        recorder = self.stage.recorder
+        recorder = self.context.recorder
         now_ms = recorder.now_ms()
         return recorder.add(Event(self.name, operation, target, began_ms, now_ms, outcome, code, values=values))
 
@@ -39,97 +39,97 @@ class Program:
     async def lock(self, *resources: str, shared: bool = False) -> AsyncIterator[Any]:
         """As `sp.lock`, or `sp.locks` of several. What the program may believe of its hold is written down as grants
         and renewals."""
-        dice, asked_ms = self.dice, self.stage.recorder.now_ms()
-        options: dict[str, Any] = {"ttl": dice.uniform(0.3, 1.0), "wait": dice.choice((0.0, 0.3, 2.0))}
+        rng, asked_ms = self.rng, self.context.recorder.now_ms()
+        options: dict[str, Any] = {"ttl": rng.uniform(0.3, 1.0), "wait": rng.choice((0.0, 0.3, 2.0))}
         options |= {"owner": self.name} | ({"shared": True} if shared else {})
         lock = self.sp.lock(*resources, **options) if len(resources) == 1 else self.sp.locks(*resources, **options)
         held = None
         ends_ms = asked_ms
         try:
             async with lock as held:
-                self._believe("acquire", asked_ms, held)
+                self._record_lease("acquire", asked_ms, held)
                 watching = asyncio.ensure_future(self._watch(held))
                 try:
                     yield held
                 finally:
                     watching.cancel()
-                    ends_ms = self.stage.recorder.now_ms()
+                    ends_ms = self.context.recorder.now_ms()
         except BaseException as error:
             if held is None:
                 is_refused = isinstance(error, SimpulError) and error.retry != "same-id"
                 about = {"owner": self.name, "mode": "shared" if shared else "exclusive"}
                 for resource in resources:
                     outcome, code = ("refused", getattr(error, "code", "")) if is_refused else ("unknown", "")
-                    self.note("acquire", resource, asked_ms, outcome, code, **about)
+                    self.record("acquire", resource, asked_ms, outcome, code, **about)
             else:
-                self._let_go(held, ends_ms)
+                self._record_release(held, ends_ms)
             raise
-        self._let_go(held, ends_ms)
+        self._record_release(held, ends_ms)
 
     async def upgrade(self, held: Any) -> None:
         """Reader becomes writer. Raises SimpulError."""
-        asked_ms, (resource,), before = self.stage.recorder.now_ms(), held.names, held.token
-        await held.upgrade(self.dice.choice((0.0, 0.3)))
-        left_ms = self.stage.recorder.now_ms() - asked_ms + 1000 * held.left
+        asked_ms, (resource,), before = self.context.recorder.now_ms(), held.names, held.token
+        await held.upgrade(self.rng.choice((0.0, 0.3)))
+        left_ms = self.context.recorder.now_ms() - asked_ms + 1000 * held.left
         values = {"token": before, "new_token": held.token, "owner": self.name, "ttl_ms": left_ms}
-        self.note("upgrade", resource, asked_ms, **values)
+        self.record("upgrade", resource, asked_ms, **values)
 
     async def _watch(self, held: Any) -> None:
         while True:
-            await asyncio.sleep(LOOKS_EVERY_S)
-            self._believe("renew", self.stage.recorder.now_ms(), held)
+            await asyncio.sleep(POLL_S)
+            self._record_lease("renew", self.context.recorder.now_ms(), held)
 
-    def _believe(self, operation: str, since_ms: float, held: Any) -> None:
+    def _record_lease(self, operation: str, since_ms: float, held: Any) -> None:
         if held.left:
-            left_ms = self.stage.recorder.now_ms() - since_ms + 1000 * held.left
+            left_ms = self.context.recorder.now_ms() - since_ms + 1000 * held.left
             for resource, token in held.tokens.items():
                 own = {"token": token, "owner": self.name, "mode": held.mode}
-                self.note(operation, resource, since_ms, ttl_ms=left_ms, **own)
+                self.record(operation, resource, since_ms, ttl_ms=left_ms, **own)
 
-    def _let_go(self, held: Any, ends_ms: float) -> None:
+    def _record_release(self, held: Any, ends_ms: float) -> None:
         """The library tells only the log when a release fails."""
         for resource, token in held.tokens.items():
-            self.note("release", resource, ends_ms, "unknown", token=token, owner=self.name, mode=held.mode)
+            self.record("release", resource, ends_ms, "unknown", token=token, owner=self.name, mode=held.mode)
 
 
-async def _updates_under_a_lock(stage: RunContext, name: str) -> None:
+async def _updates_under_a_lock(context: RunContext, name: str) -> None:
     """Reads, works and writes, and looks before it writes whether it has the lock."""
-    program = Program(stage, name)
-    dice = program.dice
+    program = Program(context, name)
+    rng = program.rng
 
     async def update(resource: str) -> None:
-        register = stage.registers[resource]
+        register = context.registers[resource]
         async with program.lock(resource) as held:
             who = name, held.token, name
             held.check()
             plain, guarded = register.read(PLAIN, *who), register.read(GUARDED, *who)
-            await asyncio.sleep(dice.choice((0.05, 1.0)) * dice.random())
+            await asyncio.sleep(rng.choice((0.05, 1.0)) * rng.random())
             held.check()
             if plain is not None:
                 register.write(PLAIN, *who, plain)
             if guarded is not None:
                 register.write(GUARDED, *who, guarded)
 
-    while stage.running:
-        await _perhaps_cancelled(program, update(dice.choice(EXCLUSIVE)))
-        await asyncio.sleep(dice.uniform(0.01, 0.1))
+    while context.running:
+        await _maybe_cancel(program, update(rng.choice(EXCLUSIVE)))
+        await asyncio.sleep(rng.uniform(0.01, 0.1))
     await program.sp.close()
 
 
-async def _takes_locks_of_all_kinds(stage: RunContext, name: str) -> None:
+async def _takes_locks_of_all_kinds(context: RunContext, name: str) -> None:
     """Several at once, one after the other, and one to read that becomes one to write."""
-    program = Program(stage, name)
-    dice = program.dice
+    program = Program(context, name)
+    rng = program.rng
 
     async def pause() -> None:
-        await asyncio.sleep(dice.uniform(0, 0.2))
+        await asyncio.sleep(rng.uniform(0, 0.2))
 
     async def several() -> None:
-        async with program.lock(*dice.sample(EXCLUSIVE, 2)):
+        async with program.lock(*rng.sample(EXCLUSIVE, 2)):
             await pause()
 
     async def nested() -> None:
-        first, second = dice.sample(EXCLUSIVE, 2)
+        first, second = rng.sample(EXCLUSIVE, 2)
         async with program.lock(first):
             await pause()
             async with program.lock(second):
@@ -141,61 +141,61 @@ async def _takes_locks_of_all_kinds(stage: RunContext, name: str) -> None:
             await program.upgrade(held)
             await pause()
 
-    while stage.running:
-        await _perhaps_cancelled(program, dice.choice((several, nested, upgraded))())
-        await asyncio.sleep(dice.uniform(0.01, 0.1))
+    while context.running:
+        await _maybe_cancel(program, rng.choice((several, nested, upgraded))())
+        await asyncio.sleep(rng.uniform(0.01, 0.1))
     await program.sp.close()
 
 
-async def _perhaps_cancelled(program: Program, work: Coroutine[Any, Any, None]) -> None:
+async def _maybe_cancel(program: Program, work: Coroutine[Any, Any, None]) -> None:
     """Now and then whoever asked for the work goes away in the middle."""
     task = asyncio.ensure_future(work)
     with suppress(SimpulError, asyncio.CancelledError):
-        if program.dice.random() < 0.1:
-            await asyncio.wait([task], timeout=program.dice.uniform(0, 0.3))
+        if program.rng.random() < 0.1:
+            await asyncio.wait([task], timeout=program.rng.uniform(0, 0.3))
             task.cancel()
         await task
 
 
-async def _works_through_a_topic(stage: RunContext, name: str) -> None:
+async def _works_through_a_topic(context: RunContext, name: str) -> None:
     """Publishes jobs and has workers handle them, of which some fail or are slow. A job ends in one group
     with the publish of its result."""
-    program = Program(stage, name)
-    sp, dice, recorder = program.sp, program.dice, stage.recorder
+    program = Program(context, name)
+    sp, rng, recorder = program.sp, program.rng, context.recorder
     topic, results = sp.topic(f"{{{name}}}{JOBS}"), sp.topic(f"{{{name}}}results")
     sent, done = set[int](), set[int]()
 
     @topic.worker(concurrency=3, visibility=1.0)
     async def handle(message: AsyncMessage[int]) -> None:
-        await asyncio.sleep(dice.choice((0.0, 0.02, 0.5)) * dice.random())
-        if dice.random() < 0.1:
+        await asyncio.sleep(rng.choice((0.0, 0.02, 0.5)) * rng.random())
+        if rng.random() < 0.1:
             raise RuntimeError("a job that fails now and then")
         async with message.finish() as group:
             group.publish(results.name, message.data)
 
     @results.worker(concurrency=3, visibility=1.0)
-    async def hear(message: AsyncMessage[int]) -> None:
-        program.note("job_done", topic.name, recorder.now_ms(), data=message.data, result=message.id)
+    async def on_result(message: AsyncMessage[int]) -> None:
+        program.record("job_done", topic.name, recorder.now_ms(), data=message.data, result=message.id)
         done.add(message.data)
 
     working = asyncio.ensure_future(sp.run_workers())
     number = 0
-    while stage.running:
+    while context.running:
         number += 1
         began_ms = recorder.now_ms()
         try:
             await topic.publish(number)
         except SimpulError as error:
             outcome = "refused" if error.retry == "later" else "unknown"
-            program.note("job_sent", topic.name, began_ms, outcome, data=number)
+            program.record("job_sent", topic.name, began_ms, outcome, data=number)
         else:
-            program.note("job_sent", topic.name, began_ms, data=number)
+            program.record("job_sent", topic.name, began_ms, data=number)
             sent.add(number)
-        await asyncio.sleep(dice.uniform(0.02, 0.1))
+        await asyncio.sleep(rng.uniform(0.02, 0.1))
     with suppress(TimeoutError):
-        async with asyncio.timeout(DRAIN_S_MAX if stage.keeps_all else 0.0):
+        async with asyncio.timeout(DRAIN_S_MAX if context.lossless else 0.0):
             while not sent <= done:
-                await asyncio.sleep(LOOKS_EVERY_S)
+                await asyncio.sleep(POLL_S)
                 with suppress(SimpulError):
                     await topic.redrive()  # those that failed too often
     working.cancel()
@@ -203,31 +203,31 @@ async def _works_through_a_topic(stage: RunContext, name: str) -> None:
     await sp.close()
 
 
-async def _calls_a_cached_function(stage: RunContext, name: str) -> None:
+async def _calls_a_cached_function(context: RunContext, name: str) -> None:
     """Several programs share its results. Now and then one of them has them forgotten."""
-    program = Program(stage, name)
-    sp, dice, recorder = program.sp, program.dice, stage.recorder
+    program = Program(context, name)
+    sp, rng, recorder = program.sp, program.rng, context.recorder
     computed, numbers = set[str](), count()
 
     @sp.cached("price:{sku}", ttl=3.0, tags=[PRICES], compute=1.0)
     async def price(sku: int) -> str:
-        await asyncio.sleep(dice.uniform(0, 0.1))
+        await asyncio.sleep(rng.uniform(0, 0.1))
         computed.add(value := f"{name} {next(numbers)}")
         return value
 
-    while stage.running:
+    while context.running:
         began_ms = recorder.now_ms()
-        if dice.random() < 0.05:
+        if rng.random() < 0.05:
             try:
                 await sp.invalidate(tag=PRICES)
             except SimpulError:
                 continue
-            program.note("forget", PRICES, began_ms)
+            program.record("forget", PRICES, began_ms)
         else:
-            value = await price(dice.randrange(3))
-            program.note("cached", PRICES, began_ms, value=value, is_new=value in computed)
+            value = await price(rng.randrange(3))
+            program.record("cached", PRICES, began_ms, value=value, is_new=value in computed)
             computed.discard(value)
-        await asyncio.sleep(dice.uniform(0.01, 0.1))
+        await asyncio.sleep(rng.uniform(0.01, 0.1))
     await sp.close()
 
 

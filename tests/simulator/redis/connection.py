@@ -35,16 +35,16 @@ class Connection:
         """Commands of which the last is not whole yet."""
         self._socket = socket.socket(socket.AF_UNIX)
         # Unlike a timeout of Python's it costs no call of its own.
-        patience = struct.pack("ll", *divmod(int(ANSWER_S_MAX * 1e6), 1_000_000))
-        self._socket.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, patience)
+        timeout = struct.pack("ll", *divmod(int(ANSWER_S_MAX * 1e6), 1_000_000))
+        self._socket.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, timeout)
         self._socket.connect(address)
 
-    def whole(self, data: bytes) -> bytes:
+    def complete_commands(self, data: bytes) -> bytes:
         """What can be sent of what a client sent up to now. Nothing, while the end of its last command is missing."""
         data = self._partial + data
-        is_whole = read_commands(data).is_whole
-        self._partial = b"" if is_whole else data
-        return data if is_whole else b""
+        is_complete = read_commands(data).is_complete
+        self._partial = b"" if is_complete else data
+        return data if is_complete else b""
 
     def ask(self, commands: bytes) -> bytes:
         """The answers to whole commands. Raises StuckError.
@@ -70,7 +70,7 @@ class Connection:
             raise StuckError(f"Valkey does not answer {commands[:200]!r}") from None
         return answer
 
-    def heard(self) -> bytes:
+    def read_publications(self) -> bytes:
         """Publications that have come: there are some."""
         return self._socket.recv(_READ_BYTES)
 
@@ -87,24 +87,24 @@ class Connection:
         self._socket.close()
 
 
-class Sent:
+class ParsedCommands:
     """What a client sent."""
 
-    __slots__ = ("commands", "hashes", "is_whole", "names")
+    __slots__ = ("commands", "hashes", "is_complete", "names")
 
-    def __init__(self, commands: list[Any], is_whole: bool) -> None:
+    def __init__(self, commands: list[Any], is_complete: bool) -> None:
         self.commands = commands
-        self.is_whole = is_whole
+        self.is_complete = is_complete
         """Whether the last command is complete."""
         self.names = {command[0] for command in commands}
         self.hashes = tuple([command[1] for command in commands if command[0] == b"EVALSHA"])
         """The hashes of the scripts that are called."""
 
 
-_last_read = b"", Sent([], is_whole=False)
+_last_read = b"", ParsedCommands([], is_complete=False)
 
 
-def read_commands(data: bytes) -> Sent:
+def read_commands(data: bytes) -> ParsedCommands:
     """Parses the data. Several callers ask for the same data in a row, so the last result is kept."""
     global _last_read  # noqa: PLW0603 - lru_cache would hash a megabyte of scripts
     if data is not _last_read[0]:
@@ -112,12 +112,12 @@ def read_commands(data: bytes) -> Sent:
     return _last_read[1]
 
 
-def _parse(data: bytes) -> Sent:
+def _parse(data: bytes) -> ParsedCommands:
     """Commands have the form of replies. A number is appended, and is read as that number only if the last command is
     complete."""
     if not data.startswith(b"*"):
         # Only PING is sent as a word, and only by subscribers.
-        return Sent([], data.endswith(b"PING\r\n"))
+        return ParsedCommands([], data.endswith(b"PING\r\n"))
     reader = hiredis.Reader()
     reader.feed(data)
     reader.feed(b":7\r\n")
@@ -125,8 +125,8 @@ def _parse(data: bytes) -> Sent:
     try:
         while (command := reader.gets()) is not False:
             if command == 7:
-                return Sent(found, is_whole=True)
+                return ParsedCommands(found, is_complete=True)
             found.append(command)
     except hiredis.ProtocolError:
         pass  # the number is in the middle of a command
-    return Sent(found, is_whole=False)
+    return ParsedCommands(found, is_complete=False)

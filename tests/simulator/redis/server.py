@@ -20,15 +20,15 @@ from typing import Any, Literal
 import hiredis
 
 from tests.simulator.redis.connection import Connection, read_commands
+from tests.simulator.redis.determinism import Clocks
 from tests.simulator.redis.identity import Identity
 from tests.simulator.redis.known_scripts import KnownScripts
-from tests.simulator.redis.sealed import Clocks
 from tests.support import DEFAULT_FLAVOUR, require, wait_until
 
 Chunks = list[tuple[Hashable, bytes]]
 """What connections received, each by its id."""
 
-_AT_ONCE_BYTES = 8 * 1024
+_ONE_TURN_BYTES = 8 * 1024
 """So much of a connection Valkey reads and answers in one turn of its loop, however the socket cuts it."""
 
 _OPTIONS = {
@@ -43,15 +43,15 @@ _OPTIONS = {
     "jemalloc-bg-thread": "no",
 }
 _INFO_REPLY = re.compile(rb"\$(\d+)\r\n(?=# \w+\r\n)")
-_SHOWN = (
+_INFO_FIELDS = (
     b"valkey_version|redis_version|redis_mode|role|loading|maxmemory|db[0-9]+"
     b"|run_id|master_replid|master_replid2|used_memory"
 )
 """The fields of INFO that are the same in each run, and those that get other values here."""
-_SHOWN_LINE = re.compile(rb"\n((?:#|(%b):)[^\r]*|(?=\r))" % _SHOWN)
+_INFO_LINE = re.compile(rb"\n((?:#|(%b):)[^\r]*|(?=\r))" % _INFO_FIELDS)
 
 Refusal = Literal["READONLY", "NOREPLICAS", "OOM", "MISCONF", "NOPERM"]
-_REFUSES: dict[Refusal, tuple[str, ...]] = {
+_CAUSE_REFUSAL: dict[Refusal, tuple[str, ...]] = {
     "READONLY": ("REPLICAOF 127.0.0.1 1",),
     "NOREPLICAS": ("CONFIG SET min-replicas-to-write 1",),
     "OOM": ("CONFIG SET maxmemory 1",),
@@ -60,7 +60,7 @@ _REFUSES: dict[Refusal, tuple[str, ...]] = {
 }
 _FAILS = ("BGSAVE",)
 """For the process cannot fork. Then Valkey takes no writes while `save` asks for snapshots."""
-_ACCEPTS: dict[Refusal, str] = {
+_UNDO_REFUSAL: dict[Refusal, str] = {
     "READONLY": "REPLICAOF NO ONE",
     "NOREPLICAS": "CONFIG SET min-replicas-to-write 0",
     "OOM": "CONFIG SET maxmemory 0",
@@ -69,7 +69,7 @@ _ACCEPTS: dict[Refusal, str] = {
 }
 
 
-class ValkeyUnderClock:
+class DeterministicValkey:
     """One process, for any number of simulated runs with a `reset` between them."""
 
     def __init__(self) -> None:
@@ -79,13 +79,13 @@ class ValkeyUnderClock:
         self._clocks = Clocks(self.folder)
         self._connections: dict[Hashable, Connection] = {}
         self._subscribed: dict[Hashable, Connection] = {}
-        self._ears = select.poll()
+        self._subscriber_poll = select.poll()
         """Tells in one call which of them have heard something."""
         self._process: subprocess.Popen[bytes] | None = None
-        self._refuses: Refusal | None = None
+        self._refusal: Refusal | None = None
         self.identity = Identity()
         self.scripts = KnownScripts(self._compiled)
-        self.spare: ValkeyUnderClock | None = None
+        self.spare: DeterministicValkey | None = None
         """Another process, for faults in which there are two servers."""
 
     def start(self) -> None:
@@ -130,29 +130,29 @@ class ValkeyUnderClock:
         """What was sent on it before has been done."""
         connection = self._connections.pop(id)
         connection.is_subscribed = False
-        self._listen(id, connection)
+        self._update_subscriber(id, connection)
         connection.close()
 
     def exchange(self, id: Hashable, data: bytes) -> Chunks:
         """What `data` makes Valkey send: to this connection, then to those that subscribed, in the order in which they
         did. Raises StuckError."""
         connection = self._connections[id]
-        commands = connection.whole(data)
+        commands = connection.complete_commands(data)
         if not commands:
             return []
         translated = self.scripts.translate(commands)
         answer = connection.ask(translated)
-        if len(translated) > _AT_ONCE_BYTES or len(answer) > _AT_ONCE_BYTES:
+        if len(translated) > _ONE_TURN_BYTES or len(answer) > _ONE_TURN_BYTES:
             self._control.ask(b"")  # another turn, after which publications have been sent, too
         if b"INFO" in read_commands(commands).names:
-            answer = self._without_chance(answer)
+            answer = self._deterministic_info(answer)
         received: Chunks = [(id, answer)] if answer else []
-        if readable := dict(self._ears.poll(0)):
+        if readable := dict(self._subscriber_poll.poll(0)):
             for other_id, other in self._subscribed.items():
-                if other_id != id and other.number in readable and (said := other.heard()):
-                    received.append((other_id, said))
+                if other_id != id and other.number in readable and (published := other.read_publications()):
+                    received.append((other_id, published))
         if connection.is_subscribed != (id in self._subscribed):
-            self._listen(id, connection)
+            self._update_subscriber(id, connection)
         return received
 
     @property
@@ -160,40 +160,40 @@ class ValkeyUnderClock:
         """The ids of the connections that hear channels."""
         return [*self._subscribed]
 
-    def _listen(self, id: Hashable, connection: Connection) -> None:
+    def _update_subscriber(self, id: Hashable, connection: Connection) -> None:
         """Or no longer."""
         if connection.is_subscribed:
             self._subscribed[id] = connection
-            self._ears.register(connection.number, select.POLLIN)
+            self._subscriber_poll.register(connection.number, select.POLLIN)
         elif self._subscribed.pop(id, None):
-            self._ears.unregister(connection.number)
+            self._subscriber_poll.unregister(connection.number)
 
-    def _without_chance(self, answer: bytes) -> bytes:
+    def _deterministic_info(self, answer: bytes) -> bytes:
         """With only those lines of INFO that are the same in each run."""
         parts, at = [], 0
         while found := _INFO_REPLY.search(answer, at):
             end = found.end() + int(found[1])
-            info = self._shown(answer[found.end() : end])
+            info = self._filter_info(answer[found.end() : end])
             parts += [answer[at : found.start()], b"$%d\r\n%b" % (len(info), info)]
             at = end
         return b"".join((*parts, answer[at:]))
 
-    def _shown(self, info: bytes) -> bytes:
+    def _filter_info(self, info: bytes) -> bytes:
         ids = {b"run_id": self.identity.run_id, b"master_replid": self.identity.replication_id}
         ids[b"master_replid2"] = self.identity.earlier_replication_id
-        ids[b"used_memory"] = "1"  # so much as _REFUSES allows
+        ids[b"used_memory"] = "1"  # so much as _CAUSE_REFUSAL allows
         lines = (
             b"%b:%b\r\n" % (name, ids[name].encode()) if name in ids else line + b"\r\n"
-            for line, name in _SHOWN_LINE.findall(b"\n" + info)
+            for line, name in _INFO_LINE.findall(b"\n" + info)
         )
         return b"".join(lines)
 
     def reset(self, scripts: Iterable[bytes] = ()) -> None:
         """As it was after `start`, but with these scripts: no data, no connections. Also after what processes did that
         were forked off from this one."""
-        for line in _ACCEPTS.values():
+        for line in _UNDO_REFUSAL.values():
             self.command(line)
-        self._refuses = None
+        self._refusal = None
         for id in list(self._connections):
             self.close_connection(id)
         self.go_back(b"")
@@ -253,17 +253,17 @@ class ValkeyUnderClock:
     def refuse_writes(self, refusal: Refusal) -> None:
         """Until `accept_writes`. READONLY: it follows another server meanwhile. NOPERM: no publications."""
         self.accept_writes()
-        self._refuses = refusal
-        for line in _REFUSES[refusal]:
+        self._refusal = refusal
+        for line in _CAUSE_REFUSAL[refusal]:
             self.command(line)
 
     def accept_writes(self) -> None:
-        if self._refuses is None:
+        if self._refusal is None:
             return
-        self.command(_ACCEPTS[self._refuses])
-        if self._refuses == "READONLY":
+        self.command(_UNDO_REFUSAL[self._refusal])
+        if self._refusal == "READONLY":
             self.identity = self.identity.promoted(in_place=True)
-        self._refuses = None
+        self._refusal = None
 
     def names(self) -> list[bytes]:
         """In the order of their names, for the one who chooses what is evicted."""
@@ -282,7 +282,7 @@ class ValkeyUnderClock:
 
     def evict(self, keys: list[bytes]) -> None:
         """Nothing while it refuses writes."""
-        if self._refuses is not None:
+        if self._refusal is not None:
             return
         for key in keys:
             self.command("UNLINK", key)

@@ -11,27 +11,27 @@ import pytest
 from service.store import bundle
 from service.store.incarnation import parse
 from tests.simulator.forks import in_fork
-from tests.simulator.redis import sealed
+from tests.simulator.redis import determinism
 from tests.simulator.redis.connection import StuckError
 from tests.simulator.redis.identity import Identity
-from tests.simulator.redis.server import Chunks, Refusal, ValkeyUnderClock
+from tests.simulator.redis.server import Chunks, DeterministicValkey, Refusal
 from tests.support import wait_until
 
 NOW_MS = 1_800_000_000_000
 
-pytestmark = pytest.mark.skipif(bool(sealed.why_not()), reason=sealed.why_not() or "it can run")
+pytestmark = pytest.mark.skipif(bool(determinism.skip_reason()), reason=determinism.skip_reason() or "it can run")
 
 
 @pytest.fixture(scope="module")
-def process() -> Iterator[ValkeyUnderClock]:
-    made = ValkeyUnderClock()
+def process() -> Iterator[DeterministicValkey]:
+    made = DeterministicValkey()
     made.start()
     yield made
     made.stop()
 
 
 @pytest.fixture
-def valkey(process: ValkeyUnderClock) -> ValkeyUnderClock:
+def valkey(process: DeterministicValkey) -> DeterministicValkey:
     process.reset()
     process.set_time_ms(NOW_MS)
     for name in ("a", "b", "c"):
@@ -44,7 +44,7 @@ def call(*words: str | int) -> bytes:
     return packed
 
 
-def test_its_clock_stands_where_it_was_set(valkey: ValkeyUnderClock) -> None:
+def test_its_clock_stands_where_it_was_set(valkey: DeterministicValkey) -> None:
     before = valkey.exchange("a", call("SET", "key", "value", "PX", 100) + call("TIME"))
     assert before == [("a", b"+OK\r\n*2\r\n$10\r\n1800000000\r\n$1\r\n0\r\n")]
     valkey.set_time_ms(NOW_MS + 99)
@@ -53,22 +53,22 @@ def test_its_clock_stands_where_it_was_set(valkey: ValkeyUnderClock) -> None:
     assert valkey.exchange("a", call("GET", "key")) == [("a", b"$-1\r\n")]
 
 
-def test_a_script_is_told_the_time_that_was_set(valkey: ValkeyUnderClock) -> None:
+def test_a_script_is_told_the_time_that_was_set(valkey: DeterministicValkey) -> None:
     valkey.set_time_ms(NOW_MS + 7_012)
     answer = valkey.exchange("a", call("EVAL", "return redis.call('TIME')", 0))
     assert answer == [("a", b"*2\r\n$10\r\n1800000007\r\n$5\r\n12000\r\n")]
 
 
-def test_publications_come_with_the_exchange_that_caused_them(valkey: ValkeyUnderClock) -> None:
+def test_publications_come_with_the_exchange_that_caused_them(valkey: DeterministicValkey) -> None:
     valkey.exchange("b", call("SUBSCRIBE", "news"))
     valkey.exchange("c", call("SUBSCRIBE", "news"))
     script = call("EVAL", "return redis.call('PUBLISH', 'news', ARGV[1])", 0, "x")
-    heard = b"*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$1\r\nx\r\n"
+    read_publications = b"*3\r\n$7\r\nmessage\r\n$4\r\nnews\r\n$1\r\nx\r\n"
     for _ in range(2_000):
-        assert valkey.exchange("a", script) == [("a", b":2\r\n"), ("b", heard), ("c", heard)]
+        assert valkey.exchange("a", script) == [("a", b":2\r\n"), ("b", read_publications), ("c", read_publications)]
 
 
-def test_publications_come_also_behind_many_commands_and_long_answers(valkey: ValkeyUnderClock) -> None:
+def test_publications_come_also_behind_many_commands_and_long_answers(valkey: DeterministicValkey) -> None:
     valkey.exchange("b", call("SUBSCRIBE", "news"))
     commands = call("SET", "long", "x" * 100_000) + 500 * call("GET", "none") + call("GET", "long")
     for _ in range(100):
@@ -76,7 +76,7 @@ def test_publications_come_also_behind_many_commands_and_long_answers(valkey: Va
         assert [id for id, _ in received] == ["a", "b"]
 
 
-def test_a_subscriber_that_has_left_counts_no_more(valkey: ValkeyUnderClock) -> None:
+def test_a_subscriber_that_has_left_counts_no_more(valkey: DeterministicValkey) -> None:
     for _ in range(200):
         valkey.open_connection("short")
         valkey.exchange("short", call("SUBSCRIBE", "news"))
@@ -85,14 +85,14 @@ def test_a_subscriber_that_has_left_counts_no_more(valkey: ValkeyUnderClock) -> 
         assert valkey.exchange("a", call("PUBLISH", "news", "")) == [("a", b":0\r\n")]
 
 
-def test_a_subscriber_can_ping_and_unsubscribe(valkey: ValkeyUnderClock) -> None:
+def test_a_subscriber_can_ping_and_unsubscribe(valkey: DeterministicValkey) -> None:
     valkey.exchange("b", call("SUBSCRIBE", "news"))
     assert valkey.exchange("b", b"PING\r\n") == [("b", b"*2\r\n$4\r\npong\r\n$0\r\n\r\n")]
     valkey.exchange("b", call("UNSUBSCRIBE", "news"))
     assert valkey.exchange("b", b"PING\r\n") == [("b", b"+PONG\r\n")]
 
 
-def test_a_command_that_comes_in_pieces_is_done_when_it_is_whole(valkey: ValkeyUnderClock) -> None:
+def test_a_command_that_comes_in_pieces_is_done_when_it_is_whole(valkey: DeterministicValkey) -> None:
     sent = call("SET", "key", "va\r\nlue") + call("GET", "key")
     answers = b"+OK\r\n$7\r\nva\r\nlue\r\n"
     for at in range(1, len(sent)):
@@ -100,32 +100,32 @@ def test_a_command_that_comes_in_pieces_is_done_when_it_is_whole(valkey: ValkeyU
         assert b"".join(data for _, data in received) == answers
 
 
-def test_half_a_command_is_forgotten_with_its_connection(valkey: ValkeyUnderClock) -> None:
+def test_half_a_command_is_forgotten_with_its_connection(valkey: DeterministicValkey) -> None:
     assert valkey.exchange("a", call("SET", "key", "value")[:-4]) == []
     valkey.close_connection("a")
     assert valkey.exchange("b", call("GET", "key")) == [("b", b"$-1\r\n")]
 
 
-def test_info_names_the_given_identity(valkey: ValkeyUnderClock) -> None:
+def test_info_names_the_given_identity(valkey: DeterministicValkey) -> None:
     valkey.identity = Identity("1" * 40, "2" * 40, "3" * 40)
     _, answer = valkey.exchange("a", call("GET", "none") + call("INFO") + call("INFO", "replication"))[0]
     reader = hiredis.Reader()
     reader.feed(answer)
     assert reader.gets() is None
-    whole, replication = reader.gets(), reader.gets()
+    complete_commands, replication = reader.gets(), reader.gets()
     assert not reader.has_data()
-    assert parse(whole)[:4] == ("1" * 40, "2" * 40, "3" * 40, "master")
+    assert parse(complete_commands)[:4] == ("1" * 40, "2" * 40, "3" * 40, "master")
     assert replication.endswith(b"master_replid2:%b\r\n" % (b"3" * 40)) or b"role:master" in replication
 
 
-def test_a_call_that_blocks_is_found_out(valkey: ValkeyUnderClock, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_call_that_blocks_is_found_out(valkey: DeterministicValkey, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("tests.simulator.redis.connection.ANSWER_S_MAX", 0.1)
     valkey.open_connection("short of patience")
     with pytest.raises(StuckError, match="BLPOP"):
         valkey.exchange("short of patience", call("BLPOP", "list", 0))
 
 
-def _run(valkey: ValkeyUnderClock) -> list[Chunks]:
+def _run(valkey: DeterministicValkey) -> list[Chunks]:
     """Calls whose answers depend on hashes, on chance or on what has been deleted in the background."""
     valkey.open_connection("x")
     received = []
@@ -144,12 +144,12 @@ def _run(valkey: ValkeyUnderClock) -> list[Chunks]:
     return received
 
 
-def test_equal_calls_get_equal_answers_after_a_reset_and_in_another_process(process: ValkeyUnderClock) -> None:
+def test_equal_calls_get_equal_answers_after_a_reset_and_in_another_process(process: DeterministicValkey) -> None:
     process.reset()
     first = _run(process)
     process.reset()
     assert _run(process) == first
-    other = ValkeyUnderClock()
+    other = DeterministicValkey()
     other.start()
     try:
         assert _run(other) == first
@@ -158,7 +158,7 @@ def test_equal_calls_get_equal_answers_after_a_reset_and_in_another_process(proc
 
 
 @pytest.mark.parametrize("refusal", ["READONLY", "NOREPLICAS", "OOM", "MISCONF"])
-def test_writes_are_refused_for_a_while(valkey: ValkeyUnderClock, refusal: Refusal) -> None:
+def test_writes_are_refused_for_a_while(valkey: DeterministicValkey, refusal: Refusal) -> None:
     before = valkey.exchange("a", call("SET", "key", "old") + call("INFO"))
     valkey.refuse_writes(refusal)
     sent = call("SET", "key", "new") + call("EVAL", "return redis.call('SET', KEYS[1], 'new')", 1, "key")
@@ -171,7 +171,7 @@ def test_writes_are_refused_for_a_while(valkey: ValkeyUnderClock, refusal: Refus
     assert (valkey.exchange("a", call("SET", "key", "old") + call("INFO")) == before) == (refusal != "READONLY")
 
 
-def test_a_reset_ends_what_a_fork_of_this_process_began(valkey: ValkeyUnderClock) -> None:
+def test_a_reset_ends_what_a_fork_of_this_process_began(valkey: DeterministicValkey) -> None:
     in_fork(lambda: valkey.refuse_writes("READONLY"))
     valkey.reset()
     valkey.open_connection("a")
@@ -179,7 +179,7 @@ def test_a_reset_ends_what_a_fork_of_this_process_began(valkey: ValkeyUnderClock
 
 
 def _start_and_leave() -> tuple[int, Path]:
-    valkey = ValkeyUnderClock()
+    valkey = DeterministicValkey()
     valkey.start()
     return valkey.pid, valkey.folder
 
@@ -190,7 +190,7 @@ def test_a_server_ends_with_the_process_that_started_it() -> None:
     shutil.rmtree(folder)
 
 
-def test_a_restart_cuts_connections_and_forgets_scripts_and_nothing_else(valkey: ValkeyUnderClock) -> None:
+def test_a_restart_cuts_connections_and_forgets_scripts_and_nothing_else(valkey: DeterministicValkey) -> None:
     (sha,) = _replies(valkey.exchange("a", call("SCRIPT", "LOAD", "return 1")))
     valkey.exchange("a", call("SET", "key", "value"))
     before = parse(_replies(valkey.exchange("a", call("INFO")))[0])
@@ -203,7 +203,7 @@ def test_a_restart_cuts_connections_and_forgets_scripts_and_nothing_else(valkey:
     assert not parse(info).earlier_replication_id
 
 
-def test_a_restart_can_lose_all_data_or_the_latest(valkey: ValkeyUnderClock) -> None:
+def test_a_restart_can_lose_all_data_or_the_latest(valkey: DeterministicValkey) -> None:
     valkey.exchange("a", call("SET", "key", "old"))
     copy = valkey.copy()
     valkey.exchange("a", call("SET", "key", "new"))
@@ -213,7 +213,7 @@ def test_a_restart_can_lose_all_data_or_the_latest(valkey: ValkeyUnderClock) -> 
         assert _replies(valkey.exchange("a", call("GET", "key"))) == [left]
 
 
-def test_a_promoted_replica_says_whom_it_followed(valkey: ValkeyUnderClock) -> None:
+def test_a_promoted_replica_says_whom_it_followed(valkey: DeterministicValkey) -> None:
     before = parse(_replies(valkey.exchange("a", call("INFO")))[0])
     valkey.fail_over(valkey.copy())
     valkey.open_connection("a")
@@ -222,7 +222,7 @@ def test_a_promoted_replica_says_whom_it_followed(valkey: ValkeyUnderClock) -> N
     assert not after.is_same(before.run_id, before.replication_id)
 
 
-def test_data_goes_back_in_time_in_a_running_server(valkey: ValkeyUnderClock) -> None:
+def test_data_goes_back_in_time_in_a_running_server(valkey: DeterministicValkey) -> None:
     valkey.exchange("a", call("SET", "key", "old") + call("SET", "short", "", "PX", 10))
     copy = valkey.copy()
     before = valkey.exchange("a", call("INFO", "server"))
@@ -233,9 +233,9 @@ def test_data_goes_back_in_time_in_a_running_server(valkey: ValkeyUnderClock) ->
     assert valkey.exchange("a", call("INFO", "server")) == before
 
 
-def test_two_primaries_go_on_from_the_same_data(valkey: ValkeyUnderClock) -> None:
+def test_two_primaries_go_on_from_the_same_data(valkey: DeterministicValkey) -> None:
     valkey.exchange("a", call("SET", "key", "old"))
-    other = ValkeyUnderClock()
+    other = DeterministicValkey()
     other.start()
     try:
         other.set_time_ms(NOW_MS)
@@ -248,7 +248,7 @@ def test_two_primaries_go_on_from_the_same_data(valkey: ValkeyUnderClock) -> Non
         other.stop()
 
 
-def test_what_is_evicted_is_gone(valkey: ValkeyUnderClock) -> None:
+def test_what_is_evicted_is_gone(valkey: DeterministicValkey) -> None:
     valkey.exchange("a", call("MSET", "b", 1, "a", 2))
     assert valkey.names() == [b"a", b"b"]
     valkey.evict([b"a"])
@@ -265,7 +265,7 @@ def _replies(received: Chunks) -> list[Any]:
     return replies
 
 
-def test_all_scripts_of_the_product_load(valkey: ValkeyUnderClock) -> None:
+def test_all_scripts_of_the_product_load(valkey: DeterministicValkey) -> None:
     for script in bundle.shipped().scripts.values():
         loaded = valkey.exchange("a", call("SCRIPT", "LOAD", script.source))
         assert loaded == [("a", b"$40\r\n%b\r\n" % script.sha.encode())]

@@ -6,13 +6,13 @@ from typing import Any
 from tests.chaos.checkers import violations
 from tests.chaos.history import NEMESIS, Event, Violation, by_target, conflict, losses, select
 from tests.simulator.cluster import NODES
-from tests.simulator.member_changes import MAKE_NODES_LEAVE
-from tests.simulator.recovery import SERVES_AGAIN_S
+from tests.simulator.member_changes import REMOVING_FAULTS
+from tests.simulator.recovery import RECOVERY_S_MAX
 
 RESTART = "restart"
 """Of a node, which is the target."""
 NEAR_STALE_MS = 1_000
-LOOKS_MS = 1_000
+PROBES_MS = 1_000
 """Three looks at the status in a row take less."""
 UNNOTICED_MS = 1_000
 LONGEST_DELEGATION_S = 10
@@ -22,14 +22,14 @@ SLACK = 1.05
 """Redis keeps a lease for longer than its holder was told."""
 
 
-def judge(history: Sequence[Event]) -> list[Violation]:
+def check_history(history: Sequence[Event]) -> list[Violation]:
     found = [
         *violations(history),
         *every_job_is_done(history),
-        *only_who_is_in_the_way_is_a_victim(history),
-        *everything_serves_again(history),
-        *what_was_forgotten_stays_so(history),
-        *no_status_is_too_good(history),
+        *deadlock_victims_hold_a_lock(history),
+        *every_node_recovers(history),
+        *invalidated_results_stay_gone(history),
+        *status_matches_refusals(history),
     ]
     return [one for one in found if not _may_go_unnoticed(one, history)]
 
@@ -60,22 +60,22 @@ def every_job_is_done(history: Sequence[Event]) -> list[Violation]:
         for event in select(history, "job_sent", outcome="ok")
         if (event.target, event.values["data"]) not in results
     ]
-    for (target, data), of_it in results.items():
-        if len(of_it) > 1:
-            found.append(conflict("job done twice", f"{target}: {data} has {len(of_it)} results", *of_it.values()))
+    for (target, data), by_id in results.items():
+        if len(by_id) > 1:
+            found.append(conflict("job done twice", f"{target}: {data} has {len(by_id)} results", *by_id.values()))
     return found
 
 
-def only_who_is_in_the_way_is_a_victim(history: Sequence[Event]) -> list[Violation]:
+def deadlock_victims_hold_a_lock(history: Sequence[Event]) -> list[Violation]:
     """Who is refused because of a deadlock holds a lock that others may wait for, or asks for several."""
     if losses(history):
         return []
-    asked = select(history, "acquire")
+    acquires = select(history, "acquire")
     found = []
-    for event in asked:
+    for event in acquires:
         if event.code != "lock_deadlock":
             continue
-        own = [one for one in asked if one.client == event.client and one is not event]
+        own = [one for one in acquires if one.client == event.client and one is not event]
         asks_for_several = any(one.invoked_ms == event.invoked_ms for one in own)
         others = {one.target for one in own if one.invoked_ms < event.invoked_ms and one.outcome != "refused"}
         if not asks_for_several and not any(_may_hold(history, event, target) for target in others):
@@ -98,10 +98,10 @@ def _may_hold(history: Sequence[Event], victim: Event, target: str) -> bool:
     return longest_ms * SLACK > victim.invoked_ms or any(event.outcome == "unknown" for event in before)
 
 
-def everything_serves_again(history: Sequence[Event]) -> list[Violation]:
+def every_node_recovers(history: Sequence[Event]) -> list[Violation]:
     """Each node does everything soon after the last fault."""
-    left = any(fault.target in MAKE_NODES_LEAVE for fault in select(history, NEMESIS))
-    most_s = SERVES_AGAIN_S + LONGEST_DELEGATION_S * left
+    left = any(fault.target in REMOVING_FAULTS for fault in select(history, NEMESIS))
+    most_s = RECOVERY_S_MAX + LONGEST_DELEGATION_S * left
     return [
         conflict("does not serve again", f"{event.target} was not answered within {most_s:g} s", event)
         for event in select(history, "serves")
@@ -109,33 +109,33 @@ def everything_serves_again(history: Sequence[Event]) -> list[Violation]:
     ]
 
 
-def no_status_is_too_good(history: Sequence[Event]) -> list[Violation]:
+def status_matches_refusals(history: Sequence[Event]) -> list[Violation]:
     """A node that refuses requests of one kind does not say each time that it grants them."""
     found = []
-    for target, looks in by_target(select(history, "status")).items():
-        for three in zip(looks, looks[1:], looks[2:], strict=False):
-            page = next(iter(set.intersection(*({*look.values["fine"]} for look in three))), None)
+    for target, probes in by_target(select(history, "status")).items():
+        for three in zip(probes, probes[1:], probes[2:], strict=False):
+            page = next(iter(set.intersection(*({*probe.values["fine"]} for probe in three))), None)
             took_ms = three[-1].completed_ms - three[0].invoked_ms
-            if page and took_ms < LOOKS_MS and len({look.values["code"] for look in three}) == 1:
+            if page and took_ms < PROBES_MS and len({probe.values["code"] for probe in three}) == 1:
                 says = f"{page} says that {target} are granted, and they are refused with {three[0].values['code']}"
                 found.append(conflict("status too good", says, *three))
     return found
 
 
-def what_was_forgotten_stays_so(history: Sequence[Event]) -> list[Violation]:
+def invalidated_results_stay_gone(history: Sequence[Event]) -> list[Violation]:
     """A cached function never returns a result that was stored before its tag was invalidated, but for the time that a
     near cache may lag behind."""
     if losses(history):
         return []
-    calls, stored_ms, found = select(history, "cached"), dict[str, Event](), []
+    calls, origins, found = select(history, "cached"), dict[str, Event](), []
     for event in calls:
         if event.values["is_new"]:
-            stored_ms[event.values["value"]] = event
-    for forgotten in select(history, "forget"):
+            origins[event.values["value"]] = event
+    for invalidation in select(history, "forget"):
         for event in calls:
-            origin = stored_ms.get(event.values["value"])
-            is_old = origin is not None and origin.completed_ms < forgotten.invoked_ms
-            if origin is not None and is_old and event.invoked_ms > forgotten.completed_ms + NEAR_STALE_MS:
+            origin = origins.get(event.values["value"])
+            is_old = origin is not None and origin.completed_ms < invalidation.invoked_ms
+            if origin is not None and is_old and event.invoked_ms > invalidation.completed_ms + NEAR_STALE_MS:
                 says = f"{event.values['value']} was returned though it had been invalidated"
-                found.append(conflict("result outlives its tag", says, origin, forgotten, event))
+                found.append(conflict("result outlives its tag", says, origin, invalidation, event))
     return found

@@ -4,13 +4,13 @@ from dataclasses import replace
 from typing import Any
 
 from tests.chaos.history import NEMESIS, Event
-from tests.simulator.judge import (
+from tests.simulator.checkers import (
+    check_history,
+    deadlock_victims_hold_a_lock,
     every_job_is_done,
-    everything_serves_again,
-    judge,
-    no_status_is_too_good,
-    only_who_is_in_the_way_is_a_victim,
-    what_was_forgotten_stays_so,
+    every_node_recovers,
+    invalidated_results_stay_gone,
+    status_matches_refusals,
 )
 
 LOSS = Event("", NEMESIS, "flush", 0, 1, "ok", values={"loses": True})
@@ -38,17 +38,17 @@ def test_a_victim_of_a_deadlock_that_held_nothing_is_found() -> None:
     victim = replace(_event("acquire", "b", 100, 200, "refused"), code="lock_deadlock")
     held = _event("acquire", "a", 0, 10, ttl_ms=300)
     released = _event("release", "a", 20, 30)
-    assert not only_who_is_in_the_way_is_a_victim([held, victim])
-    assert only_who_is_in_the_way_is_a_victim([held, released, victim])
-    assert only_who_is_in_the_way_is_a_victim([replace(held, client="another"), victim])
-    assert not only_who_is_in_the_way_is_a_victim([victim, replace(victim, target="c")])
+    assert not deadlock_victims_hold_a_lock([held, victim])
+    assert deadlock_victims_hold_a_lock([held, released, victim])
+    assert deadlock_victims_hold_a_lock([replace(held, client="another"), victim])
+    assert not deadlock_victims_hold_a_lock([victim, replace(victim, target="c")])
 
 
 def test_a_node_that_serves_late_or_not_at_all_is_found() -> None:
     served = _event("serves", "n1 /cache/put", 900, 900, since_ms=100)
     late = _event("serves", "n2 /cache/put", 9_000, 9_000, since_ms=100)
     never = _event("serves", "n3 /cache/put", 900, 900, "refused", since_ms=100)
-    assert [found.events for found in everything_serves_again([served, late, never])] == [(never,), (late,)]
+    assert [found.events for found in every_node_recovers([served, late, never])] == [(never,), (late,)]
 
 
 def test_a_result_that_outlives_its_invalidation_is_found() -> None:
@@ -56,26 +56,26 @@ def test_a_result_that_outlives_its_invalidation_is_found() -> None:
     forgotten = _event("forget", "prices", 20, 30)
     soon = _event("cached", "prices", 1_000, 1_001, value="a 1", is_new=False)
     late = _event("cached", "prices", 1_031, 1_032, value="a 1", is_new=False)
-    assert not what_was_forgotten_stays_so([computed, forgotten, soon])
-    assert [found.events[-1] for found in what_was_forgotten_stays_so([computed, forgotten, soon, late])] == [late]
-    assert not what_was_forgotten_stays_so([computed, late])
+    assert not invalidated_results_stay_gone([computed, forgotten, soon])
+    assert [found.events[-1] for found in invalidated_results_stay_gone([computed, forgotten, soon, late])] == [late]
+    assert not invalidated_results_stay_gone([computed, late])
 
 
 def test_a_status_that_says_fine_three_times_while_requests_are_refused_is_found() -> None:
     def look(at_ms: float, code: str = "store_unavailable", fine: tuple[str, ...] = ("/readyz", "/cluster")) -> Event:
         return _event("status", "n1 locks", at_ms, at_ms, code=code, fine=fine)
 
-    assert no_status_is_too_good([look(1), look(2), look(3)])
-    assert no_status_is_too_good([look(1), look(2, fine=("/cluster",)), look(3)])
-    assert not no_status_is_too_good([look(1), look(2)])
-    assert not no_status_is_too_good([look(1), look(2, code="no_delegation"), look(3)])
-    assert not no_status_is_too_good([look(1, fine=("/readyz",)), look(2, fine=("/cluster",)), look(3)])
-    assert not no_status_is_too_good([look(1), look(2), look(5_000)])
+    assert status_matches_refusals([look(1), look(2), look(3)])
+    assert status_matches_refusals([look(1), look(2, fine=("/cluster",)), look(3)])
+    assert not status_matches_refusals([look(1), look(2)])
+    assert not status_matches_refusals([look(1), look(2, code="no_delegation"), look(3)])
+    assert not status_matches_refusals([look(1, fine=("/readyz",)), look(2, fine=("/cluster",)), look(3)])
+    assert not status_matches_refusals([look(1), look(2), look(5_000)])
 
 
 def test_what_was_forgotten_while_every_node_restarted_may_go_unnoticed() -> None:
     grants = [_event("acquire", "r", at, at + 1, token=7, ttl_ms=10, mode="exclusive") for at in (0, 4_000)]
     reset = Event("", NEMESIS, "redis_goes_back_in_time", 100, 3_000, "ok", values={"loses": True, "generations": 1})
     restarts = [_event("restart", f"n{number}", 500, 500) for number in (1, 2, 3)]
-    assert "tokens rise" in {found.rule for found in judge([*grants, reset, *restarts[:2]])}
-    assert "tokens rise" not in {found.rule for found in judge([*grants, reset, *restarts])}
+    assert "tokens rise" in {found.rule for found in check_history([*grants, reset, *restarts[:2]])}
+    assert "tokens rise" not in {found.rule for found in check_history([*grants, reset, *restarts])}

@@ -1,6 +1,6 @@
-/* Seals one process off from all that differs between two runs. Loaded by LD_PRELOAD; see sealed.py.
+/* Seals one process off from all that differs between two runs. Loaded by LD_PRELOAD; see determinism.py.
  *
- * Its clocks are two numbers in the file that SEALED_CLOCKS names, the wall clock and the monotonic clock in
+ * Its clocks are two numbers in the file that SIMULATED_CLOCKS names, the wall clock and the monotonic clock in
  * microseconds. They stand still until another process writes other numbers. Its source of randomness gives zeros.
  */
 #define _GNU_SOURCE
@@ -27,7 +27,7 @@ static volatile int64_t *clocks_us;
 
 static int64_t now_us(int which) {
     if (!clocks_us) {
-        const char *path = getenv("SEALED_CLOCKS");
+        const char *path = getenv("SIMULATED_CLOCKS");
         int file = path ? open(path, O_RDONLY) : -1;
         void *found = file < 0 ? MAP_FAILED : mmap(NULL, CLOCKS * sizeof(int64_t), PROT_READ, MAP_SHARED, file, 0);
         if (found == MAP_FAILED) {
@@ -63,20 +63,20 @@ time_t time(time_t *also) {
 }
 
 /* Valkey takes its monotonic clock from the processor where /proc/cpuinfo says that it has one. */
-static const char *sealed_path(const char *path) {
+static const char *redirected(const char *path) {
     return !strcmp(path, "/dev/urandom") ? "/dev/zero" : !strcmp(path, "/proc/cpuinfo") ? "/dev/null" : path;
 }
 
-static FILE *open_sealed(const char *path, const char *mode) {
+static FILE *open_redirected(const char *path, const char *mode) {
     static FILE *(*real)(const char *, const char *);
     if (!real) {
         real = (FILE * (*)(const char *, const char *)) dlsym(RTLD_NEXT, "fopen64");
     }
-    return real(sealed_path(path), mode);
+    return real(redirected(path), mode);
 }
 
-FILE *fopen(const char *path, const char *mode) { return open_sealed(path, mode); }
-FILE *fopen64(const char *path, const char *mode) { return open_sealed(path, mode); }
+FILE *fopen(const char *path, const char *mode) { return open_redirected(path, mode); }
+FILE *fopen64(const char *path, const char *mode) { return open_redirected(path, mode); }
 
 /* Seeds are made from it, too. */
 pid_t getpid(void) { return 1; }

@@ -10,35 +10,35 @@ from simpul.request_id import new_request_id
 
 from tests.simulator.coverage import Coverage
 from tests.simulator.plan import Spec
-from tests.simulator.redis import sealed
-from tests.simulator.sweep import lives
+from tests.simulator.redis import determinism
+from tests.simulator.sweep import run_specs
 from tests.support import ROOT
 
-pytestmark = pytest.mark.skipif(bool(sealed.why_not()), reason=sealed.why_not() or "it can run")
+pytestmark = pytest.mark.skipif(bool(determinism.skip_reason()), reason=determinism.skip_reason() or "it can run")
 
 SEEDS = 10
 """Two processes take five each, so that there are two clusters to be started."""
 
 
 def test_many_seeds_begin_at_once() -> None:
-    with closing(lives([Spec(seed) for seed in range(20_000)], jobs=1)) as runs:
+    with closing(run_specs([Spec(seed) for seed in range(20_000)], jobs=1)) as runs:
         assert next(runs).requests
 
 
 def test_no_promise_is_broken() -> None:
     coverage = Coverage()
-    for life in lives([Spec(seed) for seed in range(SEEDS)], jobs=2):
-        coverage.add(life)
-        assert not life.violations, life.spec.command
-        assert not life.defects, life.spec.command
-        assert life.requests > 50
+    for result in run_specs([Spec(seed) for seed in range(SEEDS)], jobs=2):
+        coverage.add(result)
+        assert not result.violations, result.spec.command
+        assert not result.defects, result.spec.command
+        assert result.requests > 50
     assert coverage.pairs > SEEDS
 
 
 def test_a_seed_repeats_a_run_byte_for_byte_with_all_its_faults_and_clients() -> None:
-    spec = Spec(8, wants_digest=True)  # with programs, and faults of many kinds
+    spec = Spec(8, with_digest=True)  # with programs, and faults of many kinds
     new_request_id()  # as other tests of this process have done
-    (life,) = lives([spec], jobs=1)
+    (result,) = run_specs([spec], jobs=1)
     # Python gives strings other hashes in each process, and sets another order.
     again = subprocess.run(
         [sys.executable, *spec.command.split()[1:]],
@@ -48,4 +48,4 @@ def test_a_seed_repeats_a_run_byte_for_byte_with_all_its_faults_and_clients() ->
         text=True,
         check=True,
     )
-    assert f"trace {life.digest}" in again.stdout
+    assert f"trace {result.digest}" in again.stdout

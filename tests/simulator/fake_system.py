@@ -32,43 +32,43 @@ PARTITIONS = 4
 nodes check each partition, so with 64 these checks would be most of a run."""
 
 
-class _Here:
+class _Current:
     machine: Machine
 
 
-_here = _Here()
+_current = _Current()
 
 
-def here() -> str:
+def current_machine() -> str:
     """The name of the machine whose process runs now."""
-    return _here.machine.name
+    return _current.machine.name
 
 
-def move_to(machine: Machine) -> None:
+def switch_to(machine: Machine) -> None:
     """What runs from now on is on that machine."""
-    _here.machine = machine
+    _current.machine = machine
 
 
-class _Dice(Random):
+class _MachineRandom(Random):
     """Draws from the stream of the machine that asks."""
 
     def random(self) -> float:
-        return _here.machine.dice.random()
+        return _current.machine.rng.random()
 
     def getrandbits(self, k: int, /) -> int:
-        return _here.machine.dice.getrandbits(k)
+        return _current.machine.rng.getrandbits(k)
 
 
 def _clock_s(clock: int) -> float:
-    return _here.machine.clocks.read(clock)
+    return _current.machine.clocks.read(clock)
 
 
 def _random_bytes(count: int) -> bytes:
-    return _here.machine.dice.randbytes(count)
+    return _current.machine.rng.randbytes(count)
 
 
 def _stop_process() -> None:
-    _here.machine.stopped_by_defect()
+    _current.machine.stopped_by_defect()
 
 
 class _Poll:
@@ -81,7 +81,7 @@ class _Poll:
         self._asked.append((number, events))
 
     def poll(self, _: float) -> list[tuple[int, int]]:
-        network = _here.machine.network
+        network = _current.machine.network
         return [(number, events) for number, events in self._asked if network.state_of(number) & events]
 
 
@@ -99,7 +99,7 @@ def _pack_once(script_set: bundle.ScriptSet) -> bytes:
     return _packed[script_set.version]
 
 
-def make_what_all_share() -> None:
+def warm_caches() -> None:
     """Before the first cluster: each would make it anew, and that takes longer than to start."""
     for script in bundle.shipped().scripts.values():
         _commands_of(script, script)
@@ -111,11 +111,11 @@ def make_what_all_share() -> None:
 @contextmanager
 def simulated() -> Iterator[None]:
     """Until the end, the service lives on simulated machines."""
-    real: dict[Any, dict[str, Any]] = {
+    patches: dict[Any, dict[str, Any]] = {
         system_calls: {
             "clock_s": _clock_s,
             "random_bytes": _random_bytes,
-            "dice": _Dice(),
+            "rng": _MachineRandom(),
             "poll": _Poll,
             "stop_process": _stop_process,
         },
@@ -131,20 +131,20 @@ def simulated() -> Iterator[None]:
         # A learner may take the place of one that is gone after a second, as other times of these runs are shorter.
         membership: {"GONE_S": 1.0},
         # For the date in the heads of its answers.
-        uvicorn.server: {"time": SimpleNamespace(time=lambda: _here.machine.clocks.read(time.CLOCK_REALTIME))},
+        uvicorn.server: {"time": SimpleNamespace(time=lambda: _current.machine.clocks.read(time.CLOCK_REALTIME))},
         # What was logged a short while ago is not logged again, and that is kept for the whole process.
         redis_error_texts: {"_logged": {}},
     }
     for name, module in sys.modules.items():
         if name.startswith("service.") and hasattr(module, "PARTITIONS"):
-            real.setdefault(module, {})["PARTITIONS"] = PARTITIONS
-    for module, names in real.items():
+            patches.setdefault(module, {})["PARTITIONS"] = PARTITIONS
+    for module, names in patches.items():
         for name, value in names.items():
             names[name] = getattr(module, name)
             setattr(module, name, value)
     try:
         yield
     finally:
-        for module, names in real.items():
+        for module, names in patches.items():
             for name, value in names.items():
                 setattr(module, name, value)

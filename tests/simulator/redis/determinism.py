@@ -1,4 +1,4 @@
-"""Runs a server process with clocks that stand still until they are set, and without randomness (sealed.c).
+"""Runs a server process with clocks that stand still until they are set, and without randomness (determinism.c).
 
 libfaketime reads a file at every look at the clock, which costs more than a call to Redis. Here the clocks are two
 numbers in memory that both processes share.
@@ -12,13 +12,13 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-_SOURCE = Path(__file__).with_name("sealed.c")
+_SOURCE = Path(__file__).with_name("determinism.c")
 _BYTES = 16
 _START_US = 1_000_000
 """Of the monotonic clock: some programs take zero for "never"."""
 
 
-def why_not() -> str:
+def skip_reason() -> str:
     """Why no process can be sealed on this machine; empty when it can."""
     return "" if shutil.which("cc") else "there is no C compiler (Debian: apt-get install gcc libc6-dev)"
 
@@ -32,7 +32,7 @@ class Clocks:
         with path.open("r+b") as file:
             self._numbers = memoryview(mmap.mmap(file.fileno(), _BYTES)).cast("q")
         self._numbers[1] = _START_US
-        self.environment = {"LD_PRELOAD": str(_library()), "SEALED_CLOCKS": str(path)}
+        self.environment = {"LD_PRELOAD": str(_library()), "SIMULATED_CLOCKS": str(path)}
 
     def set_wall_us(self, now_us: int) -> None:
         self._numbers[0] = now_us
@@ -44,7 +44,7 @@ class Clocks:
 def _library() -> Path:
     """Built once for each version of its source."""
     source = _SOURCE.read_bytes()
-    name = f"simpul-sealed-{os.getuid()}-{hashlib.sha256(source).hexdigest()[:16]}.so"
+    name = f"simpul-determinism-{os.getuid()}-{hashlib.sha256(source).hexdigest()[:16]}.so"
     built = Path(tempfile.gettempdir()) / name
     if not built.exists():
         # Several processes may build at once: the file gets its name when it is whole.

@@ -1,4 +1,4 @@
-"""`python -m tests.simulator.breaks`: defects that Simpul once had, each put back in, and how soon runs show it.
+"""`python -m tests.simulator.known_bugs`: defects that Simpul once had, each put back in, and how soon runs show it.
 
 A break that nothing shows is a finding about the simulator: it lacks a client, a fault or a rule.
 """
@@ -25,30 +25,30 @@ from service.store import scripts
 from tests.simulator.forks import in_fork
 from tests.simulator.patches import before, constants, function, never, replace, replace_in_lua
 from tests.simulator.plan import Spec
-from tests.simulator.sweep import lives
+from tests.simulator.sweep import run_specs
 
-SEEDS_MOST = 1_000
+SEEDS_MAX = 1_000
 
 
-class Break(NamedTuple):
+class KnownBug(NamedTuple):
     name: str
-    put_in: Callable[[], None]
+    inject: Callable[[], None]
     """Into this process, for good."""
 
 
-class Found(NamedTuple):
+class Detection(NamedTuple):
     runs: int
     seed: int
     says: str
 
 
-BREAKS: list[Break] = []
+KNOWN_BUGS: list[KnownBug] = []
 
 
-def _break(name: str) -> Callable[[Callable[[], None]], Callable[[], None]]:
-    def add(put_in: Callable[[], None]) -> Callable[[], None]:
-        BREAKS.append(Break(name, put_in))
-        return put_in
+def _known_bug(name: str) -> Callable[[Callable[[], None]], Callable[[], None]]:
+    def add(inject: Callable[[], None]) -> Callable[[], None]:
+        KNOWN_BUGS.append(KnownBug(name, inject))
+        return inject
 
     return add
 
@@ -56,7 +56,7 @@ def _break(name: str) -> Callable[[Callable[[], None]], Callable[[], None]]:
 # -- locks
 
 
-@_break("a repeated acquire is told the whole lease")
+@_known_bug("a repeated acquire is told the whole lease")
 def _whole_lease() -> None:
     async def run(self: Any, caller: Any) -> list[hold.Hold]:
         return [one._replace(ttl_ms=self._request.ttl_ms) for one in await real(self, caller)]
@@ -64,7 +64,7 @@ def _whole_lease() -> None:
     real = replace(acquisition.Acquisition, "run", run)
 
 
-@_break("waited_ms ends with the answer, after the lease began")
+@_known_bug("waited_ms ends with the answer, after the lease began")
 def _long_wait() -> None:
     def waited_ms(self: Any) -> int:
         return 0 if self._waiting_since is None else hold.client_ms(steady_s() - self._waiting_since)
@@ -72,12 +72,12 @@ def _long_wait() -> None:
     replace(acquisition.Acquisition, "waited_ms", property(waited_ms))
 
 
-@_break("a restarted node forgets the leases that it granted")
+@_known_bug("a restarted node forgets the leases that it granted")
 def _forgets() -> None:
     replace(leases.Leases, "earlier", lambda *_: None)
 
 
-@_break("a lease counts though a generation began meanwhile")
+@_known_bug("a lease counts though a generation began meanwhile")
 def _any_generation() -> None:
     def record(context: Any, owner: bytes, answer: hold.Answer, asked_ms: int = 0) -> bool:
         return bool(real(context, owner, answer._replace(generation=context.scripts.generation), asked_ms))
@@ -85,7 +85,7 @@ def _any_generation() -> None:
     real = replace(hold, "_record_leases", record)
 
 
-@_break("a lease counts though the delegation does not cover it any more")
+@_known_bug("a lease counts though the delegation does not cover it any more")
 def _any_delegation() -> None:
     def record(context: Any, *args: Any) -> bool:
         trusting = SimpleNamespace(covers=lambda _: True)
@@ -95,28 +95,28 @@ def _any_delegation() -> None:
     real = replace(hold, "_record_leases", record)
 
 
-@_break("a late renewal shortens a lease")
+@_known_bug("a late renewal shortens a lease")
 def _shortens() -> None:
     replace_in_lua({"lock/renew": never("left_ms", "expires_in_ms")})
 
 
-@_break("few forced releases are remembered")
+@_known_bug("few forced releases are remembered")
 def _few_forced() -> None:
     replace(forced_releases, "FORCED_TOKENS_KEPT", 1)
     replace(forced_releases, "may_have_ended", forced_releases.has_ended)
 
 
-@_break("no margin for clocks that drift")
+@_known_bug("no margin for clocks that drift")
 def _no_margin() -> None:
     replace_in_lua({"lock/lib/lease": constants("slow, fast", "100, 100")})
 
 
-@_break("nobody notices that data went back in time")
+@_known_bug("nobody notices that data went back in time")
 def _no_tokens() -> None:
     replace(highest_tokens.HighestTokens, "highest", lambda *_: 0)
 
 
-@_break("a shorter announcement is decided after its proposer gave it up")
+@_known_bug("a shorter announcement is decided after its proposer gave it up")
 def _late_announcement() -> None:
     def count(self: Any) -> None:
         self.lease_ms = self.decided.lease_ms
@@ -124,7 +124,7 @@ def _late_announcement() -> None:
     replace(announcement.LeaseAnnouncement, "_count", count)
 
 
-@_break("one node alone proves a lost hold")
+@_known_bug("one node alone proves a lost hold")
 def _own_proof() -> None:
     async def lease(self: Any, lock: bytes, owner: bytes, token: int) -> Any:
         return self._leases.running(lock, owner, token) or await real(self, lock, owner, token)
@@ -132,12 +132,12 @@ def _own_proof() -> None:
     real = replace(lease_proof.LeaseProof, "lease", lease)
 
 
-@_break("a place in a wait queue stays when Redis is away as the wait ends")
+@_known_bug("a place in a wait queue stays when Redis is away as the wait ends")
 def _no_withdrawals() -> None:
     replace(withdrawals, "PENDING_MAX", 0)
 
 
-@_break("a repeated acquire is granted a hold that an operator ended")
+@_known_bug("a repeated acquire is granted a hold that an operator ended")
 def _forced_again() -> None:
     async def end_none(*_: Any) -> bool:
         return False
@@ -148,7 +148,7 @@ def _forced_again() -> None:
 # -- queues
 
 
-@_break("dead letters with equal names replace each other")
+@_known_bug("dead letters with equal names replace each other")
 def _equal_names() -> None:
     def store(self: Any, source: Any, claim: Any, to: Any, moves: list[Any]) -> Any:
         return real(self, source, claim, to, [move._replace(name=move.name or move.letter.id) for move in moves])
@@ -157,14 +157,14 @@ def _equal_names() -> None:
     replace_in_lua({"queue/move_in": function("is_taken", "return false")})
 
 
-@_break("a redrive into a topic that remembers names drops letters")
+@_known_bug("a redrive into a topic that remembers names drops letters")
 def _remembered_names() -> None:
     # The name of a letter stands behind its id.
     come = "for at = FIRST.id, #ARGV, 3 do if ARGV[at] == id then id = ARGV[at + 1] break end end"
     replace_in_lua({"queue/move_in": before("has_come", come)})
 
 
-@_break("an error after a write says that nothing was changed")
+@_known_bug("an error after a write says that nothing was changed")
 def _error_is_refusal() -> None:
     def typed_error(text: str, address: str) -> Exception:
         error = real(text, address)
@@ -176,13 +176,13 @@ def _error_is_refusal() -> None:
     replace_in_lua(dict.fromkeys(names, lambda source: source.replace("pcall(", "call(")))
 
 
-@_break("receipts of before a restart of Redis are refused")
+@_known_bug("receipts of before a restart of Redis are refused")
 def _old_receipts() -> None:
     refuse = "if delivery ~= '' and generation ~= current_generation then return RECEIPT_SUPERSEDED end"
     replace_in_lua({"queue/lib/receipt": before("check_receipt", refuse)})
 
 
-@_break("a consumer that goes away hides its messages")
+@_known_bug("a consumer that goes away hides its messages")
 def _hidden() -> None:
     async def undeliver(*_: Any) -> None: ...
 
@@ -192,7 +192,7 @@ def _hidden() -> None:
 # -- Redis
 
 
-@_break("a Redis that refuses writes costs generations")
+@_known_bug("a Redis that refuses writes costs generations")
 def _wasted_generations() -> None:
     async def accept(*_: Any) -> None: ...
 
@@ -201,47 +201,49 @@ def _wasted_generations() -> None:
     replace(raise_limit.RaiseLimit, "left_s", lambda *_: 0.0)
 
 
-def find(one: Break, specs: Sequence[Spec], jobs: int) -> Found | None:
+def find(one: KnownBug, specs: Sequence[Spec], jobs: int) -> Detection | None:
     """The first run that shows the break, and that shows nothing without it."""
     runs = 0
     while runs < len(specs):
-        found = in_fork(partial(search, one.put_in, specs[runs:], jobs))
+        found = in_fork(partial(search, one.inject, specs[runs:], jobs))
         if found is None:
             break
         runs += found.runs
-        (sound,) = lives([Spec(found.seed)], 1)
-        if not sound.shows:
+        (without_bug,) = run_specs([Spec(found.seed)], 1)
+        if not without_bug.failure:
             return found._replace(runs=runs)
     return None
 
 
-def search(put_in: Callable[[], object], specs: Sequence[Spec], jobs: int) -> Found | None:
+def search(inject: Callable[[], object], specs: Sequence[Spec], jobs: int) -> Detection | None:
     """The first run that shows anything. Only in a process that ends by `forks.in_fork`."""
-    put_in()
-    with closing(lives(specs, jobs)) as runs:
-        for count, life in enumerate(runs, 1):
-            if life.shows:
-                said = str((*life.violations, *life.defects)[0]).strip().splitlines()
-                return Found(count, life.spec.seed, said[0] if life.violations else said[-1])
+    inject()
+    with closing(run_specs(specs, jobs)) as runs:
+        for count, result in enumerate(runs, 1):
+            if result.failure:
+                lines = str((*result.violations, *result.defects)[0]).strip().splitlines()
+                return Detection(count, result.spec.seed, lines[0] if result.violations else lines[-1])
     return None
 
 
 def main(arguments: Sequence[str]) -> int:
     """Exit status 1 if a break is not found."""
-    parser = argparse.ArgumentParser(prog="python -m tests.simulator.breaks", description=__doc__)
-    parser.add_argument("--seeds", type=int, default=SEEDS_MOST, help="how many seeds to run at the most")
+    parser = argparse.ArgumentParser(prog="python -m tests.simulator.known_bugs", description=__doc__)
+    parser.add_argument("--seeds", type=int, default=SEEDS_MAX, help="how many seeds to run at the most")
     parser.add_argument("--first", type=int, default=0, help="the first of them")
     parser.add_argument("--jobs", type=int, default=os.cpu_count() or 1, help="how many at a time")
     parser.add_argument("--only", default="", help="use only those whose names contain this")
     options = parser.parse_args(arguments)
     specs = [Spec(seed) for seed in range(options.first, options.first + options.seeds)]
     missed = 0
-    for one in (one for one in BREAKS if options.only in one.name):
+    for one in (one for one in KNOWN_BUGS if options.only in one.name):
         began_s = time.monotonic()
         found = find(one, specs, options.jobs)
         missed += not found
-        told = f"found in run {found.runs}, seed {found.seed}: {found.says}" if found else f"not in {len(specs)} runs"
-        print(f"{one.name}: {told} ({time.monotonic() - began_s:.0f} s)", flush=True)
+        outcome = (
+            f"found in run {found.runs}, seed {found.seed}: {found.says}" if found else f"not in {len(specs)} runs"
+        )
+        print(f"{one.name}: {outcome} ({time.monotonic() - began_s:.0f} s)", flush=True)
     return 1 if missed else 0
 
 

@@ -20,18 +20,18 @@ if TYPE_CHECKING:
 
 HELD_US = 2 * MS, 20 * MS, 100 * MS, 700 * MS
 """For so long, one of these. The fault begins meanwhile. After a long one much of what it does is over already."""
-LET_PASS_MOST = 4
+SKIPS_MAX = 4
 """So many moments a fault may let pass: later ones find an operation half done."""
-WANTED = 5
+TYPES_AWAITED = 5
 """A fault waits for any of so many kinds of moments, and takes the first that comes."""
-OFTEN = 4
+PROMISE_WEIGHT = 4
 """How much likelier than others those are at which somebody is about to count on something."""
 HANDED_OVER = frozenset({("answer", "lock.wait")})
 GRANTS = HANDED_OVER | {("answer", "lock.acquire")}
 _PROMISES = GRANTS | {("answer", f"lock.{name}") for name in ("renew", "reattach", "upgrade", "downgrade")}
 
 
-class Moment(NamedTuple):
+class InjectionPoint(NamedTuple):
     """What is held. The node is the one that waits for it."""
 
     kind: str
@@ -45,80 +45,82 @@ class Moment(NamedTuple):
         return " ".join(filter(None, (self.kind, self.about, "at", self.node)))
 
 
-class Aim(NamedTuple):
+class Trigger(NamedTuple):
     """What a fault waits for."""
 
     fault: str
-    place: float
+    position: float
     """On a circle from 0 to 1 on which each fault has all kinds of moments in an order of its own: it takes those that
     come next. The places of many seeds lie evenly on the circle, so pairs that have not met yet are preferred."""
-    dice: Random
+    rng: Random
     kinds: frozenset[tuple[str, str]] = frozenset()
     """If there are any: the first moment of these at `node`, and no other."""
     node: str = ""
 
 
-class _Awaited(NamedTuple):
+class _Armed(NamedTuple):
     kinds: frozenset[tuple[str, str]]
     node: str
     """Empty: any."""
-    passes: list[None]
+    skips: list[None]
     held_us: int
-    reached: asyncio.Future[Moment]
+    reached: asyncio.Future[InjectionPoint]
 
 
-class Moments:
+class InjectionPoints:
     def __init__(self) -> None:
-        self.passed: defaultdict[tuple[str, str], int] = defaultdict(int)
+        self.hits: defaultdict[tuple[str, str], int] = defaultdict(int)
         """By kind and what it is about: where a fault could strike."""
-        self._awaited: list[_Awaited] = []
+        self._armed: list[_Armed] = []
 
-    async def next(self, loop: Loop, aim: Aim, within_s: float = 0.5) -> Moment | None:
+    async def next(self, loop: Loop, trigger: Trigger, within_s: float = 0.5) -> InjectionPoint | None:
         """One of the kinds that have been before; None if there is none within that time."""
-        passes = 0 if aim.kinds else aim.dice.randrange(LET_PASS_MOST)
-        kinds = aim.kinds or self._coming(aim)
-        awaited = _Awaited(kinds, aim.node, [None] * passes, aim.dice.choice(HELD_US), loop.create_future())
-        self._awaited.append(awaited)
+        skips = 0 if trigger.kinds else trigger.rng.randrange(SKIPS_MAX)
+        kinds = trigger.kinds or self._next_types(trigger)
+        armed = _Armed(kinds, trigger.node, [None] * skips, trigger.rng.choice(HELD_US), loop.create_future())
+        self._armed.append(armed)
         try:
             async with asyncio.timeout(within_s):
-                return await awaited.reached
+                return await armed.reached
         except TimeoutError:
             return None
         finally:
-            if awaited in self._awaited:
-                self._awaited.remove(awaited)
+            if armed in self._armed:
+                self._armed.remove(armed)
 
-    def _coming(self, aim: Aim) -> frozenset[tuple[str, str]]:
-        places = ((place, kind) for kind in self.passed for place in _places(aim.fault, kind))
-        coming = dict.fromkeys(kind for _, kind in sorted(((place - aim.place) % 1, kind) for place, kind in places))
-        return frozenset(list(coming)[:WANTED])
+    def _next_types(self, trigger: Trigger) -> frozenset[tuple[str, str]]:
+        positions = ((position, kind) for kind in self.hits for position in _positions(trigger.fault, kind))
+        nearest = dict.fromkeys(
+            kind for _, kind in sorted(((position - trigger.position) % 1, kind) for position, kind in positions)
+        )
+        return frozenset(list(nearest)[:TYPES_AWAITED])
 
     def reached(self, kind: str, node: str, about: Sequence[str] = ()) -> int:
         """For how long it is to be held, in microseconds."""
-        passed = self.passed
+        hits = self.hits
         for one in about or ("",):
-            passed[kind, one] += 1
-        return self._strike(kind, node, [(kind, one) for one in about or ("",)]) if self._awaited else 0
+            hits[kind, one] += 1
+        return self._fire(kind, node, [(kind, one) for one in about or ("",)]) if self._armed else 0
 
-    def _strike(self, kind: str, node: str, found: list[tuple[str, str]]) -> int:
-        for awaited in self._awaited:
-            wanted = next((one for one in found if one in awaited.kinds), None)
-            if wanted is None or awaited.node not in ("", node):
+    def _fire(self, kind: str, node: str, found: list[tuple[str, str]]) -> int:
+        for armed in self._armed:
+            wanted = next((one for one in found if one in armed.kinds), None)
+            if wanted is None or armed.node not in ("", node):
                 continue
-            if awaited.passes:
-                awaited.passes.pop()
+            if armed.skips:
+                armed.skips.pop()
                 continue
-            self._awaited.remove(awaited)
-            awaited.reached.get_loop().call_soon(_tell, awaited.reached, Moment(kind, node, wanted[1]))
-            return awaited.held_us
+            self._armed.remove(armed)
+            armed.reached.get_loop().call_soon(_resolve, armed.reached, InjectionPoint(kind, node, wanted[1]))
+            return armed.held_us
         return 0
 
 
-def _places(fault: str, kind: tuple[str, str]) -> Iterator[float]:
-    for number in range(OFTEN if kind in _PROMISES else 1):
+def _positions(fault: str, kind: tuple[str, str]) -> Iterator[float]:
+    for number in range(PROMISE_WEIGHT if kind in _PROMISES else 1):
         yield crc32(f"{fault} {kind} {number}".encode()) / 2**32
 
 
-def _tell(reached: asyncio.Future[Moment], moment: Moment) -> None:
+def _resolve(reached: asyncio.Future[InjectionPoint], point: InjectionPoint) -> None:
     if not reached.done():
-        reached.set_result(moment)
+        reached.set_result(point)

@@ -4,28 +4,28 @@ from random import Random
 
 from service.keys import PARTITIONS
 from tests.chaos.world import SETTINGS
-from tests.simulator import surroundings
+from tests.simulator import fake_system
 from tests.simulator.cluster import simulated_cluster
-from tests.simulator.faults import redis_ends, redis_restarts
+from tests.simulator.faults import redis_restarts, restart_redis_with
 from tests.simulator.forks import in_fork
-from tests.simulator.life import prepare
 from tests.simulator.patches import replace
-from tests.simulator.redis.server import ValkeyUnderClock
+from tests.simulator.redis.server import DeterministicValkey
+from tests.simulator.run import prepare
 from tests.simulator.world import MS, S
 
 
 def _calls_after_all_data_is_lost() -> dict[str, int]:
-    replace(surroundings, "PARTITIONS", PARTITIONS)
-    valkey = ValkeyUnderClock()
+    replace(fake_system, "PARTITIONS", PARTITIONS)
+    valkey = DeterministicValkey()
     valkey.start()
     try:
         with simulated_cluster(1, valkey, **SETTINGS) as cluster:
             prepare(cluster)
-            passed = cluster.network.moments.passed
-            passed.clear()
+            hits = cluster.network.injection_points.hits
+            hits.clear()
             valkey.go_back(b"")
             cluster.world.run_until(cluster.world.now_us + 10 * S)
-            return {script: times for (kind, script), times in passed.items() if kind == "answer"}
+            return {script: times for (kind, script), times in hits.items() if kind == "answer"}
     finally:
         valkey.stop()
 
@@ -38,7 +38,7 @@ def test_duties_are_looked_at_where_a_quarantine_ends_and_not_in_all_partitions(
 
 def _seconds_without_redis() -> float:
     """Of a node whose calls take a tenth of a second, after Redis was restarted."""
-    valkey = ValkeyUnderClock()
+    valkey = DeterministicValkey()
     valkey.start()
     try:
         with simulated_cluster(1, valkey, **SETTINGS) as cluster:
@@ -60,14 +60,14 @@ def test_a_node_far_from_redis_takes_few_round_trips_to_serve_again() -> None:
 
 def _generations_of_a_promotion() -> int:
     """Of a replica that takes no writes before it has a replica itself, which comes after ten seconds."""
-    valkey = ValkeyUnderClock()
+    valkey = DeterministicValkey()
     valkey.start()
     try:
         with simulated_cluster(1, valkey, **SETTINGS) as cluster:
             prepare(cluster)
             state, world = cluster.nodes[0].context.member.machine.state, cluster.world
             before = state.generation
-            cluster.run(redis_ends(cluster, Random(1), lambda: valkey.fail_over(valkey.copy())))
+            cluster.run(restart_redis_with(cluster, Random(1), lambda: valkey.fail_over(valkey.copy())))
             valkey.refuse_writes("NOREPLICAS")
             world.run_until(world.now_us + 10 * S)
             valkey.accept_writes()

@@ -13,20 +13,20 @@ from tests.simulator.forks import in_fork
 Result = TypeVar("Result")
 
 
-class Start:
+class Checkpoint:
     def __init__(self, cluster: Cluster) -> None:
         """`cluster` serves."""
         self.cluster = cluster
         self._data = cluster.redis.valkey.copy()
 
-    def run(self, seed: str, live: Callable[[Cluster], Result]) -> Result:
-        """What `live` returns, in a world that goes on as this seed wants. Raises ForkFailed."""
+    def run(self, seed: str, body: Callable[[Cluster], Result]) -> Result:
+        """What `body` returns, in a world that goes on as this seed wants. Raises ForkFailed."""
 
-        def go_on() -> Result:
+        def resume() -> Result:
             cluster = self.cluster
-            cluster.redis.put_back(self._data)
+            cluster.redis.restore(self._data)
             cluster.empty_folder()
-            cluster.world.begin_anew(seed)
-            return live(cluster)
+            cluster.world.reseed(seed)
+            return body(cluster)
 
-        return in_fork(go_on)
+        return in_fork(resume)

@@ -1,0 +1,41 @@
+"""Jobs that mostly keep a lock until their lease ends, while others of their kind wait for it.
+
+So cron jobs and elected leaders use locks. The next one begins as soon as it may: every moment by which a lease is told
+or kept wrongly is a moment with two holders.
+"""
+
+from tests.chaos.lock_clients import GRANT_FIELDS, Holder, LockSession
+from tests.chaos.run_context import RunContext, random_node
+
+RESOURCE = "kept"
+LEASES_MS = 100, 300, 1_000
+FINAL_WAIT_S = 1.1 * max(LEASES_MS) / 1_000
+"""How long each waits once more when the run ends: until nobody can count on a lease any more."""
+
+
+async def _lease_holder(context: RunContext, name: str) -> None:
+    session = LockSession(context, name)
+    while context.running:
+        lease_ms = session.rng.choice(LEASES_MS)
+        body = {
+            "resource": RESOURCE,
+            "mode": "exclusive",
+            "ttl_ms": lease_ms,
+            "timeout": session.rng.choice((0.3, 2, 2)),
+        }
+        grant = await session.send("/lock/acquire", RESOURCE, body)
+        if grant.outcome == "ok" and session.rng.random() < 0.3:
+            await session.pause(0, 0.1)
+            await Holder(session, grant).release()
+        elif grant.outcome == "ok":
+            await Holder(session, grant).keep(lease_ms)
+        else:
+            await session.pause(0.01, 0.05)
+    body = {"resource": RESOURCE, "mode": "exclusive", "owner": name, "ttl_ms": 300, "timeout": FINAL_WAIT_S}
+    grant = await session.client.ask(random_node(session.rng), "/lock/acquire", RESOURCE, body, GRANT_FIELDS)
+    if grant.outcome == "ok":
+        await Holder(session, grant).release()
+    session.client.close()
+
+
+LEASE_HOLDERS = (_lease_holder,) * 3

@@ -1,0 +1,140 @@
+"""One simulated run: clients at work, faults in a random sequence, and what the judge says of the history."""
+
+import asyncio
+from functools import partial
+from typing import Any, NamedTuple
+
+from tests.chaos.history import Violation
+from tests.chaos.recorder import Recorder
+from tests.chaos.run_context import RunContext
+from tests.chaos.workload import run_workload
+from tests.chaos.world import DELEGATION_MS
+from tests.simulator.checkers import RESTART, check_history
+from tests.simulator.cluster import Cluster
+from tests.simulator.injection_points import HELD_US
+from tests.simulator.node import PORT
+from tests.simulator.plan import Plan, ScheduledFault, Spec, plan
+from tests.simulator.recovery import find_leaks, probe_recovery
+from tests.simulator.story import format_story
+from tests.simulator.world import MS, Stuck
+
+TAIL_S = 0.5
+"""So long clients go on after the last fault."""
+RUN_S_MAX = 120
+GIVING_BACK_MS = 100
+"""As in tests/chaos/checkers/messages.py. Here nodes take no time, and connections a few milliseconds."""
+
+
+class RunResult(NamedTuple):
+    spec: Spec
+    faults: tuple[str, ...]
+    requests: int
+    violations: list[Violation]
+    defects: list[str]
+    digest: str
+    hits: dict[tuple[str, str], int]
+    """How often there was a moment to strike, by its kind and script: see moments.py."""
+    triggered: tuple[tuple[str, str, str], ...]
+    """The faults that were aimed, with the kind and the script of their moments."""
+    story: tuple[str, ...]
+    """Only of a run that shows something."""
+
+    @property
+    def failure(self) -> str:
+        """The first thing that is wrong, in a word; empty if there is none."""
+        return next((found.rule for found in self.violations), "defect" if self.defects else "")
+
+
+def prepare(cluster: Cluster) -> None:
+    """Until each node is ready."""
+    cluster.start()
+    cluster.run(_wait_until_ready(_run_context(cluster, Recorder(), lossless=True)))
+
+
+def simulate(cluster: Cluster, spec: Spec) -> RunResult:
+    """Only in a process that ends by `forks.in_fork`, for it leaves a cluster in disorder."""
+    planned = plan(spec)
+    cluster.world.trace.is_complete = spec.with_digest
+    cluster.clients.clocks.run_at(planned.conditions.client_rate)
+    recorder = Recorder(lambda: cluster.clients.clocks.steady_s)
+    for node in cluster.nodes:
+        node.on_restart = partial(recorder.instant, node.name, RESTART, node.name, "ok")
+    triggered: list[tuple[str, str, str]] = []
+    try:
+        defects = cluster.run(_run_clients(cluster, recorder, planned, triggered), RUN_S_MAX)
+    except Stuck as stuck:
+        defects = [str(stuck)]
+    history, client_rate = recorder.history, planned.conditions.client_rate
+    defects += [defect for machine in cluster.network.machines.values() for defect in machine.defects]
+    violations = check_history(history)
+    return RunResult(
+        spec,
+        tuple(scheduled.fault.name for scheduled in planned.schedule),
+        len(history),
+        violations,
+        defects,
+        cluster.world.trace.digest() if spec.with_digest else "",
+        dict(cluster.network.injection_points.hits),
+        tuple(triggered),
+        format_story(cluster.world.trace, history, violations, client_rate) if violations or defects else (),
+    )
+
+
+def _run_context(cluster: Cluster, recorder: Recorder, seed: int = 0, **details: Any) -> RunContext:
+    nodes = [(node.machine.host, PORT) for node in cluster.nodes]
+    return RunContext(recorder, nodes, seed, **details)
+
+
+async def _wait_until_ready(context: RunContext) -> None:
+    client, _ = context.client("operator")
+    for number in range(len(context.nodes)):
+        while not await client.look(number, "/readyz"):  # noqa: ASYNC110 - it is asked from outside
+            await asyncio.sleep(0.05)
+    await client.exchange(0, "/cluster/settings", "", {"name": "delegation_ms", "value": DELEGATION_MS})
+    client.close()
+
+
+async def _run_clients(
+    cluster: Cluster, recorder: Recorder, planned: Plan, triggered: list[tuple[str, str, str]]
+) -> list[str]:
+    """What is left behind in the end."""
+    context = _run_context(cluster, recorder, planned.seed, **planned.client_options)
+    await run_workload(
+        context, asyncio.ensure_future(_run_nemesis(cluster, context, planned, triggered)), planned.clients
+    )
+    return await find_leaks(cluster, lossless=not planned.loses_data, lease_ms=planned.lease_ms)
+
+
+async def _run_nemesis(
+    cluster: Cluster, context: RunContext, planned: Plan, triggered: list[tuple[str, str, str]]
+) -> None:
+    async with asyncio.TaskGroup() as group:
+        group.create_task(planned.conditions.begin(cluster))
+        for scheduled in planned.schedule:
+            group.create_task(_inject(cluster, context.recorder, scheduled, triggered))
+        await asyncio.sleep(planned.ends_at_s)
+    await asyncio.gather(probe_recovery(context), _stop_clients(context))
+
+
+async def _stop_clients(context: RunContext) -> None:
+    await asyncio.sleep(TAIL_S)
+    context.over.set()
+
+
+async def _inject(
+    cluster: Cluster, recorder: Recorder, scheduled: ScheduledFault, triggered: list[tuple[str, str, str]]
+) -> None:
+    await asyncio.sleep(scheduled.at_s)
+    fault, point = scheduled.fault, None
+    if scheduled.trigger:
+        point = await cluster.network.injection_points.next(cluster.clients.loop, scheduled.trigger)
+    if point:
+        triggered.append((fault.name, point.kind, point.about))
+    cluster.victim = point.node if point else scheduled.victim
+    cluster.world.note("fault", fault.name, f"strikes, before a node hears of it: {point}" if point else "strikes")
+    began_ms = recorder.now_ms()
+    await fault.run(cluster, scheduled.rng)
+    details = {"loses": fault.loses_data, "generations": fault.generations, "giving_back_ms": GIVING_BACK_MS}
+    details["held_ms"] = max(HELD_US) // MS if point else 0
+    recorder.fault(fault.name, began_ms, **details)
+    cluster.world.note("fault", fault.name, "is over")
