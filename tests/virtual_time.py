@@ -1,10 +1,10 @@
-"""An event loop whose time passes as soon as nothing else is left to do, for tests that wait without sockets.
+"""An event loop on virtual time, for tests without sockets. When it is idle, it jumps to the next timer.
 
     @pytest.fixture
     def anyio_backend() -> Backend:
         return VIRTUAL_TIME
 
-Then the coroutines of that file that are tests run on it. The clocks of the service show its time, too.
+With this fixture, a file's async tests run on the loop. The service's clocks follow the loop's time.
 """
 
 import asyncio
@@ -15,7 +15,7 @@ from typing import Any
 from service.runtime import system_calls
 
 Backend = tuple[str, dict[str, Any]]
-"""As the fixture `anyio_backend` returns it."""
+"""The type that the fixture `anyio_backend` returns."""
 BEGINS_AT_S = 1_000_000.0
 
 
@@ -30,11 +30,11 @@ class VirtualTime(asyncio.SelectorEventLoop):
         return self._now_s
 
     def pass_time(self, seconds: float) -> None:
-        """At once, as if this process had stood still."""
+        """Advance the clock at once, as if the process had been paused."""
         self._now_s += seconds
 
     def run_in_executor(self, executor: Any, func: Callable[..., Any], *args: Any) -> asyncio.Future[Any]:  # type: ignore[override]
-        """There are no threads: it is done at once."""
+        """Call `func` at once. This loop has no threads."""
         done = self.create_future()
         try:
             done.set_result(func(*args))
@@ -48,7 +48,7 @@ class VirtualTime(asyncio.SelectorEventLoop):
 
 
 class _Skipping(selectors.DefaultSelector):
-    """Lets the time pass for which it should wait."""
+    """A selector that advances the clock instead of blocking."""
 
     def __init__(self, loop: VirtualTime) -> None:
         super().__init__()
@@ -63,9 +63,9 @@ class _Skipping(selectors.DefaultSelector):
 
 
 async def until(condition: Callable[[], object], within_s: float = 60.0) -> None:
-    """Look a hundred times a second."""
+    """Poll `condition` every 10 ms until it holds. Raises TimeoutError after `within_s`."""
     async with asyncio.timeout(within_s):
-        while not condition():  # noqa: ASYNC110 - what is waited for tells nobody
+        while not condition():  # noqa: ASYNC110 - an arbitrary condition can only be polled
             await asyncio.sleep(0.01)
 
 

@@ -1,8 +1,8 @@
-"""Clients of topics between which messages move, as tests/chaos/checkers/payloads.py judges them.
+"""Clients of topics that exchange dead letters. tests/chaos/checkers/payloads.py checks their history.
 
-Each topic numbers its messages from 1, so the same ids are everywhere. Two topics, and two subscriptions of a third,
-have one dead-letter topic, from which letters are sent home. Those of a fourth are redriven into a topic that remembers
-ids.
+Each topic numbers its messages from 1, so ids collide between topics. Two topics and two subscriptions of a third share
+one dead-letter topic, from which letters are redriven to their origin. The dead letters of a fourth topic are redriven
+into a topic that deduplicates ids.
 """
 
 import asyncio
@@ -17,7 +17,7 @@ MAX_DELIVERIES = 2
 
 
 async def prepare(context: RunContext) -> None:
-    """Settings get lost with the data of Redis: from then on dead letters stay where they died."""
+    """Configure the topics. A data loss deletes these settings, and dead letters then stay in their own topic."""
     shared = {"dead_letter_topic": GRAVES, "max_deliveries": MAX_DELIVERIES}
     wanted: list[tuple[str, str, dict[str, Any]]]
     wanted = [(ORDERS, "", {**shared, "dedup_ms": 60_000}), (BILLS, "", shared), (RETURNS, "", {"max_deliveries": 2})]
@@ -32,7 +32,7 @@ async def prepare(context: RunContext) -> None:
 
 
 async def _publisher_and_worker(context: RunContext, name: str, *, topic: str) -> None:
-    """Publishes and works, and gives up much of it."""
+    """Publish to a topic and consume from it. Half of the deliveries are nacked or buried."""
     session = QueueSession(*context.client(name), topic)
     number = 0
     while context.running:
@@ -46,7 +46,7 @@ async def _publisher_and_worker(context: RunContext, name: str, *, topic: str) -
 
 
 async def _fan_out_worker(context: RunContext, name: str) -> None:
-    """Publishes to the topic with subscriptions, and works for both."""
+    """Publish to the topic with subscriptions, and consume from both subscriptions."""
     session = QueueSession(*context.client(name), LETTERS)
     readers = [QueueSession(session.client, session.rng, LETTERS, reader) for reader in READERS]
     number = 0
@@ -60,7 +60,7 @@ async def _fan_out_worker(context: RunContext, name: str) -> None:
 
 
 async def _redriver(context: RunContext, name: str) -> None:
-    """Has mended what letters died of, and sends them back to where they came from."""
+    """Redrive dead letters to the topics that they came from."""
     session = QueueSession(*context.client(name), GRAVES)
     while context.running:
         await asyncio.sleep(session.rng.uniform(0.1, 0.5))
@@ -83,7 +83,7 @@ DEAD_LETTER_CLIENTS: tuple[QueueClient, ...] = (
 
 
 async def drain(context: RunContext) -> None:
-    """First the topics in which messages die, then the one to which they go. A redrive there sends some back."""
+    """Drain the source topics, then the dead-letter topic, then the source topics again for redriven letters."""
     readers = [(LETTERS, reader) for reader in READERS] if context.lossless else []
     where_they_die = [(ORDERS, ""), (BILLS, ""), (RETURNS, ""), *readers]
     if published(context, where_they_die):

@@ -1,7 +1,6 @@
-"""What clients saw, as data: one event an operation, with when it was asked and when it was answered.
+"""The history of a run: one event for each operation, with its invocation time and completion time.
 
-All times are milliseconds of one monotonic clock, that of the process that records. Nothing of a node's or of Redis'
-own clock is in a history.
+All times are milliseconds on the monotonic clock of the recording process. No time comes from a node or Redis.
 """
 
 import json
@@ -11,18 +10,18 @@ from pathlib import Path
 from typing import Any, Literal
 
 Outcome = Literal["ok", "refused", "unknown"]
-"""refused: nothing was changed, and the answer says so; unknown: it may have taken effect, then or later."""
+""""refused" means that nothing changed. "unknown" means that the operation may have taken effect, or still may."""
 
 LOST, LEFT = "connection:lost", "connection:left"
-"""Codes of the client: the answer was lost on its way; the client went away, and no answer had been sent."""
+"""Client-side error codes. LOST: the reply was lost. LEFT: the client disconnected before a reply was sent."""
 
 NEMESIS = "nemesis"
-"""The operation of an event that is a fault; its value `loses` says that Redis may have lost what it acknowledged."""
+"""The operation of a fault's event. Its value `loses` says that Redis may have lost acknowledged writes."""
 
 
 @dataclass(frozen=True, slots=True)
 class Event:
-    """One operation of one client; `code` is the refusal's, and `values` what was asked and answered."""
+    """One operation of one client. `code` is the error code. `values` holds fields of the request and the reply."""
 
     client: str
     operation: str
@@ -36,7 +35,7 @@ class Event:
 
     @property
     def asked_ms(self) -> float:
-        """It took effect no earlier: when it was first sent, if it was repeated with its request id."""
+        """The earliest time at which the operation can have taken effect. For a retry, that is the first send."""
         return float(self.values.get("asked_ms", self.invoked_ms))
 
     def __str__(self) -> str:
@@ -54,7 +53,7 @@ History = Sequence[Event]
 
 @dataclass(frozen=True, slots=True)
 class Violation:
-    """A rule that a history breaks, and the events that show it, in the order of their invocation."""
+    """A violated rule and the events that show the violation, ordered by invocation."""
 
     rule: str
     says: str
@@ -69,7 +68,7 @@ def conflict(rule: str, says: str, *events: Event) -> Violation:
 
 
 def select(history: History, *operations: str, outcome: Outcome | None = None) -> list[Event]:
-    """The events of these operations, by invocation."""
+    """Return the events of these operations, ordered by invocation."""
     found = (e for e in history if e.operation in operations and outcome in (None, e.outcome))
     return sorted(found, key=lambda event: event.invoked_ms)
 
@@ -82,12 +81,12 @@ def by_target(events: Iterable[Event]) -> dict[str, list[Event]]:
 
 
 def losses(history: History) -> list[Event]:
-    """The faults that may have lost acknowledged data."""
+    """Return the faults that may have lost acknowledged data."""
     return [event for event in select(history, NEMESIS) if event.values.get("loses")]
 
 
 def save(history: History, path: Path) -> None:
-    """As JSON lines."""
+    """Write the history as JSON lines."""
     path.parent.mkdir(parents=True, exist_ok=True)
     path.write_text("".join(json.dumps(asdict(event)) + "\n" for event in history))
 

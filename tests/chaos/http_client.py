@@ -14,23 +14,23 @@ class Reply(NamedTuple):
 
 
 Leaves = Callable[[], Coroutine[Any, Any, None]]
-"""Returns when a client loses its patience."""
+"""A coroutine function that returns when the client should disconnect."""
 
 CONNECT_S = 5.0
-"""The machine may be busy: a node that is not there refuses at once."""
+"""The connect timeout. It is generous because the machine may be busy. A dead node refuses at once."""
 _HEAD = re.compile(rb"HTTP/1.1 (\d+) .*?\r\n(?i:content-length): (\d+)\r\n(?:[^\r]+\r\n)*\r\n", re.DOTALL)
 
 
 class NotSent(Exception):
-    """No connection: the node has not seen the request."""
+    """The connection failed, so the node has not seen the request."""
 
 
 class Left(Exception):
-    """The client went away, and the node had not answered."""
+    """The client disconnected before the node answered."""
 
 
 class Connection:
-    """To one node; connects when it is needed, and again after a failure."""
+    """A connection to one node. It connects on first use and reconnects after a failure."""
 
     def __init__(self, port: int, host: str = "127.0.0.1") -> None:
         self._port = port
@@ -38,15 +38,15 @@ class Connection:
         self._protocol: _ReplyReader | None = None
 
     async def post(self, path: str, body: dict[str, Any], timeout_s: float, *, leaves: Leaves | None = None) -> Reply:
-        """Raises NotSent, or OSError, EOFError or TimeoutError when it is not known what the node did.
+        """Send a POST. Raises NotSent, or OSError, EOFError or TimeoutError if the outcome is unknown.
 
-        The client goes away if there is no answer when `leaves` returns. It closes its sending side only, so that it
-        still gets what the node answered before it could know. Raises Left when that was nothing.
+        The client disconnects if `leaves` returns before the reply. It closes only its sending side, so it still
+        receives a reply that the node had already sent. Raises Left if there is none.
         """
         return await self._ask("POST", path, orjson.dumps(body), timeout_s, leaves)
 
     async def get(self, path: str, timeout_s: float) -> Reply:
-        """Raises as `post` does."""
+        """Send a GET. Raises the same errors as `post`."""
         return await self._ask("GET", path, b"", timeout_s)
 
     async def _ask(

@@ -1,8 +1,8 @@
-"""What the clients of locks do in a run, as the docs teach it.
+"""The lock clients of a run. They use locks as the documentation teaches.
 
-They repeat a request with its request id when its answer was lost, wait longer than their lease lasts, renew for
-longer and for shorter, change between reading and writing, take several locks at once, overstay their lease as a paused
-process does, and go away. An operator ends holds by force, also those of clients that go on renewing.
+They retry with the same request id after a lost reply, wait longer than their lease, and renew for longer or shorter.
+They also upgrade, downgrade, take several locks at once, overstay their lease and disconnect. An operator
+force-releases locks, including those whose holders keep renewing.
 """
 
 import asyncio
@@ -17,18 +17,18 @@ from tests.chaos.history import LEFT, Event, Outcome
 from tests.chaos.run_context import EXCLUSIVE, RunContext, random_node
 
 MIXED = "rw"
-"""Taken by readers and writers."""
+"""The lock that both readers and writers take."""
 FORCED = "forced"
-"""Its holders renew for ever, and an operator ends their holds."""
+"""The lock whose holders renew forever and that an operator force-releases."""
 JOBS = ("job0", "job1")
-"""Held for long by whoever does the job, while others wait to take over."""
+"""The locks that a worker holds for a long job while others wait to take over."""
 REENTRANT = "entered"
 SEMAPHORE, LIMIT = "seats", 3
 TTL_MS = (300, 1000)
 SENDS_MAX = 3
-"""How often a request is sent, with one request id, while its outcome is unknown."""
+"""The most times that a request is sent with one request id while its outcome is unknown."""
 REFUSALS_IGNORED = 40
-"""By a client that renews for ever."""
+"""The number of refused renewals after which a watchdog gives up."""
 GRANT_FIELDS = {name: name for name in ("token", "ttl_ms", "waited_ms")}
 CHANGE_FIELDS = {"token": "new_token", "ttl_ms": "ttl_ms", "waited_ms": "waited_ms"}
 
@@ -36,29 +36,31 @@ LockClient = Callable[[RunContext, str], Coroutine[Any, Any, None]]
 
 
 class LockSession:
-    """One client, who is the owner of what it holds."""
+    """One lock client. Its name is the owner of its holds."""
 
     def __init__(self, context: RunContext, name: str) -> None:
         self.context = context
         self.name = name
         self.client, self.rng = context.client(name)
         self.pinned_node: int | None = None
-        """The node that it goes to; None: any."""
+        """The node that gets all requests, or None for a random node each time."""
         self.answers_lost = context.answers_lost
         self._requests = 0
 
     async def send(
         self, path: str, target: str, body: dict[str, Any], keep: Mapping[str, str] = GRANT_FIELDS, **note: Any
     ) -> Event:
-        """With a request id, until the outcome is known. Now and then the answer is lost, and the client takes up to
-        most of a lease to repeat the request."""
+        """Send a request with a request id, retry while its outcome is unknown, and record every attempt.
+
+        Sometimes the first reply is discarded. The client may wait for most of a lease before it retries.
+        """
         events = await self.exchange(path, target, body, keep, **note)
         return [self.client.recorder.add(event) for event in events][-1]
 
     async def exchange(
         self, path: str, target: str, body: dict[str, Any], keep: Mapping[str, str], **note: Any
     ) -> list[Event]:
-        """One event for each time it was sent, for the caller to record."""
+        """Like `send`, but return one event for each attempt and leave the recording to the caller."""
         sent: list[Event] = []
         self._requests += 1
         body = {"owner": self.name, "request_id": f"{self.name}-{self._requests}", **body}
@@ -80,12 +82,12 @@ class LockSession:
 
 
 def _lease_s(body: dict[str, Any]) -> float:
-    """For how long it makes sense to let pass before a repeat, in a run of seconds."""
+    """Return the request's lease in seconds, capped at one second because runs are short."""
     return min(int(body.get("ttl_ms", 0)) / 1000, 1.0)
 
 
 class Holder:
-    """A client with a grant. It counts on the hold as docs/reference/answers.md says, and acts on that."""
+    """A client with a grant. It relies on the hold exactly as far as docs/reference/answers.md allows."""
 
     def __init__(self, session: LockSession, grant: Event) -> None:
         self._session, self._rng, self._grant = session, session.rng, grant
@@ -100,7 +102,7 @@ class Holder:
 
     @property
     def _who(self) -> tuple[str, int, str]:
-        """Client, token, owner."""
+        """The client, token and owner arguments of a register."""
         return self._session.name, self._token, self._session.name
 
     async def hold(self) -> None:
@@ -108,7 +110,7 @@ class Holder:
         register = self._register
         guarded = register.read(GUARDED, *self._who) if register else None
         plain = register.read(PLAIN, *self._who) if register and self._holds else None
-        # Some hold briefly, so that grants are many; most hold long, so that at any moment some lock is held.
+        # Short holds produce many grants. Long holds ensure that some lock is held at any moment.
         await asyncio.sleep(rng.choice((0.05, 0.7, 0.7)) * rng.random() * min(self._left_s(), 1))
         if rng.random() < 0.35 and not await self._renew():
             plain = None
@@ -116,7 +118,7 @@ class Holder:
             await self._change_mode()
         if rng.random() < 0.12:
             await self._overstay()
-        # Between this look at the clock and the write nothing else runs.
+        # Nothing else runs between this check of the lease and the write.
         if register and plain is not None and self._holds:
             register.write(PLAIN, *self._who, plain)
         if register and guarded is not None:
@@ -128,15 +130,15 @@ class Holder:
         return max(self._ends_ms - self._session.context.recorder.now_ms(), 0) / 1000
 
     async def _renew(self, ttl_ms: int = 0) -> bool:
-        """Whether the hold certainly goes on. For longer or for shorter than before."""
+        """Renew for a longer or shorter lease. Return whether the hold certainly continues."""
         return await self._ask("renew", {"ttl_ms": ttl_ms or self._session.ttl_ms()})
 
     async def renew(self, **options: int) -> None:
-        """For as long as the longest lease that it had, or for `ttl_ms`."""
+        """Renew for `ttl_ms`, or by default for the longest lease that the hold has had."""
         await self._ask("renew", options)
 
     async def _change_mode(self) -> None:
-        """A reader becomes the writer, or a writer a reader."""
+        """Upgrade a shared hold, or downgrade an exclusive one."""
         if self._is_shared:
             body = {"ttl_ms": self._session.ttl_ms(), "timeout": self._rng.choice((0, 0.3))}
             self._is_shared = not await self._ask("upgrade", body)
@@ -154,7 +156,7 @@ class Holder:
         return event.outcome == "ok"
 
     async def _overstay(self) -> None:
-        """As a holder that was paused: it wakes up after its lease, and does not know."""
+        """Sleep past the end of the lease, as a paused process would."""
         await asyncio.sleep(min(self._left_s(), 1) + self._rng.uniform(0, 0.3))
 
     async def release(self) -> None:
@@ -163,8 +165,7 @@ class Holder:
         self._ends_ms = min(self._ends_ms, event.invoked_ms)
 
     async def work(self, lease_ms: int) -> None:
-        """Renew now and then, early for much less or late for nearly as much. Mostly work until the lease ends, or the
-        run does."""
+        """Hold the lock for a long job. Renew early for a much shorter lease, or late for almost the same lease."""
         while self._session.context.running and self._holds:
             is_early = self._rng.random() < 0.5
             await self._session.context.rest(self._left_s() * (0.2 if is_early else 0.8))
@@ -177,15 +178,14 @@ class Holder:
                 await self._renew(lease_ms // 5 if is_early else lease_ms - 10)
 
     async def keep(self, lease_ms: int) -> None:
-        """To the end of the lease, as a job does that never releases. Before that it may renew it: early or late, for
-        less, for as much, or for as long as before."""
+        """Hold the lock until the lease expires, without releasing it. Sometimes renew it first."""
         while self._holds and self._session.context.running and self._rng.random() < 0.3:
             await self._session.context.rest(self._left_s() * self._rng.choice((0.2, 0.8)))
             await self._ask("renew", self._rng.choice(({}, {"ttl_ms": lease_ms // 5}, {"ttl_ms": lease_ms})))
         await self._session.context.rest(self._left_s())
 
     async def renew_for_ever(self) -> None:
-        """As a watchdog that does not look at its answers: for some time after the hold has ended, too."""
+        """Keep renewing like a watchdog that ignores its replies, even for a while after the hold has ended."""
         refusals = 0
         while self._session.context.running and refusals < REFUSALS_IGNORED:
             await self._session.pause(0.05, 0.15)
@@ -214,7 +214,7 @@ async def _contender(context: RunContext, name: str) -> None:
 
 
 async def _multi_lock_client(context: RunContext, name: str) -> None:
-    """Two locks at once."""
+    """Acquire two locks in one request."""
     session = LockSession(context, name)
     while context.running:
         chosen = session.rng.sample(EXCLUSIVE, 2)
@@ -235,8 +235,10 @@ async def _multi_lock_client(context: RunContext, name: str) -> None:
 
 
 def _record_multi_lock(context: RunContext, events: list[Event], resources: list[str], tokens: dict[str, int]) -> None:
-    """As one operation on each lock. A refused renewal or release speaks of one of them: the outcome of the others is
-    not known."""
+    """Record a multi-lock request as one event for each lock.
+
+    A refused renewal or release concerns only one of the locks, so its outcome is recorded as unknown.
+    """
     for event in events:
         is_open = event.outcome == "refused" and event.operation != "acquire"
         for resource in resources:
@@ -246,7 +248,7 @@ def _record_multi_lock(context: RunContext, events: list[Event], resources: list
 
 
 async def _worker(context: RunContext, name: str, *, resource: str) -> None:
-    """Holds a lock for a long piece of work, or waits until it may. All workers go to one node, and to no other."""
+    """Wait for a job's lock and hold it for a long time. All workers use the same node."""
     session = LockSession(context, name)
     session.pinned_node = context.seed % 3
     while context.running:
@@ -260,7 +262,7 @@ async def _worker(context: RunContext, name: str, *, resource: str) -> None:
 
 
 async def _visitor(context: RunContext, name: str) -> None:
-    """Wants a lock of the workers for a moment, and waits for it."""
+    """Wait for one of the workers' locks and hold it briefly."""
     session = LockSession(context, name)
     while context.running:
         resource = session.rng.choice(JOBS)
@@ -274,7 +276,7 @@ async def _visitor(context: RunContext, name: str) -> None:
 
 
 async def _watchdog(context: RunContext, name: str) -> None:
-    """Holds one lock for long, and renews it whatever it is told."""
+    """Hold one lock and keep renewing it, whatever the replies say."""
     session = LockSession(context, name)
     while context.running:
         body = {"resource": FORCED, "mode": "exclusive", "ttl_ms": context.watchdog_ms, "timeout": 0.5}
@@ -285,7 +287,7 @@ async def _watchdog(context: RunContext, name: str) -> None:
 
 
 async def _operator(context: RunContext, name: str) -> None:
-    """Ends holds by force."""
+    """Force-release the watchdogs' lock at intervals."""
     session = LockSession(context, name)
     while context.running:
         await session.pause(0.2, 0.6)
@@ -294,7 +296,7 @@ async def _operator(context: RunContext, name: str) -> None:
 
 
 async def force_release(session: LockSession, resource: str) -> None:
-    """The hold that stands now."""
+    """Force-release the resource's current holder, if there is one."""
     holders = (await session.client.look(random_node(session.rng), f"/lock/{resource}")).get("holders")
     if holders:
         named = {"owner": holders[0]["owner"], "token": holders[0]["token"]}
@@ -303,7 +305,7 @@ async def force_release(session: LockSession, resource: str) -> None:
 
 
 async def _reentrant_client(context: RunContext, name: str) -> None:
-    """Enters a re-entrant lock up to three times, and leaves it as often, through any nodes."""
+    """Enter a re-entrant lock up to three times and leave it as often, through random nodes."""
     session = LockSession(context, name)
     client, rng = session.client, session.rng
     number = 0
@@ -330,7 +332,7 @@ async def _reentrant_client(context: RunContext, name: str) -> None:
 
 
 async def _semaphore_client(context: RunContext, name: str) -> None:
-    """Takes one or two permits of a semaphore."""
+    """Take one or two permits of a semaphore."""
     session = LockSession(context, name)
     number = 0
     while context.running:

@@ -1,9 +1,10 @@
-"""What the clients of queues do in a run: publish, take, give back, give up, overstay; and at the end, drain.
+"""The queue clients of a run. They publish, consume, nack, bury and overstay, and finally drain the topics.
 
-A topic of each kind: a plain one, for which nothing is set; one with ordering keys, whose consumers wait; one with
-priorities and delays; one whose workers acknowledge in one group with the publish of what came of it; one to which
-schedules publish; and one with subscriptions, each of them a queue of its own to the checkers. Where Redis loses what
-it acknowledged it may lose schedules and subscriptions, and nobody says them again: there those two rest.
+There is one topic for each feature: default settings, ordering keys with waiting consumers, priorities with delays,
+atomic groups, schedules, and subscriptions. The checkers treat each subscription as a separate queue.
+
+A data loss can delete schedules and subscriptions, and no client recreates them. Their clients therefore run only in
+lossless runs.
 """
 
 import asyncio
@@ -31,11 +32,11 @@ LONG_WORK_MS = 2_000
 DELAYS_MS = (0, 0, 0, 60, 150)
 KEYS = ("k0", "k1", "k2")
 MANY_DELIVERIES = 1_000
-"""So that what lapses of many faults is not dead, and holds its key up."""
+"""A high delivery limit, so that a message which times out in many faults stays alive and keeps blocking its key."""
 SENDS_MAX = 3
-"""How often a publish or a consume is sent, with one request id, while its outcome is unknown."""
+"""The most times that a publish or a consume is sent with one request id while its outcome is unknown."""
 RETRIES_MAX, RETRY_S = 20, 0.05
-"""How often, and how soon, what was refused for now is sent again."""
+"""How often, and after what pause, a temporarily refused request is retried."""
 DRAIN_IDLE_S = 8.0
 DELIVERY_FIELDS = {name: name for name in ("id", "receipt", "attempt", "message", "messages")}
 STATES = ("ready", "delayed", "inflight", "waiting", "dead")
@@ -45,7 +46,7 @@ QueueClient = Callable[[RunContext, str], Coroutine[Any, Any, None]]
 
 @dataclass
 class QueueSession:
-    """One client of one topic. It settles a delivery with the payload as `data`, by which it is known."""
+    """One client of one topic. Its acks and nacks record the payload as `data`, which identifies the message."""
 
     client: Client
     rng: random.Random
@@ -55,7 +56,7 @@ class QueueSession:
 
     @property
     def target(self) -> str:
-        """Of its events: the queue that they are about."""
+        """The target of this session's events: the topic or the subscription."""
         return f"{self.topic}/{self.subscription}" if self.subscription else self.topic
 
     @property
@@ -70,8 +71,10 @@ class QueueSession:
         return await self.client.ask(random_node(self.rng), path, self.target, {**self.names, **body}, **note)
 
     async def send(self, path: str, body: dict[str, Any], keep: dict[str, str], **how: Any) -> Event:
-        """With a request id, again and again until the outcome is known; the events but the last are recorded. `how`:
-        see `Client.exchange`."""
+        """Send a request with a request id and retry while its outcome is unknown.
+
+        Every attempt but the last is recorded. `how` is passed to `Client.exchange`.
+        """
         body = {**self.names, "request_id": f"{self.name()}-{path[-7:]}", **body}
         note: dict[str, Any] = {}
         for left in reversed(range(SENDS_MAX)):
@@ -83,13 +86,13 @@ class QueueSession:
         return event
 
     async def publish(self, messages: list[dict[str, Any]]) -> None:
-        """One, or a batch of one request."""
+        """Publish one message, or several as a batch."""
         messages = [{"id": self.name(), "data": self.number, **message} for message in messages]
         body = {"messages": messages} if len(messages) > 1 else messages[0]
         self._record(await self.send("/queue/publish", body, {"duplicate": "duplicate"}), body)
 
     async def take(self, *, leaves: Leaves | None = None, **body: Any) -> list[Event]:
-        """The deliveries, each an event of its own. Returns a little later when it was refused for now."""
+        """Consume and return one event for each delivery. Pause briefly after a temporary refusal."""
         body = {"consumer": self.client.name, "visibility_ms": VISIBILITY_MS, **body}
         answer = await self.send("/queue/consume", body, DELIVERY_FIELDS, leaves=leaves)
         events = self._record(answer, body)
@@ -98,12 +101,12 @@ class QueueSession:
         return [event for event in events if "id" in event.values]
 
     def _record(self, event: Event, body: dict[str, Any]) -> list[Event]:
-        """As one event for each message that was sent, or came."""
+        """Record a request as one event for each message that it published or delivered."""
         each: list[dict[str, Any]] = event.values.pop("messages", None) or [{}]
         if "messages" in body:
             batch = body["messages"][0]["id"]
             each = [{**message, "batch": batch, "place": place} for place, message in enumerate(body["messages"])]
-        # A message of a topic with subscriptions is one of each.
+        # A publish to a topic with subscriptions is recorded once for each subscription.
         is_fanned = self.topic in SUBSCRIBED and event.operation == "publish"
         targets = [f"{self.topic}/{name}" for name in SUBSCRIBED[self.topic]] if is_fanned else [event.target]
         return [
@@ -113,7 +116,7 @@ class QueueSession:
         ]
 
     async def settle(self, taken: Event) -> None:
-        """Mostly an ack in time."""
+        """Usually ack in time. Sometimes abandon, ack late, nack, bury or extend the delivery."""
         rng, what = self.rng, self.rng.random()
         note = {"id": taken.values["id"], "data": taken.values["data"]}
         body = {"receipt": taken.values["receipt"]}
@@ -133,7 +136,7 @@ class QueueSession:
         await self.acknowledge(taken)
 
     async def acknowledge(self, taken: Event) -> None:
-        """Again while the refusal says that it may be accepted later."""
+        """Ack a delivery, and retry while the refusal is temporary."""
         note = {"id": taken.values["id"], "data": taken.values["data"]}
         for _ in range(RETRIES_MAX):
             event = await self.ask("/queue/ack", {"receipt": taken.values["receipt"]}, **note)
@@ -142,9 +145,11 @@ class QueueSession:
             await asyncio.sleep(RETRY_S)
 
     async def finish(self, taken: Event) -> None:
-        """Acknowledge, and publish what came of it, in one group: again with its request id while its outcome is
-        unknown, or may be accepted later. Recorded as one ack and one publish that took from the first asking to the
-        last answer."""
+        """Ack a delivery and publish its effect in one atomic group.
+
+        The group is retried with its request id while its outcome is unknown or the refusal is temporary. It is
+        recorded as one ack and one publish that last from the first send to the last reply.
+        """
         receipt, effect = taken.values["receipt"], {"id": self.name(), "data": taken.values["id"]}
         acked, published = (
             {"op": "queue.ack", "topic": WORK, "receipt": receipt},
@@ -158,7 +163,7 @@ class QueueSession:
                 break
             await asyncio.sleep(RETRY_S)
         last = sent[-1]
-        # One that was not answered may come about as long as it is not known that a later one did.
+        # An unanswered attempt may still take effect, unless a later attempt is known to have succeeded.
         is_open = last.outcome != "ok" and any(event.outcome == "unknown" for event in sent)
         outcome: Outcome = "unknown" if is_open else last.outcome
         whole = replace(last, invoked_ms=sent[0].invoked_ms, outcome=outcome)
@@ -168,7 +173,7 @@ class QueueSession:
 
 
 def _flat(values: dict[str, Any]) -> dict[str, Any]:
-    """What came with a delivery, beside it; but not its time, which is Redis'."""
+    """Lift a delivery's data and key into its values. Its timestamp is dropped, because it is Redis's time."""
     content = values.pop("message", {})
     return values | {name: content[name] for name in ("data", "key") if name in content}
 
@@ -196,7 +201,7 @@ async def _publisher_of_keys(context: RunContext, name: str) -> None:
 
 
 async def _waiting_consumer(context: RunContext, name: str) -> None:
-    """Waits for messages, and often goes away just when one comes."""
+    """Long-poll for messages, and often disconnect just as one is published."""
     session = QueueSession(*context.client(name), KEYED)
     while context.running:
         wait_ms = session.rng.choice((0, 200, 600))
@@ -209,14 +214,14 @@ async def _waiting_consumer(context: RunContext, name: str) -> None:
 
 
 async def _next_publish(context: RunContext, rng: random.Random) -> None:
-    """Until a message is on its way to those who wait."""
+    """Return at about the time when the next published message is on its way to the waiting consumers."""
     context.published.clear()
     await context.published.wait()
     await asyncio.sleep(rng.uniform(0, rng.choice((0.001, 0.001, 0.01))))
 
 
 async def _ranked(context: RunContext, name: str) -> None:
-    """Publishes by twos and takes by twos, so that there mostly is something to choose from."""
+    """Publish two messages and consume two, so that the queue usually has a choice between priorities."""
     session = QueueSession(*context.client(name), RANKED)
     while context.running:
         rng = session.rng
@@ -267,7 +272,7 @@ async def _publisher_of_work(context: RunContext, name: str) -> None:
 
 
 async def _worker(context: RunContext, name: str) -> None:
-    """Now and then one is killed at its work, or is late."""
+    """Finish jobs with atomic groups. Sometimes finish late, and sometimes abandon the job."""
     session = QueueSession(*context.client(name), WORK)
     while context.running:
         for taken in await session.take(max=session.rng.choice((1, 2))):
@@ -281,7 +286,7 @@ async def _worker(context: RunContext, name: str) -> None:
 
 
 async def _slow_worker(context: RunContext, name: str) -> None:
-    """Its work may outlast a restart of Redis."""
+    """Finish jobs so slowly that a job may outlast a restart of Redis."""
     session = QueueSession(*context.client(name), WORK)
     while context.running:
         for taken in await session.take(visibility_ms=LONG_WORK_MS):
@@ -309,13 +314,13 @@ async def _tick_consumer(context: RunContext, name: str) -> None:
 
 
 async def prepare(context: RunContext) -> None:
-    """Before anything fails and anybody publishes."""
+    """Create the subscriptions and schedules before the first fault and the first publish."""
     if not context.lossless:
         return
     fanned, clock = QueueSession(*context.client("prepare"), FANNED), QueueSession(*context.client("prepare"), CLOCK)
     made = [await fanned.ask("/queue/subscribe", {"subscription": name}) for name in SUBSCRIPTIONS]
     for number, name in enumerate(SCHEDULES):
-        # One after the other, a quarter of a second apart.
+        # The schedules tick in turn, a quarter of a second apart.
         times = {"every_ms": EVERY_MS, "starts_at_ms": number * EVERY_MS // len(SCHEDULES), "missed": "all"}
         body = {"name": name, "data": number, **times}
         made.append(await clock.ask("/queue/schedule", body, keep={"next_ms": "next_ms"}, name=name, every_ms=EVERY_MS))
@@ -333,7 +338,7 @@ QUEUE_CLIENTS = (*PLAIN_AND_PRIORITY, *ORDERING_KEYS, *SUBSCRIPTIONS_AND_SCHEDUL
 
 
 async def drain(context: RunContext) -> None:
-    """Take what is left in the topics, also what has died, until nothing is."""
+    """Consume everything that is left in the topics, including dead letters."""
     queues = [(topic, "") for topic in (*TOPICS, WORK)]
     if context.lossless:
         await _remove_schedules(QueueSession(*context.client("stop-the-clock"), CLOCK))
@@ -343,13 +348,13 @@ async def drain(context: RunContext) -> None:
 
 
 def published(context: RunContext, queues: list[tuple[str, str]]) -> list[tuple[str, str]]:
-    """Those to which anybody has published. In the others there is nothing."""
+    """Return those of `queues` that anybody has published to. The others are empty."""
     told = {event.target for event in context.recorder.history if event.operation in ("publish", "schedule")}
     return [(topic, name) for topic, name in queues if (f"{topic}/{name}" if name else topic) in told]
 
 
 async def drain_all(context: RunContext, queues: list[tuple[str, str]]) -> None:
-    """All of these topics, or subscriptions, at the same time."""
+    """Drain these topics and subscriptions concurrently."""
     await asyncio.gather(*(_drain(_draining(context, topic, subscription)) for topic, subscription in queues))
 
 
@@ -364,7 +369,7 @@ def _draining(context: RunContext, topic: str, subscription: str) -> QueueSessio
 
 
 async def _drain(session: QueueSession) -> None:
-    """Until it is empty, or until nothing has come for DRAIN_IDLE_S."""
+    """Consume until the queue is empty, or until nothing has been delivered for DRAIN_IDLE_S."""
     loop = asyncio.get_running_loop()
     ends_at = loop.time() + DRAIN_IDLE_S
     while loop.time() < ends_at:

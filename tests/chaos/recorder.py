@@ -1,4 +1,4 @@
-"""Writes down what clients ask and are answered, with times of one monotonic clock."""
+"""Records the clients' requests and their outcomes as a history, timed by one monotonic clock."""
 
 import asyncio
 import time
@@ -13,13 +13,13 @@ from tests.chaos.http_client import Connection, Leaves, Left, NotSent, Reply
 Address = tuple[str, int]
 
 TIMEOUT_MARGIN_S = 3.0
-"""How much longer than its own waiting time a request may take before its client gives up."""
+"""A client times out this long after the waiting time that its request asked for."""
 
 NOTHING: Mapping[str, str] = MappingProxyType({})
 
 
 class Request(NamedTuple):
-    """As it is sent."""
+    """A request that a client is about to send."""
 
     node: int
     path: str
@@ -27,7 +27,7 @@ class Request(NamedTuple):
 
 
 class Recorder:
-    """The history of one run, from 0 ms on, by the clock of its clients."""
+    """The history of one run. Times start at 0 ms and follow the clients' clock."""
 
     def __init__(self, clock_s: Callable[[], float] = time.monotonic) -> None:
         self._clock_s = clock_s
@@ -46,24 +46,24 @@ class Recorder:
         return event
 
     async def reaches(self, events: int) -> None:
-        """Wait until the history has so many."""
+        """Wait until the history has at least `events` events."""
         while len(self.history) < events:
             self._grown.clear()
             await self._grown.wait()
 
     def instant(self, client: str, operation: str, target: str, outcome: Outcome, **values: Any) -> Event:
-        """Something that happened here, at once."""
+        """Record a local event that takes no time."""
         now = self.now_ms()
         return self.add(Event(client, operation, target, now, now, outcome, values=values))
 
     def sends(self, request: Request) -> None:
-        """A client is about to send this."""
+        """Report a request that is about to be sent, and wake a fault that waits for it."""
         if self._awaited is not None and self._awaited(request):
             self._awaited = None
             self._matched.set_result(request)
 
     def next_request(self, wanted: Callable[[Request], bool], most_s: float) -> Request | None:
-        """Wait in another thread until a client sends such a request: None if none does in this time."""
+        """Block another thread until a client sends a matching request. Return None after `most_s`."""
         self._matched = Future()
         self._awaited = wanted
         try:
@@ -82,7 +82,7 @@ class Recorder:
 
 
 class Client:
-    """One client: one request at a time, each through whichever node it says."""
+    """A client that sends one request at a time. The caller chooses the node for each request."""
 
     def __init__(self, name: str, recorder: Recorder, nodes: Sequence[Address]) -> None:
         self.name = name
@@ -100,8 +100,11 @@ class Client:
         operation: str = "",
         **note: Any,
     ) -> Event:
-        """The event as recorded: with what was asked, fields of the answer as `keep` names them, and `note`. The
-        operation is named by the path unless it is given."""
+        """Send a request, record its event and return the event.
+
+        The event's values are the request's fields, the reply's fields renamed by `keep`, and `note`. The operation
+        defaults to the last segment of the path.
+        """
         return self.recorder.add(await self.exchange(node, path, target, body, keep, operation=operation, **note))
 
     async def exchange(
@@ -117,8 +120,11 @@ class Client:
         loses_answer: bool = False,
         **note: Any,
     ) -> Event:
-        """The same, for the caller to record. The client may go away when `leaves` returns, or the answer be lost on
-        its way: then the outcome is unknown here, whatever it was."""
+        """Like `ask`, but leave the recording to the caller.
+
+        The client disconnects when `leaves` returns. With `loses_answer` it discards the reply. In both cases the
+        outcome is unknown.
+        """
         recorder, operation = self.recorder, operation or path.rpartition("/")[2]
         values = {name: value for name, value in body.items() if name in _RECORDED_FIELDS} | note
         recorder.sends(Request(node, path, body))
@@ -145,7 +151,7 @@ class Client:
         return Event(self.name, operation, target, invoked_ms, completed_ms, outcome, code, f"n{node + 1}", values)
 
     async def look(self, node: int, path: str) -> dict[str, Any]:
-        """What a GET answers, which is no part of the history; empty if nothing came of it."""
+        """Send a GET without recording it. Return its body, or an empty dict if it failed."""
         try:
             reply = await self._connections[node].get(path, TIMEOUT_MARGIN_S)
         except (NotSent, OSError, EOFError, TimeoutError):
@@ -173,15 +179,15 @@ _RECORDED_FIELDS |= {
 
 
 def _waits_s(body: dict[str, Any]) -> float:
-    """How long the node was asked to wait."""
+    """Return how long the request asks the node to wait."""
     return float(body.get("timeout", 0)) + float(body.get("wait_ms", 0)) / 1000
 
 
 def classify(reply: Reply) -> tuple[Outcome, str]:
-    """What an answer says about the state of things; any code will do, `retry` tells its kind."""
+    """Return a reply's outcome and error code. The `retry` field decides the outcome of an error."""
     if reply.status == 200:
         return "ok", ""
-    # A group is refused with the refusal of one of its operations.
+    # A refused atomic group carries the refusal of one of its operations.
     code = str(reply.body.get("refusal", reply.body).get("code", reply.status))
-    # Without a word about it an answer leaves everything open.
+    # An error without a definite `retry` value may have taken effect.
     return ("refused" if reply.body.get("retry") in ("no", "later") else "unknown"), code

@@ -1,4 +1,4 @@
-"""What the locks protect: registers in the recording process, which therefore are linearizable without effort."""
+"""The registers that the locks protect. They live in the recording process, so they are trivially linearizable."""
 
 from typing import Any
 
@@ -7,10 +7,10 @@ from tests.chaos.recorder import Recorder
 
 
 class Register:
-    """A version number a kind. The guarded one refuses a token below the highest it has seen, in reads and writes.
+    """A guarded and a plain version counter. The guarded one refuses a token below the highest that it has seen.
 
-    A real guarded store can do no more: it knows tokens, not owners. That reads carry the token too is what makes an
-    update safe: else a writer with a lower token could still write between the read and the write of the higher one.
+    Like a real fenced store, it knows tokens but not owners. Reads carry the token too. Otherwise a writer with a lower
+    token could write between the read and the write of a higher one.
     """
 
     def __init__(self, name: str, recorder: Recorder) -> None:
@@ -21,7 +21,7 @@ class Register:
         self._turn = 0
 
     def read(self, kind: str, client: str, token: int, owner: str) -> int | None:
-        """The version; None if the token is refused."""
+        """Return the version, or None if the token is refused."""
         if not self._admits(kind, token):
             self._note(client, "read", kind, token, owner, refused=True)
             return None
@@ -29,7 +29,7 @@ class Register:
         return self._versions[kind]
 
     def write(self, kind: str, client: str, token: int, owner: str, base: int) -> bool:
-        """Replace what was read as `base`; whether it was accepted."""
+        """Overwrite the version that was read as `base`. Return whether the write was accepted."""
         if not self._admits(kind, token):
             self._note(client, "write", kind, token, owner, refused=True, base=base)
             return False

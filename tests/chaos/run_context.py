@@ -1,4 +1,4 @@
-"""What all clients of one run share."""
+"""The state that all clients of one run share."""
 
 import asyncio
 import random
@@ -17,19 +17,19 @@ class RunContext:
     nodes: list[Address]
     seed: int
     lossless: bool
-    """Whether Redis keeps everything that it acknowledges, whatever fails in this run."""
+    """Whether Redis keeps every acknowledged write through all faults of this run."""
     job_ms: int = 1000
-    """Lease of those who do a long piece of work. Beyond what is announced, a quarantine may outlast the run."""
+    """The lease of long-running jobs. If it exceeds the announced lease, a quarantine may outlast the run."""
     watchdog_ms: int = 1000
-    """Lease of those who renew for ever."""
+    """The lease of clients that renew forever."""
     answers_lost: float = 0.06
-    """Which share of the answers about locks gets lost on its way."""
+    """The share of lock replies that clients discard as lost."""
     pace: float = 1.0
-    """By how much longer users of queues and caches pause than usual."""
+    """The factor by which queue and cache clients lengthen their pauses."""
     over: asyncio.Event = field(default_factory=asyncio.Event)
-    """The clients are to end."""
+    """Set when the clients must stop."""
     published: asyncio.Event = field(default_factory=asyncio.Event)
-    """Set at each publish to a topic whose consumers wait, for one that goes away just then."""
+    """Set at each publish to a topic with waiting consumers, so that a consumer can disconnect at that moment."""
     registers: dict[str, Register] = field(default_factory=dict)
 
     def __post_init__(self) -> None:

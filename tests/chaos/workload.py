@@ -1,7 +1,7 @@
-"""What the clients of a run do: contend for locks and write what they protect, use queues, use a cache.
+"""The workload of a run: clients that contend for locks, write what the locks protect, and use queues and a cache.
 
-Every choice comes from the run's seed; what the nodes answer, and when, does not, so that a replay is the same plan
-and not the same history.
+The run's seed decides every choice of a client. With real processes it does not decide the nodes' timing, so a replay
+has the same plan but another history.
 """
 
 import asyncio
@@ -15,14 +15,14 @@ from tests.chaos.queue_clients import QUEUE_CLIENTS
 from tests.chaos.run_context import RunContext, random_node
 
 ClientFunction = Callable[[RunContext, str], Coroutine[Any, Any, None]]
-"""One client; it ends when the context says so."""
+"""The coroutine function of one client. It takes the context and the client's name, and returns when the run ends."""
 KEYS = ("k0", "k1", "k2")
 
 
 async def run_workload(
     context: RunContext, until: asyncio.Future[Any], clients: Sequence[ClientFunction] | None = None
 ) -> None:
-    """Run all clients, or these, until a task is done, then drain the topics."""
+    """Run the clients until `until` is done, then drain the topics. The default is all clients."""
     await asyncio.gather(queue_clients.prepare(context), dead_letter_clients.prepare(context))
     async with asyncio.TaskGroup() as group:
         for number, client_function in enumerate(CLIENTS if clients is None else clients):

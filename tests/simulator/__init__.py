@@ -1,19 +1,30 @@
-"""A simulator of the whole service: three nodes on virtual time, a real Valkey, and one seed that decides everything.
+"""A deterministic simulator of the whole service: three nodes on virtual time, a real Valkey, and one seed.
 
-A client is a coroutine that runs on a machine of the simulated network; a fault is a call. See test_effort.py:
+The simulated world:
+    world, trace            virtual time, the event queue, the random generators, and the record of a run
+    machine, loop, clocks   a machine, the event loop of its process, and its drifting clocks
+    disk                    the storage of the Raft log
+    network                 TCP between machines, built from pipe and transport
+    node, fake_system       the real service on a simulated machine
+    redis_server, redis/    a real Valkey, made deterministic
+    cluster                 three nodes, Redis, and a machine for clients
 
-    with simulated_cluster(seed, valkey) as cluster:      # in a fork: see forks.py
-        cluster.start()
-        cluster.run_until(lambda: cluster.leader, "a leader")
-        cluster.clients.start(my_client(Http(cluster.nodes[0].url)))   # any code that awaits, asyncio's own included
-        cluster.nodes[1].crash(); cluster.network.cut("n1", "redis"); cluster.nodes[2].machine.clocks.run_at(1.02)
-        cluster.world.run_until(30 * S)                   # microseconds; `world.note(...)` writes into the trace
+One run:
+    plan                    draws the faults and the clients from the seed
+    run                     executes a plan and returns a RunResult
+    faults, member_changes  the faults (add a new fault here)
+    injection_points        holds a message in flight while a fault fires
+    clients/                the workloads (add a new client here)
+    checkers, recovery      the checks of the history and of the final state (add a new rule here)
 
-`await cluster.network.injection_points.next(loop, trigger)` returns when something is on its way to a node that does not know it
-yet, such as the answer of a script. It is held for 2 ms of virtual time or longer, in which a fault can strike.
+Many runs:
+    sweep                   runs seeds in parallel, each in a fork (forks) of a booted cluster (checkpoint)
+    cli                     `python -m tests.simulator`; it uses shrink, story and coverage
+    batches                 runs new seeds and adds them to batches.csv
+    known_bugs, patches     puts old bugs back in, to test the simulator itself
 
-Many runs can go on from one cluster that serves already: `Checkpoint(cluster).run(seed, simulate)`, see start.py.
+Scripted tests:
+    timed                   `@on_virtual_time` gives a test a cluster; http and event_stream are its clients
 
-What a whole run is: plan.py draws its faults and clients, life.py lets them live, sweep.py does so for many seeds. A
-new fault goes into faults.py, a new client into clients/, a new rule into judge.py.
+test_recovery_cost.py shows how to drive a cluster directly.
 """

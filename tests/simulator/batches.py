@@ -1,7 +1,7 @@
-"""`python -m tests.simulator.batches`: run the seeds that nobody has run yet, and add them to the table of all runs.
+"""`python -m tests.simulator.batches`: run new seeds and add them to the table of all runs.
 
-The table is batches.csv. Each row names a revision, a Python and its seeds, so anybody can repeat them. In another
-release of Python asyncio takes its steps in another order, so the same seeds give other runs.
+The table is batches.csv. Each row names a revision, a Python version and a range of seeds, so anybody can repeat it.
+The version matters because asyncio orders its steps differently in each release.
 """
 
 from __future__ import annotations
@@ -29,7 +29,7 @@ _PYTHON = "{}.{}".format(*sys.version_info)
 
 
 class Batch(NamedTuple):
-    """A row. The seeds follow one another, and all of them were run."""
+    """One row of the table: a range of consecutive seeds that were all run."""
 
     revision: str
     python: str
@@ -41,7 +41,7 @@ class Batch(NamedTuple):
     failures: int
 
     def with_result(self, result: RunResult) -> Batch:
-        """This batch and the run of the next seed."""
+        """Return this batch extended by the result of the next seed."""
         return self._replace(
             last_seed=self.last_seed + 1,
             runs=self.runs + 1,
@@ -64,13 +64,13 @@ def write(batches: Iterable[Batch], table: Path = TABLE) -> None:
 
 
 def next_batch(revision: str, earlier: Sequence[Batch]) -> Batch:
-    """The next one, of which nothing has been run."""
+    """Return an empty batch that starts after the last seed of `earlier`."""
     first = earlier[-1].last_seed + 1 if earlier else 0
     return Batch(revision, _PYTHON, first, first - 1, 0, 0, 0, 0)
 
 
 def grow(batch: Batch, results: Iterable[RunResult]) -> Iterator[Batch]:
-    """The batch after each run that extends it. Runs may end in any order, but a batch has no gaps."""
+    """Yield the batch each time it grows by one run. A batch has no gaps, so early results are buffered."""
     out_of_order: dict[int, RunResult] = {}
     for result in results:
         out_of_order[result.spec.seed] = result
@@ -87,7 +87,7 @@ def _print_failures(results: Iterable[RunResult]) -> Iterator[RunResult]:
 
 
 def _revision() -> str:
-    """Raises SystemExit if nobody else could have these sources."""
+    """Return the current Git revision. Raises SystemExit if the sources have uncommitted changes."""
     git = ["git", "-C", str(ROOT)]
     changed = [*git, "status", "--porcelain", "--", "service", "client", "lua", "tests/simulator", "tests/chaos"]
     others = [line for line in _output(changed).splitlines() if not line.endswith(TABLE.name)]
@@ -101,7 +101,7 @@ def _output(command: Sequence[str]) -> str:
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Exit status 1 if a promise was broken."""
+    """Return exit status 1 if a run failed."""
     parser = argparse.ArgumentParser(prog="python -m tests.simulator.batches", description=__doc__)
     parser.add_argument("--seeds", type=int, default=1_000, help="how many to run, rounded up to hundreds")
     parser.add_argument("--jobs", type=int, default=os.cpu_count() or 1, help="how many at a time")
@@ -116,7 +116,7 @@ def main(arguments: Sequence[str]) -> int:
     for batch in track(
         grow(empty, _print_failures(run_specs(specs, options.jobs))), "runs", len(specs), refresh_per_second=1
     ):
-        if batch.runs % SEEDS_PER_CHECKPOINT == 0:  # so an interrupted command loses only its last runs
+        if batch.runs % SEEDS_PER_CHECKPOINT == 0:  # an interrupted command loses only its last runs
             write([*earlier, batch])
     batches = read()
     print(f"{batches[-1].runs:,} runs, {sum(one.runs for one in batches):,} in all; see {TABLE.relative_to(ROOT)}")

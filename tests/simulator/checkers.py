@@ -1,4 +1,7 @@
-"""What a history of a simulated run shows, by docs/reference/answers.md."""
+"""The checkers of a simulated run: those of tests/chaos, and a few that only the simulator's clients need.
+
+The promises that they check are listed in docs/reference/answers.md.
+"""
 
 from collections.abc import Sequence
 from typing import Any
@@ -10,16 +13,15 @@ from tests.simulator.member_changes import REMOVING_FAULTS
 from tests.simulator.recovery import RECOVERY_S_MAX
 
 RESTART = "restart"
-"""Of a node, which is the target."""
+"""The operation of an event that records a node's restart. The event's target is the node."""
 NEAR_STALE_MS = 1_000
 PROBES_MS = 1_000
-"""Three looks at the status in a row take less."""
+"""Three status probes count as consecutive only if they fit into this time."""
 UNNOTICED_MS = 1_000
 LONGEST_DELEGATION_S = 10
-"""Nodes begin with this delegation, and are told of a shorter one. Of a node that left, the cluster knows only that it
-has not granted locks for longer."""
+"""The delegation that nodes start with, before a run shortens it. The cluster assumes this value for a removed node."""
 SLACK = 1.05
-"""Redis keeps a lease for longer than its holder was told."""
+"""The factor by which Redis may keep a lease longer than its holder was told."""
 
 
 def check_history(history: Sequence[Event]) -> list[Violation]:
@@ -35,8 +37,11 @@ def check_history(history: Sequence[Event]) -> list[Violation]:
 
 
 def _may_go_unnoticed(found: Violation, history: Sequence[Event]) -> bool:
-    """It began just before data went back in time, or every node was restarted in between: see
-    docs/explanation/safety.md#data-that-goes-back-in-time."""
+    """Return whether a rollback of Redis excuses the violation.
+
+    It does if the violation began close to the rollback, or if every node restarted in between. See
+    docs/explanation/safety.md#data-that-goes-back-in-time.
+    """
     began_ms = found.events[0].completed_ms if found.events else 0.0
     for fault in select(history, NEMESIS):
         if fault.target == "redis_goes_back_in_time":
@@ -48,8 +53,10 @@ def _may_go_unnoticed(found: Violation, history: Sequence[Event]) -> bool:
 
 
 def every_job_is_done(history: Sequence[Event]) -> list[Violation]:
-    """Each job that a program published has one result, while Redis keeps its data: its acknowledgement and the publish
-    of the result are one group."""
+    """Check that each published job has exactly one result.
+
+    A worker acknowledges a job and publishes its result in one atomic group. Runs with data loss are not checked.
+    """
     if losses(history):
         return []
     results: dict[tuple[str, Any], dict[str, Event]] = {}
@@ -67,7 +74,7 @@ def every_job_is_done(history: Sequence[Event]) -> list[Violation]:
 
 
 def deadlock_victims_hold_a_lock(history: Sequence[Event]) -> list[Violation]:
-    """Who is refused because of a deadlock holds a lock that others may wait for, or asks for several."""
+    """Check that a deadlock victim may hold another lock, or asked for several locks at once."""
     if losses(history):
         return []
     acquires = select(history, "acquire")
@@ -85,7 +92,7 @@ def deadlock_victims_hold_a_lock(history: Sequence[Event]) -> list[Violation]:
 
 
 def _may_hold(history: Sequence[Event], victim: Event, target: str) -> bool:
-    """Whether it may have held that one when it asked for the other."""
+    """Return whether the victim may have held `target` when it sent the refused acquire."""
     before = [
         event
         for event in select(history, "acquire", "renew", "upgrade", "downgrade", "release")
@@ -99,7 +106,7 @@ def _may_hold(history: Sequence[Event], victim: Event, target: str) -> bool:
 
 
 def every_node_recovers(history: Sequence[Event]) -> list[Violation]:
-    """Each node does everything soon after the last fault."""
+    """Check that each node serves every kind of request soon after the last fault."""
     left = any(fault.target in REMOVING_FAULTS for fault in select(history, NEMESIS))
     most_s = RECOVERY_S_MAX + LONGEST_DELEGATION_S * left
     return [
@@ -110,7 +117,7 @@ def every_node_recovers(history: Sequence[Event]) -> list[Violation]:
 
 
 def status_matches_refusals(history: Sequence[Event]) -> list[Violation]:
-    """A node that refuses requests of one kind does not say each time that it grants them."""
+    """Check that a node does not keep reporting itself healthy for requests that it keeps refusing."""
     found = []
     for target, probes in by_target(select(history, "status")).items():
         for three in zip(probes, probes[1:], probes[2:], strict=False):
@@ -123,8 +130,10 @@ def status_matches_refusals(history: Sequence[Event]) -> list[Violation]:
 
 
 def invalidated_results_stay_gone(history: Sequence[Event]) -> list[Violation]:
-    """A cached function never returns a result that was stored before its tag was invalidated, but for the time that a
-    near cache may lag behind."""
+    """Check that a cached function returns no result stored before its tag was invalidated.
+
+    A near cache may lag by NEAR_STALE_MS. Runs with data loss are not checked.
+    """
     if losses(history):
         return []
     calls, origins, found = select(history, "cached"), dict[str, Event](), []

@@ -1,7 +1,7 @@
-"""A cluster that has begun to serve, from which many runs go on: to begin anew each time would take longer than a run.
+"""A checkpoint of a booted cluster. Many runs start from one checkpoint, because booting takes longer than a run.
 
-Each run is a fork of this process. So it finds the nodes as they were, and leaves nothing behind but what it did to
-Valkey. That is put right before the next.
+Each run is a fork of this process, so it finds the nodes unchanged. Valkey is another process, so its data is restored
+before each run.
 """
 
 from collections.abc import Callable
@@ -15,12 +15,12 @@ Result = TypeVar("Result")
 
 class Checkpoint:
     def __init__(self, cluster: Cluster) -> None:
-        """`cluster` serves."""
+        """`cluster` must be serving already."""
         self.cluster = cluster
         self._data = cluster.redis.valkey.copy()
 
     def run(self, seed: str, body: Callable[[Cluster], Result]) -> Result:
-        """What `body` returns, in a world that goes on as this seed wants. Raises ForkFailed."""
+        """Reseed the cluster in a fork and return the result of `body`. Raises ForkFailed."""
 
         def resume() -> Result:
             cluster = self.cluster

@@ -1,4 +1,4 @@
-"""`python -m tests.simulator`: run seeds with a progress bar, and tell the story of the first that fails."""
+"""`python -m tests.simulator`: run seeds with a progress bar, then shrink and print the first failing run."""
 
 import argparse
 import os
@@ -19,22 +19,22 @@ from tests.simulator.shrink import shrink
 from tests.simulator.sweep import run_specs
 
 STORY_LINES = 80
-"""The last ones, before the violation; --story prints them all."""
+"""How many of the last lines of a failing run are printed. --story prints all of them."""
 
 
 def parse(arguments: Sequence[str]) -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m tests.simulator", description=__doc__)
     parser.add_argument("--seeds", type=int, default=300, help="how many seeds to run")
-    parser.add_argument("--first", type=int, default=0, help="the first of them")
+    parser.add_argument("--first", type=int, default=0, help="the first seed")
     parser.add_argument("--jobs", type=int, default=os.cpu_count() or 1, help="how many at a time, default: one a core")
     parser.add_argument("--all", action="store_true", help="continue after a failure, and count the failures")
-    parser.add_argument("--coverage", action="store_true", help="show which faults struck at which moments")
-    parser.add_argument("--seed", type=int, help="run this one again")
+    parser.add_argument("--coverage", action="store_true", help="show which faults fired at which injection points")
+    parser.add_argument("--seed", type=int, help="run only this seed")
     parser.add_argument(
-        "--faults", type=_numbers, help="use only those with these numbers, separated by commas, or `none`"
+        "--faults", type=_numbers, help="keep only the faults with these numbers, separated by commas, or `none`"
     )
     parser.add_argument(
-        "--clients", type=_numbers, help="use only those with these numbers, separated by commas, or `none`"
+        "--clients", type=_numbers, help="keep only the clients with these numbers, separated by commas, or `none`"
     )
     parser.add_argument(
         "--timing-seed", "--luck", type=int, default=0, help="use other random delays for the same plan"
@@ -48,7 +48,7 @@ def _numbers(text: str) -> tuple[int, ...]:
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Exit status 1 if a promise was broken."""
+    """Return exit status 1 if a run failed."""
     options, console = parse(arguments), Console(highlight=False, soft_wrap=True)
     if skip_reason := determinism.skip_reason():
         console.print(skip_reason)
@@ -93,7 +93,7 @@ def _sweep(console: Console, options: argparse.Namespace) -> int:
 
 
 def _explain(console: Console, failing: RunResult, jobs: int) -> int:
-    """Say what broke, in the smallest run that breaks it."""
+    """Shrink a failing run and print the smallest run that fails in the same way."""
 
     def run(specs: Iterable[Spec]) -> Iterable[RunResult]:
         return run_specs(specs, jobs)
@@ -116,5 +116,4 @@ def _show(console: Console, result: RunResult, lines: int) -> int:
 
 
 def run() -> None:
-    """Entry point of the module."""
     sys.exit(main(sys.argv[1:]))

@@ -1,4 +1,4 @@
-"""The clocks of one machine: they run faster or slower than the world's time, and the wall clock can be set."""
+"""The clocks of one machine. They can drift from the world's time, and the wall clock can jump."""
 
 import time
 from math import ceil
@@ -8,14 +8,14 @@ from tests.simulator.world import BEGAN_AT_S, S, World
 
 class Clocks:
     def __init__(self, world: World, up_s: float) -> None:
-        """`up_s`: how long ago the machine was started."""
+        """`up_s` is the machine's uptime."""
         self._world = world
         self._since_us = world.now_us
         self._since_s = up_s
         self.rate = 1.0
-        """Seconds of this machine in a second of the world."""
+        """The seconds that pass on this machine in one second of the world."""
         self.asleep_s = 0.0
-        """How long the machine was suspended: Linux stops the clock of event loops meanwhile."""
+        """The total time that the machine was suspended. Linux stops the clock of event loops during a suspend."""
         self._wall_offset_s = BEGAN_AT_S + world.now_us / S - up_s
 
     @property
@@ -24,7 +24,7 @@ class Clocks:
 
     @property
     def loop_s(self) -> float:
-        # As `steady_s`, which each turn of a loop would have to call.
+        # This repeats `steady_s` to save a call in every turn of a loop.
         return self._since_s + (self._world.now_us - self._since_us) * self.rate / S - self.asleep_s
 
     @property
@@ -32,11 +32,11 @@ class Clocks:
         return self.steady_s + self._wall_offset_s
 
     def read(self, clock: int) -> float:
-        """As time.clock_gettime."""
+        """Replace time.clock_gettime."""
         if clock == time.CLOCK_REALTIME:
             return self.wall_s
         if clock == time.CLOCK_THREAD_CPUTIME_ID:
-            return 0.0  # work takes no time, see Process
+            return 0.0  # computation takes no simulated time
         return self.steady_s
 
     def world_us_at(self, loop_s: float) -> int:
@@ -48,5 +48,5 @@ class Clocks:
         self.rate = rate
 
     def set_wall(self, by_s: float) -> None:
-        """Forwards, or back if negative."""
+        """Step the wall clock forwards, or backwards if `by_s` is negative."""
         self._wall_offset_s += by_s

@@ -1,4 +1,4 @@
-"""The world of one run: three nodes, their Redis, and a machine for clients."""
+"""The simulated cluster: three nodes, their Redis, and a machine for clients."""
 
 import asyncio
 import gc
@@ -27,20 +27,20 @@ class Cluster:
         self.world = World(seed)
         self.network = Network(self.world)
         self.folder = valkey.folder / "nodes"
-        """For the few files that a node writes beside its log."""
+        """A real folder for the few files that a node writes besides its Raft log."""
         self.empty_folder()
         self.redis = RedisServer(self.world, self.network, valkey)
         self.redis_address = self.redis.machine.host, REDIS_PORT
-        """What nodes connect to, whichever server is there."""
+        """The address that nodes connect to. It stays the same after a failover."""
         machines = [
             Machine(self.world, self.network, f"n{number}", f"10.0.0.{number}") for number in range(1, 1 + NODES)
         ]
         members = [url_of(machine) for machine in machines]
         self.nodes = [Node(machine, members, self.redis.url, self.folder, **env) for machine in machines]
         self.victim = ""
-        """The node that a fault is aimed at."""
+        """The name of the node that the current fault should hit, or empty for any node."""
         self.operator = asyncio.Lock()
-        """Held by who changes the members."""
+        """The lock that serializes membership changes."""
         self.clients = Machine(self.world, self.network, "clients", "10.0.2.1", "client")
 
     def empty_folder(self) -> None:
@@ -54,25 +54,27 @@ class Cluster:
 
     @property
     def leader(self) -> Node | None:
-        """Of those that take themselves for it, the one in the highest term."""
+        """The node with the highest term among those that believe they lead."""
         leaders = [node for node in self.nodes if node.leads]
         return max(leaders, key=lambda node: node.context.member.runner.soft_state.term, default=None)
 
     def clean_up(self) -> None:
-        """End all of its processes, for one of ours that goes on. The coroutines of theirs are closed as if they had
-        been cancelled, and what they say then is nobody's concern."""
+        """Kill all simulated processes and close their coroutines, so that the real process can continue.
+
+        Logging is off meanwhile, because the closed coroutines report errors that do not matter.
+        """
         logging.disable()
         for machine in self.network.machines.values():
             machine.clean_up()
         logging.disable(logging.NOTSET)
 
     def run_until(self, condition: Callable[[], Any], what: str, most_s: float = 30.0) -> None:
-        """Raises Stuck."""
+        """Advance time until `condition` holds. Raises Stuck after `most_s`."""
         if not self.world.run_until(self.world.now_us + int(most_s * S), condition):
             raise Stuck(f"waited {most_s:g} s in vain for {what}")
 
     def run(self, work: Coroutine[Any, Any, Any], most_s: float = 60.0) -> Any:
-        """What a client's work returns."""
+        """Run a coroutine on the clients' machine and return its result. Raises Stuck after `most_s`."""
         task = self.clients.start(work)
         try:
             self.run_until(task.done, "the clients", most_s)
@@ -82,7 +84,7 @@ class Cluster:
 
 
 class _TraceHandler(logging.Handler):
-    """What nodes log goes into the trace."""
+    """A logging handler that writes the nodes' log lines into the trace."""
 
     def __init__(self, world: World) -> None:
         super().__init__(logging.INFO)
@@ -92,14 +94,16 @@ class _TraceHandler(logging.Handler):
         what = f"{record.levelname.lower()} {record.getMessage()}"
         if record.exc_info:
             what += "\n" + "".join(traceback.format_exception(record.exc_info[1]))
-        # The same in each clone.
+        # The checkout's path is removed, so that the digest is the same in every clone.
         self._world.note("log", fake_system.current_machine(), what.replace(f"{ROOT}/", ""))
 
 
 @contextmanager
 def simulated_cluster(seed: int | str, valkey: DeterministicValkey, **env: str) -> Iterator[Cluster]:
-    """`valkey` runs already. The cluster leaves dead nodes: only for a process that ends by `forks.in_fork`,
-    or that tidies up."""
+    """Create a cluster on a Valkey that is already running.
+
+    The nodes' tasks are left behind on exit. Use this inside `forks.in_fork`, or call `Cluster.clean_up`.
+    """
     valkey.reset()
     fake_system.warm_caches()
     with fake_system.simulated():
@@ -112,7 +116,7 @@ def simulated_cluster(seed: int | str, valkey: DeterministicValkey, **env: str) 
         log.addHandler(handler)
         log.setLevel(logging.INFO)
         servers_log.addHandler(handler)
-        # When Python looks for garbage depends on what the process did before.
+        # The garbage collector is off, because its timing depends on what the process did before.
         gc.disable()
         try:
             yield cluster

@@ -1,4 +1,4 @@
-"""Which faults struck at which moments: an empty cell that stays empty is a dead corner of the simulator."""
+"""Counts which faults fired at which injection points. A cell that stays empty is a case that no run tests."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -12,7 +12,7 @@ from tests.simulator.member_changes import MEMBER_CHANGES
 from tests.simulator.run import RunResult
 
 PointType = tuple[str, str]
-"""Its kind and script, see moments.py."""
+"""The kind of an injection point and its script. See injection_points.py."""
 
 LETTERS = dict(zip((fault.name for fault in (*FAULTS, *MEMBER_CHANGES)), ascii_letters, strict=False))
 
@@ -29,12 +29,12 @@ class Coverage:
 
     @property
     def pairs(self) -> int:
-        """Of a moment and a fault that have met."""
+        """The number of distinct pairs of injection point and fault that occurred."""
         return len(self._triggered)
 
     def table(self) -> Table:
-        """A row for each moment: how often it was there, and how often each fault struck just then."""
-        table = Table("moment", "passed", *LETTERS.values(), box=None, padding=(0, 1, 0, 0))
+        """Return a row for each injection point: how often it was reached, and how often each fault fired there."""
+        table = Table("injection point", "hits", *LETTERS.values(), box=None, padding=(0, 1, 0, 0))
         for point in sorted(self._hits, key=lambda one: (one[1], one[0])):
             times = (self._triggered[point, fault] for fault in LETTERS)
             table.add_row(
@@ -43,9 +43,9 @@ class Coverage:
         return table
 
     def summary(self) -> Iterator[str]:
-        """What the letters mean, and what no run reached."""
+        """Yield the table's legend, the scripts that no run called, and the share of pairs covered."""
         yield ", ".join(f"{letter} {fault}" for fault, letter in LETTERS.items())
         called = {script for _, script in self._hits}
         yield f"never called: {', '.join(sorted(set(shipped().scripts) - called)) or 'no script'}"
         cells = len(self._hits) * len(LETTERS)
-        yield f"{self.pairs:,} of {cells:,} pairs of a moment and a fault have met"
+        yield f"{self.pairs:,} of {cells:,} pairs of injection point and fault are covered"

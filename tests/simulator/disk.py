@@ -1,7 +1,7 @@
-"""What the disk of a node holds: SQLite's promises without SQLite.
+"""A node's simulated disk. It gives SQLite's guarantees without SQLite.
 
-Jobs given while a transaction is written go into the next one, as with service.raft.writer. A transaction is there as a
-whole or not at all. What was not reported as written is lost by a crash, or is there all the same.
+Jobs submitted during a transaction go into the next one, as in service.raft.writer. Transactions are atomic. A crash
+either keeps or loses the transaction in flight.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ FLUSH_US = 300, 3 * MS
 
 
 class Disk:
-    """Survives the processes that use it."""
+    """The durable state of a machine. It survives the machine's processes."""
 
     def __init__(self, world: World, injection_points: InjectionPoints, name: str) -> None:
         self.world = world
@@ -47,7 +47,7 @@ class Disk:
         return Loaded(self._identity, Stored(self._hard_state, self._snapshot, entries), dict(self._peers))
 
     def begin(self, jobs: list[Job]) -> int:
-        """How long it takes to write them."""
+        """Begin a transaction and return its duration in microseconds."""
         self._in_flight = jobs
         return self.rng.randrange(*FLUSH_US) + self.slow_us
 
@@ -64,7 +64,7 @@ class Disk:
         self._in_flight = []
 
     def wipe(self) -> None:
-        """An empty disk takes its place."""
+        """Replace the disk with an empty one."""
         self.__init__(self.world, self.injection_points, self.name)  # type: ignore[misc]
 
     def _write(self, job: Job) -> None:
@@ -90,7 +90,7 @@ class Disk:
 
 
 class Writer:
-    """As service.raft.writer.Writer, for one process."""
+    """The stand-in for service.raft.writer.Writer in one simulated process."""
 
     def __init__(self, disk: Disk, loop: Loop) -> None:
         self.pending = 0
@@ -143,14 +143,14 @@ class Writer:
             done()
 
     def stop(self, grace_s: float) -> bool:
-        """What is queued is written without delay: the process ends by itself."""
+        """Write the queued jobs at once, because the process is shutting down cleanly."""
         for job, _ in self._queue:
             self._disk._write(job)
         return True
 
 
 def _decisions(job: Save) -> Iterator[str]:
-    """The names of the commands in its entries, and where one changes the members."""
+    """Yield the name of each command in the job's entries, and "members" for each membership change."""
     for entry in job.entries:
         if entry.kind is EntryKind.MEMBERS:
             yield "members"
@@ -159,5 +159,5 @@ def _decisions(job: Save) -> Iterator[str]:
 
 
 def opener(disk: Disk, loop: Loop) -> Callable[[Path, Callable[[str], None]], Writer]:
-    """What `assemble` takes."""
+    """Return the writer factory that `assemble` takes."""
     return lambda _path, _on_failure: Writer(disk, loop)

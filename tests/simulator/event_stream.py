@@ -46,7 +46,7 @@ async def _lines(node: TimedNode, path: str, last_id: str) -> AsyncIterator[str]
 
 @contextmanager
 def watching(cluster: TimedCluster, node: TimedNode, last_id: str = "", **query: Any) -> Iterator[TimedStream]:
-    """A stream that is open until the block ends; `lock` and the like may be lists."""
+    """Keep an event stream open until the block ends. Query values such as `lock` may be lists."""
     stream = TimedStream(cluster, last_id)
     reading = cluster.begin(stream.read(node, "/events?" + urlencode(query, doseq=True)))
     try:

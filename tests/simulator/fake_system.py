@@ -1,4 +1,7 @@
-"""Makes all of service.runtime.system_calls ask the simulated machine whose process runs now."""
+"""Redirects service.runtime.system_calls to the simulated machine whose process is running.
+
+It also shortens a few of the service's constants and caches expensive start-up work.
+"""
 
 from __future__ import annotations
 
@@ -28,8 +31,8 @@ if TYPE_CHECKING:
 
 
 PARTITIONS = 4
-"""Number of partitions of a simulated cluster. Each node owns one, and one node owns two. After a loss of data the
-nodes check each partition, so with 64 these checks would be most of a run."""
+"""The number of partitions of a simulated cluster. Two nodes own one each, and one node owns two. Nodes check every
+partition after a data loss, so with 64 partitions these checks would be most of a run."""
 
 
 class _Current:
@@ -40,17 +43,17 @@ _current = _Current()
 
 
 def current_machine() -> str:
-    """The name of the machine whose process runs now."""
+    """Return the name of the machine whose process is running."""
     return _current.machine.name
 
 
 def switch_to(machine: Machine) -> None:
-    """What runs from now on is on that machine."""
+    """Make `machine` the one that answers system calls from now on."""
     _current.machine = machine
 
 
 class _MachineRandom(Random):
-    """Draws from the stream of the machine that asks."""
+    """A Random that draws from the generator of the current machine."""
 
     def random(self) -> float:
         return _current.machine.rng.random()
@@ -72,7 +75,7 @@ def _stop_process() -> None:
 
 
 class _Poll:
-    """As select.poll, for simulated sockets."""
+    """The stand-in for select.poll on simulated sockets."""
 
     def __init__(self) -> None:
         self._asked: list[tuple[int, int]] = []
@@ -90,7 +93,7 @@ _commands_of = cache(commands_of)
 
 _pack = bundle.pack
 _packed: dict[str, bytes] = {}
-"""By the versions of the sets."""
+"""Packed script sets, by version."""
 
 
 def _pack_once(script_set: bundle.ScriptSet) -> bytes:
@@ -100,7 +103,7 @@ def _pack_once(script_set: bundle.ScriptSet) -> bytes:
 
 
 def warm_caches() -> None:
-    """Before the first cluster: each would make it anew, and that takes longer than to start."""
+    """Fill the service's caches before the first fork. Filling them in each fork would take longer than a boot."""
     for script in bundle.shipped().scripts.values():
         _commands_of(script, script)
     for operation in OPERATIONS:
@@ -110,7 +113,7 @@ def warm_caches() -> None:
 
 @contextmanager
 def simulated() -> Iterator[None]:
-    """Until the end, the service lives on simulated machines."""
+    """Apply the patches until the block ends."""
     patches: dict[Any, dict[str, Any]] = {
         system_calls: {
             "clock_s": _clock_s,
@@ -119,20 +122,20 @@ def simulated() -> Iterator[None]:
             "poll": _Poll,
             "stop_process": _stop_process,
         },
-        # Drawn when it is imported. Here the clocks of the machines differ.
+        # The real phase is drawn at import. Simulated machines already differ by their clocks.
         background: {"phase_s": 0.0},
-        # They are the same for all nodes, and each that starts would take a tenth of a second to make them anew.
+        # These results are the same for all nodes. Computing them costs a tenth of a second at each start of a node.
         bundle: {"unpack": cache(bundle.unpack), "pack": _pack_once},
         scripts: {"commands_of": _commands_of},
         fence_scripts: {"commands_of": _commands_of},
         redis.utils: {"get_lib_version": cache(redis.utils.get_lib_version)},
-        # The nodes of a run are told to delegate for a second only, and a tenth of all its events would be reports.
+        # Runs use a delegation of one second. At the normal rate, a tenth of all events would be reports.
         reporter: {"REPORTS_PER_DELEGATION": 4},
-        # A learner may take the place of one that is gone after a second, as other times of these runs are shorter.
+        # A learner may replace a missing member after one second, in line with the other shortened timeouts.
         membership: {"GONE_S": 1.0},
-        # For the date in the heads of its answers.
+        # Uvicorn reads the time for the Date header.
         uvicorn.server: {"time": SimpleNamespace(time=lambda: _current.machine.clocks.read(time.CLOCK_REALTIME))},
-        # What was logged a short while ago is not logged again, and that is kept for the whole process.
+        # This process-wide record suppresses repeated log lines, so each cluster needs an empty one.
         redis_error_texts: {"_logged": {}},
     }
     for name, module in sys.modules.items():

@@ -1,6 +1,8 @@
-"""What goes wrong in a simulated run. Each fault is a coroutine that ends when it is over.
+"""The faults of simulated runs. Each fault is a coroutine that returns when the fault is over.
 
-Several may be under way at a time. So a fault takes what it finds: a node that is down already is not crashed again.
+Faults can overlap, so each must accept any state. For example, a node that is already down is not crashed again.
+
+The names of faults are hashed and traced. Renaming a fault changes what a seed does.
 """
 
 import asyncio
@@ -15,7 +17,7 @@ from tests.simulator.redis_server import SharedAddress
 
 AN_HOUR_S = 3_600.0
 UNNOTICED_S = 1.0
-"""When data goes back in time in a running server, nobody may notice what it lacks of the time just before."""
+"""When a running Redis is rolled back, the nodes may not notice the loss of writes that are younger than this."""
 
 FaultAction = Callable[[Cluster, Random], Coroutine[Any, Any, None]]
 
@@ -23,9 +25,9 @@ FaultAction = Callable[[Cluster, Random], Coroutine[Any, Any, None]]
 class Fault(NamedTuple):
     run: FaultAction
     loses_data: bool
-    """Redis may forget what it acknowledged."""
+    """Whether Redis may lose acknowledged writes."""
     generations: int = 0
-    """How many it may cost."""
+    """The number of new generations that the fault may cause."""
 
     @property
     def name(self) -> str:
@@ -48,7 +50,7 @@ def fault_of(action: FaultAction) -> Fault:
 
 
 def _pick_running_node(cluster: Cluster, rng: Random) -> Node | None:
-    """The one that the fault is aimed at; else mostly the leader, for most of what can go wrong is his."""
+    """Return the cluster's victim if it is running. Otherwise pick a running node, preferring the leader."""
     running = [node for node in cluster.nodes if node.is_running]
     if targeted := [node for node in running if node.name == cluster.victim]:
         return targeted[0]
@@ -58,7 +60,7 @@ def _pick_running_node(cluster: Cluster, rng: Random) -> Node | None:
 
 
 async def _random_duration(rng: Random) -> None:
-    """For less than a lease, or for longer than most."""
+    """Sleep for a fault's duration, which ranges from much shorter than a lease to longer than most leases."""
     await asyncio.sleep(rng.choice((0.02, 0.3, 1.5)) * rng.random())
 
 
@@ -67,7 +69,7 @@ async def _random_duration(rng: Random) -> None:
 
 @_fault(generations=1)
 async def node_crashes(cluster: Cluster, rng: Random) -> None:
-    """Its process is killed, or its machine loses its power. Later it starts again."""
+    """Kill a node's process or cut its power, and restart it later."""
     if node := _pick_running_node(cluster, rng):
         node.crash(power_loss=rng.random() < 0.3)
         await _random_duration(rng)
@@ -76,11 +78,11 @@ async def node_crashes(cluster: Cluster, rng: Random) -> None:
 
 @_fault(generations=1)
 async def node_restarts(cluster: Cluster, rng: Random) -> None:
-    """As an operator does it: the node hands over what it does."""
+    """Stop a node gracefully, so that it hands over its work, and restart it later."""
     if node := _pick_running_node(cluster, rng):
-        process = node.machine.loop  # another fault may start the next one at once
+        process = node.machine.loop  # another fault may start a new process at once
         node.stop()
-        while not process.is_dead:  # noqa: ASYNC110 - a process tells nobody
+        while not process.is_dead:  # noqa: ASYNC110 - there is no event for the end of a process
             await asyncio.sleep(0.01)
         await _random_duration(rng)
         node.restart()
@@ -96,7 +98,7 @@ async def node_hangs(cluster: Cluster, rng: Random) -> None:
 
 @_fault(generations=1)
 async def node_is_suspended(cluster: Cluster, rng: Random) -> None:
-    """With its machine: the clock of its event loop stands still meanwhile."""
+    """Suspend a node's machine. Unlike in a hang, the clock of its event loop stops too."""
     if node := _pick_running_node(cluster, rng):
         began_s = node.machine.clocks.steady_s
         node.machine.pause()
@@ -106,7 +108,7 @@ async def node_is_suspended(cluster: Cluster, rng: Random) -> None:
 
 @_fault()
 async def node_clock_is_set(cluster: Cluster, rng: Random) -> None:
-    """The wall clock of a node decides nothing."""
+    """Step a node's wall clock by an hour. Nothing in the service may depend on that clock."""
     rng.choice(cluster.nodes).machine.clocks.set_wall(rng.choice((AN_HOUR_S, -AN_HOUR_S)))
 
 
@@ -117,12 +119,12 @@ async def node_clock_drifts(cluster: Cluster, rng: Random) -> None:
     machine.loop.reschedule()
 
 
-# -- ways
+# -- network
 
 
 @_fault(generations=1)
 async def ways_are_cut(cluster: Cluster, rng: Random) -> None:
-    """Any of the ways between nodes, and to Redis, in one direction or in both."""
+    """Partition random routes among the nodes and Redis, in one direction or in both."""
     machines = [*(node.name for node in cluster.nodes), cluster.redis.machine.name]
     for _ in range(rng.randint(1, 4)):
         source, target = rng.sample(machines, 2)
@@ -135,7 +137,7 @@ async def ways_are_cut(cluster: Cluster, rng: Random) -> None:
 
 @_fault(generations=1)
 async def answers_are_late(cluster: Cluster, rng: Random) -> None:
-    """Redis does what a node asks, and the node hears of it when a lease may have ended."""
+    """Hold Redis's replies to one node. A lease may have expired by the time the node learns of it."""
     if node := _pick_running_node(cluster, rng):
         redis = cluster.redis.machine.name
         cluster.network.cut(redis, node.name)
@@ -145,7 +147,7 @@ async def answers_are_late(cluster: Cluster, rng: Random) -> None:
 
 @_fault(generations=1)
 async def connections_break(cluster: Cluster, rng: Random) -> None:
-    """Those of one node to Redis, to another node or to clients. What is on its way is lost."""
+    """Reset one node's connections to Redis, to another node or to the clients. Data in flight is lost."""
     if node := _pick_running_node(cluster, rng):
         others = [other.name for other in cluster.nodes if other is not node]
         other = rng.choice([cluster.redis.machine.name, cluster.redis.machine.name, cluster.clients.name, *others])
@@ -165,7 +167,7 @@ async def a_way_is_slow(cluster: Cluster, rng: Random) -> None:
 
 
 async def restart_redis_with(cluster: Cluster, rng: Random, restart: Callable[[], list[Any]]) -> None:
-    """`restart` says which connections that cut. For a while nobody is there."""
+    """Call `restart`, reset the connections that it returns, and refuse new connections for a while."""
     server, network = cluster.redis, cluster.network
     for number in restart():
         session = server.sessions.pop(number)
@@ -191,7 +193,7 @@ async def redis_refuses_writes(cluster: Cluster, rng: Random) -> None:
 
 @_fault()
 async def redis_refuses_publications(cluster: Cluster, rng: Random) -> None:
-    """Somebody has changed what its user may do."""
+    """Revoke the permission to publish, as a change of the ACL would."""
     valkey = cluster.redis.valkey
     valkey.refuse_writes("NOPERM")
     await _random_duration(rng)
@@ -204,7 +206,10 @@ async def redis_clock_drifts(cluster: Cluster, rng: Random) -> None:
 
 
 async def _fail_over(cluster: Cluster, rng: Random, copy: Callable[[], bytes]) -> None:
-    """To a replica with these data. With min-replicas-to-write it takes no writes before it has a replica itself."""
+    """Fail over to a replica that has the data from `copy`.
+
+    Half of the time the new primary refuses writes at first, as it would with min-replicas-to-write.
+    """
     valkey = cluster.redis.valkey
     await restart_redis_with(cluster, rng, lambda: valkey.fail_over(copy()))
     if rng.random() < 0.5:
@@ -215,13 +220,13 @@ async def _fail_over(cluster: Cluster, rng: Random, copy: Callable[[], bytes]) -
 
 @_fault(generations=1)
 async def a_replica_takes_over(cluster: Cluster, rng: Random) -> None:
-    """It has everything."""
+    """Fail over to a replica that is fully up to date."""
     await _fail_over(cluster, rng, cluster.redis.valkey.copy)
 
 
 @_fault(loses_data=True, generations=2)
 async def redis_follows_another_for_a_while(cluster: Cluster, rng: Random) -> None:
-    """Its data may then be that one's, though it is not."""
+    """Make Redis a replica for a while. Its data is unchanged, but the nodes must assume that it was replaced."""
     cluster.redis.valkey.refuse_writes("READONLY")
     await _random_duration(rng)
     cluster.redis.valkey.accept_writes()
@@ -229,7 +234,7 @@ async def redis_follows_another_for_a_while(cluster: Cluster, rng: Random) -> No
 
 @_fault(loses_data=True)
 async def redis_is_flushed(cluster: Cluster, rng: Random) -> None:
-    """By FLUSHALL, so that all connections stay, and what is on its way arrives."""
+    """Run FLUSHALL. Connections stay open, and data in flight still arrives."""
     cluster.redis.valkey.go_back(b"")
 
 
@@ -239,7 +244,7 @@ async def redis_begins_anew(cluster: Cluster, rng: Random) -> None:
 
 
 async def _snapshot_then_wait(cluster: Cluster, ago_s: float) -> bytes:
-    """What Redis held then."""
+    """Return a snapshot of Redis that is `ago_s` old."""
     copy = cluster.redis.valkey.copy()
     await asyncio.sleep(ago_s)
     return copy
@@ -247,7 +252,7 @@ async def _snapshot_then_wait(cluster: Cluster, ago_s: float) -> bytes:
 
 @_fault(loses_data=True)
 async def redis_loses_the_latest(cluster: Cluster, rng: Random) -> None:
-    """By a restart, or a failover to a replica that lags."""
+    """Lose the latest writes through a restart, or through a failover to a lagging replica."""
     copy = await _snapshot_then_wait(cluster, rng.choice((0.05, 1.0)) * rng.uniform(0.5, 1))
     if rng.random() < 0.5:
         await restart_redis_with(cluster, rng, lambda: cluster.redis.valkey.restart(copy))
@@ -256,7 +261,7 @@ async def redis_loses_the_latest(cluster: Cluster, rng: Random) -> None:
 
 
 async def _wait_for_stable_leader(cluster: Cluster, least_s: float) -> None:
-    """Wait until one leader has led for this long: nodes learn the tokens of others through it."""
+    """Wait until one leader has led for `least_s`. Nodes learn each other's tokens through the leader."""
     leader, passed_s = cluster.leader, 0.0
     while leader is None or passed_s < least_s:
         await asyncio.sleep(0.05)
@@ -266,7 +271,7 @@ async def _wait_for_stable_leader(cluster: Cluster, least_s: float) -> None:
 
 @_fault(loses_data=True)
 async def redis_goes_back_in_time(cluster: Cluster, rng: Random) -> None:
-    """By a machine that is reset to a snapshot: all connections stay."""
+    """Roll Redis back, as restoring a snapshot of its machine would. Connections stay open."""
     copy = await _snapshot_then_wait(cluster, UNNOTICED_S + rng.uniform(0.1, 0.3))
     await _wait_for_stable_leader(cluster, UNNOTICED_S + 0.1)
     cluster.redis.valkey.go_back(copy)
@@ -274,7 +279,7 @@ async def redis_goes_back_in_time(cluster: Cluster, rng: Random) -> None:
 
 @_fault(loses_data=True, generations=2)
 async def a_host_of_a_node_and_redis_fails(cluster: Cluster, rng: Random) -> None:
-    """A replica on another host takes over, and lags a little; or there is none, and Redis begins anew."""
+    """Crash a node and Redis together. A slightly lagging replica takes over, or an empty server does."""
     copy = cluster.redis.valkey.copy() if rng.random() < 0.3 else b""
     await asyncio.sleep(0.05 * rng.random())
     async with asyncio.TaskGroup() as group:
@@ -284,8 +289,11 @@ async def a_host_of_a_node_and_redis_fails(cluster: Cluster, rng: Random) -> Non
 
 @_fault(loses_data=True)
 async def redis_loses_partitions(cluster: Cluster, rng: Random) -> None:
-    """As when a shard of a cluster loses its data. A loss that leaves fence and counter in place shows nowhere, so
-    docs/explanation/safety.md rules it out."""
+    """Delete whole partitions, as when one shard of a Redis cluster loses its data.
+
+    Single keys are not deleted. A loss that spares the fence and the counter cannot be detected, so
+    docs/explanation/safety.md excludes it.
+    """
     valkey = cluster.redis.valkey
     names = valkey.names()
     partitions = sorted({name.partition(b"}")[0] for name in names})
@@ -295,10 +303,10 @@ async def redis_loses_partitions(cluster: Cluster, rng: Random) -> None:
 
 @_fault(loses_data=True, generations=2)
 async def two_primaries_take_writes(cluster: Cluster, rng: Random) -> None:
-    """A replica is promoted while the old primary goes on. For a while some nodes reach the one, some the other."""
+    """Cause a split brain: promote a replica while some nodes still reach the old primary."""
     old = cluster.redis
     if old.valkey.spare is None:
-        return  # it is about to hand over already
+        return  # another split brain is using the spare server
     new = old.promote_replica()
     moved = rng.sample([node.name for node in cluster.nodes], rng.choice((1, 2)))
     cluster.network.listeners[cluster.redis_address] = SharedAddress(old, new, moved)

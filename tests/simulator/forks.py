@@ -1,4 +1,4 @@
-"""Runs work in a fork of this process, which has imported everything, and then ends without tidying up."""
+"""Runs a function in a fork of this process. The fork needs no imports, and it exits without cleaning up."""
 
 import ctypes
 import os
@@ -15,16 +15,16 @@ _libc = ctypes.CDLL(None)
 
 
 class ForkFailed(Exception):
-    """The traceback of what was raised there."""
+    """The fork raised an exception or died. The message is the traceback or the exit status."""
 
 
 def end_with_parent(by: signal.Signals) -> None:
-    """Have the kernel send this signal when the process that began this one ends, also when it is killed."""
+    """Have the kernel send this signal to the current process when its parent ends, even by SIGKILL."""
     _libc.prctl(_PR_SET_PDEATHSIG, by)
 
 
 def in_fork(work: Callable[[], Result]) -> Result:
-    """Raises ForkFailed."""
+    """Call `work` in a fork and return its result. Raises ForkFailed."""
     reading, writing = os.pipe()
     child = os.fork()
     if child == 0:
@@ -37,14 +37,14 @@ def in_fork(work: Callable[[], Result]) -> Result:
     _, status = os.waitpid(child, 0)
     if not pickled:
         raise ForkFailed(f"it ended with status {status}")
-    is_done, result = pickle.loads(pickled)  # noqa: S301 - from a process of our own
+    is_done, result = pickle.loads(pickled)  # noqa: S301 - the data comes from our own fork
     if not is_done:
         raise ForkFailed(result)
     return result  # type: ignore[no-any-return]
 
 
 def _work(work: Callable[[], object], writing: int) -> None:
-    """Never returns."""
+    """Write the outcome of `work` to the pipe and exit the process."""
     try:
         pickled = pickle.dumps((True, work()))
     except BaseException:

@@ -1,4 +1,4 @@
-"""HTTP for simulated clients: one kept connection to one node, a request at a time."""
+"""A minimal HTTP client for tests and operators in the simulator. Unlike the chaos client, it returns headers."""
 
 import asyncio
 import json
@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 class Answer(NamedTuple):
     status: int
     headers: dict[str, str]
-    """By their names in small letters."""
+    """The header names are in lower case."""
     body: bytes
 
     @property
@@ -18,7 +18,7 @@ class Answer(NamedTuple):
 
 
 class Http:
-    """To the node at `url`, from the process that uses it."""
+    """One keep-alive connection to the node at `url`. It sends one request at a time."""
 
     def __init__(self, url: str) -> None:
         self._address = urlsplit(url)
@@ -31,7 +31,7 @@ class Http:
         return await self.ask("GET", path, b"", timeout_s)
 
     async def ask(self, method: str, path: str, body: bytes, timeout_s: float) -> Answer:
-        """Raises OSError or EOFError when the connection ends, and TimeoutError: the request may have been done."""
+        """Send a request. Raises OSError, EOFError or TimeoutError, after which the outcome is unknown."""
         try:
             async with asyncio.timeout(timeout_s):
                 if self._streams is None:

@@ -1,7 +1,7 @@
-"""Moments at which a fault does most harm: something has happened, and whoever waits for it does not know it yet.
+"""Injection points: moments when something has happened and the party that waits for it does not know yet.
 
-A fault awaits one, and what is on its way is held until the fault has struck. So a node can crash, hang or lose its
-Redis after a script has granted a lock and before the node has noted it, far more often than by chance.
+A fault waits for an injection point, and the message in flight is held while the fault fires. For example, a node can
+crash after a script granted a lock and before the node recorded the grant. Random timing would rarely hit that window.
 """
 
 from __future__ import annotations
@@ -19,49 +19,50 @@ if TYPE_CHECKING:
     from tests.simulator.loop import Loop
 
 HELD_US = 2 * MS, 20 * MS, 100 * MS, 700 * MS
-"""For so long, one of these. The fault begins meanwhile. After a long one much of what it does is over already."""
+"""The times for which a message may be held. The fault starts during the hold, and may even end during a long one."""
 SKIPS_MAX = 4
-"""So many moments a fault may let pass: later ones find an operation half done."""
+"""A trigger skips fewer matching points than this. Later points catch an operation half done."""
 TYPES_AWAITED = 5
-"""A fault waits for any of so many kinds of moments, and takes the first that comes."""
+"""A trigger waits for this many types of point, and fires at the first one that is reached."""
 PROMISE_WEIGHT = 4
-"""How much likelier than others those are at which somebody is about to count on something."""
+"""How much likelier a trigger is to choose a point at which a client is about to be promised a lease."""
 HANDED_OVER = frozenset({("answer", "lock.wait")})
 GRANTS = HANDED_OVER | {("answer", "lock.acquire")}
 _PROMISES = GRANTS | {("answer", f"lock.{name}") for name in ("renew", "reattach", "upgrade", "downgrade")}
 
 
 class InjectionPoint(NamedTuple):
-    """What is held. The node is the one that waits for it."""
+    """A held message. `node` is the node that the message concerns."""
 
     kind: str
-    """"answer" of a script, "call" of one on its way to Redis, "word" of another node, "write" to the log that is done,
-    or "reply" to a client."""
+    """One of "answer" (from Redis to a node), "call" (from a node to Redis), "word" (between nodes), "reply" (to a
+    client) and "write" (a completed write to the Raft log)."""
     node: str
     about: str
-    """The script, the path of what a node asks another, or the decision that is written; empty where there is none."""
+    """The name of the script or of the written command. It is empty if there is none."""
 
     def __str__(self) -> str:
         return " ".join(filter(None, (self.kind, self.about, "at", self.node)))
 
 
 class Trigger(NamedTuple):
-    """What a fault waits for."""
+    """Selects the injection point that a fault waits for."""
 
     fault: str
     position: float
-    """On a circle from 0 to 1 on which each fault has all kinds of moments in an order of its own: it takes those that
-    come next. The places of many seeds lie evenly on the circle, so pairs that have not met yet are preferred."""
+    """A position on a ring from 0 to 1. Each fault hashes all types of point onto the ring, and the trigger takes the
+    types that follow this position. Consecutive seeds spread evenly over the ring, so they cover different pairs of
+    fault and point."""
     rng: Random
     kinds: frozenset[tuple[str, str]] = frozenset()
-    """If there are any: the first moment of these at `node`, and no other."""
+    """If this is not empty, the trigger fires at the first point of these types, and `position` is ignored."""
     node: str = ""
 
 
 class _Armed(NamedTuple):
     kinds: frozenset[tuple[str, str]]
     node: str
-    """Empty: any."""
+    """The node at which the point must occur, or empty for any node."""
     skips: list[None]
     held_us: int
     reached: asyncio.Future[InjectionPoint]
@@ -70,11 +71,11 @@ class _Armed(NamedTuple):
 class InjectionPoints:
     def __init__(self) -> None:
         self.hits: defaultdict[tuple[str, str], int] = defaultdict(int)
-        """By kind and what it is about: where a fault could strike."""
+        """How often each type of point was reached, by its kind and subject."""
         self._armed: list[_Armed] = []
 
     async def next(self, loop: Loop, trigger: Trigger, within_s: float = 0.5) -> InjectionPoint | None:
-        """One of the kinds that have been before; None if there is none within that time."""
+        """Wait for a point that matches the trigger. Return None if none is reached within `within_s`."""
         skips = 0 if trigger.kinds else trigger.rng.randrange(SKIPS_MAX)
         kinds = trigger.kinds or self._next_types(trigger)
         armed = _Armed(kinds, trigger.node, [None] * skips, trigger.rng.choice(HELD_US), loop.create_future())
@@ -96,7 +97,7 @@ class InjectionPoints:
         return frozenset(list(nearest)[:TYPES_AWAITED])
 
     def reached(self, kind: str, node: str, about: Sequence[str] = ()) -> int:
-        """For how long it is to be held, in microseconds."""
+        """Count a point, fire a trigger that waits for it, and return the microseconds to hold the message."""
         hits = self.hits
         for one in about or ("",):
             hits[kind, one] += 1

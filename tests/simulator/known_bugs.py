@@ -1,6 +1,6 @@
-"""`python -m tests.simulator.known_bugs`: defects that Simpul once had, each put back in, and how soon runs show it.
+"""`python -m tests.simulator.known_bugs`: put bugs that Simpul once had back in, and count the runs to find each.
 
-A break that nothing shows is a finding about the simulator: it lacks a client, a fault or a rule.
+A bug that no run finds reveals a gap in the simulator: a client, a fault or a checker is missing.
 """
 
 import argparse
@@ -33,7 +33,7 @@ SEEDS_MAX = 1_000
 class KnownBug(NamedTuple):
     name: str
     inject: Callable[[], None]
-    """Into this process, for good."""
+    """Patches the bug into the current process permanently."""
 
 
 class Detection(NamedTuple):
@@ -159,7 +159,7 @@ def _equal_names() -> None:
 
 @_known_bug("a redrive into a topic that remembers names drops letters")
 def _remembered_names() -> None:
-    # The name of a letter stands behind its id.
+    # In ARGV, a dead letter's name follows its id.
     come = "for at = FIRST.id, #ARGV, 3 do if ARGV[at] == id then id = ARGV[at + 1] break end end"
     replace_in_lua({"queue/move_in": before("has_come", come)})
 
@@ -171,7 +171,7 @@ def _error_is_refusal() -> None:
         return StoreRefused(reason=text) if isinstance(error, OutcomeUnknown) else error
 
     real = replace(scripts, "typed_error", typed_error)
-    # Scripts failed then when they may not publish.
+    # The bug also needs scripts that fail when they are not allowed to publish.
     names = "lock/lib/wait_queue", "lock/lib/events", "queue/lib/due", "queue/lib/waiting_consumers", "cache/lib/entry"
     replace_in_lua(dict.fromkeys(names, lambda source: source.replace("pcall(", "call(")))
 
@@ -202,7 +202,7 @@ def _wasted_generations() -> None:
 
 
 def find(one: KnownBug, specs: Sequence[Spec], jobs: int) -> Detection | None:
-    """The first run that shows the break, and that shows nothing without it."""
+    """Return the first run that fails with the bug and passes without it."""
     runs = 0
     while runs < len(specs):
         found = in_fork(partial(search, one.inject, specs[runs:], jobs))
@@ -216,7 +216,7 @@ def find(one: KnownBug, specs: Sequence[Spec], jobs: int) -> Detection | None:
 
 
 def search(inject: Callable[[], object], specs: Sequence[Spec], jobs: int) -> Detection | None:
-    """The first run that shows anything. Only in a process that ends by `forks.in_fork`."""
+    """Inject a bug and return the first failing run. The patch is permanent, so call this inside `forks.in_fork`."""
     inject()
     with closing(run_specs(specs, jobs)) as runs:
         for count, result in enumerate(runs, 1):
@@ -227,12 +227,12 @@ def search(inject: Callable[[], object], specs: Sequence[Spec], jobs: int) -> De
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Exit status 1 if a break is not found."""
+    """Return exit status 1 if a bug was not found."""
     parser = argparse.ArgumentParser(prog="python -m tests.simulator.known_bugs", description=__doc__)
     parser.add_argument("--seeds", type=int, default=SEEDS_MAX, help="how many seeds to run at the most")
-    parser.add_argument("--first", type=int, default=0, help="the first of them")
+    parser.add_argument("--first", type=int, default=0, help="the first seed")
     parser.add_argument("--jobs", type=int, default=os.cpu_count() or 1, help="how many at a time")
-    parser.add_argument("--only", default="", help="use only those whose names contain this")
+    parser.add_argument("--only", default="", help="inject only the bugs whose names contain this")
     options = parser.parse_args(arguments)
     specs = [Spec(seed) for seed in range(options.first, options.first + options.seeds)]
     missed = 0

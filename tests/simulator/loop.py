@@ -1,7 +1,7 @@
-"""An asyncio event loop on virtual time: one process of a simulated machine.
+"""An asyncio event loop on virtual time. Each loop is one process of a simulated machine.
 
-A turn does what asyncio's does: timers that are due, then every callback that was ready when it began. It takes a few
-microseconds of the world's time, so that others act between two turns, and none within one.
+As in asyncio, a turn runs the due timers and the callbacks that were ready when it began. A turn costs a few
+microseconds of virtual time. Other processes can act between two turns, but never during one.
 """
 
 from __future__ import annotations
@@ -21,20 +21,21 @@ if TYPE_CHECKING:
     from tests.simulator.machine import Machine
 
 GRAIN_S = 1e-6
-"""A timer this early counts as due: the world's time has no smaller unit."""
+"""The resolution of virtual time. A timer that is due within this time fires now."""
 THREAD_US_MAX = 2_000
-"""What is given to a thread is done after at most this long."""
+"""The longest delay of a function given to `run_in_executor`."""
 _NEVER = 2**62
 _set_running_loop = asyncio._set_running_loop
 
 _AsyncioLoop: Any = asyncio.AbstractEventLoop
-"""It has forty methods that nothing calls here."""
+"""The base class, typed as Any because forty of its abstract methods are never called here."""
 
 
 class _Handle(list[Any]):
-    """A context, a callback and its arguments; empty once it is cancelled.
+    """A scheduled callback as [context, callback, arguments]. Cancelling empties the list.
 
-    Each step of a task makes one. It is a list, because making a list calls no Python function."""
+    Every step of a task creates a handle. It is a list because creating a list calls no Python function.
+    """
 
     __slots__ = ()
 
@@ -72,7 +73,7 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
             self._run_turns()
 
     def on_input(self, callback: Callable[[], None]) -> None:
-        """Like `call_soon`, for an event of the world that ends with this call. An idle loop runs it at once."""
+        """Like `call_soon`, but an idle loop runs the callback at once. This must be the world event's last action."""
         if self.is_dead or self.is_paused or self.world.now_us < self._busy_until_us:
             self.call_soon(callback)
         else:
@@ -80,7 +81,7 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
             self._run_turns()
 
     def _run_turns(self) -> None:
-        """Runs turns until something else happens in the world."""
+        """Run turns until another event of the world is due."""
         fake_system.switch_to(self.machine)
         self._is_in_turn = True
         _set_running_loop(self)
@@ -136,31 +137,31 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
             self.world.at(at_us, self._wake, at_us)
 
     def reschedule(self) -> None:
-        """Plans the next turn after work was added, or after the machine's clocks have changed."""
+        """Schedule the next turn after work was added or the machine's clocks changed."""
         if not self._is_in_turn:
             self._wake_at(self._next_turn_us())
 
     def kill(self) -> None:
-        """Nothing of this process happens any more: its tasks are kept, or Python would tidy them up."""
+        """Stop the process for good. Its tasks stay referenced, or Python would run their cleanup code."""
         self.is_dead = True
         self._tasks = asyncio.all_tasks(self)
         self._ready = deque()
         self._timers = []
 
     def clean_up(self) -> None:
-        """Close its tasks, once it is dead."""
+        """Close the tasks of a killed process."""
         for task in self._tasks:
             task._log_destroy_pending = False  # type: ignore[attr-defined]
             coroutine: Any = task.get_coro()
-            with suppress(BaseException):  # they wait for others when they are closed, which is not possible
+            with suppress(BaseException):  # their cleanup code may await, which a closed coroutine cannot
                 coroutine.close()
 
     def waiting_at(self) -> list[str]:
-        """Where its tasks wait."""
+        """Return the source location at which each task is waiting."""
         frames = (frame for task in asyncio.all_tasks(self) for frame in task.get_stack(limit=1))
         return sorted(f"{frame.f_code.co_qualname}, line {frame.f_lineno}" for frame in frames)
 
-    # -- what asyncio asks of a loop
+    # -- the asyncio interface
 
     def time(self) -> float:
         return self._now_s if self._is_in_turn else self._clocks.loop_s
@@ -193,7 +194,7 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
         return asyncio.Task(coro, loop=self, name=name, context=context)
 
     def run_in_executor(self, executor: Any, func: Callable[..., Any], *args: Any) -> asyncio.Future[Any]:
-        """There are no threads: it is done at once, some time later."""
+        """Run `func` on the loop after a random delay. The simulator has no threads."""
         future = self.create_future()
 
         def work() -> None:
@@ -225,7 +226,7 @@ class Loop(_AsyncioLoop):  # type: ignore[misc]
         return self.machine.network.listen(self, protocol_factory, address)
 
     get_debug = staticmethod(bool)
-    """False. Every future asks, and this costs no call of a Python function."""
+    """Returns False. Every future calls this, and `bool` is cheaper than a Python function."""
 
     def is_running(self) -> bool:
         return not self.is_dead

@@ -1,4 +1,4 @@
-"""A simulated machine: its clocks, its disk, its place in the network, and the process that runs on it."""
+"""A simulated machine: its clocks, its disk, its network address, and the process that runs on it."""
 
 import asyncio
 from collections.abc import Coroutine
@@ -28,16 +28,16 @@ class Machine:
         self.is_on = True
         self.loop = Loop(self)
         self.defects: list[str] = []
-        """Errors that nobody caught, in any of its processes."""
+        """The uncaught errors of all processes that ran on this machine."""
         self._dead: list[Loop] = []
         network.machines[host] = self
 
     def start(self, work: Coroutine[Any, Any, Any], name: str = "") -> asyncio.Task[Any]:
-        """Have its process do this."""
+        """Start a task in the machine's current process."""
         return self.loop.create_task(work, name=name)
 
     def end_process(self, *, power_loss: bool = False) -> None:
-        """It never runs again. `power_loss`: the machine loses its power, so that nobody is told."""
+        """Kill the current process. With `power_loss`, its peers are not told that their connections closed."""
         self.loop.kill()
         self.network.process_ended(self.loop, power_loss=power_loss)
         self.disk.crash()
@@ -49,7 +49,7 @@ class Machine:
         self.loop = Loop(self)
 
     def clean_up(self) -> None:
-        """Nothing is left of any of its processes."""
+        """Kill the current process and close the tasks of all dead processes."""
         self.end_process()
         for loop in self._dead:
             loop.clean_up()
@@ -59,15 +59,15 @@ class Machine:
         return bool(self._dead)
 
     def pause(self) -> None:
-        """The process hangs; its kernel goes on."""
+        """Pause the process, as SIGSTOP does. The kernel still accepts connections and data."""
         self.loop.is_paused = True
 
     def resume(self, slept_s: float = 0.0) -> None:
-        """`slept_s`: the whole machine was suspended for so long."""
+        """Resume the process. `slept_s` is how long the whole machine was suspended."""
         self.clocks.asleep_s += slept_s
         self.loop.is_paused = False
         self.loop.reschedule()
 
     def stopped_by_defect(self) -> None:
-        """A task ended that a node cannot live without."""
+        """Record that a background task which the node needs has failed."""
         self.defects.append("a background task ended by a defect")

@@ -1,7 +1,7 @@
-"""Changes of the members, made while other faults are under way: what an operator does with `simpul members`.
+"""Membership changes that an operator makes with `simpul members` while other faults are active.
 
-Each ends as it began, with a vote for every node. They wait for each other: nobody gives a second host up while the
-first is being replaced.
+Each change ends with all three nodes voting again. Changes run one at a time, because an operator would not give up a
+second host while replacing the first.
 """
 
 import asyncio
@@ -15,16 +15,16 @@ from tests.simulator.node import PORT, Node
 TIMEOUT_S = 10.0
 RETRY_S = 0.1
 DOWNTIME_S = 0.3, 1.5
-"""How long a node is away or has no vote, at most."""
+"""The possible upper bounds on how long a node is down or has no vote."""
 
 
 def _pick_node(cluster: Cluster, rng: Random) -> Node:
-    """The node that the change is aimed at; else any."""
+    """Return the cluster's victim, or a random node if there is none."""
     return next((node for node in cluster.nodes if node.name == cluster.victim), None) or rng.choice(cluster.nodes)
 
 
 async def _request_change(cluster: Cluster, rng: Random, change: str, node: Node, **fields: str) -> None:
-    """Ask one node after another until the change is made: others may be down, or about to elect a leader."""
+    """Ask random nodes until the change is made. A node may be down, or an election may be in progress."""
     while True:
         http = Http(rng.choice(cluster.nodes).url)
         try:
@@ -44,7 +44,7 @@ async def _random_downtime(rng: Random) -> None:
 
 
 async def _rejoin_empty(cluster: Cluster, rng: Random, node: Node) -> None:
-    """On another host, at the same address."""
+    """Restart the node with an empty disk at the same address, and let it join the cluster."""
     others = [other.url for other in cluster.nodes if other is not node]
     node.move_to_new_host(rng.choice(others))
     await _random_downtime(rng)
@@ -60,7 +60,7 @@ async def a_node_has_no_vote_for_a_while(cluster: Cluster, rng: Random) -> None:
 
 
 async def a_host_is_replaced(cluster: Cluster, rng: Random) -> None:
-    """It is gone for good, with its disk."""
+    """Lose a host and its disk for good, and promote a new host in its place."""
     async with cluster.operator:
         node = _pick_node(cluster, rng)
         if node.is_running:
@@ -70,7 +70,7 @@ async def a_host_is_replaced(cluster: Cluster, rng: Random) -> None:
 
 
 async def a_node_is_removed_and_joins_again(cluster: Cluster, rng: Random) -> None:
-    """It still runs when it is removed, and for a while it does not know that it was."""
+    """Remove a running node, which does not learn of its removal for a while. Then let it join again."""
     async with cluster.operator:
         node = _pick_node(cluster, rng)
         await _request_change(cluster, rng, "remove", node)
@@ -82,7 +82,7 @@ async def a_node_is_removed_and_joins_again(cluster: Cluster, rng: Random) -> No
 
 
 async def a_node_moves_and_comes_back(cluster: Cluster, rng: Random) -> None:
-    """Clients do not know its other address."""
+    """Move a node to a port that clients do not know, and then back."""
     async with cluster.operator:
         node = _pick_node(cluster, rng)
         for port in (PORT + 1, PORT):
@@ -105,4 +105,4 @@ MEMBER_CHANGES = tuple(
     )
 )
 REMOVING_FAULTS = frozenset(one.name for one in MEMBER_CHANGES[2:])
-"""After a loss of data, the cluster waits for all leases that such a node may have granted."""
+"""The faults that remove a member. After a data loss, the cluster waits for any lease that it may have granted."""

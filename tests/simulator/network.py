@@ -1,7 +1,7 @@
-"""Connections between simulated machines, in memory, as TCP would have them.
+"""The simulated network: it opens TCP connections between machines and injects network faults.
 
-What is written arrives in order, after a delay, whole or in segments. A way between two machines can be cut: nothing is
-lost then, but held until it is healed, as TCP sends again. So both ends of a connection may believe in it for long.
+Data arrives in order after a delay. A cut route loses nothing: like TCP's retransmission, it delivers the data once the
+route heals. Both ends may therefore consider a cut connection open for a long time.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ SYN_RETRY_US = 1 * S
 
 
 class Listener:
-    """As asyncio.Server."""
+    """The stand-in for asyncio.Server."""
 
     def __init__(self, network: Network, loop: Loop, factory: Callable[[], Any], address: Address) -> None:
         self.loop = loop
@@ -48,7 +48,7 @@ class Listener:
 
 class Acceptor(Protocol):
     def accept(self, client: Transport) -> None:
-        """Makes this side's end of a new connection, and calls `Network.join`."""
+        """Create the server's end of a new connection and call `Network.join`."""
 
 
 class Network:
@@ -58,22 +58,22 @@ class Network:
         self.listeners: dict[Address, Acceptor] = {}
         self.injection_points = InjectionPoints()
         self.machines: dict[str, Machine] = {}
-        """By host."""
+        """The machines, by host address."""
         self.slow_us: dict[Route, int] = {}
-        """How much longer the way takes, by the names of its machines."""
+        """The extra latency of each route."""
         self.cuts: set[Route] = set()
         self._pipes: list[Pipe] = []
         self._transports: dict[int, Transport] = {}
         self._count = 0
 
-    # -- what faults do
+    # -- faults
 
     def cut(self, source: str, target: str) -> None:
-        """Nothing arrives from `source` at `target`."""
+        """Hold all data from `source` to `target`."""
         self.cuts.add((source, target))
 
     def break_connections(self, one: str, other: str) -> None:
-        """Both sides are told, and what is on its way between them is lost."""
+        """Reset all connections between two machines. Both ends are told, and data in flight is lost."""
         connected = [transport for transport in self._transports.values() if hasattr(transport, "out")]
         for transport in connected:
             if set(transport.out.route) != {one, other} or transport.out.is_broken:
@@ -84,32 +84,32 @@ class Network:
                 self.world.after(1, end.arrived, Segment(b"", "reset", self.world.now_us))
 
     def mend(self, source: str, target: str) -> None:
-        """What `source` has sent to `target` meanwhile arrives soon."""
+        """Undo one cut. The held data arrives soon."""
         self.cuts.discard((source, target))
         for pipe in self._pipes:
             if pipe.route == (source, target):
                 pipe.resume()
 
     def heal(self) -> None:
-        """Everything can arrive again, and soon."""
+        """Undo all cuts. The held data arrives soon."""
         self.cuts.clear()
         for pipe in self._pipes:
             pipe.resume()
 
     def delay_us(self, route: Route) -> int:
-        """Mostly a tenth of a millisecond, and sometimes up to three milliseconds."""
+        """Draw a latency: usually a tenth of a millisecond, and sometimes up to three milliseconds."""
         draw = self.rng.random()
         delay_us = 40 + int(120 * draw) if draw < 0.97 else int(100_000 * (draw - 0.97))
         return delay_us + self.slow_us.get(route, 0)
 
-    # -- what a loop does
+    # -- calls from event loops
 
     def listen(self, loop: Loop, factory: Callable[[], Any], address: Address) -> Listener:
         listener = self.listeners[address] = Listener(self, loop, factory, address)
         return listener
 
     async def connect(self, loop: Loop, factory: Callable[[], Any], address: Address) -> tuple[Transport, Any]:
-        """Raises ConnectionRefusedError. Waits for as long as the way is cut or the machine is off."""
+        """Open a connection, waiting while the route is cut or the machine is off. Raises ConnectionRefusedError."""
         self._count += 1
         transport = self.new_transport(loop, (loop.machine.host, 30_000 + self._count % 30_000), address)
         connected: asyncio.Future[None] = loop.create_future()
@@ -150,7 +150,7 @@ class Network:
         self.world.after(self.delay_us((remote.name, local.name)), transport.loop.call_soon, outcome)
 
     def join(self, client: Transport, receiver: Receiver) -> None:
-        """Makes both pipes of a new connection."""
+        """Create both pipes of a new connection."""
         name = f"{client.machine.name}>{receiver.machine.name}:{client._addresses[1][1]}#{client.number}"
         client.out = Pipe(self, name, client.machine, receiver)
         client.back = Pipe(self, f"{name} back", receiver.machine, client)
@@ -162,7 +162,7 @@ class Network:
         return Transport(loop, self._count, local, remote)
 
     def add(self, transport: Transport) -> None:
-        """It has both its ways."""
+        """Register a transport whose two pipes are set."""
         self._transports[transport.number] = transport
 
     def forget(self, transport: Transport) -> None:
@@ -173,7 +173,7 @@ class Network:
         return transport.state() if transport else select.POLLIN | select.POLLRDHUP
 
     def process_ended(self, loop: Loop, *, power_loss: bool) -> None:
-        """Its listeners and connections are gone. The other ends hear of it, unless the machine is gone as well."""
+        """Close a dead process's listeners and connections. The peers get an EOF unless the machine lost power."""
         for address in [address for address, one in self.listeners.items() if getattr(one, "loop", None) is loop]:
             del self.listeners[address]
         for transport in [one for one in self._transports.values() if one.loop is loop]:

@@ -1,4 +1,4 @@
-"""A node of Simpul on a simulated machine: started by the functions that start it in production."""
+"""A Simpul node on a simulated machine. The production code assembles and starts it."""
 
 import shutil
 import signal
@@ -27,7 +27,7 @@ def url_of(machine: Machine) -> str:
 
 
 class _OrderedSet(dict[Any, None]):
-    """For what uvicorn goes through at its end: the order of a set depends on addresses in memory."""
+    """A set with insertion order. Uvicorn iterates over sets at shutdown, and their order depends on addresses."""
 
     def add(self, one: Any) -> None:
         self[one] = None
@@ -37,7 +37,7 @@ class _OrderedSet(dict[Any, None]):
 
 
 class Node:
-    """`machine.loop` runs it; a crash and a new start give it a new life with the same disk."""
+    """A node that runs on `machine.loop`. A restart gives it a new process with the same disk."""
 
     def __init__(self, machine: Machine, members: Sequence[str], redis_url: str, folder: Path, **env: str) -> None:
         """`members` are the URLs of all nodes."""
@@ -46,9 +46,9 @@ class Node:
         self.url = url_of(machine)
         self.context: NodeContext
         self.on_restart: Callable[[], object] = bool
-        """Called when a new process begins, which knows only what is on the disk."""
+        """A callback for each restart. The new process knows only what is on the disk."""
         self._server: Server | None = None
-        """None while its process does not listen to signals yet."""
+        """The HTTP server. It is None until the process can handle signals."""
         self._folder = folder / machine.name
         self._settings = {
             "NODE_ID": machine.name,
@@ -77,7 +77,7 @@ class Node:
         self._server = server = Server(self.context, for_peers)
         server.server_state.connections = cast("Any", _OrderedSet())
         server.server_state.tasks = cast("Any", _OrderedSet())
-        # As `run`, without signals and without an event loop of its own.
+        # This is `Server.run` without signal handlers and without a new event loop.
         await server._serve(cast("Any", [Socket(0, (self.machine.host, self._config.http_port))]))
         self.machine.world.after(0, self._ended, self.machine.loop)
 
@@ -87,12 +87,12 @@ class Node:
             self.machine.end_process()
 
     def _crash_and_restart(self) -> None:
-        """For it can no longer take part. Whoever runs nodes starts them again."""
+        """Handle a node that exits because it cannot continue. A supervisor would restart it."""
         self.crash()
         self.machine.world.after(RESTART_DELAY_US, self.restart)
 
     def stop(self) -> None:
-        """As SIGTERM."""
+        """Stop the node gracefully, as SIGTERM does."""
         if self._server is None:
             self.crash()
             return
@@ -100,12 +100,12 @@ class Node:
         self._server.handle_exit(signal.SIGTERM, None)
 
     def crash(self, *, power_loss: bool = False) -> None:
-        """As SIGKILL; `power_loss` as a power cut."""
+        """Kill the node, as SIGKILL does. With `power_loss`, its peers are not told."""
         self.machine.world.note("fault", self.name, "crashes" + " without a word" * power_loss)
         self.machine.end_process(power_loss=power_loss)
 
     def move_to_new_host(self, join: str) -> None:
-        """At the same address and with nothing on its disk. There it joins the cluster of the node at `join`."""
+        """Wipe the node's disk. At its next start it joins the cluster through the node at `join`."""
         self.machine.world.note("fault", self.name, "has an empty disk")
         self.machine.disk.wipe()
         shutil.rmtree(self._folder, ignore_errors=True)
@@ -114,7 +114,7 @@ class Node:
         self._config = config.load(self._settings)
 
     def move_to(self, port: int) -> None:
-        """With its disk, from its next start on."""
+        """Change the node's port from its next start on. It keeps its disk."""
         self.machine.world.note("fault", self.name, f"moves to port {port}")
         before, self.url = self.url, f"http://{self.machine.host}:{port}"
         peers = self._settings["PEERS"].replace(before, self.url)
@@ -122,7 +122,7 @@ class Node:
         self._config = config.load(self._settings)
 
     def restart(self) -> None:
-        """Unless it runs already."""
+        """Start a new process, unless the node is running."""
         if self.is_running:
             return
         self.machine.world.note("fault", self.name, "starts again")

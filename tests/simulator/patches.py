@@ -1,5 +1,7 @@
-"""Puts other functions in the place of those of the service, in Python and in its scripts, for as long as this process
-lives. They are found by their names, so that other changes of the sources do no harm."""
+"""Helpers that patch the service's Python and Lua functions for the rest of the process.
+
+Functions are found by name, so unrelated changes to the sources do not break a patch.
+"""
 
 import re
 import shutil
@@ -11,18 +13,18 @@ from typing import Any
 from service.store import bundle
 
 Edit = Callable[[str], str]
-"""Of one Lua source."""
+"""A function that transforms the source of one Lua file."""
 
 
 def replace(owner: Any, name: str, new: Any) -> Any:
-    """What was there. Raises AttributeError if nothing was."""
+    """Set an attribute and return its old value. Raises AttributeError if it does not exist."""
     old = getattr(owner, name)
     setattr(owner, name, new)
     return old
 
 
 def replace_in_lua(edits: dict[str, Edit]) -> None:
-    """By the names of the files below lua/, without their ending. Nodes get these scripts from now on."""
+    """Edit the scripts that nodes load from now on. The keys are paths below lua/ without the extension."""
     with tempfile.TemporaryDirectory(prefix="simpul-lua-") as folder:
         root = Path(folder) / "lua"
         shutil.copytree(bundle.sources_dir(), root)
@@ -35,13 +37,13 @@ def replace_in_lua(edits: dict[str, Edit]) -> None:
 
 
 def function(name: str, body: str) -> Edit:
-    """A function does only this. Its parameters keep their names."""
+    """Return an edit that replaces a function's body and keeps its parameters."""
     pattern = rf"(?ms)^(local function {name}\([^)]*\)\n).*?^end$"
     return _rule(pattern, lambda found: f"{found[1]}  {body}\nend", name)
 
 
 def before(name: str, statement: str) -> Edit:
-    """A function does this first."""
+    """Return an edit that inserts a statement at the start of a function."""
     return _rule(rf"(?m)^local function {name}\([^)]*\)\n", lambda found: f"{found[0]}  {statement}\n", name)
 
 
@@ -50,7 +52,7 @@ def constants(names: str, values: str) -> Edit:
 
 
 def never(*names: str) -> Edit:
-    """The first branch whose condition names all of these is never taken."""
+    """Return an edit that disables the first branch whose condition mentions all of `names`."""
     words = "".join(rf"(?=[^\n]*\b{name}\b)" for name in names)
     return _rule(rf"(?m)^( *)if {words}[^\n]* then$", lambda found: f"{found[1]}if false then", " and ".join(names))
 

@@ -11,10 +11,10 @@ if TYPE_CHECKING:
     from tests.simulator.network import Network
 
 Route = tuple[str, str]
-"""The names of two machines: from where, and to where."""
+"""The names of the source machine and the target machine."""
 
 SPLIT_SHARE = 0.02
-"""How often what is written in one go arrives in two."""
+"""The share of writes that arrive in two segments."""
 
 
 _POINT_KINDS = {
@@ -26,7 +26,7 @@ _POINT_KINDS = {
 
 
 class Segment:
-    """Bytes on their way. `end` says what follows them: "", "eof" or "reset"."""
+    """Bytes in flight. `end` is what follows them: "", "eof" or "reset"."""
 
     __slots__ = ("data", "end", "scripts", "sent_at_us")
 
@@ -42,7 +42,7 @@ class Receiver(Protocol):
     machine: Machine
 
     def arrived(self, segment: Segment, *, is_last: bool = False) -> None:
-        """`is_last`: the world's current event ends with this call."""
+        """Receive a segment. `is_last` says that this call is the last action of the world's current event."""
 
 
 class Pipe:
@@ -55,13 +55,13 @@ class Pipe:
         self.receiver = receiver
         self.unread_bytes = 0
         self.on_read: Callable[[], None] | None = None
-        """Called, a little later, when the receiver has read something."""
+        """A callback that runs one network delay after the receiver has read data."""
         self.splits = True
         """Whether the data of one write may arrive in two segments."""
         self.scripts_in: Callable[[bytes], tuple[str, ...]] | None = None
-        """Returns the scripts that the data calls."""
+        """A function that returns the scripts that the data calls."""
         self.is_broken = False
-        """Whether everything in it is lost."""
+        """Whether the connection was reset. A broken pipe delivers nothing."""
         self._network = network
         self._world = network.world
         self._point_kind = _POINT_KINDS.get((source.role, target.role))
@@ -108,17 +108,17 @@ class Pipe:
         self.receiver.arrived(segment, is_last=is_last)
 
     def _held_us(self, point_kind: str, segment: Segment) -> int:
-        """How long a segment is held, because a fault strikes before it arrives."""
+        """Report an injection point and return how long the segment must be held for a fault."""
         about = self.scripts_in(segment.data) if self.scripts_in else segment.scripts
         return self._network.injection_points.reached(point_kind, self._waiting_node, about)
 
     def resume(self) -> None:
-        """What was held arrives soon, unless the route is cut."""
+        """Deliver the held segments soon, unless the route is still cut."""
         if self._held:
             self._world.after(self._network.delay_us(self.route), self._release_held)
 
     def _release_held(self) -> None:
-        # What arrives meanwhile is held as well, so the order is kept.
+        # Segments that arrive during a hold are held too, so the order is kept.
         while self._held and not self.is_broken and self.route not in self._network.cuts:
             self._deliver(self._held.popleft())
 

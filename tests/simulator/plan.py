@@ -1,6 +1,6 @@
-"""What is to go wrong in a run, and which clients live in it: all drawn before it begins.
+"""The plan of a run: its faults and its clients. The whole plan is drawn from the seed before the run starts.
 
-Each fault draws from a stream of its own, so a run without one of them is the same run up to where that one struck.
+Each fault has its own random generator. Removing a fault therefore changes nothing before the time of that fault.
 """
 
 import asyncio
@@ -28,19 +28,19 @@ from tests.simulator.member_changes import MEMBER_CHANGES
 from tests.simulator.world import MS
 
 WARM_UP_S = 0.3
-"""Before the first fault."""
+"""The time before the first fault."""
 FAULTS_MIN, FAULTS_MAX = 2, 10
 FAULT_KINDS_MAX = 4
-"""Of the faults of one run. What takes two certain ones comes more often when a few repeat themselves than when each is
-another one."""
+"""The most kinds of fault in one run. Repeating a few kinds finds bugs that need a specific pair more often (swarm
+testing)."""
 GAP_S_MAX = 0.5
-"""The longest pause between the beginnings of two faults."""
+"""The longest gap between the starts of two faults."""
 QUIET_S = 0.3
-"""After a fault that comes before all others."""
+"""The fault-free time after the worst-case fault, when that fault comes first."""
 MEMBER_CHANGE_SHARE = 0.25
-"""Of the runs."""
+"""The share of runs that have a membership change."""
 DATA_LOSS_SHARE = 0.6
-"""Of the runs: those in which Redis may forget what it acknowledged."""
+"""The share of runs in which Redis may lose acknowledged writes."""
 WORST_CASES: tuple[tuple[Scenario, FaultAction], ...] = (
     ("just then", redis_is_flushed),
     ("just then", redis_goes_back_in_time),
@@ -50,41 +50,41 @@ WORST_CASES: tuple[tuple[Scenario, FaultAction], ...] = (
     ("twice", a_host_of_a_node_and_redis_fails),
     ("renewed elsewhere", a_host_of_a_node_and_redis_fails),
 )
-"""How a client takes a lock, and what then shows most of what nodes know of it. Whatever else is wrong, it may count on
-what it was told."""
+"""Pairs of a way to take a lock and the fault that tests it hardest. The lease must hold through any of them."""
 TRIGGERED_SHARE = 0.8
-"""Of the faults: those that wait for a moment at which they do most harm."""
+"""The share of faults that wait for an injection point."""
 _STRIDES = tuple(prime**0.5 for prime in (2, 3, 5, 7, 11, 13, 17, 19, 23, 29))
-"""For each fault of a run. Multiples of an irrational number lie evenly between whole ones, so seeds that follow one
-another aim at different moments."""
+"""One irrational stride for each fault of a run. Their multiples spread evenly modulo 1, so consecutive seeds choose
+different injection points."""
 LEASES_MS: dict[Scenario | None, tuple[int, ...]] = {"renewed again": (1_000,), "renewed elsewhere": (3_000,)}
 ANY_LEASE_MS = 1_000, 3_000, 600_000
-"""The longest of a run. Beyond what nodes announce (SIMPUL_LEASE_COVER_MS), a loss of data ends all grants for long."""
+"""The choices for a run's longest lease. With a lease beyond SIMPUL_LEASE_COVER_MS, a data loss stops all grants for a
+long time."""
 ANSWERS_LOST = 0.3
 PACE = 2.5
-"""Simulated nodes answer at once, so that clients would ask more often than those of real ones."""
+"""The factor by which clients pause longer. Simulated nodes answer at once, so clients would otherwise send more."""
 WORKLOADS_MIN, WORKLOADS_MAX = 1, 2
 FAR_MS = 0, 0, 2, 15
-"""How far one of the nodes is from Redis and the others. With 50 and SIMPUL_ELECTION_MS of these runs it would not come
-back: a new connection needs four round trips, and they must be over in half of that time."""
+"""The choices for one node's latency to Redis and the other nodes. At 50 ms the node could not reconnect: a new
+connection takes four round trips, which must fit into half of these runs' SIMPUL_ELECTION_MS."""
 
 
 class Spec(NamedTuple):
-    """What a run depends on, beside the sources."""
+    """Everything that determines a run, apart from the source code."""
 
     seed: int
     faults: tuple[int, ...] | None = None
-    """The numbers of those that strike; None: all."""
+    """The numbers of the faults to keep, or None for all."""
     clients: tuple[int, ...] | None = None
-    """The places in the plan of those that come; None: all."""
+    """The indexes of the clients to keep, or None for all."""
     timing_seed: int = 0
-    """Another one gives the same plan other delays."""
+    """Another timing seed runs the same plan with other delays."""
     with_digest: bool = False
-    """Whether every byte is recorded, for the digest of the trace. The run is the same without it."""
+    """Whether to record every byte for the trace's digest. Recording does not change the run."""
 
     @property
     def command(self) -> str:
-        """What repeats the run."""
+        """The command line that repeats the run."""
         words = [f"python -m tests.simulator --seed {self.seed}"]
         for name, kept in (("faults", self.faults), ("clients", self.clients)):
             if kept is not None:
@@ -101,24 +101,24 @@ class ScheduledFault(NamedTuple):
     trigger: Trigger | None
     rng: Random
     victim: str = ""
-    """The node that it hits, unless the moment says another; empty: any."""
+    """The node to hit, or empty for any node. The node of an injection point takes precedence."""
 
     def __str__(self) -> str:
         return f"{self.number}: {self.fault.name} at {self.at_s:.2f} s" + ", aimed" * (self.trigger is not None)
 
 
 class Conditions(NamedTuple):
-    """What is so all the time."""
+    """The clock drift and the latency that apply for the whole run."""
 
     client_rate: float
-    """How fast the clock of the clients runs."""
+    """The rate of the clients' clock."""
     redis_rate: float
     far_node: int
     far_ms: int
-    """How far that node is from Redis and the others."""
+    """The latency between `far_node` and both Redis and the other nodes."""
 
     async def begin(self, cluster: Cluster) -> None:
-        """When the clients have prepared what they need."""
+        """Apply Redis's drift and the latency after the clients have finished their setup."""
         await asyncio.sleep(WARM_UP_S * 0.9)
         cluster.redis.machine.clocks.run_at(self.redis_rate)
         far = cluster.nodes[self.far_node].name
@@ -131,19 +131,19 @@ class Plan(NamedTuple):
     schedule: tuple[ScheduledFault, ...]
     clients: tuple[ClientFunction, ...]
     ends_at_s: float
-    """No fault begins later."""
+    """The scheduled time of the last fault."""
     conditions: Conditions
     lease_ms: int
-    """The longest one."""
+    """The longest lease that the run's clients ask for."""
 
     @property
     def loses_data(self) -> bool:
-        """Redis may forget what it acknowledged."""
+        """Whether Redis may lose acknowledged writes in this run."""
         return any(scheduled.fault.loses_data for scheduled in self.schedule)
 
     @property
     def client_options(self) -> dict[str, Any]:
-        """For their stage."""
+        """The keyword arguments for the clients' RunContext."""
         leases = {"job_ms": self.lease_ms, "watchdog_ms": self.lease_ms}
         return {"lossless": not self.loses_data, "answers_lost": ANSWERS_LOST, "pace": PACE, **leases}
 
@@ -151,7 +151,7 @@ class Plan(NamedTuple):
 def plan(spec: Spec) -> Plan:
     rng = Random(f"{spec.seed}:plan")
     loses_data = rng.random() < DATA_LOSS_SHARE
-    # The worst comes first, while all is well, or last.
+    # The worst-case fault comes either first, on a healthy cluster, or last.
     comes_first = loses_data and rng.random() < 0.5
     schedule = _random_faults(rng, spec.seed, WARM_UP_S + QUIET_S * comes_first, loses_data=loses_data)
     workloads = [ALWAYS_ON, *rng.sample(WORKLOADS, rng.randint(WORKLOADS_MIN, WORKLOADS_MAX))]
@@ -174,11 +174,11 @@ def plan(spec: Spec) -> Plan:
 
 
 def _random_faults(rng: Random, seed: int, at_s: float, *, loses_data: bool) -> list[ScheduledFault]:
-    """The first one at `at_s`."""
+    """Draw a sequence of faults. The first one starts at `at_s`."""
     kinds = rng.sample(
         [fault for fault in FAULTS if loses_data or not fault.loses_data], rng.randint(1, FAULT_KINDS_MAX)
     )
-    # Few are likelier than many: a run with few is short.
+    # The minimum of two draws favours few faults, which keeps runs short.
     count = min(rng.randint(FAULTS_MIN, FAULTS_MAX) for _ in range(2))
     schedule = []
     for number in range(count):
@@ -204,13 +204,13 @@ def _worst_case_fault(seed: int, number: int, at_s: float, scenario: Scenario, f
 
 
 def _late_grant(seed: int, number: int, at_s: float) -> ScheduledFault:
-    """Who has waited for a lock hears late that it is there."""
+    """Schedule a fault that delays the reply which hands a lock to a waiter."""
     rng, fault = Random(f"{seed}:late grant"), fault_of(answers_are_late)
     return ScheduledFault(number, fault, at_s, Trigger(fault.name, 0.0, rng, HANDED_OVER), rng)
 
 
 def _member_changes(seed: int, number: int, latest_s: float) -> list[ScheduledFault]:
-    """One, in some runs, amid their other faults."""
+    """Schedule one membership change among the other faults, in some runs."""
     rng = Random(f"{seed}:members")
     if rng.random() >= MEMBER_CHANGE_SHARE:
         return []
@@ -220,10 +220,10 @@ def _member_changes(seed: int, number: int, latest_s: float) -> list[ScheduledFa
 
 
 def _conditions(rng: Random) -> Conditions:
-    """A slow clock of one who holds a lock is as bad as a fast one of Redis, and both at once are worst."""
+    """Draw the conditions. The clients and Redis drift in opposite directions, which is the worst case for leases."""
     drift = rng.choice((0, -CLOCK_DRIFT_MAX, CLOCK_DRIFT_MAX))
     return Conditions(1 + drift, 1 - drift, rng.randrange(3), rng.choice(FAR_MS))
 
 
 async def _disabled_client(_context: RunContext, _name: str) -> None:
-    """The others keep their names, and so their choices."""
+    """Stand in for a removed client, so that the other clients keep their names and thus their random choices."""

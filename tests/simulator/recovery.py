@@ -1,4 +1,4 @@
-"""After the last fault: everything serves again, and nothing is left of requests that have ended."""
+"""Checks after the last fault: every node must serve again, and finished requests must leak nothing."""
 
 import asyncio
 from collections.abc import Iterator
@@ -13,10 +13,10 @@ from tests.simulator.clients.status_probes import PROBE_REQUESTS, STATUS_PAGES, 
 from tests.simulator.cluster import Cluster
 
 RECOVERY_S_MAX = 8.0
-"""After the last fault. The longest wait is for the leases of a node that was silent when Redis lost its data: one
-second of delegation, one of lease and one for an election in these runs."""
+"""The time allowed for recovery after the last fault. The slowest case is a node that was silent when Redis lost its
+data. The cluster then waits one second each for the delegation, the lease and an election."""
 CLEANUP_S = 6.0
-"""After the last request: leases have ended, and what could not be withdrawn at once has been."""
+"""The time allowed after the last request for leases to expire and for delayed withdrawals to finish."""
 ANNOUNCED_MS = int(SETTINGS["SIMPUL_LEASE_COVER_MS"])
 _PAUSE_S = 0.2
 _POLL_S = 0.25
@@ -29,17 +29,17 @@ _CALLS: tuple[tuple[str, dict[str, Any]], ...] = (
     ("/cache/get", {"key": "alive", "consistency": "strong"}),
 )
 _HELD = ("lock:", "readers:", "reader_holds:")
-"""Beginnings of the names of keys that are there only while somebody holds a lock."""
+"""The prefixes of keys that exist only while a lock is held."""
 _WAITING = ("waiters:", "waiter_info:", "takers:")
-"""The same of those that wait."""
+"""The prefixes of keys that exist only while a client waits."""
 
 
 async def probe_recovery(context: RunContext) -> None:
-    """Ask every node for everything until it is done. The judge looks at how long that took."""
+    """Send each kind of request to each node until it succeeds. `every_node_recovers` checks how long that took."""
     began_ms = context.recorder.now_ms()
     client, _ = context.client("alive")
     for node in range(len(context.nodes)):
-        # The leases of a silent node may have been longer than those of this run by what is announced at a time.
+        # Locks are skipped in runs with long leases, because a quarantine may then outlast the run.
         for path, body in _CALLS[context.job_ms > ANNOUNCED_MS :]:
             event = await _until_done(client, node, path, body)
             context.recorder.instant("alive", "serves", f"n{node + 1} {path}", event.outcome, since_ms=began_ms)
@@ -48,7 +48,7 @@ async def probe_recovery(context: RunContext) -> None:
 
 
 async def _until_healthy(client: Client, node: int, since_ms: float, *, has_locks: bool) -> None:
-    """Until the node says itself that it serves again."""
+    """Wait until the node's status pages report that it serves again, and record the outcome."""
     ends_ms = client.recorder.now_ms() + 2_000 * RECOVERY_S_MAX
     left = {kind for kind in PROBE_REQUESTS if has_locks or kind != "locks"}
     while client.recorder.now_ms() < ends_ms:
@@ -63,7 +63,7 @@ async def _until_healthy(client: Client, node: int, since_ms: float, *, has_lock
 async def _until_done(client: Client, node: int, path: str, body: dict[str, Any]) -> Event:
     ends_ms = client.recorder.now_ms() + 2_000 * RECOVERY_S_MAX
     for number in count():
-        # A name of its own, for an answer may have been lost.
+        # Each attempt uses a new resource, because an earlier attempt may have been granted without a reply.
         own = {**body, "resource": f"alive-{node}-{number}"} if "resource" in body else body
         event = await client.exchange(node, path, "alive", own)
         if event.outcome == "ok" or event.completed_ms > ends_ms:
@@ -73,7 +73,7 @@ async def _until_done(client: Client, node: int, path: str, body: dict[str, Any]
 
 
 async def find_leaks(cluster: Cluster, *, lossless: bool, lease_ms: int) -> list[str]:
-    """What is still there though nobody has asked for anything since CLEANUP_S. `lease_ms`: the longest lease."""
+    """Return what is still leaked after waiting up to CLEANUP_S. `lease_ms` is the run's longest lease."""
     for _ in range(int(CLEANUP_S / _POLL_S)):
         if not _leaks(cluster, lossless, lease_ms):
             break
@@ -82,7 +82,10 @@ async def find_leaks(cluster: Cluster, *, lossless: bool, lease_ms: int) -> list
 
 
 def _leaks(cluster: Cluster, lossless: bool, lease_ms: int) -> list[str]:
-    """Places of a node that ended, and what a loss of data brought back, stay in Redis until they expire."""
+    """Describe the leaks in the nodes and in Redis.
+
+    Keys left by a dead node or brought back by a data loss are allowed if they have an expiry.
+    """
     found = []
     for node in cluster.nodes:
         context = node.context
@@ -116,5 +119,5 @@ def _leaked_keys(cluster: Cluster, lossless: bool, lease_ms: int) -> Iterator[by
 
 
 def _kind(key: str) -> str:
-    """Of `simpul:cluster:{pNN}:kind:name`."""
+    """Return `kind:name` from `simpul:cluster:{pNN}:kind:name`."""
     return key.partition("}:")[2]

@@ -1,4 +1,4 @@
-"""Redis as a machine of the simulated network: the commands go to a real Valkey, which answers in no time."""
+"""Redis as a machine on the simulated network. Its commands go to a real Valkey, which answers in zero time."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ PORT = 6379
 
 
 class RedisServer:
-    """One server with its address. `valkey` is its process."""
+    """One Redis server with its address. `valkey` is its real process."""
 
     def __init__(self, world: World, network: Network, valkey: DeterministicValkey, number: int = 1) -> None:
         self.machine = Machine(world, network, f"redis{number}", f"10.0.1.{number}", "redis")
@@ -28,14 +28,14 @@ class RedisServer:
         self.sessions: dict[int, ServerConnection] = {}
         self._network = network
         self._old_primary: RedisServer | None = None
-        """The primary whose replica it was. The next replica takes its process."""
+        """The primary that this server replaced. The next promotion reuses that primary's process."""
         network.listeners[(self.machine.host, PORT)] = self
 
     def accept(self, client: Transport) -> None:
         session = self.sessions[client.number] = ServerConnection(self, client.number)
         self._network.join(client, session)
         session.incoming, session.back = client.out, client.back
-        # Redis would wait for the second half of a command and then do as it does here.
+        # Splitting adds nothing here: Redis would only wait for the second half of the command.
         client.out.splits = False
         client.out.scripts_in = _scripts_in
         self._set_time()
@@ -58,7 +58,7 @@ class RedisServer:
             self.valkey.close_connection(number)
 
     def promote_replica(self) -> RedisServer:
-        """A server beside this one that was its replica until now, and takes writes."""
+        """Return a second server that has this server's data and accepts writes, like a promoted replica."""
         spare, self.valkey.spare = self.valkey.spare, None
         assert spare is not None
         if self._old_primary is not None:
@@ -73,7 +73,7 @@ class RedisServer:
         return promoted
 
     def restore(self, data: bytes) -> None:
-        """Have this data, and the scripts and connections that this object knows of, after another run used Valkey."""
+        """Restore the data, the scripts and the connections after another run has used the Valkey process."""
         valkey = self.valkey
         valkey.reset([*valkey.scripts.sources.values()])
         self._set_time()
@@ -85,7 +85,7 @@ class RedisServer:
 
 
 class SharedAddress:
-    """Leads the nodes with these names to another server than the others."""
+    """A listener that routes the machines in `names` to `other`, and all other machines to `server`."""
 
     def __init__(self, server: RedisServer, other: RedisServer, names: Collection[str]) -> None:
         self._server, self._other, self._names = server, other, names
@@ -96,7 +96,7 @@ class SharedAddress:
 
 
 class ServerConnection:
-    """A connection on the side of Redis."""
+    """Redis's end of a connection."""
 
     def __init__(self, server: RedisServer, number: int) -> None:
         self.machine = server.machine
@@ -104,7 +104,7 @@ class ServerConnection:
         self.incoming: Pipe
         self.back: Pipe
         self.subscribe_commands = b""
-        """What it sent to hear channels."""
+        """The SUBSCRIBE and UNSUBSCRIBE commands so far. `restore` replays them."""
         self._server = server
 
     def arrived(self, segment: Segment, *, is_last: bool = False) -> None:
@@ -130,5 +130,5 @@ def _names_of(hashes: tuple[bytes, ...]) -> tuple[str, ...]:
 
 @cache
 def _names() -> dict[bytes, str]:
-    """Of scripts, by what EVALSHA calls them."""
+    """Return the names of the scripts by their SHA."""
     return {script.sha.encode(): script.name for script in shipped().scripts.values()}

@@ -1,4 +1,4 @@
-"""One simulated run: clients at work, faults in a random sequence, and what the judge says of the history."""
+"""One simulated run: start the clients, inject the planned faults, and check the recorded history."""
 
 import asyncio
 from functools import partial
@@ -19,10 +19,10 @@ from tests.simulator.story import format_story
 from tests.simulator.world import MS, Stuck
 
 TAIL_S = 0.5
-"""So long clients go on after the last fault."""
+"""How long the clients keep running after the last fault."""
 RUN_S_MAX = 120
 GIVING_BACK_MS = 100
-"""As in tests/chaos/checkers/messages.py. Here nodes take no time, and connections a few milliseconds."""
+"""Overrides the value in tests/chaos/checkers/messages.py. Simulated nodes need only a few milliseconds."""
 
 
 class RunResult(NamedTuple):
@@ -33,26 +33,26 @@ class RunResult(NamedTuple):
     defects: list[str]
     digest: str
     hits: dict[tuple[str, str], int]
-    """How often there was a moment to strike, by its kind and script: see moments.py."""
+    """How often each type of injection point was reached. See injection_points.py."""
     triggered: tuple[tuple[str, str, str], ...]
-    """The faults that were aimed, with the kind and the script of their moments."""
+    """The faults that fired at an injection point, each with the point's kind and script."""
     story: tuple[str, ...]
-    """Only of a run that shows something."""
+    """The readable timeline of a failing run. It is empty if the run passed."""
 
     @property
     def failure(self) -> str:
-        """The first thing that is wrong, in a word; empty if there is none."""
+        """The name of the first violated rule, "defect" for any other failure, or empty if the run passed."""
         return next((found.rule for found in self.violations), "defect" if self.defects else "")
 
 
 def prepare(cluster: Cluster) -> None:
-    """Until each node is ready."""
+    """Start the cluster and wait until every node is ready."""
     cluster.start()
     cluster.run(_wait_until_ready(_run_context(cluster, Recorder(), lossless=True)))
 
 
 def simulate(cluster: Cluster, spec: Spec) -> RunResult:
-    """Only in a process that ends by `forks.in_fork`, for it leaves a cluster in disorder."""
+    """Execute one run. It leaves the cluster unusable, so call this only inside `forks.in_fork`."""
     planned = plan(spec)
     cluster.world.trace.is_complete = spec.with_digest
     cluster.clients.clocks.run_at(planned.conditions.client_rate)
@@ -88,7 +88,7 @@ def _run_context(cluster: Cluster, recorder: Recorder, seed: int = 0, **details:
 async def _wait_until_ready(context: RunContext) -> None:
     client, _ = context.client("operator")
     for number in range(len(context.nodes)):
-        while not await client.look(number, "/readyz"):  # noqa: ASYNC110 - it is asked from outside
+        while not await client.look(number, "/readyz"):  # noqa: ASYNC110 - readiness can only be polled
             await asyncio.sleep(0.05)
     await client.exchange(0, "/cluster/settings", "", {"name": "delegation_ms", "value": DELEGATION_MS})
     client.close()
@@ -97,7 +97,7 @@ async def _wait_until_ready(context: RunContext) -> None:
 async def _run_clients(
     cluster: Cluster, recorder: Recorder, planned: Plan, triggered: list[tuple[str, str, str]]
 ) -> list[str]:
-    """What is left behind in the end."""
+    """Run the clients and the faults, and return the leaks that remain afterwards."""
     context = _run_context(cluster, recorder, planned.seed, **planned.client_options)
     await run_workload(
         context, asyncio.ensure_future(_run_nemesis(cluster, context, planned, triggered)), planned.clients

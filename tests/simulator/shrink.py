@@ -1,4 +1,4 @@
-"""Makes a failing run smaller: fewer faults, fewer clients, the same broken rule."""
+"""Shrinks a failing run to fewer faults and fewer clients that still violate the same rule."""
 
 from collections.abc import Callable, Iterable, Iterator
 
@@ -6,14 +6,14 @@ from tests.simulator.plan import Spec, plan
 from tests.simulator.run import RunResult
 
 RunSpecs = Callable[[Iterable[Spec]], Iterable[RunResult]]
-"""What becomes of runs, in any order."""
+"""A function that runs specs and returns their results in any order."""
 
 TIMING_SEEDS = 6
-"""With other delays a smaller run may fail that did not with these."""
+"""The number of timing seeds tried for each candidate. A smaller run may fail only with other delays."""
 
 
 def shrink(failing: RunResult, run_specs: RunSpecs) -> RunResult:
-    """The smallest run found that breaks the same rule."""
+    """Return the smallest run found that violates the same rule."""
     best = _with_explicit_lists(failing)
     while (smaller := _smaller(best, run_specs)) is not None:
         best = smaller
@@ -21,7 +21,7 @@ def shrink(failing: RunResult, run_specs: RunSpecs) -> RunResult:
 
 
 def _with_explicit_lists(result: RunResult) -> RunResult:
-    """The same, with all that it has of faults and clients by number."""
+    """Return the same result with its faults and clients listed by number in the spec."""
     spec, planned = result.spec, plan(result.spec)
     faults = tuple(scheduled.number for scheduled in planned.schedule)
     clients = spec.clients if spec.clients is not None else tuple(range(len(planned.clients)))
@@ -29,7 +29,7 @@ def _with_explicit_lists(result: RunResult) -> RunResult:
 
 
 def _smaller(best: RunResult, run_specs: RunSpecs) -> RunResult | None:
-    """The first that still fails of those without much, then of those without one."""
+    """Return a smaller run that fails in the same way. Try dropping half first, then dropping one at a time."""
     for candidates in (_without_half(best.spec), _without_one(best.spec)):
         specs = [spec._replace(timing_seed=timing_seed) for timing_seed in range(TIMING_SEEDS) for spec in candidates]
         for result in run_specs(specs):
@@ -51,7 +51,7 @@ def _without_one(spec: Spec) -> list[Spec]:
 
 
 def _parts(spec: Spec) -> Iterator[tuple[tuple[int, ...], Callable[[tuple[int, ...]], Spec]]]:
-    """Its faults and its clients, each with what gives the same run with only some of them."""
+    """Yield the faults and then the clients, each with a function that builds a spec from a subset of them."""
     yield spec.faults or (), lambda kept: spec._replace(faults=kept)
     yield spec.clients or (), lambda kept: spec._replace(clients=kept)
 

@@ -1,4 +1,4 @@
-"""What happened in a run, for people: faults, what the nodes said, and what the clients did whom it concerned."""
+"""The readable timeline of a run: its faults, the nodes' logs, and the requests related to the first violation."""
 
 from collections.abc import Sequence
 
@@ -12,7 +12,7 @@ SHOWN_KINDS = ("fault", "log", "defect")
 def format_story(
     trace: Trace, history: Sequence[Event], violations: Sequence[Violation], client_rate: float
 ) -> tuple[str, ...]:
-    """One line an event, in the order in which they were over, by the clock of the clients."""
+    """Return one line for each event, ordered by completion time on the clients' clock."""
     began_s = trace.events[0].at_us / S if trace.events else 0.0
     lines = [
         ((one.at_us / S - began_s) * client_rate, f"{one.who}: {one.what!s}")

@@ -1,4 +1,4 @@
-"""Many runs, several at a time. Each process has a Valkey, and clusters that serve, from which its runs go on."""
+"""Runs many seeds in parallel. Each worker process has its own Valkey, and forks its runs from checkpoints."""
 
 from __future__ import annotations
 
@@ -23,12 +23,12 @@ from tests.simulator.redis.server import DeterministicValkey
 from tests.simulator.run import RunResult, prepare, simulate
 
 SEEDS_PER_CHECKPOINT = 100
-"""So many seeds in a row share the beginning of their cluster."""
+"""This many consecutive seeds start from the same booted cluster."""
 BLOCKS_PER_WORKER = 4
-"""At the least, where there are enough seeds: the last ones end at about the same time."""
+"""The least number of blocks for each worker, given enough seeds. Small blocks let the workers finish together."""
 BLOCK_SIZE_MIN = 5
 CPU_S_MAX = 20
-"""A run that has taken so much hangs in one turn of a loop. On a busy machine that may be many minutes."""
+"""The CPU time after which a run counts as hung. Wall time would be unreliable on a busy machine."""
 
 Task = TypeVar("Task")
 Result = TypeVar("Result")
@@ -37,17 +37,17 @@ ResultQueue = SimpleQueue[Result | ForkFailed]
 
 
 class ClusterSetup(NamedTuple):
-    """Of a cluster, up to where it serves and runs go on from it."""
+    """How to boot the cluster of a checkpoint."""
 
     boot: Callable[[Cluster], None]
     settings: dict[str, str]
 
 
 class _Work(NamedTuple, Generic[Task, Result]):
-    """What all workers do together."""
+    """The work that all workers share."""
 
     blocks: Sequence[Sequence[Task]]
-    """The orders of each share a start."""
+    """Groups of tasks. The tasks of one block share a checkpoint."""
     run: RunTask[Task, Result]
     checkpoint_of: Callable[[Task], int]
     setup: ClusterSetup
@@ -64,7 +64,7 @@ DEFAULT_SETUP = ClusterSetup(prepare, SETTINGS)
 
 
 def run_specs(specs: Iterable[Spec], jobs: int) -> Generator[RunResult]:
-    """What became of each run, in the order in which they end. Raises ForkFailed if no cluster begins to serve."""
+    """Yield the result of each run as it finishes. Raises ForkFailed if a cluster does not boot."""
     return results(specs, jobs, _run_one, _checkpoint_of)
 
 
@@ -75,8 +75,10 @@ def results(
     checkpoint_of: Callable[[Task], int],
     setup: ClusterSetup = DEFAULT_SETUP,
 ) -> Generator[Result]:
-    """What `run` returns for each order. Those in a row with the same `checkpoint_of` may share a cluster. Raises ForkFailed
-    where `run` does."""
+    """Yield what `run` returns for each task. Raises ForkFailed if `run` does.
+
+    Consecutive tasks with the same `checkpoint_of` may share a cluster.
+    """
     tasks = list(tasks)
     size = max(BLOCK_SIZE_MIN, ceil(len(tasks) / jobs / BLOCKS_PER_WORKER))
     blocks = [block for _, group in groupby(tasks, key=checkpoint_of) for block in _chunks(list(group), size)]
@@ -85,7 +87,7 @@ def results(
     taken = _fork.Value("i", 0)
     finished: ResultQueue[Result] = _fork.SimpleQueue()
     cores = sorted(os.sched_getaffinity(0))
-    # A worker and its Valkey take turns. On one core they need not wake another one each time.
+    # A worker and its Valkey never run at the same time. Sharing a core saves waking another core for each command.
     affinities = [{core} for core in cores] if jobs == len(cores) else [set(cores)] * jobs
     workers = [
         _fork.Process(target=_worker, args=(work, taken, finished, affinity)) for affinity in affinities[: len(blocks)]
@@ -111,8 +113,11 @@ def _chunks(tasks: list[Task], size: int) -> Iterator[list[Task]]:
 def _worker(
     work: _Work[Task, Result], taken: Synchronized[int], finished: ResultQueue[Result], cores: Collection[int]
 ) -> None:
-    """`taken`: how many of the blocks some worker has taken. A queue of them would fill its pipe, and nobody would read
-    what has ended."""
+    """Take blocks and run them until none is left.
+
+    `taken` counts the blocks that workers have taken. A queue of blocks would fill its pipe and block the parent before
+    it reads any result.
+    """
     os.sched_setaffinity(0, cores)
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     end_with_parent(signal.SIGTERM)
@@ -139,7 +144,7 @@ def _take_block(taken: Synchronized[int]) -> int:
 def _run_block(
     tasks: Sequence[Task], work: _Work[Task, Result], valkey: DeterministicValkey, finished: ResultQueue[Result]
 ) -> None:
-    """Those that share a start. Raises ForkFailed."""
+    """Boot one cluster and run each task from its checkpoint. Raises ForkFailed."""
 
     def boot() -> None:
         _limit_cpu_time()
@@ -161,12 +166,12 @@ def _run_one(checkpoint: Checkpoint, spec: Spec) -> RunResult:
 
 
 def run_of(checkpoint: Checkpoint, spec: Spec, body: Callable[[Cluster, Spec], Result]) -> Result:
-    """What `body` returns of this run. Raises ForkFailed."""
+    """Run `body` with the spec's seeds and return its result. Raises ForkFailed."""
     return limited_run(checkpoint, f"{spec.seed} {spec.timing_seed}", lambda cluster: body(cluster, spec))
 
 
 def limited_run(checkpoint: Checkpoint, seed: str, body: Callable[[Cluster], Result]) -> Result:
-    """As `checkpoint.run`, but one that never ends fails. Raises ForkFailed."""
+    """Call `checkpoint.run` with a limit on CPU time. Raises ForkFailed."""
 
     def run(cluster: Cluster) -> Result:
         _limit_cpu_time()

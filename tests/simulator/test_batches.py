@@ -1,4 +1,4 @@
-"""The table of all simulated runs adds up."""
+"""Tests that the table of all simulated runs is consistent."""
 
 from itertools import pairwise
 from pathlib import Path

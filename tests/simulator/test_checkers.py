@@ -1,4 +1,4 @@
-"""Each rule of the simulator's own flags what breaks it, and nothing else."""
+"""Tests that each of the simulator's own checkers flags violations and accepts valid histories."""
 
 from dataclasses import replace
 from typing import Any

@@ -1,4 +1,4 @@
-"""Work in forks of this process."""
+"""Tests of running work in a fork."""
 
 import os
 import signal

@@ -1,4 +1,4 @@
-"""Defects of earlier releases can be put back in, and runs show them."""
+"""Tests that known bugs can be injected, and that runs find them."""
 
 import pytest
 

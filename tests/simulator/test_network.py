@@ -1,4 +1,4 @@
-"""Simulated connections behave as TCP: in order, with flow control, and with an end that only one side may know of."""
+"""Tests that simulated connections behave like TCP: ordering, flow control and half-open connections."""
 
 import asyncio
 from collections.abc import Coroutine, Iterator
@@ -26,7 +26,7 @@ class Pair:
         self.read = b""
         self.ended_by: type[BaseException] | None = None
         self._writers: list[asyncio.StreamWriter] = []
-        """Kept, for Python complains of those that are forgotten while they are open."""
+        """The writers stay referenced, because Python warns when an open one is collected."""
         self._may_read = asyncio.Event()
         self._may_read.set()
 

@@ -1,4 +1,4 @@
-"""One fault costs one step: what nodes do about it stays in proportion."""
+"""Tests that recovering from one fault takes a bounded amount of work."""
 
 from random import Random
 
@@ -32,12 +32,12 @@ def _calls_after_all_data_is_lost() -> dict[str, int]:
 
 def test_duties_are_looked_at_where_a_quarantine_ends_and_not_in_all_partitions() -> None:
     calls = in_fork(_calls_after_all_data_is_lost)
-    # At the new generation, when no lease of the old one is left, and a few more.
+    # Partitions are checked at the new generation, when its quarantine ends, and a few more times.
     assert PARTITIONS <= calls["queue.due_topics"] < 3 * PARTITIONS
 
 
 def _seconds_without_redis() -> float:
-    """Of a node whose calls take a tenth of a second, after Redis was restarted."""
+    """Return how long a node with a 100 ms round trip to Redis is unavailable after Redis restarts."""
     valkey = DeterministicValkey()
     valkey.start()
     try:
@@ -59,7 +59,7 @@ def test_a_node_far_from_redis_takes_few_round_trips_to_serve_again() -> None:
 
 
 def _generations_of_a_promotion() -> int:
-    """Of a replica that takes no writes before it has a replica itself, which comes after ten seconds."""
+    """Return the generations used by a failover to a replica that refuses writes for its first ten seconds."""
     valkey = DeterministicValkey()
     valkey.start()
     try:

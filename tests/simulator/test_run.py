@@ -1,4 +1,4 @@
-"""Clients at work among faults, in a simulated cluster."""
+"""Tests of whole simulated runs, with clients and faults."""
 
 import os
 import subprocess
@@ -17,7 +17,7 @@ from tests.support import ROOT
 pytestmark = pytest.mark.skipif(bool(determinism.skip_reason()), reason=determinism.skip_reason() or "it can run")
 
 SEEDS = 10
-"""Two processes take five each, so that there are two clusters to be started."""
+"""Two workers take five seeds each, so two clusters are booted."""
 
 
 def test_many_seeds_begin_at_once() -> None:
@@ -36,10 +36,10 @@ def test_no_promise_is_broken() -> None:
 
 
 def test_a_seed_repeats_a_run_byte_for_byte_with_all_its_faults_and_clients() -> None:
-    spec = Spec(8, with_digest=True)  # with programs, and faults of many kinds
-    new_request_id()  # as other tests of this process have done
+    spec = Spec(8, with_digest=True)  # this seed has programs and many kinds of fault
+    new_request_id()  # other tests in this process may have done the same
     (result,) = run_specs([spec], jobs=1)
-    # Python gives strings other hashes in each process, and sets another order.
+    # Another hash seed changes the order of sets. The run must not depend on that order.
     again = subprocess.run(
         [sys.executable, *spec.command.split()[1:]],
         env={**os.environ, "PYTHONHASHSEED": "7"},

@@ -1,4 +1,4 @@
-"""A failing run is made as small as it can be."""
+"""Tests that a failing run shrinks to the faults and clients that it needs."""
 
 from collections.abc import Iterable
 
@@ -10,7 +10,7 @@ SEED = next(seed for seed in range(100) if len(plan(Spec(seed)).schedule) == 8)
 
 
 def _result(spec: Spec) -> RunResult:
-    """It fails when faults 2 and 5 strike, client 1 is there, and the delays are these."""
+    """Fake a run that fails if it has faults 2 and 5 and client 1, unless its timing seed is 1."""
     faults = {scheduled.number for scheduled in plan(spec).schedule}
     fails = {2, 5} <= faults and (spec.clients is None or 1 in spec.clients) and spec.timing_seed != 1
     return RunResult(spec, (), 0, [], ["two holders"] if fails else [], "", {}, (), ())

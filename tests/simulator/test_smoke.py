@@ -1,4 +1,4 @@
-"""The simulator itself: three nodes live in one process."""
+"""A smoke test of the simulator: three nodes in one process survive a crash of the leader."""
 
 import asyncio
 from typing import Any

@@ -1,4 +1,4 @@
-"""Tests on virtual time: what the docs show, and that a failure is told."""
+"""Tests of `on_virtual_time`: the documented example works, and a failure is reported with its traceback."""
 
 import pytest
 

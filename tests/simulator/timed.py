@@ -1,4 +1,4 @@
-"""A cluster for tests that ask its nodes one thing after the other and let time pass in between: virtual time.
+"""A cluster on virtual time for scripted tests, which send requests and advance the clock step by step.
 
     @on_virtual_time
     def test_a_lease_ends(cluster: TimedCluster) -> None:
@@ -7,7 +7,7 @@
         cluster.pass_time(60)
         assert two.post("/lock/acquire", {"resource": "r", "owner": "bob", "timeout": 2}).json["granted"]
 
-Each test has nodes that have just begun to serve, for it runs in a fork of a process that has them.
+Each test runs in a fork of a checkpoint, so it gets freshly booted nodes.
 """
 
 import asyncio
@@ -56,11 +56,11 @@ class TimedNode:
         return self._answer(self.begin_post(path, body))
 
     def begin_post(self, path: str, body: Any) -> asyncio.Task[Answer]:
-        """For a request that waits while others are asked."""
+        """Start a request without waiting for its answer. `TimedCluster.result` waits for it."""
         return self._begin("POST", path, body)
 
     def hang(self) -> None:
-        """Its process stands still."""
+        """Pause the node's process until `go_on`."""
         self.node.machine.pause()
 
     def go_on(self) -> None:
@@ -71,14 +71,14 @@ class TimedNode:
         self._cluster.network.slow_us[redis, self.node.name] = delay_ms * MS
 
     def cut_from_redis(self) -> None:
-        """What it sends there is held back."""
+        """Hold everything that the node sends to Redis."""
         self._cluster.network.cut(self.node.name, self._cluster.redis.machine.name)
 
     def reaches_redis_again(self) -> None:
         self._cluster.network.mend(self.node.name, self._cluster.redis.machine.name)
 
     def cut_from_other_nodes(self) -> None:
-        """Neither side hears the other."""
+        """Partition the node from the other nodes in both directions."""
         for other in self._cluster.nodes:
             if other is not self.node:
                 self._cluster.network.cut(self.node.name, other.name)
@@ -106,7 +106,7 @@ class TimedCluster:
         self._cluster = cluster
 
     def cast(self) -> tuple[TimedNode, TimedNode, TimedNode]:
-        """The leader and two followers."""
+        """Return the leader and then the two followers."""
         leader = self.wait_until(lambda: self._cluster.leader, "a leader")
         first, *others = sorted(self.nodes, key=lambda one: one.node is not leader)
         return first, others[0], others[1]
@@ -120,7 +120,7 @@ class TimedCluster:
         world.run_until(world.now_us + int(seconds * S))
 
     def wait_until(self, condition: Callable[[], _Value], what: str, most_s: float = DEADLINE_S) -> _Value:
-        """The first truthy value of a condition, which may ask nodes."""
+        """Advance time until `condition` returns a truthy value, and return that value. It may send requests."""
         ends_s = self.now_s + most_s
         while not (value := condition()):
             assert self.now_s < ends_s, f"waited {most_s:g} s in vain for {what}"
@@ -128,21 +128,21 @@ class TimedCluster:
         return value
 
     def logged(self, words: str) -> int:
-        """In how many lines of all nodes these words stand."""
+        """Return how many log lines of all nodes contain `words`."""
         events = self._cluster.world.trace.events
         return sum(event.kind == "log" and words in str(event.what) for event in events)
 
     def begin(self, client: Coroutine[Any, Any, _Value]) -> asyncio.Task[_Value]:
-        """One that goes on while others are asked."""
+        """Start a client coroutine in the background."""
         return self._cluster.clients.start(client)
 
     def result(self, asked: asyncio.Task[_Value]) -> _Value:
-        """What was answered to `begin_post`, or what a client returned."""
+        """Wait for a task from `begin` or `begin_post` and return its result."""
         self._cluster.run_until(asked.done, "an answer", 2 * DEADLINE_S)
         return asked.result()
 
     def stop_nodes(self) -> None:
-        """All of them, as asked."""
+        """Stop all nodes gracefully."""
         for one in self.nodes:
             one.node.stop()
         self.wait_until(lambda: not any(one.node.is_running for one in self.nodes), "the nodes to stop")
@@ -153,12 +153,12 @@ class TimedCluster:
         self.wait_until(lambda: _serves(self._cluster), "three nodes that serve")
 
     def lose_connections(self) -> None:
-        """Of all nodes to Redis."""
+        """Reset the connections between all nodes and Redis."""
         for node in self._cluster.nodes:
             self._cluster.network.break_connections(node.name, self._cluster.redis.machine.name)
 
     def refuse_subscriptions(self) -> None:
-        """Redis ends those that there are, too, so that no node hears of a grant."""
+        """Make Redis refuse new subscriptions and close the existing ones, so that no node is notified of a grant."""
         self.redis.command("ACL SETUSER default -subscribe")
         server = self._cluster.redis
         for number in self.redis.subscribers:
@@ -167,7 +167,10 @@ class TimedCluster:
             back.send(b"", "reset")
 
     def lose_answer(self, script: str, node: TimedNode, then: Callable[[], None]) -> asyncio.Task[None]:
-        """The next answer of this script to a node, with its connection; `then` is done before."""
+        """Drop the script's next reply to `node` by resetting the connection.
+
+        `then` is called just before the reset.
+        """
         trigger = Trigger("an answer is lost", 0.0, Random(0), frozenset({("answer", script)}), node.node.name)
 
         async def lose() -> None:
@@ -179,11 +182,11 @@ class TimedCluster:
         return self._cluster.clients.start(lose())
 
     def restart_redis(self, data: bytes) -> None:
-        """It finds this data on its disk, or none."""
+        """Restart Redis from the snapshot `data`. Empty bytes mean no data."""
         self._cut(self.redis.restart(data))
 
     def fail_over(self, data: bytes) -> None:
-        """To a replica that had replicated so much."""
+        """Fail over to a replica that has the snapshot `data`."""
         self._cut(self.redis.fail_over(data))
 
     def _cut(self, connections: list[Any]) -> None:
@@ -195,7 +198,7 @@ Test = Callable[Concatenate[TimedCluster, _Parameters], None]
 
 
 def on_virtual_time(test: Test[_Parameters]) -> Callable[_Parameters, None]:
-    """The test gets a cluster of three nodes, whose time passes when it waits."""
+    """Decorate a test to receive a three-node cluster on virtual time."""
 
     @wraps(test)
     def run(*args: _Parameters.args, **named: _Parameters.kwargs) -> None:
@@ -220,11 +223,11 @@ def is_on_virtual_time(test: Callable[..., object]) -> bool:
 
 
 tests: dict[tuple[str, str], Callable[..., None]] = {}
-"""By their modules and names."""
+"""The decorated tests, by module and name."""
 
 
 def _run_here(test: Callable[[TimedCluster], None]) -> None:
-    """With a cluster of its own, in this process."""
+    """Run a test on a new cluster in this process."""
     with simulated_cluster("tests", shared_valkey()) as cluster:
         try:
             begin(cluster)
@@ -235,7 +238,7 @@ def _run_here(test: Callable[[TimedCluster], None]) -> None:
 
 @cache
 def shared_valkey() -> DeterministicValkey:
-    """One for all tests of this process."""
+    """Return the Valkey that all tests of this process share."""
     valkey = DeterministicValkey()
     valkey.start()
     atexit.register(valkey.stop)
@@ -244,7 +247,7 @@ def shared_valkey() -> DeterministicValkey:
 
 @cache
 def _host() -> Connection:
-    """To the process that has the cluster. It is a fork of this one, after all tests were collected."""
+    """Return a pipe to the process that holds the checkpoint. That process is forked after test collection."""
     ours, theirs = _fork.Pipe()
     _fork.Process(target=_serve, args=(theirs,), daemon=True).start()
     theirs.close()
@@ -268,13 +271,13 @@ def _serve(requests: Connection) -> None:
 
 
 def begin(cluster: Cluster) -> None:
-    """Until it serves."""
+    """Start the cluster and wait until it serves."""
     cluster.start()
     TimedCluster(cluster).wait_until(lambda: _serves(cluster), "three nodes that serve")
 
 
 def _serves(cluster: Cluster) -> bool:
-    """And each node knows all of them."""
+    """Return whether every node is ready and knows all members."""
     nodes = [TimedNode(cluster, node) for node in cluster.nodes]
     try:
         return all(one.get("/readyz").status == 200 for one in nodes) and all(
@@ -285,7 +288,7 @@ def _serves(cluster: Cluster) -> bool:
 
 
 def _failure(checkpoint: Checkpoint, test: Callable[[TimedCluster], None]) -> str:
-    """The traceback of a test that fails."""
+    """Run a test in a fork. Return its traceback, or an empty string if it passes."""
     try:
         checkpoint.run("a test", lambda cluster: test(TimedCluster(cluster)))
     except ForkFailed as error:

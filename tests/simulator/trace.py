@@ -1,4 +1,4 @@
-"""Everything that happened in a run: equal digests mean equal runs, byte for byte."""
+"""The trace of everything that happened in a run. Two runs with equal digests are equal byte for byte."""
 
 from hashlib import blake2b
 from typing import NamedTuple
@@ -9,7 +9,7 @@ import msgspec
 class Event(NamedTuple):
     at_us: int
     kind: str
-    """What a reader may want to leave out: "bytes", "disk", "log", "client", "fault", "redis"."""
+    """The category, for filtering: "bytes", "disk", "log", "fault" or "defect"."""
     who: str
     what: str | bytes
 
@@ -18,7 +18,7 @@ class Trace:
     def __init__(self) -> None:
         self.events: list[Event] = []
         self.is_complete = False
-        """Whether it also has every byte that is sent or written. That takes time, and only a digest needs it."""
+        """Whether every byte sent or written is recorded too. That is slow, and only a digest needs it."""
 
     def digest(self) -> str:
         return blake2b(msgspec.msgpack.encode(self.events), digest_size=16).hexdigest()

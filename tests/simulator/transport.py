@@ -16,11 +16,11 @@ if TYPE_CHECKING:
 Address = tuple[str, int]
 
 KERNEL_BYTES = 256 * 1024
-"""What the kernels on both sides keep of what was written and not read. More waits in the transport."""
+"""The combined size of both kernels' socket buffers. Unread data beyond this counts as the transport's buffer."""
 HIGH_BYTES, LOW_BYTES = 64 * 1024, 16 * 1024
-"""At which a transport tells its protocol to pause and to resume writing, as asyncio's and uvloop's."""
+"""The watermarks at which a protocol is told to pause and resume writing. They match asyncio and uvloop."""
 READ_BYTES = 256 * 1024
-"""What a transport reads at a time, as asyncio's and uvloop's."""
+"""The most that a transport reads at a time. It matches asyncio and uvloop."""
 
 
 class Transport(asyncio.Transport):
@@ -32,7 +32,7 @@ class Transport(asyncio.Transport):
         self.machine = loop.machine
         self.number = number
         self.arrivals: deque[Segment] = deque()
-        """In the kernel: this process has not read them yet."""
+        """The segments in the kernel's receive buffer, which the process has not read yet."""
         self.out: Pipe
         self.back: Pipe
         self._addresses = local, remote
@@ -43,19 +43,19 @@ class Transport(asyncio.Transport):
         self._is_closing = False
         self._is_lost = False
         self._has_ended = False
-        """Nothing more is sent."""
+        """Whether the sending side is shut down."""
 
     def begin(self, protocol: asyncio.BaseProtocol) -> None:
         self._protocol = protocol
         protocol.connection_made(self)
         self._read_soon()
 
-    # -- from the other side
+    # -- receiving
 
     def arrived(self, segment: Segment, *, is_last: bool = False) -> None:
         if self.loop.is_dead or self._is_lost:
             if segment.end != "reset" and self.machine.is_on:
-                self.out.send(b"", "reset")  # the kernel says that nobody is there any more
+                self.out.send(b"", "reset")  # the kernel resets a connection that has no process
             return
         self.arrivals.append(segment)
         if self._is_reading and not self._will_read and self._protocol is not None:
@@ -84,7 +84,7 @@ class Transport(asyncio.Transport):
             self._read_soon()
 
     def _take(self) -> tuple[bytes, str]:
-        """What one recv(2) gives: bytes, or how they end."""
+        """Return what one recv(2) would: either bytes, or how the stream ended."""
         arrivals, data = self.arrivals, b""
         if len(arrivals) == 1 and not arrivals[0].end and len(arrivals[0].data) <= READ_BYTES:
             return arrivals.pop().data, ""
@@ -100,13 +100,13 @@ class Transport(asyncio.Transport):
         return data, ""
 
     def state(self) -> int:
-        """As poll(2) says it."""
+        """Return the event mask that poll(2) would report."""
         found = select.POLLIN if self.arrivals else 0
         if any(segment.end for segment in self.arrivals):
             found |= select.POLLRDHUP
         return found
 
-    # -- from this side
+    # -- sending
 
     def write(self, data: bytes | bytearray | memoryview[Any]) -> None:
         if self._is_closing or self._has_ended or not data or self.loop.is_dead:
@@ -138,7 +138,7 @@ class Transport(asyncio.Transport):
             self.out.send(b"", "eof")
 
     def close(self) -> None:
-        """Once what was written is on its way."""
+        """Close the connection after the written data has been sent."""
         if self._is_closing:
             return
         self.write_eof()
@@ -194,7 +194,7 @@ class Transport(asyncio.Transport):
 
 
 class Socket:
-    """What the service and its libraries ask of a socket."""
+    """The few socket methods that the service and its libraries call."""
 
     family = socket.AF_INET
 

@@ -1,4 +1,4 @@
-"""Virtual time, and what is to happen in it. Nothing else decides the order of events."""
+"""Virtual time and its event queue. Nothing else decides the order of events."""
 
 import heapq
 from collections.abc import Callable
@@ -9,13 +9,13 @@ from tests.simulator.trace import Event, Trace
 
 MS = 1_000
 S = 1_000_000
-"""In microseconds, the unit of the world's time."""
+"""Virtual time is counted in microseconds."""
 BEGAN_AT_S = 1_790_000_000
-"""The date on which every run begins, in seconds since 1970."""
+"""The Unix time at which every simulation starts."""
 
 
 class Stuck(Exception):
-    """A run does not get on."""
+    """A run did not reach an awaited condition in time."""
 
 
 class World:
@@ -29,12 +29,12 @@ class World:
         self._until_us = 0
 
     def rng(self, name: str) -> Random:
-        """A stream of its own for each part of the world, so that what one draws never shifts another's."""
+        """Create a named random generator. Each component has its own, so its draws never affect another component."""
         made = self._rngs[name] = Random(f"{self.seed}:{name}")
         return made
 
     def reseed(self, seed: str) -> None:
-        """From now on another seed decides."""
+        """Reseed all generators and clear the trace."""
         self.seed = seed
         self.trace.events.clear()
         for name, rng in self._rngs.items():
@@ -52,14 +52,14 @@ class World:
         heapq.heappush(self._events, (self.now_us + delay_us, self._count, action, args))
 
     def skip_to(self, time_us: int) -> bool:
-        """Make it that late, if nothing else is to happen before: cheaper than `at` for what goes on and on."""
+        """Advance to `time_us` and return True, unless another event is due first. This is cheaper than `at`."""
         if time_us > self._until_us or (self._events and self._events[0][0] <= time_us):
             return False
         self.now_us = time_us
         return True
 
     def run_until(self, time_us: int, stop: Callable[[], object] | None = None) -> bool:
-        """What happens until then; True as soon as `stop()` holds after one of the events."""
+        """Run the events up to `time_us`. Return True as soon as `stop()` holds after an event."""
         events, self._until_us = self._events, time_us
         while events and events[0][0] <= time_us:
             self.now_us, _, action, args = heapq.heappop(events)

@@ -1,7 +1,6 @@
-"""Rules that histories are held to: pure functions from a history to the violations found in it.
+"""The checkers: pure functions that take a history and return its violations.
 
-None of them ever flags a history that a right service can give; tests/chaos/test_checkers.py shows of each what it
-does flag.
+No checker flags a history that a correct service can produce. tests/chaos/test_checkers.py shows what each one flags.
 """
 
 from collections.abc import Callable
@@ -90,7 +89,7 @@ NEEDS_STEADY_CLOCK: dict[str, tuple[Checker, ...]] = {
         nothing_comes_before_its_time,
     ),
 }
-"""What is not promised while somebody steps the clock of Redis: docs/explanation/safety.md#clocks."""
+"""The checkers that are skipped when Redis's clock is stepped. See docs/explanation/safety.md#clocks."""
 
 
 def violations(history: History) -> list[Violation]:

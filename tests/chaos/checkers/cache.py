@@ -1,8 +1,7 @@
-"""No read returns a version older than one that was acknowledged more than the bound before the read began.
+"""Cache checkers: a read is never staler than the bound, and a strong read is never stale.
 
-`put` and `get` have `version`, a `get` that found nothing has none; nor has `invalidate`. A `get` whose `consistency`
-is strong has no bound: it returns nothing older than what was acknowledged before it began. Values are written without
-a ttl in these histories, so that nothing but an invalidation or a loss takes them away.
+A `put` has the value `version`, and so does a `get` that found something. A `get` also has `consistency`. These
+histories write values without a TTL, so only an invalidation or a data loss removes a value.
 """
 
 from collections.abc import Iterator
@@ -14,7 +13,7 @@ STALE_BOUND_MS = 1000.0
 
 
 class Read(NamedTuple):
-    """A read, and for how long what it returned had been out of date when it began: 0 if it was not."""
+    """A read and how long its result had been outdated when it began. `stale_ms` is 0 for a current result."""
 
     event: Event
     stale_ms: float
@@ -23,7 +22,10 @@ class Read(NamedTuple):
 
 
 def reads(history: History, consistency: str = "local") -> list[Read]:
-    """After a loss only what was written after it counts: an older value may be all that Redis has."""
+    """Return each read with its staleness.
+
+    After a data loss only later writes count, since earlier ones may be gone.
+    """
     lost = losses(history)
     found = []
     for key, events in by_target(select(history, "put", "get", "invalidate")).items():
@@ -40,7 +42,7 @@ def reads(history: History, consistency: str = "local") -> list[Read]:
 
 
 def no_refused_value_is_read(history: History) -> list[Violation]:
-    """A put that was refused changed nothing. Each put has a `value` of its own."""
+    """Check that no read returns the value of a refused put. Each put has a unique `value`."""
     refused = {put.values["value"]: put for put in select(history, "put", outcome="refused") if "value" in put.values}
     found = []
     for read in select(history, "get", outcome="ok"):
@@ -60,7 +62,7 @@ def _version(event: Event) -> int:
 
 
 def _newer(read: Event, writes: list[Event], removals: list[Event]) -> Iterator[tuple[Event, ...]]:
-    """Writes of a later version than was read; of a value that was not found, those that no removal may have taken."""
+    """Yield the writes that are newer than the read's result. For a miss, skip those that may have been invalidated."""
     for write in writes:
         if _version(write) <= _version(read):
             continue
@@ -70,7 +72,7 @@ def _newer(read: Event, writes: list[Event], removals: list[Event]) -> Iterator[
 
 
 def _removed(read: Event, writes: list[Event], removals: list[Event]) -> Iterator[tuple[Event, ...]]:
-    """Acknowledged removals that came after the write of what was read."""
+    """Yield the acknowledged invalidations that followed the write which the read returned."""
     for write in writes:
         if _version(read) and _version(write) == _version(read):
             yield from (
@@ -81,7 +83,7 @@ def _removed(read: Event, writes: list[Event], removals: list[Event]) -> Iterato
 
 
 def _oldest(key: str, read: Event, late: list[tuple[Event, ...]]) -> Read:
-    """By what was acknowledged first of all that the read did not show."""
+    """Measure the read's staleness from the earliest acknowledged change that it missed."""
     if not late:
         return Read(read, 0.0)
     shown_by = min(late, key=lambda events: events[-1].completed_ms)
@@ -94,16 +96,16 @@ def _oldest(key: str, read: Event, late: list[tuple[Event, ...]]) -> Read:
 
 
 def no_stale_read(history: History, bound_ms: float = STALE_BOUND_MS) -> list[Violation]:
-    """What was acknowledged longer ago than the bound is seen by every read."""
+    """Check that every read sees the changes acknowledged more than `bound_ms` before it began."""
     late = (one for one in reads(history) if one.shown_by and one.stale_ms >= bound_ms)
     return [conflict("stale read", one.says, *one.shown_by, one.event) for one in late]
 
 
 def no_stale_strong_read(history: History) -> list[Violation]:
-    """What was acknowledged is seen by every strong read that begins after that.
+    """Check that every strong read sees the changes acknowledged before it began.
 
-    Not judged from a loss on: for a moment two primaries may both take writes, and a node may not know that it works
-    with the one that was given up.
+    Reads after the first data loss are not checked. Two primaries may briefly both accept writes, and a node may not
+    know that it uses the abandoned one.
     """
     begins_ms = min((loss.invoked_ms for loss in losses(history)), default=float("inf"))
     late = (one for one in reads(history, "strong") if one.stale_ms > 0 and one.event.completed_ms < begins_ms)

@@ -1,8 +1,7 @@
-"""Workers that take a message, and acknowledge it in one group with the publish of what came of it.
+"""The exactly-once checker, for workers that ack a message and publish its effect in one atomic group.
 
-The effect has the name of its message for `data`. However often a message is delivered and a group is sent, and
-whatever fails meanwhile, one effect of it is there to be delivered. The history must end with a drain of the work by
-such workers, and then of the effects.
+An effect's `data` is the id of its message. Each message must have one effect, however often it is delivered and
+whatever fails. The history must end with a drain of the work topic and then of the effects topic.
 """
 
 from tests.chaos.checkers.messages import Message, topics
@@ -12,7 +11,7 @@ WORK, EFFECTS = "{line}work", "{line}effects"
 
 
 def each_message_has_one_effect(history: History) -> list[Violation]:
-    """Of all that were published after the last loss of data; none is missed of one whose publish nobody heard of."""
+    """Check the messages published after the last data loss. An unacknowledged publish may have no effect."""
     lost_until_ms = max((loss.completed_ms for loss in losses(history)), default=float("-inf"))
     known = {topic.name: topic for topic in topics(history)}
     if WORK not in known:

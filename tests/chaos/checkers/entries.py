@@ -1,8 +1,8 @@
-"""Re-entrant locks: one owner at a time, who may enter again and must leave as often.
+"""Re-entrant lock checkers: there is one owner at a time, and it must leave as often as it entered.
 
-After the re-entrant models of Hazelcast's Jepsen tests, with leases. `enter` has the values owner, token, ttl_ms and
-`holds`, how often the owner is in with it; `leave` has owner, token and `holds`, how often it still is. An entry of
-which nobody heard may have been one more of an owner who is in; as a first one it has no token that anybody could show.
+The models follow Hazelcast's Jepsen tests and add leases. `enter` has the values owner, token, ttl_ms and `holds`,
+which is the depth afterwards. `leave` has owner, token and `holds`. An `enter` with an unknown outcome may deepen an
+existing hold. It is never modelled as a first entry, because no client has its token.
 """
 
 from collections.abc import Callable
@@ -15,7 +15,7 @@ from tests.chaos.history import Event, History, Violation, by_target, conflict, 
 
 
 class Entered(NamedTuple):
-    """Who is in, how often (depth), and when the lease ends at the earliest."""
+    """The model's state: the owner, its depth, and the earliest end of its lease."""
 
     owner: str | None = None
     token: int = 0
@@ -25,17 +25,17 @@ class Entered(NamedTuple):
 
 
 def reentrant(state: Entered, event: Event, *, counts: bool) -> Entered | None:
-    """`counts`: what is answered is exact. After a loss of data it may be too high, as the reference says."""
+    """Apply one event. `counts` says that reported depths are exact. After a data loss they may be too high."""
     if event.operation == "leave":
         return _leave(state, event, counts=counts)
     if event.outcome == "unknown":
-        # How long it made the lease is not known, and a lease that ends sooner forbids less.
+        # The new lease is unknown. Keeping the old, shorter one allows more histories.
         return state._replace(depth=state.depth + 1) if state.owner == event.values["owner"] else None
     return _enter(state, event, counts=counts)
 
 
 def _is_wrong(answered: int, right: int, *, counts: bool) -> bool:
-    """Too low it may never be: somebody who is still in would lose the hold."""
+    """Return whether a reported depth is wrong. A depth that is too low would release a lock that is still in use."""
     return answered < right or (counts and answered > right)
 
 
@@ -61,7 +61,7 @@ def _enter(state: Entered, event: Event, *, counts: bool) -> Entered | None:
 
 
 def reentrant_fenced(state: Entered, event: Event, *, counts: bool) -> Entered | None:
-    """And each hold has a higher token than all before it, whoever enters again the same."""
+    """Like `reentrant`, but each new hold must also have a higher token than all earlier holds."""
     is_new = event.operation == "enter" and event.outcome == "ok" and int(event.values["holds"]) == 1
     if is_new and int(event.values["token"]) <= state.highest:
         return None

@@ -1,6 +1,6 @@
-"""Redis may lose data any number of times; each time costs one generation, or a few.
+"""The generation checker: each fault may use only a few generations.
 
-Versions and tokens have the generation as their high part. There are 131 071 generations, so none may be wasted.
+The generation is the high part of versions and tokens. There are only 131 071 generations, so none may be wasted.
 """
 
 from tests.chaos.checkers.lease import token_of
@@ -8,7 +8,8 @@ from tests.chaos.history import NEMESIS, Event, History, Violation, conflict, se
 
 COUNTER = 2**36
 RAISES_MAX = 3
-"""For a fault that does not say: a new leader raises the generation again when it cannot know what the last one did."""
+"""The allowance of a fault that declares none. A new leader raises the generation again if the last raise is in doubt.
+"""
 
 
 def generations_are_not_wasted(history: History) -> list[Violation]:

@@ -1,4 +1,4 @@
-"""At most one exclusive holder at any moment, and no reader beside a writer, while their leases run."""
+"""Mutual exclusion checkers: while a writer's lease runs, there is no other writer and no reader."""
 
 from dataclasses import dataclass, replace
 
@@ -6,21 +6,21 @@ from tests.chaos.checkers.lease import lease_end_ms, token_of
 from tests.chaos.history import Event, History, Violation, by_target, conflict, select
 
 LOST_CODES = ("lock_lost", "lock_not_held", "token_stale")
-"""Refusals that tell a holder that it holds no more."""
+"""The error codes that tell a client that it no longer holds the lock."""
 ROUNDING_MS = 1.0
-"""What is left of a lease is answered in whole milliseconds, cut off."""
+"""Replies round the remaining lease down to whole milliseconds."""
 DRIFT = 0.02
-"""How much more of a lease may have passed for Redis than for its holder, who counts on the longer one."""
+"""The share by which Redis's clock may run ahead of the holder's clock."""
 OPERATIONS = ("acquire", "renew", "upgrade", "downgrade", "release", "force_release")
 
 
 @dataclass(slots=True)
 class Hold:
-    """A time during which a client may count on a lock because of one answer, `since`.
+    """An interval in which a client may rely on a lock because of one reply, `since`.
 
-    It begins with the receipt of the answer. It ends with the lease that the answer promised, or when the client lets
-    go, is told that it has lost the lock, or is made to release it. Every answer of a grant begins a hold of its own,
-    and none ends the one before: a renewal never shortens a lease.
+    It starts when the reply arrives. It ends when the promised lease expires, or when the client releases the lock, is
+    told that it lost it, or is force-released. Each successful reply starts a new hold and leaves the earlier ones
+    running, because a renewal never shortens a lease.
     """
 
     grant: Event
@@ -39,7 +39,7 @@ class Hold:
 
 
 def holds(events: list[Event]) -> list[Hold]:
-    """The holds of one resource, from its events by invocation."""
+    """Return the holds of one resource. `events` must be ordered by invocation."""
     found: list[Hold] = []
     current: dict[str, list[Hold]] = {}
     for event in events:
@@ -73,15 +73,15 @@ def _hold(grant: Event, since: Event) -> Hold:
 
 
 def _end_by(event: Event) -> float:
-    """When the holds before this event end because of it, at the earliest."""
+    """Return the earliest time at which this event ends the earlier holds, or infinity if it does not end them."""
     if event.outcome == "refused":
-        # Any other refusal changed nothing: the lease runs on.
+        # Any other refusal changes nothing, so the lease continues.
         return event.completed_ms if event.code in LOST_CODES else float("inf")
     return event.invoked_ms if event.operation == "release" else float("inf")
 
 
 def _let_readers_in(of_grant: list[Hold], downgrade: Event) -> list[Hold]:
-    """End the exclusive holds of a grant with the sending of a downgrade; what is left of them, shared."""
+    """End a grant's exclusive holds when the downgrade is sent, and return their remainders as shared holds."""
     rest = [replace(hold, is_exclusive=False, start_ms=max(hold.start_ms, downgrade.invoked_ms)) for hold in of_grant]
     for hold in of_grant:
         hold.end_ms = min(hold.end_ms, downgrade.invoked_ms) if hold.is_exclusive else hold.end_ms
@@ -90,7 +90,7 @@ def _let_readers_in(of_grant: list[Hold], downgrade: Event) -> list[Hold]:
 
 
 def _end_forced(found: list[Hold], forced: list[Event]) -> None:
-    """A forced release ends what was granted or renewed before its answer. It names the `owner` and the `token`."""
+    """End the holds that a forced release names by `owner` and `token`, if they were requested before its reply."""
     for event in (event for event in forced if event.outcome != "refused"):
         until_ms = event.completed_ms if event.outcome == "ok" else float("inf")
         for hold in found:
@@ -100,7 +100,7 @@ def _end_forced(found: list[Hold], forced: list[Event]) -> None:
 
 
 def no_two_holders(history: History) -> list[Violation]:
-    """One violation for each hold that began while another, incompatible one ran."""
+    """Report each hold that began while an incompatible hold was running."""
     found = []
     for resource, events in by_target(select(history, *OPERATIONS)).items():
         running: list[Hold] = []
@@ -122,7 +122,7 @@ def _describe(resource: str, one: Hold, other: Hold) -> str:
 
 
 def no_answer_shortens_a_lease(history: History) -> list[Violation]:
-    """A renewal or a change of mode answers no less than what is left by the answers that came before it was sent."""
+    """Check that a renewal or a mode change reports no shorter lease than earlier replies had promised."""
     found = []
     for resource, events in by_target(select(history, *OPERATIONS)).items():
         longest: dict[int, Hold] = {}
@@ -142,12 +142,12 @@ def no_answer_shortens_a_lease(history: History) -> list[Violation]:
 
 
 def _sent_ms(event: Event) -> float:
-    """A repeated renewal may answer what the first one did."""
+    """Return when the request was sent. A retried renewal counts from its first send, whose reply it may repeat."""
     return event.invoked_ms if event.operation == "acquire" else event.asked_ms
 
 
 def what_was_ended_by_force_is_not_renewed(history: History) -> list[Violation]:
-    """Whatever Redis lost since. A repeated acquire is not told of it any more, either."""
+    """Check that no renewal or repeated acquire succeeds after a forced release, even if Redis lost data since."""
     found = []
     for resource, events in by_target(select(history, *OPERATIONS)).items():
         renewals = [event for event in events if event.operation in ("acquire", "renew") and event.outcome == "ok"]

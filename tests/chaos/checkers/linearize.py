@@ -1,7 +1,7 @@
-"""Is there an order of the operations, each at an instant between call and answer, that a sequential model allows?
+"""The linearizability checker: it searches for an order of the operations that a sequential model allows.
 
-The search of Wing and Gong ("Testing and Verifying Concurrent Objects", 1993), with visited configurations remembered
-(Lowe, "Testing for linearizability", 2017).
+The algorithm is from Wing and Gong ("Testing and Verifying Concurrent Objects", 1993). It remembers visited
+configurations, as in Lowe ("Testing for linearizability", 2017).
 """
 
 import math
@@ -14,26 +14,26 @@ from tests.chaos.history import Event
 State = TypeVar("State", bound=Hashable)
 
 CONFIGURATIONS_MAX = 100_000
-"""A search that has looked at this many gives up."""
+"""The search gives up after this many configurations."""
 
 
 class Undecided(Exception):
-    """The search gave up: the history may be right or wrong."""
+    """The search gave up, so the history may be valid or invalid."""
 
 
 @dataclass(frozen=True)
 class Stuck(Generic[State]):
-    """The longest order that was found, its state, and the answered operation that fits nowhere after it."""
+    """The state after the longest valid order, and the completed operation that cannot follow it."""
 
     state: State
     event: Event
 
 
 def linearize(events: list[Event], first: State, step: Callable[[State, Event], State | None]) -> Stuck[State] | None:
-    """None if the events can be put in order; else where it got stuck. Raises Undecided.
+    """Return None if the events are linearizable, or else where the search got stuck. Raises Undecided.
 
-    Events of unknown outcome may have happened at any time after their call, or never; refused ones are left out.
-    `step` gives the state after an event, or None where the model does not allow it.
+    An event with an unknown outcome may take effect at any time after its invocation, or never. Refused events are
+    ignored. `step` returns the state after an event, or None if the model forbids the event.
     """
     ops = sorted((e for e in events if e.outcome != "refused"), key=_latest_ms)
     answered = sum(1 << at for at, event in enumerate(ops) if event.outcome == "ok")
@@ -49,7 +49,7 @@ def linearize(events: list[Event], first: State, step: Callable[[State, Event], 
         count = (done & answered).bit_count()
         if count > best_done:
             best, best_done = (done, state), count
-        # Pushed from last to first, so that the one that was answered first is tried first.
+        # Candidates are pushed in reverse, so that the one that completed first is tried first.
         for at in reversed(_candidates(ops, done)):
             after = step(state, ops[at])
             if after is None:
@@ -67,7 +67,7 @@ def _latest_ms(event: Event) -> float:
 
 
 def _candidates(ops: list[Event], done: int) -> list[int]:
-    """Who may come next, of operations by their latest instant: those called before the first of the rest ended."""
+    """Return the operations that may come next: those invoked before the first remaining one completed."""
     waiting = [at for at in range(len(ops)) if not done >> at & 1]
     bound_ms = _latest_ms(ops[waiting[0]])
     return [at for at in waiting if ops[at].asked_ms <= bound_ms]

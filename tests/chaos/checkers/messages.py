@@ -1,12 +1,16 @@
-"""The history of a queue, read as the lives of its messages: what each was asked to be, and who got it when.
+"""Groups a queue's history by message: how each message was published, delivered and settled.
 
-`publish` has the message as its value `id`, and `data`, `key`, `priority` and `delay_ms` where they were given. A retry
-is another event; a batch is one for each message, with its name, `batch`, and their `place` in it. `consume` is one
-delivery with `id`, `receipt`, `attempt`, `visibility_ms`, `data` and `key`; one without `id` brought nothing, and one
-of unknown outcome may have brought up to `max`. A delivery that was asked for more than once, with one request id, has
-`asked_ms`, when it was first. `ack`, `nack`, `bury` and `extend` have `id` and `receipt`; `redrive` has `redriven`;
-`settings` has what was set; `schedule` has `name`, and publishes messages called `name@tick`. The history must end with
-a drain: consumers that go on until the topic is empty.
+`publish` has the value `id`, and `data`, `key`, `priority` and `delay_ms` if they were given. Each retry is a separate
+event. A batch is one event for each message, with the values `batch` and `place`.
+
+`consume` is one delivery, with `id`, `receipt`, `attempt`, `visibility_ms`, `data` and `key`. Without `id` it returned
+nothing. With an unknown outcome it may have taken up to `max` messages. A retried consume has `asked_ms`, the time of
+its first send.
+
+`ack`, `nack`, `bury` and `extend` have `id` and `receipt`. `redrive` has `redriven`. `settings` has the values that
+were set. `schedule` has `name`, and publishes messages with the id `name@tick`.
+
+The history must end with a drain that consumes until the topic is empty.
 """
 
 from __future__ import annotations
@@ -19,33 +23,33 @@ from tests.chaos.checkers.payloads import LINKED_TOPICS
 from tests.chaos.history import LEFT, NEMESIS, Event, History, by_target, losses, select
 
 GRAIN_MS = 1.0
-"""Redis counts in whole milliseconds, cut off."""
+"""Redis rounds times down to whole milliseconds."""
 DRIFT = 0.02
-"""By how much the clock of Redis, which times deliveries and delays, may run faster or slower than that of clients."""
+"""The share by which Redis's clock may drift from the clients' clock. Redis times deliveries and delays."""
 GIVING_BACK_MS = 1000.0
-"""How long a node that is well may take to give back what it took for a client that is gone. Faults may say less."""
+"""How long a healthy node may take to requeue a message whose consumer disconnected. A fault may set less."""
 MAX_DELIVERIES = 5
-"""Of a topic for which nothing else was set, or whose settings were lost."""
+"""The delivery limit of a topic without settings, or whose settings were lost."""
 
 
 @dataclass
 class Delivery:
-    """Of one message to one client, who knows of it."""
+    """One delivery of a message that a client received."""
 
     event: Event
     ends_ms: float = 0.0
-    """Before this nobody else may get the message."""
+    """No other consumer may get the message before this time."""
     over_ms: float = 0.0
-    """After this its receipt counts no more."""
+    """The receipt is certainly expired after this time."""
 
     @property
     def asked_ms(self) -> float:
-        """It was not made before this."""
+        """The earliest time at which the delivery can have happened."""
         return self.event.asked_ms
 
     @property
     def received_ms(self) -> float:
-        """Nor after this."""
+        """The latest time at which the delivery can have happened."""
         return self.event.completed_ms
 
     @property
@@ -57,31 +61,31 @@ class Delivery:
 class Message:
     id: str
     publishes: list[Event] = field(default_factory=list)
-    """Those that may have stored it."""
+    """The publishes that may have stored the message."""
     deliveries: list[Delivery] = field(default_factory=list)
     settled: list[Event] = field(default_factory=list)
-    """Every ack, nack, bury and extend that was tried, also those that were refused."""
+    """Every attempted ack, nack, bury and extend, including refused ones."""
 
     def tried(self, *operations: str) -> list[Event]:
-        """What may have taken effect of these."""
+        """Return the events of these operations that may have taken effect."""
         return [event for event in self.settled if event.operation in operations and event.outcome != "refused"]
 
     @cached_property
     def asked_ms(self) -> float:
-        """It was not stored before this."""
+        """The earliest time at which the message can have been stored."""
         return min(event.invoked_ms for event in self.publishes)
 
     @cached_property
     def stored_ms(self) -> float:
-        """Nor after this; infinite if nobody said that it was."""
+        """The latest time at which the message can have been stored. It is infinite if no publish was acknowledged."""
         return min((e.completed_ms for e in self.publishes if e.outcome == "ok"), default=float("inf"))
 
     def value(self, name: str) -> object:
-        """As it was published."""
+        """Return a field of the message as it was published."""
         return self.publishes[0].values.get(name)
 
     def came_before(self, other: Message) -> bool:
-        """Whether it certainly was stored first."""
+        """Return whether this message was certainly stored before `other`."""
         one, two = self.publishes[0].values, other.publishes[0].values
         if "batch" in one and one["batch"] == two.get("batch"):
             return bool(one["place"] < two["place"])
@@ -89,7 +93,7 @@ class Message:
 
     @property
     def is_plain(self) -> bool:
-        """Ready as soon as it is stored."""
+        """Whether the message is ready as soon as it is stored."""
         return not self.value("key") and not self.value("delay_ms")
 
     @property
@@ -107,17 +111,17 @@ class Topic:
     _of: dict[tuple[str, ...], list[Event]] = field(default_factory=dict)
 
     def of(self, *operations: str) -> list[Event]:
-        """These, in their order. They are looked for once."""
+        """Return the topic's events of these operations in order. The result is cached."""
         if operations not in self._of:
             self._of[operations] = [event for event in self.events if event.operation in operations]
         return self._of[operations]
 
     def may_have_lost_data(self, since_ms: float, until_ms: float) -> bool:
-        """Whether data may have been lost between these."""
+        """Return whether data may have been lost in this interval."""
         return any(loss.completed_ms >= since_ms and loss.invoked_ms <= until_ms for loss in self.lost)
 
     def redrive(self, since_ms: float, until_ms: float) -> bool:
-        """Whether dead letters may have been sent back between these."""
+        """Return whether dead letters may have been redriven in this interval."""
         return any(
             event.outcome != "refused"
             and (event.outcome == "unknown" or event.values.get("redriven", 0) > 0)
@@ -127,14 +131,14 @@ class Topic:
         )
 
     def unobserved_deliveries(self, until_ms: float) -> int:
-        """How many deliveries there may have been of which nobody heard.
+        """Return how many deliveries may have happened without a client receiving them.
 
-        None to a client that went away, unless a fault kept its node from giving the message back.
+        A consumer that disconnected counts only if a fault may have kept its node from requeueing the message.
         """
         return sum(int(one.values.get("max", 1)) for one in self._unobserved_consumes(until_ms))
 
     def may_have_requeued(self, since_ms: float, until_ms: float) -> bool:
-        """Whether messages may have been delivered between these to somebody who heard nothing, and given back."""
+        """Return whether a message may have been delivered unobserved and then requeued in this interval."""
         return any(one.completed_ms + GIVING_BACK_MS >= since_ms for one in self._unobserved_consumes(until_ms))
 
     def _unobserved_consumes(self, until_ms: float) -> Iterator[Event]:
@@ -143,7 +147,7 @@ class Topic:
 
     def _overlaps_fault(self, one: Event) -> bool:
         return any(
-            # Data that a fault held back arrives after its end.
+            # Data that a fault held arrives after the fault has ended.
             fault.completed_ms + fault.values.get("held_ms", 0) >= one.invoked_ms
             and fault.invoked_ms <= one.completed_ms + fault.values.get("giving_back_ms", GIVING_BACK_MS)
             for fault in self.faults
@@ -155,18 +159,18 @@ class Topic:
         return max([MAX_DELIVERIES, *found])
 
     def may_have_died(self, one: Message, until_ms: float) -> bool:
-        """Of too many deliveries, known or not."""
+        """Return whether observed and unobserved deliveries together may have reached the delivery limit."""
         known = sum(delivery.asked_ms <= until_ms for delivery in one.deliveries)
         least = MAX_DELIVERIES if self.lost else self.max_deliveries
         return known + self.unobserved_deliveries(until_ms) >= least
 
 
 _latest: tuple[History, int, list[Topic]] = (), 0, []
-"""The history that was read last, how long it was, and what it says."""
+"""The cache of `topics`: the last history, its length, and its topics."""
 
 
 def topics(history: History) -> list[Topic]:
-    """Each rule asks for them, so they are made once."""
+    """Return the topics of a history. The result is cached, because every queue checker needs it."""
     global _latest  # noqa: PLW0603
     if _latest[0] is not history or _latest[1] != len(history):
         _latest = history, len(history), list(_read(history))
@@ -191,7 +195,7 @@ def _read(history: History) -> Iterator[Topic]:
 
 
 def _schedule_of(topic: Topic, one: Message) -> list[Event]:
-    """What may have published it, as a publish: nobody was told of any tick that it was stored."""
+    """Return the schedule that may have published the message, as a publish with an unknown outcome."""
     name = one.id.rpartition("@")[0]
     said = [event for event in topic.of("schedule") if event.outcome != "refused" and event.values["name"] == name]
     return [replace(event, outcome="unknown") for event in said[:1]]
@@ -207,7 +211,7 @@ def _note(one: Message, event: Event) -> None:
 
 
 def _set_ends(delivery: Delivery, one: Message) -> None:
-    """An acknowledgement ends nothing: after it the message is not to come at all."""
+    """Compute when a delivery's visibility ends. An ack does not end it, because an acked message must not return."""
     visibility_ms = float(delivery.event.values["visibility_ms"])
     delivery.ends_ms = delivery.asked_ms + at_least_ms(visibility_ms)
     delivery.over_ms = delivery.received_ms + at_most_ms(visibility_ms)
@@ -216,7 +220,7 @@ def _set_ends(delivery: Delivery, one: Message) -> None:
         if event.operation != "extend" or event.outcome == "refused":
             continue
         visibility_ms = float(event.values["visibility_ms"])
-        # An extension shortens nothing. Of unknown outcome: then or later.
+        # An extension never shortens a delivery. With an unknown outcome it may take effect at any later time.
         end_ms = float("inf")
         if event.outcome == "ok":
             delivery.ends_ms = max(delivery.ends_ms, event.invoked_ms + at_least_ms(visibility_ms))
@@ -228,7 +232,7 @@ def _set_ends(delivery: Delivery, one: Message) -> None:
 
 
 def at_least_ms(redis_ms: float) -> float:
-    """How long a time that Redis counts takes by the clients' clock."""
+    """Return the shortest time on the clients' clock that a duration on Redis's clock can take."""
     return redis_ms * (1 - DRIFT) - GRAIN_MS
 
 

@@ -1,7 +1,7 @@
-"""Sequential models of a lock, after those of Hazelcast's Jepsen tests, with leases.
+"""Sequential models of a lock. They follow Hazelcast's Jepsen tests and add leases.
 
-A model is a first state and a step. A lock with a lease adds one rule to each of them: an acquire may follow a hold
-that was not released if it can have happened after the end of that hold's lease.
+A model is an initial state and a step function. Leases add one rule: an acquire may follow an unreleased hold if it can
+have happened after that hold's lease ended.
 """
 
 from collections.abc import Callable
@@ -13,21 +13,21 @@ from tests.chaos.history import Event, History, Violation, by_target, conflict, 
 
 
 class Mutex(NamedTuple):
-    """Who holds the lock (a client and its token; None: nobody) and when the lease ends at the earliest."""
+    """The model's state: the holder and its token, or None, and the earliest end of the lease."""
 
     owner: str | None = None
     token: int | None = None
     lease_end_ms: float = 0.0
     highest: int = 0
     held_since: float = -1.0
-    """Invocation of the last grant or renewal, to name it in a violation."""
+    """The invocation time of the last grant or renewal. It identifies that event in a violation."""
 
 
 def owner_aware(state: Mutex, event: Event) -> Mutex | None:
-    """One owner at a time; only the owner renews and releases, or an operator by force.
+    """Allow one owner at a time. Only the owner renews and releases, and an operator may force a release.
 
-    Of unknown outcome, only what can make room for others is tried: a release. An acquire or a renewal that nobody
-    heard the answer of could only stand in the way, and each would double the search.
+    Among events with an unknown outcome, only releases are tried. An unknown acquire or renewal could only forbid more,
+    and each one would double the search.
     """
     if event.operation == "force_release":
         is_meant = (state.owner, state.token) == (event.values["owner"], event.values["token"])
@@ -54,19 +54,19 @@ def _by_the_owner(state: Mutex, event: Event) -> Mutex | None:
 
 
 def fenced(state: Mutex, event: Event) -> Mutex | None:
-    """Owner-aware, and each grant has a higher token than all before it."""
+    """Like `owner_aware`, but each grant must also have a higher token than all earlier grants."""
     if event.operation == "acquire" and event.outcome == "ok" and event.values["token"] <= state.highest:
         return None
     return owner_aware(state, event)
 
 
 def is_an_owner_aware_mutex(history: History) -> list[Violation]:
-    """The exclusive locks of the history can be put in an order that `owner_aware` allows."""
+    """Check that the exclusive locks are linearizable under the `owner_aware` model."""
     return _check("owner-aware mutex", history, owner_aware)
 
 
 def is_a_fenced_mutex(history: History) -> list[Violation]:
-    """The exclusive locks of the history can be put in an order that `fenced` allows."""
+    """Check that the exclusive locks are linearizable under the `fenced` model."""
     return _check("mutex with tokens", history, fenced)
 
 
@@ -78,7 +78,7 @@ def _check(rule: str, history: History, step: Callable[[Mutex, Event], Mutex | N
         try:
             stuck = linearize(events, Mutex(), step)
         except Undecided as why:
-            # Told, lest it pass for a history that was found right.
+            # An undecided search is reported, so that it is not mistaken for a valid history.
             found.append(conflict(f"{rule} undecided", f"{resource}: gave up after {why}", *events[:1]))
             continue
         if stuck is not None:

@@ -1,8 +1,8 @@
-"""Topics between which messages move: each payload that was acknowledged is to be found somewhere.
+"""Checkers for topics that exchange dead letters: every acknowledged payload must turn up in one of them.
 
-Their messages have the same ids, as names that people give have, so only the payload tells them apart. The topics share
-a dead-letter topic, and dead letters of one are redriven into another. `publish`, `consume` and `ack` have the payload
-as `data`; a `publish` to subscriptions is one event for each. The history must end with a drain of all of them.
+Message ids collide between these topics, so only the payload identifies a message. `publish`, `consume` and `ack` have
+the payload as `data`. A publish to subscriptions is one event for each subscription. The history must end with a drain
+of all these topics.
 """
 
 from collections import Counter
@@ -13,8 +13,7 @@ ORDERS, BILLS, RETURNS, LETTERS, GRAVES = LINKED_TOPICS = ("orders", "bills", "r
 
 
 def every_payload_is_somewhere(history: History) -> list[Violation]:
-    """What was published after the last loss of data is acked in the end, in whichever of the topics, and as often as
-    there were subscriptions to it."""
+    """Check that each payload published after the last data loss is acked in some topic, once for each subscription."""
     lost_until_ms = max((loss.completed_ms for loss in losses(history)), default=float("-inf"))
     acks = {
         (e.target, e.values["data"], e.values["receipt"])
@@ -37,8 +36,10 @@ def every_payload_is_somewhere(history: History) -> list[Violation]:
 
 
 def no_payload_is_in_two_places(history: History) -> list[Violation]:
-    """None is delivered more often after it was acked than there were subscriptions, unless there was a fault: then it
-    may have been moved twice."""
+    """Check that a payload is not delivered again after all its copies were acked.
+
+    Runs with faults are not checked, because a fault may cause a message to be moved twice.
+    """
     if any(fault.target != "calm" for fault in select(history, NEMESIS)):
         return []
     published = {(e.values["data"], e.target) for e in _of_linked_topics(history, "publish") if e.outcome != "refused"}

@@ -1,8 +1,8 @@
-"""Semaphores: never more permits out than the limit.
+"""The semaphore checker: the permits in use never exceed the limit.
 
-After the permits model of Hazelcast's Jepsen tests, with leases: a permit that is not given back may be had by another
-once its lease can have ended. `take` has the values owner, token, permits, limit and ttl_ms; `give` owner and token. An
-owner name is used for one hold only.
+The model follows Hazelcast's Jepsen tests and adds leases: an unreleased permit is free once its lease can have ended.
+`take` has the values owner, token, permits, limit and ttl_ms. `give` has owner and token. Each owner name is used for
+one hold only.
 """
 
 from typing import NamedTuple
@@ -22,13 +22,13 @@ class Taken(NamedTuple):
 
 
 def permits(state: frozenset[Taken], event: Event) -> frozenset[Taken] | None:
-    """The holds that were not given back, also those whose lease may have ended."""
+    """Apply one event. The state is the set of unreleased holds, including those whose lease may have ended."""
     owner = str(event.values["owner"])
     if event.operation == "give":
         given = [one for one in state if (one.owner, one.token) == (owner, event.values["token"])]
         return state - frozenset(given) if given else None
     if event.outcome == "unknown":
-        # Nobody knows of it, and it could only stand in the way.
+        # No client relies on this take, and applying it could only forbid more.
         return None
     wanted = int(event.values["permits"])
     running = sum(one.permits for one in state if event.completed_ms < one.lease_end_ms)
@@ -38,7 +38,7 @@ def permits(state: frozenset[Taken], event: Event) -> frozenset[Taken] | None:
 
 
 def is_a_semaphore(history: History) -> list[Violation]:
-    """The takes and gives of the history can be put in an order that `permits` allows."""
+    """Check that the takes and gives are linearizable under the `permits` model."""
     found = []
     for resource, events in by_target(select(history, "take", "give")).items():
         try:

@@ -1,7 +1,7 @@
-"""At least once, and never more often than was promised: the total queue of Jepsen, with leases.
+"""At-least-once delivery checkers. They are Jepsen's total-queue checker with visibility timeouts.
 
-What was acknowledged is delivered and acknowledged; nothing comes that was not published, or was done; a message comes
-twice only after its visibility timeout, a nack, a redrive, or a loss of data; a refusal has its reason.
+Every acknowledged publish is delivered and acked. No unpublished or acked message is delivered. A message is
+redelivered only after its visibility timeout, a nack, a redrive or a data loss. Every refusal has a cause.
 """
 
 from itertools import combinations
@@ -13,9 +13,9 @@ EXPIRED_CODES = ("receipt_expired", "receipt_superseded")
 
 
 def no_acknowledged_message_is_lost(history: History) -> list[Violation]:
-    """Each message whose publish was answered is acked at least once, unless data was lost after it was asked for.
+    """Check that each acknowledged publish after the last data loss is acked at least once.
 
-    An ack of unknown outcome counts: the message may be gone because of it.
+    An ack with an unknown outcome counts, because it may have removed the message.
     """
     lost_until_ms = max((loss.completed_ms for loss in losses(history)), default=float("-inf"))
     found = []
@@ -31,7 +31,7 @@ def no_acknowledged_message_is_lost(history: History) -> list[Violation]:
 
 
 def nothing_unexpected_comes(history: History) -> list[Violation]:
-    """What is delivered was published as it comes, was not acknowledged, and has a receipt of its own."""
+    """Check that each delivery matches a publish, does not follow an ack, and has a unique receipt."""
     return [
         found
         for topic in topics(history)
@@ -59,7 +59,7 @@ def _unpublished_deliveries(topic: Topic, one: Message) -> list[Violation]:
 
 
 def _deliveries_after_ack(topic: Topic, one: Message) -> list[Violation]:
-    """The retry of a publish brings nothing back, for it has its first one's request id."""
+    """Report a delivery after an ack. A retried publish is no excuse, because it has the same request id."""
     for ack in one.tried("ack"):
         for delivery in one.deliveries:
             is_late = ack.outcome == "ok" and delivery.asked_ms > ack.completed_ms
@@ -70,7 +70,7 @@ def _deliveries_after_ack(topic: Topic, one: Message) -> list[Violation]:
 
 
 def duplicates_have_a_reason(history: History) -> list[Violation]:
-    """A message in flight is nobody else's; one that comes again says how often it came; a dead letter stays dead."""
+    """Check that a message in flight is not redelivered, that attempts rise, and that dead letters stay dead."""
     found = []
     for topic in topics(history):
         for one in topic.messages.values():
@@ -114,7 +114,7 @@ def _check_dead_letters(topic: Topic, one: Message) -> list[Violation]:
 
 
 def every_attempt_was_heard_of(history: History) -> list[Violation]:
-    """What was taken for a client that had gone away is ready again, and its attempt is not counted."""
+    """Check that a delivery to a disconnected consumer does not count as an attempt."""
     found = []
     for topic in topics(history):
         for one in topic.messages.values():
@@ -128,8 +128,7 @@ def every_attempt_was_heard_of(history: History) -> list[Violation]:
 
 
 def only_a_current_receipt_acts(history: History) -> list[Violation]:
-    """Nothing succeeds with a receipt when its time was over, or a later delivery of the message was answered, before
-    it was asked for."""
+    """Check that no request succeeds with a receipt that had expired or been superseded when it was sent."""
     found = []
     for topic in topics(history):
         for one in topic.messages.values():
@@ -147,9 +146,9 @@ def _check_receipt(topic: Topic, one: Message, own: Delivery, event: Event) -> l
         says = f"{name} {event.invoked_ms - own.over_ms:.2f} ms after its time"
         return [conflict("expired receipt taken", says, own.event, event)]
     for later in one.deliveries:
-        # One asked for after the other was answered is the later one, whatever a counter that was lost says.
+        # Real time decides which delivery is later, because a data loss may reset the attempt counter.
         is_later = later.asked_ms > own.received_ms and later.received_ms < event.invoked_ms
-        # A loss may take the later delivery back: then the earlier one counts again.
+        # A data loss may undo the later delivery, which makes the earlier receipt valid again.
         if is_later and not topic.may_have_lost_data(later.asked_ms, event.completed_ms):
             says = f"{name} after it was delivered again"
             return [conflict("superseded receipt taken", says, own.event, later.event, event)]
@@ -157,9 +156,9 @@ def _check_receipt(topic: Topic, one: Message, own: Delivery, event: Event) -> l
 
 
 def refusals_have_a_reason(history: History) -> list[Violation]:
-    """`already_acked` is answered only after an ack, and no receipt is refused while its delivery runs.
+    """Check that `already_acked` follows an ack, and that no receipt is refused while its delivery runs.
 
-    Redis may have been restarted or replaced meanwhile, if it kept its data.
+    This also holds across a restart or failover of Redis that keeps the data.
     """
     found = []
     for topic in topics(history):
@@ -180,7 +179,7 @@ def refusals_have_a_reason(history: History) -> list[Violation]:
 
 
 def nothing_comes_before_its_time(history: History) -> list[Violation]:
-    """Neither a delayed message, nor one that was given back with a delay."""
+    """Check that no message is delivered before the delay of its publish or nack has passed."""
     found = []
     for topic in topics(history):
         for one in (one for one in topic.messages.values() if one.publishes):

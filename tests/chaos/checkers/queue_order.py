@@ -1,5 +1,7 @@
-"""In which order messages come: one of a key at a time, as they were published; higher priorities first, and of one
-priority the oldest; and nobody is told that there is nothing while there is something.
+"""Delivery order checkers.
+
+Messages with one key are delivered one at a time, in publish order. Higher priorities come first, and the oldest
+message comes first within a priority. No consume returns nothing while a message is ready.
 """
 
 from collections.abc import Iterator
@@ -10,7 +12,7 @@ from tests.chaos.history import Event, History, Violation, conflict
 
 
 def messages_of_a_key_come_in_order(history: History) -> list[Violation]:
-    """The next of a key is not delivered before the one before it was acked, or died."""
+    """Check that a message is not delivered until the previous message of its key is acked or dead."""
     found = []
     for topic in topics(history):
         by_key: dict[object, list[Message]] = {}
@@ -24,7 +26,7 @@ def messages_of_a_key_come_in_order(history: History) -> list[Violation]:
 
 
 def _check_pair(topic: Topic, key: str, first: Message, second: Message) -> list[Violation]:
-    """`first` is the one that was asked for first."""
+    """Check two messages of one key. The publish of `first` was sent first."""
     one, other = _first(first), _first(second)
     if topic.may_have_lost_data(first.asked_ms, max(one.received_ms, other.received_ms)):
         return []
@@ -49,13 +51,13 @@ def _first(one: Message) -> Delivery:
 
 
 def _may_have_left(topic: Topic, one: Message, until_ms: float) -> bool:
-    """Whether it may have let the next of its key pass before then."""
+    """Return whether the message may have been acked or dead by `until_ms`, which unblocks its key."""
     tried = one.tried("ack", "bury")
     return any(event.invoked_ms <= until_ms for event in tried) or topic.may_have_died(one, until_ms)
 
 
 def the_next_message_comes_first(history: History) -> list[Violation]:
-    """None is passed by one of a lower priority, nor by one that was published after it with the same."""
+    """Check that no ready message is overtaken by a lower priority, or by a later message of the same priority."""
     found = []
     for topic in topics(history):
         everything = [
@@ -68,7 +70,7 @@ def the_next_message_comes_first(history: History) -> list[Violation]:
             for asked_ms, received_ms, second, passing in everything:
                 if not (stored_ms < asked_ms and received_ms < taken_ms):
                     continue
-                # What comes back stands at the head.
+                # A redelivered message goes to the head of its priority, so only first attempts count.
                 is_behind = second.priority < first.priority or (
                     second.priority == first.priority and passing.attempt == 1 and first.came_before(second)
                 )
@@ -81,13 +83,16 @@ def the_next_message_comes_first(history: History) -> list[Violation]:
 
 
 def nobody_is_sent_away_from_a_message(history: History) -> list[Violation]:
-    """Where nobody waits, for whom a message might be kept, no consume brings nothing while one is ready."""
+    """Check that no consume returns nothing while a message is ready.
+
+    Topics with waiting consumers are skipped, because a message may be reserved for one of them.
+    """
     found = []
     for topic in topics(history):
         consumes = topic.of("consume")
         if any(event.values.get("wait_ms") for event in consumes):
             continue
-        # A repeat brings nothing when what it had brought is no longer in flight.
+        # A retried consume returns nothing if its original delivery is no longer in flight.
         firsts = [event for event in consumes if event.outcome == "ok" and "asked_ms" not in event.values]
         empty = [event for event in firsts if "id" not in event.values]
         for one, own in _waiting(topic):
@@ -103,7 +108,7 @@ def _within(events: list[Event], since_ms: float, until_ms: float) -> Event | No
 
 
 def _waiting(topic: Topic) -> Iterator[tuple[Message, Delivery]]:
-    """Messages that were ready from the time they were stored until their first delivery, which is the one given."""
+    """Yield each message that was ready from its publish until its first delivery, together with that delivery."""
     for one in topic.messages.values():
         if not one.publishes or not one.deliveries or not one.is_plain:
             continue

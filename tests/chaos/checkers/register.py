@@ -1,9 +1,8 @@
-"""A register that lock holders write: no update is lost, and a writer that was overtaken is refused.
+"""Checkers for the registers that lock holders write: no update is lost, and stale writers are refused.
 
-Its events are instants in the order of their value `turn`. `read` gives the version that is there; `write` says which
-version it builds on, `base`, and which it made, `version`. A *guarded* register takes a token with both, and should
-refuse one below the highest it has seen. A *plain* one takes anybody; who writes there does so only while its lease
-runs.
+Register events take no time and are ordered by their value `turn`. `read` has the current `version`. `write` has the
+version that it read, `base`, and the new `version`. A *guarded* register takes a fencing token and must refuse one
+below the highest it has seen. A *plain* register accepts any write, so clients write it only during their lease.
 """
 
 from tests.chaos.history import Event, History, Violation, by_target, conflict, select
@@ -13,12 +12,12 @@ PLAIN = "plain"
 
 
 def no_guarded_update_is_lost(history: History) -> list[Violation]:
-    """Each accepted write of a guarded register has read the one before it."""
+    """Check that each accepted write of a guarded register is based on the previous write."""
     return _lost("guarded update lost", history, GUARDED)
 
 
 def no_update_is_lost_to_a_holder(history: History) -> list[Violation]:
-    """The same of a plain register, which only the lock protects: holders write it while their leases run."""
+    """Check that each write of a plain register is based on the previous write. Only the lock protects it."""
     return _lost("plain update lost", history, PLAIN)
 
 
@@ -42,7 +41,7 @@ def _lost(rule: str, history: History, kind: str) -> list[Violation]:
 
 
 def stale_writers_fail(history: History) -> list[Violation]:
-    """A guarded register accepts no token below one it accepted, nor an equal one from another owner."""
+    """Check that a guarded register accepts no lower token than before, and no equal token from another owner."""
     rule = "stale writer accepted"
     found = []
     for name, events in _register(history, GUARDED).items():

@@ -1,8 +1,8 @@
-"""Schedules publish each of their ticks once, whoever owns the partition.
+"""The schedule checker: a schedule publishes each of its ticks, whichever node owns the partition.
 
-`schedule` has the values name, every_ms and `next_ms`, the ticks that were announced first; what a schedule publishes
-is called `name@tick`. That none comes twice is judged as of any message. It is for schedules that publish all that they
-missed.
+`schedule` has the values name, every_ms and `next_ms`, the first announced ticks. A tick's message has the id
+`name@tick`. The queue checkers find duplicate ticks. This checker applies only to schedules that catch up on all missed
+ticks.
 """
 
 from tests.chaos.checkers.messages import Topic, topics
@@ -10,7 +10,7 @@ from tests.chaos.history import Event, History, Violation, conflict, losses
 
 
 def every_tick_comes(history: History) -> list[Violation]:
-    """Between the first and the last that came, and none that is not of the schedule; unless data was lost."""
+    """Check that no tick is missing before the last delivered one, and that none is extra. Data loss skips this."""
     if losses(history):
         return []
     return [

@@ -1,6 +1,6 @@
-"""The tokens of a resource strictly increase in real time: later grants have higher ones, and none comes twice.
+"""The fencing token checker: the tokens of a resource strictly increase in real time.
 
-An upgrade is a grant.
+An upgrade counts as a grant.
 """
 
 from tests.chaos.checkers.lease import token_of
@@ -10,7 +10,7 @@ RULE = "tokens rise"
 
 
 def tokens_rise(history: History) -> list[Violation]:
-    """A grant that was answered before another was asked for has the lower token; all tokens are distinct."""
+    """Check that tokens are distinct, and that a grant has a higher token than all grants completed before it."""
     found = []
     for resource, grants in by_target(select(history, "acquire", "upgrade", outcome="ok")).items():
         found += _distinct(resource, grants)

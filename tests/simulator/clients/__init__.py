@@ -1,6 +1,6 @@
-"""Clients of simulated runs: those of chaos runs, and programs that use the client library.
+"""The workloads of simulated runs: the clients of tests/chaos, and programs that use the client library.
 
-They come in groups, for what one does shows in what it does to others.
+A workload is a group of clients that contend with each other. Each run has ALWAYS_ON and a sample of WORKLOADS.
 """
 
 from tests.chaos import lock_clients, queue_clients

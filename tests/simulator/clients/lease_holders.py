@@ -1,7 +1,6 @@
-"""Jobs that mostly keep a lock until their lease ends, while others of their kind wait for it.
+"""Clients that contend for one lock and usually hold it until the lease expires, as cron jobs and leaders do.
 
-So cron jobs and elected leaders use locks. The next one begins as soon as it may: every moment by which a lease is told
-or kept wrongly is a moment with two holders.
+The next holder starts as early as it can. Any error in a lease's length therefore shows up as two holders.
 """
 
 from tests.chaos.lock_clients import GRANT_FIELDS, Holder, LockSession
@@ -10,7 +9,7 @@ from tests.chaos.run_context import RunContext, random_node
 RESOURCE = "kept"
 LEASES_MS = 100, 300, 1_000
 FINAL_WAIT_S = 1.1 * max(LEASES_MS) / 1_000
-"""How long each waits once more when the run ends: until nobody can count on a lease any more."""
+"""The timeout of each client's final acquire. It is long enough for every earlier lease to expire."""
 
 
 async def _lease_holder(context: RunContext, name: str) -> None:

@@ -1,4 +1,4 @@
-"""Lets the client library live on a simulated machine: its clock, its random numbers and its connections."""
+"""Patches the client library to use a simulated machine's clock, random numbers and connections."""
 
 import asyncio
 from types import SimpleNamespace
@@ -13,7 +13,7 @@ from tests.simulator.transport import Socket
 
 
 def library(urls: list[str]) -> AsyncSimpul:
-    """A client of a program that this machine runs. Only in a process that ends by `forks.in_fork`."""
+    """Return a client for the current machine. The patches are permanent, so call this only inside `forks.in_fork`."""
     machine = cast("Loop", asyncio.get_running_loop()).machine
 
     def steady_s(_: int = 0) -> float:
@@ -25,13 +25,13 @@ def library(urls: list[str]) -> AsyncSimpul:
     replace(connector.aiohappyeyeballs, "start_connection", _start_connection)
     for module in (retry_policy, hold, message, nodes):
         replace(module, "random", machine.rng)
-    # Drawn anew in each process.
+    # The library derives these two values from the process, so they would differ between runs.
     request_id._prefix = "request-"
     owner._process.name = "simulated"
     return AsyncSimpul(urls, timeout=5.0)
 
 
 async def _start_connection(addr_infos: list[Any], **_: Any) -> Socket:
-    """The loop connects it, for its addresses are not those of this machine."""
+    """Return a placeholder socket. The simulated loop makes the connection, because the address is not real."""
     address = addr_infos[0][4]
     return Socket(0, address, address)

@@ -1,4 +1,4 @@
-"""Programs as the client library's pages teach them. What they believe is written down for the judge."""
+"""Programs that use the client library as its documentation teaches. They record what the library tells them."""
 
 import asyncio
 from collections.abc import AsyncIterator, Coroutine
@@ -17,7 +17,7 @@ from tests.simulator.clients.library import library
 
 POLL_S = 0.05
 DRAIN_S_MAX = 60.0
-"""A worker whose node lost its power hears nothing of it: it waits until its request for messages is over."""
+"""The longest wait for the last jobs. A worker does not notice that its node lost power until its long poll ends."""
 JOBS, PRICES = "jobs", "prices"
 
 
@@ -37,8 +37,7 @@ class Program:
 
     @asynccontextmanager
     async def lock(self, *resources: str, shared: bool = False) -> AsyncIterator[Any]:
-        """As `sp.lock`, or `sp.locks` of several. What the program may believe of its hold is written down as grants
-        and renewals."""
+        """Wrap `sp.lock` or `sp.locks`, and record the lease that the library reports as grants and renewals."""
         rng, asked_ms = self.rng, self.context.recorder.now_ms()
         options: dict[str, Any] = {"ttl": rng.uniform(0.3, 1.0), "wait": rng.choice((0.0, 0.3, 2.0))}
         options |= {"owner": self.name} | ({"shared": True} if shared else {})
@@ -67,7 +66,7 @@ class Program:
         self._record_release(held, ends_ms)
 
     async def upgrade(self, held: Any) -> None:
-        """Reader becomes writer. Raises SimpulError."""
+        """Upgrade a shared hold to an exclusive one. Raises SimpulError."""
         asked_ms, (resource,), before = self.context.recorder.now_ms(), held.names, held.token
         await held.upgrade(self.rng.choice((0.0, 0.3)))
         left_ms = self.context.recorder.now_ms() - asked_ms + 1000 * held.left
@@ -87,13 +86,13 @@ class Program:
                 self.record(operation, resource, since_ms, ttl_ms=left_ms, **own)
 
     def _record_release(self, held: Any, ends_ms: float) -> None:
-        """The library tells only the log when a release fails."""
+        """Record a release with an unknown outcome, because the library only logs a failed release."""
         for resource, token in held.tokens.items():
             self.record("release", resource, ends_ms, "unknown", token=token, owner=self.name, mode=held.mode)
 
 
 async def _updates_under_a_lock(context: RunContext, name: str) -> None:
-    """Reads, works and writes, and looks before it writes whether it has the lock."""
+    """Read, modify and write a register under a lock. Check the hold before the write."""
     program = Program(context, name)
     rng = program.rng
 
@@ -117,7 +116,7 @@ async def _updates_under_a_lock(context: RunContext, name: str) -> None:
 
 
 async def _takes_locks_of_all_kinds(context: RunContext, name: str) -> None:
-    """Several at once, one after the other, and one to read that becomes one to write."""
+    """Take multi-locks, nested locks, and shared locks that are then upgraded."""
     program = Program(context, name)
     rng = program.rng
 
@@ -148,7 +147,7 @@ async def _takes_locks_of_all_kinds(context: RunContext, name: str) -> None:
 
 
 async def _maybe_cancel(program: Program, work: Coroutine[Any, Any, None]) -> None:
-    """Now and then whoever asked for the work goes away in the middle."""
+    """Await `work`, but sometimes cancel it part of the way through."""
     task = asyncio.ensure_future(work)
     with suppress(SimpulError, asyncio.CancelledError):
         if program.rng.random() < 0.1:
@@ -158,8 +157,10 @@ async def _maybe_cancel(program: Program, work: Coroutine[Any, Any, None]) -> No
 
 
 async def _works_through_a_topic(context: RunContext, name: str) -> None:
-    """Publishes jobs and has workers handle them, of which some fail or are slow. A job ends in one group
-    with the publish of its result."""
+    """Publish jobs and handle them with workers that are sometimes slow and sometimes fail.
+
+    A worker acknowledges a job and publishes its result in one atomic group.
+    """
     program = Program(context, name)
     sp, rng, recorder = program.sp, program.rng, context.recorder
     topic, results = sp.topic(f"{{{name}}}{JOBS}"), sp.topic(f"{{{name}}}results")
@@ -197,14 +198,14 @@ async def _works_through_a_topic(context: RunContext, name: str) -> None:
             while not sent <= done:
                 await asyncio.sleep(POLL_S)
                 with suppress(SimpulError):
-                    await topic.redrive()  # those that failed too often
+                    await topic.redrive()  # retries the jobs that failed too often
     working.cancel()
     await asyncio.wait([working])
     await sp.close()
 
 
 async def _calls_a_cached_function(context: RunContext, name: str) -> None:
-    """Several programs share its results. Now and then one of them has them forgotten."""
+    """Call a cached function that other programs share, and sometimes invalidate its results."""
     program = Program(context, name)
     sp, rng, recorder = program.sp, program.rng, context.recorder
     computed, numbers = set[str](), count()

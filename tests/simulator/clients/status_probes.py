@@ -1,4 +1,7 @@
-"""Whoever is refused looks at what the node says of itself, and then asks once more."""
+"""A client that compares a node's status pages with its behaviour.
+
+After a refusal it reads the pages and then repeats the request.
+"""
 
 from typing import Any
 
@@ -11,11 +14,11 @@ PROBE_REQUESTS: dict[str, tuple[str, dict[str, Any]]] = {
     "queues": ("/queue/publish", {"topic": "watched", "data": 1}),
     "caches": ("/cache/put", {"key": "watched", "value": 1}),
 }
-"""A request of each kind that is granted whenever the node works."""
+"""One request of each kind. A healthy node always accepts these."""
 STATUS_PAGES = 2
-"""On which a node says how it is. `simpul status` shows the second."""
+"""The number of status pages: /readyz and /cluster. `simpul status` shows the second."""
 PROBES = 3
-"""One answer in between may be right: what was wrong went and came again."""
+"""How often the pages are read after a refusal. One healthy reading may be right, because a fault can come and go."""
 
 
 async def _status_probe(context: RunContext, name: str) -> None:
@@ -41,7 +44,7 @@ async def _ask(client: Client, node: int, kind: str) -> Event:
 
 
 async def healthy_pages(client: Client, node: int) -> dict[str, list[str]]:
-    """The pages on which the node says that requests are granted, by the kind of requests."""
+    """Return, for each kind of request, the status pages on which the node claims to serve it."""
     ready, cluster = await client.look(node, "/readyz"), await client.look(node, "/cluster")
     concerned = [what for wrong in cluster["wrong"] for what in wrong["concerns"]] if cluster else PROBE_REQUESTS
     pages = {

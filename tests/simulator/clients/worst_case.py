@@ -1,7 +1,7 @@
-"""A lock that is held while the worst fault of a run strikes, and somebody who wants it.
+"""Clients for a run's worst-case fault: one holds a lock during the fault, and a rival tries to take it.
 
-Its lease is the longest of the run, and the fault hits the node through which it was granted or renewed last. So if
-that node, or the cluster without it, forgets the lease, the lock is granted again while it runs.
+The lease is the longest of the run. The fault hits the node that last granted or renewed it. If that node or the rest
+of the cluster forgets the lease, the rival gets the lock too early.
 """
 
 import asyncio
@@ -13,17 +13,20 @@ from tests.chaos.run_context import RunContext
 from tests.chaos.workload import ClientFunction
 
 Scenario = Literal["just then", "before", "twice", "renewed elsewhere", "renewed again", "ended by force"]
-"""How the lock was taken.
+"""How the holder gets its lock.
 
-`twice`: it was released once, so the node is about to announce shorter leases. `renewed again`: afterwards, through the
-node that knows less of it. `ended by force`: while the fault lasts, and its holder does not know."""
+`just then`: at the time of the fault. `before`: earlier. `twice`: it releases and acquires again, so the node is about
+to announce shorter leases. `renewed elsewhere`: it acquires through one node and renews through the victim. `renewed
+again`: after the fault it also renews through the first node, which knows less about the lease. `ended by force`: an
+operator releases the lock during the fault, and the holder is not told.
+"""
 RESOURCE = "survivor"
 FINAL_WAIT_S = 3
-"""How long the rival waits once more when the run ends."""
+"""The timeout of the rival's final acquire."""
 LOWERED_WITHIN_S = 0.3
-"""So soon after the end of its last long lease a node announces shorter ones."""
+"""A node announces shorter leases within this time after its last long lease ends."""
 RETRY_FOR_S = 4
-"""How long a holder goes on asking for what was ended by force: longer than a quarantine."""
+"""How long a holder keeps asking for a lock that was released by force. This is longer than a quarantine."""
 
 
 async def _holder(context: RunContext, name: str, *, scenario: Scenario, node: int, fault_at_s: float) -> None:
@@ -50,7 +53,7 @@ async def _holder(context: RunContext, name: str, *, scenario: Scenario, node: i
 
 
 async def _forced_out(context: RunContext, name: str, *, fault_at_s: float) -> None:
-    """Heard of its grant and renews it, or did not and repeats its request."""
+    """Keep renewing a grant that the operator ends. If the grant's reply was lost, keep repeating the acquire."""
     session = LockSession(context, name)
     loop, gets_reply = asyncio.get_running_loop(), session.rng.random() < 0.5
     fault_at = loop.time() + fault_at_s
@@ -83,7 +86,7 @@ async def _rival(context: RunContext, name: str, *, fault_at_s: float) -> None:
 
 
 async def _operator(context: RunContext, name: str, *, fault_at_s: float) -> None:
-    """Ends the hold, and one of its own after it."""
+    """Force-release the lock, then acquire it and force-release it again."""
     session = LockSession(context, name)
     await context.rest(fault_at_s + session.rng.uniform(0, 0.1))
     await force_release(session, RESOURCE)
@@ -99,7 +102,7 @@ async def _acquire(session: LockSession, lease_ms: int, wait_s: float = 0.5) -> 
 
 
 def worst_case_clients(scenario: Scenario, victim: str, fault_at_s: float) -> tuple[ClientFunction, ...]:
-    """`victim` is the node that is hit then."""
+    """Return the two clients of a scenario. `victim` is the node that the fault hits."""
     if scenario == "ended by force":
         return partial(_forced_out, fault_at_s=fault_at_s), partial(_operator, fault_at_s=fault_at_s)
     holder = partial(_holder, scenario=scenario, node=int(victim[1:]) - 1, fault_at_s=fault_at_s)

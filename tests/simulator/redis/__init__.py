@@ -1,1 +1,1 @@
-"""Redis for simulated runs: a real Valkey whose clock, identity and faults belong to the simulator."""
+"""Redis for simulated runs: a real Valkey whose clock, identity and faults the simulator controls."""

@@ -1,4 +1,4 @@
-"""A connection to a Valkey whose answers are waited for, as if they took no time."""
+"""A blocking connection to Valkey. The simulation waits for each reply, so a command takes no virtual time."""
 
 import socket
 import struct
@@ -12,17 +12,17 @@ _READ_BYTES = 1 << 18
 _FIRST, _FIRST_ANSWER = b"ECHO 1\r\n", b"$1\r\n1\r\n"
 _END_WORD = b"end-of-exchange-7f3a9c"
 _END = b"ECHO %b\r\n" % _END_WORD
-"""Sent behind commands: its answer is the end of theirs. PING would not do, for it is refused when writes are."""
+"""A sentinel command whose reply marks the end of an exchange. PING would not work: it is refused when writes are."""
 _ENDED = b"$%d\r\n%b\r\n" % (len(_END_WORD), _END_WORD)
 _ENDED_SUBSCRIBED = (
     b"-ERR Can't execute 'echo': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this "
     b"context\r\n"
 )
-"""The same where channels are subscribed."""
+"""The reply to the sentinel on a connection that has subscriptions."""
 
 
 class StuckError(Exception):
-    """Valkey did not answer: a call that blocks, or a process that ended."""
+    """Valkey did not answer, because a command blocks or the process ended."""
 
 
 class Connection:
@@ -30,27 +30,27 @@ class Connection:
 
     def __init__(self, address: str) -> None:
         self.is_subscribed = False
-        """It hears channels."""
+        """Whether the connection is subscribed to a channel."""
         self._partial = b""
-        """Commands of which the last is not whole yet."""
+        """Buffered commands, of which the last is incomplete."""
         self._socket = socket.socket(socket.AF_UNIX)
-        # Unlike a timeout of Python's it costs no call of its own.
+        # Unlike Python's socket timeout, SO_RCVTIMEO costs no extra system call.
         timeout = struct.pack("ll", *divmod(int(ANSWER_S_MAX * 1e6), 1_000_000))
         self._socket.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, timeout)
         self._socket.connect(address)
 
     def complete_commands(self, data: bytes) -> bytes:
-        """What can be sent of what a client sent up to now. Nothing, while the end of its last command is missing."""
+        """Buffer `data` and return the buffer once its last command is complete. Until then, return no bytes."""
         data = self._partial + data
         is_complete = read_commands(data).is_complete
         self._partial = b"" if is_complete else data
         return data if is_complete else b""
 
     def ask(self, commands: bytes) -> bytes:
-        """The answers to whole commands. Raises StuckError.
+        """Send complete commands and return their replies. Raises StuckError.
 
-        Valkey writes last of all to the connection that it began to answer first. The ECHO in front makes this one the
-        first, so when its answers are here, so are the publications to others.
+        Valkey flushes last the connection that it began to answer first. The leading ECHO makes this connection the
+        first. Publications to other connections have therefore been sent when the replies arrive.
         """
         first, first_answer = (b"", b"") if self.is_subscribed else (_FIRST, _FIRST_ANSWER)
         self._socket.sendall(b"".join((first, commands, _END)))
@@ -71,16 +71,16 @@ class Connection:
         return answer
 
     def read_publications(self) -> bytes:
-        """Publications that have come: there are some."""
+        """Read the publications that have arrived. This blocks if there are none."""
         return self._socket.recv(_READ_BYTES)
 
     @property
     def number(self) -> int:
-        """For select.poll."""
+        """The file descriptor, for select.poll."""
         return self._socket.fileno()
 
     def close(self) -> None:
-        """Returns when Valkey has noticed: a publication counts its receivers."""
+        """Close the connection and wait until Valkey has noticed, because PUBLISH returns the number of receivers."""
         self._socket.shutdown(socket.SHUT_WR)
         while self._socket.recv(_READ_BYTES):
             pass
@@ -88,7 +88,7 @@ class Connection:
 
 
 class ParsedCommands:
-    """What a client sent."""
+    """The commands that a client sent in one piece of data."""
 
     __slots__ = ("commands", "hashes", "is_complete", "names")
 
@@ -105,7 +105,7 @@ _last_read = b"", ParsedCommands([], is_complete=False)
 
 
 def read_commands(data: bytes) -> ParsedCommands:
-    """Parses the data. Several callers ask for the same data in a row, so the last result is kept."""
+    """Parse the data. The last result is cached, because several callers parse the same data in a row."""
     global _last_read  # noqa: PLW0603 - lru_cache would hash a megabyte of scripts
     if data is not _last_read[0]:
         _last_read = data, _parse(data)
@@ -113,10 +113,12 @@ def read_commands(data: bytes) -> ParsedCommands:
 
 
 def _parse(data: bytes) -> ParsedCommands:
-    """Commands have the form of replies. A number is appended, and is read as that number only if the last command is
-    complete."""
+    """Parse commands with the reply parser, since both have the same format.
+
+    A sentinel number is appended. It parses as that number only if the last command is complete.
+    """
     if not data.startswith(b"*"):
-        # Only PING is sent as a word, and only by subscribers.
+        # The only inline command is the PING of a subscriber.
         return ParsedCommands([], data.endswith(b"PING\r\n"))
     reader = hiredis.Reader()
     reader.feed(data)
@@ -128,5 +130,5 @@ def _parse(data: bytes) -> ParsedCommands:
                 return ParsedCommands(found, is_complete=True)
             found.append(command)
     except hiredis.ProtocolError:
-        pass  # the number is in the middle of a command
+        pass  # the sentinel landed inside an incomplete command
     return ParsedCommands(found, is_complete=False)

@@ -1,7 +1,7 @@
-/* Seals one process off from all that differs between two runs. Loaded by LD_PRELOAD; see determinism.py.
+/* Makes one process deterministic. It is loaded with LD_PRELOAD; see determinism.py.
  *
- * Its clocks are two numbers in the file that SIMULATED_CLOCKS names, the wall clock and the monotonic clock in
- * microseconds. They stand still until another process writes other numbers. Its source of randomness gives zeros.
+ * The wall clock and the monotonic clock are two numbers of microseconds in the file that SIMULATED_CLOCKS names.
+ * They change only when another process writes that file. The random source returns zeros.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -20,7 +20,7 @@
 
 enum { WALL, MONOTONIC, CLOCKS };
 
-/* It serves the process that started it, and ends with that one, also when it is killed. */
+/* The process is killed when its parent ends, even if the parent is killed. */
 __attribute__((constructor)) static void end_with_parent(void) { prctl(PR_SET_PDEATHSIG, SIGKILL); }
 
 static volatile int64_t *clocks_us;
@@ -62,7 +62,7 @@ time_t time(time_t *also) {
     return now;
 }
 
-/* Valkey takes its monotonic clock from the processor where /proc/cpuinfo says that it has one. */
+/* /proc/cpuinfo is hidden, because Valkey would otherwise use the processor's counter as its monotonic clock. */
 static const char *redirected(const char *path) {
     return !strcmp(path, "/dev/urandom") ? "/dev/zero" : !strcmp(path, "/proc/cpuinfo") ? "/dev/null" : path;
 }
@@ -78,10 +78,10 @@ static FILE *open_redirected(const char *path, const char *mode) {
 FILE *fopen(const char *path, const char *mode) { return open_redirected(path, mode); }
 FILE *fopen64(const char *path, const char *mode) { return open_redirected(path, mode); }
 
-/* Seeds are made from it, too. */
+/* Valkey mixes the process id into its seeds. */
 pid_t getpid(void) { return 1; }
 
-/* A child would work beside the simulation. So BGSAVE fails, as on a machine without memory for it. */
+/* A child would run outside the simulation. So BGSAVE fails, as it does on a machine that is out of memory. */
 pid_t fork(void) {
     errno = ENOMEM;
     return -1;

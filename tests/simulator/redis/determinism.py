@@ -1,7 +1,7 @@
-"""Runs a server process with clocks that stand still until they are set, and without randomness (determinism.c).
+"""Makes a server process deterministic: determinism.c freezes its clocks and removes its randomness.
 
-libfaketime reads a file at every look at the clock, which costs more than a call to Redis. Here the clocks are two
-numbers in memory that both processes share.
+The clocks are two numbers in shared memory. libfaketime would read a file for each clock call, which costs more than a
+Redis command.
 """
 
 import hashlib
@@ -15,16 +15,16 @@ from pathlib import Path
 _SOURCE = Path(__file__).with_name("determinism.c")
 _BYTES = 16
 _START_US = 1_000_000
-"""Of the monotonic clock: some programs take zero for "never"."""
+"""The first value of the monotonic clock. Some programs treat zero as "never"."""
 
 
 def skip_reason() -> str:
-    """Why no process can be sealed on this machine; empty when it can."""
+    """Return why the simulator cannot run on this machine, or an empty string if it can."""
     return "" if shutil.which("cc") else "there is no C compiler (Debian: apt-get install gcc libc6-dev)"
 
 
 class Clocks:
-    """Of the processes that are started with `environment`."""
+    """The clocks of the processes that are started with `environment`."""
 
     def __init__(self, folder: Path) -> None:
         path = folder / "clocks"
@@ -42,12 +42,12 @@ class Clocks:
 
 
 def _library() -> Path:
-    """Built once for each version of its source."""
+    """Return the path of the preload library. It is compiled once for each version of its source."""
     source = _SOURCE.read_bytes()
     name = f"simpul-determinism-{os.getuid()}-{hashlib.sha256(source).hexdigest()[:16]}.so"
     built = Path(tempfile.gettempdir()) / name
     if not built.exists():
-        # Several processes may build at once: the file gets its name when it is whole.
+        # Several processes may build at once, so the file is renamed only when it is complete.
         new = built.with_suffix(f".{os.getpid()}")
         subprocess.run(["cc", "-O2", "-shared", "-fPIC", "-Wall", "-Werror", "-o", new, _SOURCE, "-ldl"], check=True)
         new.replace(built)

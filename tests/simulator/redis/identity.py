@@ -1,4 +1,4 @@
-"""What a simulated Redis says of itself in INFO: the ids by which nodes notice that its data may be another's."""
+"""The ids that a simulated Redis reports in INFO. Nodes use them to notice that the data may have been replaced."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ class Identity(NamedTuple):
     run_id: str = "a" * 40
     replication_id: str = "b" * 40
     earlier_replication_id: str = _NONE
-    """Of the primary that it followed before."""
+    """The replication id of the primary that this server followed before."""
 
     def restarted(self) -> Identity:
         return Identity(_next(self.run_id), _next(self.replication_id))
 
     def promoted(self, *, in_place: bool = False) -> Identity:
-        """Of a replica that followed this server; `in_place`: of this process, that followed another for a while."""
+        """Return the identity of a promoted replica. With `in_place`, the same process was a replica for a while."""
         run_id = self.run_id if in_place else _next(self.run_id)
         return Identity(run_id, _next(self.replication_id), self.replication_id)
 

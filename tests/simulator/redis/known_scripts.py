@@ -1,5 +1,8 @@
-"""The scripts that a simulated Redis knows. Its process keeps every script that it ever compiled, for to compile them
-takes longer than all calls of a run. What clients send is changed where that would show."""
+"""The script cache of a simulated Redis.
+
+The real process keeps every script it has compiled, because compiling takes longer than all calls of a run. Commands
+are rewritten so that clients still see an empty cache after a restart.
+"""
 
 from collections.abc import Callable, Iterable, Sequence
 from hashlib import sha1
@@ -10,10 +13,10 @@ import hiredis
 from tests.simulator.redis.connection import read_commands
 
 _NO_SCRIPT = b"0" * 40
-"""Valkey answers NOSCRIPT."""
+"""A hash that no script has, so Valkey answers NOSCRIPT."""
 
 Compiled = Callable[[Sequence[bytes]], Sequence[int]]
-"""Which of these hashes are those of scripts that the process has: 1 or 0 for each."""
+"""A function that returns 1 for each hash that the real process has compiled, and 0 for the others."""
 
 
 def hash_of(source: bytes) -> bytes:
@@ -23,18 +26,18 @@ def hash_of(source: bytes) -> bytes:
 class KnownScripts:
     def __init__(self, compiled: Compiled) -> None:
         self.sources: dict[bytes, bytes] = {}
-        """By their hashes."""
+        """The sources of the known scripts, by hash."""
         self._compiled = compiled
 
     def forget(self) -> None:
-        """As a server that restarts."""
+        """Empty the cache, as a restart does."""
         self.sources = {}
 
     def learn(self, sources: Iterable[bytes]) -> None:
         self.sources |= {hash_of(source): source for source in sources}
 
     def translate(self, data: bytes) -> bytes:
-        """Whole commands, to which the process gives the answers of a server that knows these scripts only."""
+        """Rewrite complete commands so that Valkey answers as if it had only the known scripts."""
         sent = read_commands(data)
         if sent.names.isdisjoint((b"EVAL", b"SCRIPT")) and all(map(self.sources.__contains__, sent.hashes)):
             return data

@@ -1,9 +1,9 @@
-"""A real Valkey that answers in no time of the simulator and whose clock the simulator sets.
+"""A real Valkey that answers in zero virtual time and whose clock the simulator sets.
 
-`exchange` hands bytes to Valkey and blocks until all of them are answered, so the same calls give the same bytes in
-each run. What would differ between two runs is taken out. The server has no timers, for its monotonic clock stands
-still. It deletes what has expired only when somebody looks at it. It hashes with a fixed seed, for its source of
-randomness gives zeros. INFO names ids that are given.
+`exchange` sends bytes to Valkey and blocks until all of them are answered. The same calls return the same bytes in
+every run, because each source of nondeterminism is removed. The monotonic clock is frozen, so no timers fire. Keys
+expire only when they are accessed. The random source returns zeros, so the hash seed is fixed. INFO reports ids that
+the simulator chooses.
 """
 
 import re
@@ -26,10 +26,10 @@ from tests.simulator.redis.known_scripts import KnownScripts
 from tests.support import DEFAULT_FLAVOUR, require, wait_until
 
 Chunks = list[tuple[Hashable, bytes]]
-"""What connections received, each by its id."""
+"""The bytes that connections received, each with its connection's id."""
 
 _ONE_TURN_BYTES = 8 * 1024
-"""So much of a connection Valkey reads and answers in one turn of its loop, however the socket cuts it."""
+"""Valkey reads and answers this much in one turn of its loop, however the socket splits the data."""
 
 _OPTIONS = {
     "port": "0",
@@ -39,7 +39,7 @@ _OPTIONS = {
     "hz": "1",
     "dynamic-hz": "no",
     "slowlog-log-slower-than": "-1",
-    # This thread would wait for the clock in vain, and so never pause.
+    # This thread would spin, because the clock that it waits for never advances.
     "jemalloc-bg-thread": "no",
 }
 _INFO_REPLY = re.compile(rb"\$(\d+)\r\n(?=# \w+\r\n)")
@@ -47,7 +47,7 @@ _INFO_FIELDS = (
     b"valkey_version|redis_version|redis_mode|role|loading|maxmemory|db[0-9]+"
     b"|run_id|master_replid|master_replid2|used_memory"
 )
-"""The fields of INFO that are the same in each run, and those that get other values here."""
+"""The INFO fields that are kept: those that are the same in every run, and those that are overwritten here."""
 _INFO_LINE = re.compile(rb"\n((?:#|(%b):)[^\r]*|(?=\r))" % _INFO_FIELDS)
 
 Refusal = Literal["READONLY", "NOREPLICAS", "OOM", "MISCONF", "NOPERM"]
@@ -59,7 +59,7 @@ _CAUSE_REFUSAL: dict[Refusal, tuple[str, ...]] = {
     "NOPERM": ("ACL SETUSER default -publish",),
 }
 _FAILS = ("BGSAVE",)
-"""For the process cannot fork. Then Valkey takes no writes while `save` asks for snapshots."""
+"""Commands that are expected to fail. BGSAVE cannot fork, which makes Valkey refuse writes while `save` is set."""
 _UNDO_REFUSAL: dict[Refusal, str] = {
     "READONLY": "REPLICAOF NO ONE",
     "NOREPLICAS": "CONFIG SET min-replicas-to-write 0",
@@ -70,7 +70,7 @@ _UNDO_REFUSAL: dict[Refusal, str] = {
 
 
 class DeterministicValkey:
-    """One process, for any number of simulated runs with a `reset` between them."""
+    """One Valkey process. It serves any number of runs, with a `reset` between them."""
 
     def __init__(self) -> None:
         memory = Path("/dev/shm")
@@ -80,13 +80,13 @@ class DeterministicValkey:
         self._connections: dict[Hashable, Connection] = {}
         self._subscribed: dict[Hashable, Connection] = {}
         self._subscriber_poll = select.poll()
-        """Tells in one call which of them have heard something."""
+        """Finds the subscribers that have data with one system call."""
         self._process: subprocess.Popen[bytes] | None = None
         self._refusal: Refusal | None = None
         self.identity = Identity()
         self.scripts = KnownScripts(self._compiled)
         self.spare: DeterministicValkey | None = None
-        """Another process, for faults in which there are two servers."""
+        """A second process, for faults that need two servers."""
 
     def start(self) -> None:
         options = {**_OPTIONS, "dir": str(self.folder), "unixsocket": self._address}
@@ -97,7 +97,7 @@ class DeterministicValkey:
             )
         wait_until(lambda: self._is_listening, f"Valkey, see {self.folder}/valkey.log")
         self._control = Connection(self._address)
-        # Its timers run once, and never again.
+        # Advancing the clock lets Valkey's timers fire once. They never fire again.
         self._clocks.advance_monotonic_us(1_000_000)
         self.command("DEBUG SET-ACTIVE-EXPIRE 0")
 
@@ -127,15 +127,17 @@ class DeterministicValkey:
         self._connections[id] = Connection(self._address)
 
     def close_connection(self, id: Hashable) -> None:
-        """What was sent on it before has been done."""
+        """Close a connection. All of its commands have been executed by then."""
         connection = self._connections.pop(id)
         connection.is_subscribed = False
         self._update_subscriber(id, connection)
         connection.close()
 
     def exchange(self, id: Hashable, data: bytes) -> Chunks:
-        """What `data` makes Valkey send: to this connection, then to those that subscribed, in the order in which they
-        did. Raises StuckError."""
+        """Send `data` on a connection and return everything that Valkey sends in response. Raises StuckError.
+
+        The connection's own reply comes first. Publications follow in the order in which the subscribers subscribed.
+        """
         connection = self._connections[id]
         commands = connection.complete_commands(data)
         if not commands:
@@ -143,7 +145,7 @@ class DeterministicValkey:
         translated = self.scripts.translate(commands)
         answer = connection.ask(translated)
         if len(translated) > _ONE_TURN_BYTES or len(answer) > _ONE_TURN_BYTES:
-            self._control.ask(b"")  # another turn, after which publications have been sent, too
+            self._control.ask(b"")  # one more turn of Valkey's loop flushes the publications
         if b"INFO" in read_commands(commands).names:
             answer = self._deterministic_info(answer)
         received: Chunks = [(id, answer)] if answer else []
@@ -157,11 +159,11 @@ class DeterministicValkey:
 
     @property
     def subscribers(self) -> list[Any]:
-        """The ids of the connections that hear channels."""
+        """The ids of the connections that have subscriptions."""
         return [*self._subscribed]
 
     def _update_subscriber(self, id: Hashable, connection: Connection) -> None:
-        """Or no longer."""
+        """Start or stop polling a connection, depending on whether it has subscriptions."""
         if connection.is_subscribed:
             self._subscribed[id] = connection
             self._subscriber_poll.register(connection.number, select.POLLIN)
@@ -169,7 +171,7 @@ class DeterministicValkey:
             self._subscriber_poll.unregister(connection.number)
 
     def _deterministic_info(self, answer: bytes) -> bytes:
-        """With only those lines of INFO that are the same in each run."""
+        """Remove the lines that differ between runs from each INFO reply in `answer`."""
         parts, at = [], 0
         while found := _INFO_REPLY.search(answer, at):
             end = found.end() + int(found[1])
@@ -181,7 +183,7 @@ class DeterministicValkey:
     def _filter_info(self, info: bytes) -> bytes:
         ids = {b"run_id": self.identity.run_id, b"master_replid": self.identity.replication_id}
         ids[b"master_replid2"] = self.identity.earlier_replication_id
-        ids[b"used_memory"] = "1"  # so much as _CAUSE_REFUSAL allows
+        ids[b"used_memory"] = "1"  # within the maxmemory of the OOM refusal
         lines = (
             b"%b:%b\r\n" % (name, ids[name].encode()) if name in ids else line + b"\r\n"
             for line, name in _INFO_LINE.findall(b"\n" + info)
@@ -189,8 +191,7 @@ class DeterministicValkey:
         return b"".join(lines)
 
     def reset(self, scripts: Iterable[bytes] = ()) -> None:
-        """As it was after `start`, but with these scripts: no data, no connections. Also after what processes did that
-        were forked off from this one."""
+        """Remove all data and connections, including those of forked processes, and load only `scripts`."""
         for line in _UNDO_REFUSAL.values():
             self.command(line)
         self._refusal = None
@@ -203,7 +204,7 @@ class DeterministicValkey:
         self.identity = Identity()
 
     def _compile(self, scripts: Iterable[bytes]) -> None:
-        """And know no others."""
+        """Make `scripts` the only known scripts, and compile those that the process lacks."""
         self.scripts.forget()
         self.scripts.learn(scripts)
         known = self.scripts.sources
@@ -217,13 +218,15 @@ class DeterministicValkey:
     # -- faults
 
     def copy(self) -> bytes:
-        """Of its data, as it is now: for a fault that brings it back, here or in another process."""
+        """Return an RDB snapshot of the data. A fault can restore it here or in another process."""
         self.command("SAVE")
         return self._file.read_bytes()
 
     def restart(self, data: bytes | None = None) -> list[Hashable]:
-        """The ids of the connections that this ended. `data` is what the new process finds on its disk: nothing, or an
-        earlier copy if the end of its log was lost; None if all was kept."""
+        """Simulate a restart and return the ids of the connections that it closed.
+
+        `data` is the snapshot that the new process finds on its disk. Empty bytes mean no data, and None means no loss.
+        """
         cut = list(self._connections)
         for id in cut:
             self.close_connection(id)
@@ -234,15 +237,14 @@ class DeterministicValkey:
         return cut
 
     def fail_over(self, data: bytes) -> list[Hashable]:
-        """To a replica that had replicated so much. As `restart`, but the new primary says whom it followed."""
+        """Simulate a failover to a replica that has `data`. Unlike after `restart`, INFO names the old primary."""
         followed = self.identity
         cut = self.restart(data)
         self.identity = followed.promoted()
         return cut
 
     def go_back(self, data: bytes) -> None:
-        """Have this data and no other, in a running server, as after the return to a snapshot of its machine. It takes
-        writes then."""
+        """Replace the data of the running server, as restoring a machine snapshot would. Writes are accepted again."""
         self.accept_writes()
         if not data:
             self.command("FLUSHALL SYNC")
@@ -251,7 +253,7 @@ class DeterministicValkey:
         self.command("DEBUG RELOAD NOSAVE")
 
     def refuse_writes(self, refusal: Refusal) -> None:
-        """Until `accept_writes`. READONLY: it follows another server meanwhile. NOPERM: no publications."""
+        """Refuse writes until `accept_writes`. READONLY makes the server a replica. NOPERM refuses only PUBLISH."""
         self.accept_writes()
         self._refusal = refusal
         for line in _CAUSE_REFUSAL[refusal]:
@@ -266,11 +268,11 @@ class DeterministicValkey:
         self._refusal = None
 
     def names(self) -> list[bytes]:
-        """In the order of their names, for the one who chooses what is evicted."""
+        """Return all keys. They are sorted, so that a random choice among them is repeatable."""
         return sorted(self.command("KEYS *"))
 
     def members(self, key: bytes) -> list[bytes]:
-        """Of a sorted set, or the values of a hash."""
+        """Return the members of a sorted set, or the values of a hash."""
         return list(
             self.command("ZRANGE", key, b"0", b"-1")
             if self.command("TYPE", key) == b"zset"
@@ -281,7 +283,7 @@ class DeterministicValkey:
         return bool(self.command("PTTL", key) != -1)
 
     def evict(self, keys: list[bytes]) -> None:
-        """Nothing while it refuses writes."""
+        """Delete the keys, unless the server is refusing writes."""
         if self._refusal is not None:
             return
         for key in keys:
@@ -292,7 +294,7 @@ class DeterministicValkey:
         return self.folder / "dump.rdb"
 
     def command(self, line: str, *more: bytes) -> Any:
-        """The reply to a command of ours, at once. Raises hiredis.ReplyError."""
+        """Run a command on the control connection and return its reply. Raises hiredis.ReplyError."""
         reader = hiredis.Reader()
         words: Any = (*shlex.split(line), *more)
         reader.feed(self._control.ask(hiredis.pack_command(words)))

@@ -1,4 +1,4 @@
-"""The Redis of simulated runs: its clock, and that equal calls get equal answers."""
+"""Tests of the deterministic Valkey: its clock, its faults, and that equal calls get equal replies."""
 
 import shutil
 from collections.abc import Iterator
@@ -126,7 +126,7 @@ def test_a_call_that_blocks_is_found_out(valkey: DeterministicValkey, monkeypatc
 
 
 def _run(valkey: DeterministicValkey) -> list[Chunks]:
-    """Calls whose answers depend on hashes, on chance or on what has been deleted in the background."""
+    """Make calls whose replies would depend on hash seeds, randomness or background expiry."""
     valkey.open_connection("x")
     received = []
     for number in range(600):
