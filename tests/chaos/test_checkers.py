@@ -11,12 +11,12 @@ from tests.chaos.checkers.entries import is_a_fenced_reentrant_mutex, is_a_reent
 from tests.chaos.checkers.generations import COUNTER, generations_are_not_wasted
 from tests.chaos.checkers.holds import (
     no_answer_shortens_a_lease,
+    no_renewal_after_force_release,
     no_two_holders,
-    what_was_ended_by_force_is_not_renewed,
 )
 from tests.chaos.checkers.models import is_a_fenced_mutex, is_an_owner_aware_mutex
 from tests.chaos.checkers.permits import is_a_semaphore
-from tests.chaos.checkers.register import no_guarded_update_is_lost, no_update_is_lost_to_a_holder, stale_writers_fail
+from tests.chaos.checkers.register import no_guarded_update_is_lost, no_plain_update_is_lost, stale_writers_fail
 from tests.chaos.checkers.tokens import tokens_rise
 from tests.chaos.histories import (
     acquire,
@@ -86,11 +86,11 @@ BAD: dict[str, tuple[Checker, list[Event]]] = {
         [acquire("a", (0, 5), 1), renew("a", (6, 7), 1, ttl_ms=300)],
     ),
     "a repeated acquire after a forced release": (
-        what_was_ended_by_force_is_not_renewed,
+        no_renewal_after_force_release,
         [force_release("a", (6, 9), 1), acquire("a", (10, 15), 1, asked_ms=0)],
     ),
     "a renewal after a forced release": (
-        what_was_ended_by_force_is_not_renewed,
+        no_renewal_after_force_release,
         [acquire("a", (0, 5), 1), force_release("a", (6, 9), 1), renew("a", (10, 15), 1)],
     ),
     "a generation a second": (
@@ -155,7 +155,7 @@ BAD: dict[str, tuple[Checker, list[Event]]] = {
         [write(1, "a", 1, 0, 1), write(2, "b", 2, 0, 2)],
     ),
     "a plain write over an unread one": (
-        no_update_is_lost_to_a_holder,
+        no_plain_update_is_lost,
         [plain(1, "a", 2, 0, 1), plain(2, "b", 1, 0, 2)],
     ),
     "a lower token accepted": (stale_writers_fail, [write(1, "b", 2, 0, 1), write(2, "a", 1, 1, 2)]),

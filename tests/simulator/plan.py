@@ -104,7 +104,7 @@ class ScheduledFault(NamedTuple):
     """The node to hit, or empty for any node. The node of an injection point takes precedence."""
 
     def __str__(self) -> str:
-        return f"{self.number}: {self.fault.name} at {self.at_s:.2f} s" + ", aimed" * (self.trigger is not None)
+        return f"{self.number}: {self.fault.name} at {self.at_s:.2f} s" + ", triggered" * (self.trigger is not None)
 
 
 class Conditions(NamedTuple):

@@ -73,7 +73,7 @@ def test_a_status_that_says_fine_three_times_while_requests_are_refused_is_found
     assert not status_matches_refusals([look(1), look(2), look(5_000)])
 
 
-def test_what_was_forgotten_while_every_node_restarted_may_go_unnoticed() -> None:
+def test_a_rollback_may_go_unnoticed_if_every_node_restarted() -> None:
     grants = [_event("acquire", "r", at, at + 1, token=7, ttl_ms=10, mode="exclusive") for at in (0, 4_000)]
     reset = Event("", NEMESIS, "redis_goes_back_in_time", 100, 3_000, "ok", values={"loses": True, "generations": 1})
     restarts = [_event("restart", f"n{number}", 500, 500) for number in (1, 2, 3)]

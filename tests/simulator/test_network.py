@@ -75,7 +75,7 @@ def pair() -> Iterator[Pair]:
 
 
 @pytest.mark.parametrize("seed", range(20))
-def test_what_a_cut_way_held_arrives_before_what_was_sent_later(pair: Pair, seed: int) -> None:
+def test_data_held_by_a_cut_arrives_before_later_data(pair: Pair, seed: int) -> None:
     pair.world.reseed(str(seed))
 
     async def send() -> None:
@@ -130,7 +130,7 @@ def test_nobody_answers_where_nobody_listens(pair: Pair) -> None:
         pair.run(asyncio.open_connection(pair.server.host, PORT))
 
 
-def test_a_broken_connection_loses_what_was_on_its_way_and_both_sides_hear_of_it(pair: Pair) -> None:
+def test_a_reset_loses_data_in_flight_and_reaches_both_ends(pair: Pair) -> None:
 
     async def send() -> None:
         reader, writer = await pair.connect()
@@ -147,10 +147,10 @@ def test_a_broken_connection_loses_what_was_on_its_way_and_both_sides_hear_of_it
     assert pair.ended_by is ConnectionResetError
 
 
-def test_a_fault_that_awaits_a_moment_strikes_before_the_message_arrives(pair: Pair) -> None:
+def test_a_triggered_fault_fires_before_the_message_arrives(pair: Pair) -> None:
     triggered: list[InjectionPoint | None] = []
 
-    async def scheduled() -> None:
+    async def inject() -> None:
         trigger = Trigger("a fault", 0.0, pair.world.rng("fault"))
         triggered.append(await pair.network.injection_points.next(pair.client.loop, trigger))
         pair.network.break_connections("client", "server")
@@ -159,7 +159,7 @@ def test_a_fault_that_awaits_a_moment_strikes_before_the_message_arrives(pair: P
         _, writer = await pair.connect()
         writer.write(b"a")
         await asyncio.sleep(0.1)
-        fault = asyncio.create_task(scheduled())
+        fault = asyncio.create_task(inject())
         for _ in range(10):
             await asyncio.sleep(0.01)
             writer.write(b"b")

@@ -18,6 +18,6 @@ def _fails(cluster: TimedCluster, name: str) -> None:
     assert cluster.nodes[0].url == name
 
 
-def test_a_failure_is_told_with_its_place() -> None:
+def test_a_failure_is_reported_with_its_traceback() -> None:
     with pytest.raises(pytest.fail.Exception, match=r"in _fails\n.*\nAssertionError: assert 'http://10"):
         _fails("another name")

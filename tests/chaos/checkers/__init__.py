@@ -11,27 +11,27 @@ from tests.chaos.checkers.entries import is_a_fenced_reentrant_mutex, is_a_reent
 from tests.chaos.checkers.generations import generations_are_not_wasted
 from tests.chaos.checkers.holds import (
     no_answer_shortens_a_lease,
+    no_renewal_after_force_release,
     no_two_holders,
-    what_was_ended_by_force_is_not_renewed,
 )
 from tests.chaos.checkers.models import is_a_fenced_mutex, is_an_owner_aware_mutex
 from tests.chaos.checkers.payloads import every_payload_is_somewhere, no_payload_is_in_two_places
 from tests.chaos.checkers.permits import is_a_semaphore
 from tests.chaos.checkers.queue import (
     duplicates_have_a_reason,
-    every_attempt_was_heard_of,
+    every_attempt_was_observed,
     no_acknowledged_message_is_lost,
-    nothing_comes_before_its_time,
-    nothing_unexpected_comes,
+    no_early_delivery,
+    no_unexpected_delivery,
     only_a_current_receipt_acts,
     refusals_have_a_reason,
 )
 from tests.chaos.checkers.queue_order import (
     messages_of_a_key_come_in_order,
-    nobody_is_sent_away_from_a_message,
-    the_next_message_comes_first,
+    no_empty_consume_while_ready,
+    no_message_is_overtaken,
 )
-from tests.chaos.checkers.register import no_guarded_update_is_lost, no_update_is_lost_to_a_holder, stale_writers_fail
+from tests.chaos.checkers.register import no_guarded_update_is_lost, no_plain_update_is_lost, stale_writers_fail
 from tests.chaos.checkers.ticks import every_tick_comes
 from tests.chaos.checkers.tokens import tokens_rise
 from tests.chaos.history import NEMESIS, History, Violation, select
@@ -41,11 +41,11 @@ Checker = Callable[[History], list[Violation]]
 LOCKS: tuple[Checker, ...] = (
     no_two_holders,
     no_answer_shortens_a_lease,
-    what_was_ended_by_force_is_not_renewed,
+    no_renewal_after_force_release,
     tokens_rise,
     no_guarded_update_is_lost,
     stale_writers_fail,
-    no_update_is_lost_to_a_holder,
+    no_plain_update_is_lost,
     is_an_owner_aware_mutex,
     is_a_fenced_mutex,
     is_a_reentrant_mutex,
@@ -55,15 +55,15 @@ LOCKS: tuple[Checker, ...] = (
 )
 QUEUES: tuple[Checker, ...] = (
     no_acknowledged_message_is_lost,
-    nothing_unexpected_comes,
+    no_unexpected_delivery,
     duplicates_have_a_reason,
-    every_attempt_was_heard_of,
+    every_attempt_was_observed,
     only_a_current_receipt_acts,
     refusals_have_a_reason,
-    nothing_comes_before_its_time,
+    no_early_delivery,
     messages_of_a_key_come_in_order,
-    the_next_message_comes_first,
-    nobody_is_sent_away_from_a_message,
+    no_message_is_overtaken,
+    no_empty_consume_while_ready,
     each_message_has_one_effect,
     every_tick_comes,
     every_payload_is_somewhere,
@@ -78,7 +78,7 @@ NEEDS_STEADY_CLOCK: dict[str, tuple[Checker, ...]] = {
     "forwards": (
         no_two_holders,
         no_answer_shortens_a_lease,
-        no_update_is_lost_to_a_holder,
+        no_plain_update_is_lost,
         is_an_owner_aware_mutex,
         is_a_fenced_mutex,
         is_a_reentrant_mutex,
@@ -86,7 +86,7 @@ NEEDS_STEADY_CLOCK: dict[str, tuple[Checker, ...]] = {
         is_a_semaphore,
         duplicates_have_a_reason,
         refusals_have_a_reason,
-        nothing_comes_before_its_time,
+        no_early_delivery,
     ),
 }
 """The checkers that are skipped when Redis's clock is stepped. See docs/explanation/safety.md#clocks."""

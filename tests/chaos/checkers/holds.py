@@ -146,7 +146,7 @@ def _sent_ms(event: Event) -> float:
     return event.invoked_ms if event.operation == "acquire" else event.asked_ms
 
 
-def what_was_ended_by_force_is_not_renewed(history: History) -> list[Violation]:
+def no_renewal_after_force_release(history: History) -> list[Violation]:
     """Check that no renewal or repeated acquire succeeds after a forced release, even if Redis lost data since."""
     found = []
     for resource, events in by_target(select(history, *OPERATIONS)).items():

@@ -30,7 +30,7 @@ def no_acknowledged_message_is_lost(history: History) -> list[Violation]:
     return found
 
 
-def nothing_unexpected_comes(history: History) -> list[Violation]:
+def no_unexpected_delivery(history: History) -> list[Violation]:
     """Check that each delivery matches a publish, does not follow an ack, and has a unique receipt."""
     return [
         found
@@ -113,7 +113,7 @@ def _check_dead_letters(topic: Topic, one: Message) -> list[Violation]:
     return found
 
 
-def every_attempt_was_heard_of(history: History) -> list[Violation]:
+def every_attempt_was_observed(history: History) -> list[Violation]:
     """Check that a delivery to a disconnected consumer does not count as an attempt."""
     found = []
     for topic in topics(history):
@@ -178,7 +178,7 @@ def refusals_have_a_reason(history: History) -> list[Violation]:
     return found
 
 
-def nothing_comes_before_its_time(history: History) -> list[Violation]:
+def no_early_delivery(history: History) -> list[Violation]:
     """Check that no message is delivered before the delay of its publish or nack has passed."""
     found = []
     for topic in topics(history):

@@ -56,7 +56,7 @@ def _may_have_left(topic: Topic, one: Message, until_ms: float) -> bool:
     return any(event.invoked_ms <= until_ms for event in tried) or topic.may_have_died(one, until_ms)
 
 
-def the_next_message_comes_first(history: History) -> list[Violation]:
+def no_message_is_overtaken(history: History) -> list[Violation]:
     """Check that no ready message is overtaken by a lower priority, or by a later message of the same priority."""
     found = []
     for topic in topics(history):
@@ -82,7 +82,7 @@ def the_next_message_comes_first(history: History) -> list[Violation]:
     return found
 
 
-def nobody_is_sent_away_from_a_message(history: History) -> list[Violation]:
+def no_empty_consume_while_ready(history: History) -> list[Violation]:
     """Check that no consume returns nothing while a message is ready.
 
     Topics with waiting consumers are skipped, because a message may be reserved for one of them.

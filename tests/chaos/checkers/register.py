@@ -16,7 +16,7 @@ def no_guarded_update_is_lost(history: History) -> list[Violation]:
     return _lost("guarded update lost", history, GUARDED)
 
 
-def no_update_is_lost_to_a_holder(history: History) -> list[Violation]:
+def no_plain_update_is_lost(history: History) -> list[Violation]:
     """Check that each write of a plain register is based on the previous write. Only the lock protects it."""
     return _lost("plain update lost", history, PLAIN)
 

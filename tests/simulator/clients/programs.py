@@ -159,8 +159,7 @@ async def _maybe_cancel(program: Program, work: Coroutine[Any, Any, None]) -> No
 async def _works_through_a_topic(context: RunContext, name: str) -> None:
     """Publish jobs and handle them with workers that are sometimes slow and sometimes fail.
 
-    A worker acknowledges a job and publishes its result in one atomic group.
-    """
+    A worker acknowledges a job and publishes its result in one atomic group."""
     program = Program(context, name)
     sp, rng, recorder = program.sp, program.rng, context.recorder
     topic, results = sp.topic(f"{{{name}}}{JOBS}"), sp.topic(f"{{{name}}}results")
