@@ -189,6 +189,16 @@ def _hidden() -> None:
     replace(consume, "_undeliver", undeliver)
 
 
+# -- caches
+
+
+@_known_bug("a repeated increment is counted again")
+def _counts_again() -> None:
+    replace_in_lua(
+        {"cache/increment": lambda source: source.replace(" or find_outcome(", " or false and find_outcome(")}
+    )
+
+
 # -- Redis
 
 

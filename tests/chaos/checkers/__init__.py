@@ -6,6 +6,7 @@ No checker flags a history that a correct service can produce. tests/chaos/test_
 from collections.abc import Callable
 
 from tests.chaos.checkers.cache import no_refused_value_is_read, no_stale_read, no_stale_strong_read
+from tests.chaos.checkers.counters import each_increment_counts_once, one_writer_replaces_a_version
 from tests.chaos.checkers.effects import each_message_has_one_effect
 from tests.chaos.checkers.entries import is_a_fenced_reentrant_mutex, is_a_reentrant_mutex
 from tests.chaos.checkers.generations import generations_are_not_wasted
@@ -69,7 +70,13 @@ QUEUES: tuple[Checker, ...] = (
     every_payload_is_somewhere,
     no_payload_is_in_two_places,
 )
-CACHES: tuple[Checker, ...] = (no_stale_read, no_stale_strong_read, no_refused_value_is_read)
+CACHES: tuple[Checker, ...] = (
+    no_stale_read,
+    no_stale_strong_read,
+    no_refused_value_is_read,
+    each_increment_counts_once,
+    one_writer_replaces_a_version,
+)
 CHECKERS = LOCKS + QUEUES + CACHES
 
 

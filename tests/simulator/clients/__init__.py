@@ -4,6 +4,7 @@ A workload is a group of clients that contend with each other. Each run has ALWA
 """
 
 from tests.chaos import lock_clients, queue_clients
+from tests.chaos.counter_clients import COUNTER_CLIENTS
 from tests.chaos.dead_letter_clients import DEAD_LETTER_CLIENTS
 from tests.chaos.workload import CACHE_CLIENTS, ClientFunction
 from tests.simulator.clients import programs
@@ -23,4 +24,5 @@ WORKLOADS: tuple[tuple[ClientFunction, ...], ...] = (
     DEAD_LETTER_CLIENTS,
     programs.WORKING,
     (*CACHE_CLIENTS, *programs.CACHING),
+    COUNTER_CLIENTS,
 )
