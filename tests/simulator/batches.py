@@ -21,7 +21,7 @@ from rich.progress import track
 from tests.simulator.plan import Spec
 from tests.simulator.redis import determinism
 from tests.simulator.run import RunResult
-from tests.simulator.sweep import SEEDS_PER_CHECKPOINT, run_specs
+from tests.simulator.sweep import SEEDS_PER_CHECKPOINT, in_seed_order, run_specs
 from tests.support import ROOT
 
 TABLE = Path(__file__).with_name("batches.csv")
@@ -69,16 +69,6 @@ def next_batch(revision: str, earlier: Sequence[Batch]) -> Batch:
     return Batch(revision, _PYTHON, first, first - 1, 0, 0, 0, 0)
 
 
-def grow(batch: Batch, results: Iterable[RunResult]) -> Iterator[Batch]:
-    """Yield the batch each time it grows by one run. A batch has no gaps, so early results are buffered."""
-    out_of_order: dict[int, RunResult] = {}
-    for result in results:
-        out_of_order[result.spec.seed] = result
-        while batch.last_seed + 1 in out_of_order:
-            batch = batch.with_result(out_of_order.pop(batch.last_seed + 1))
-            yield batch
-
-
 def _print_failures(results: Iterable[RunResult]) -> Iterator[RunResult]:
     for result in results:
         if result.failure:
@@ -110,12 +100,12 @@ def main(arguments: Sequence[str]) -> int:
         print(skip_reason)
         return 2
     earlier = read()
-    empty = next_batch(_revision(), earlier)
+    batch = next_batch(_revision(), earlier)
     count = ceil(options.seeds / SEEDS_PER_CHECKPOINT) * SEEDS_PER_CHECKPOINT
-    specs = [Spec(empty.first_seed + number) for number in range(count)]
-    for batch in track(
-        grow(empty, _print_failures(run_specs(specs, options.jobs))), "runs", len(specs), refresh_per_second=1
-    ):
+    specs = [Spec(batch.first_seed + number) for number in range(count)]
+    results = in_seed_order(_print_failures(run_specs(specs, options.jobs)), batch.first_seed)
+    for result in track(results, "runs", count, refresh_per_second=1):
+        batch = batch.with_result(result)
         if batch.runs % SEEDS_PER_CHECKPOINT == 0:  # an interrupted command loses only its last runs
             write([*earlier, batch])
     batches = read()

@@ -25,7 +25,7 @@ from service.store import scripts
 from tests.simulator.forks import in_fork
 from tests.simulator.patches import before, constants, function, never, replace, replace_in_lua
 from tests.simulator.plan import Spec
-from tests.simulator.sweep import run_specs
+from tests.simulator.sweep import in_seed_order, run_specs
 
 SEEDS_MAX = 1_000
 
@@ -229,7 +229,7 @@ def search(inject: Callable[[], object], specs: Sequence[Spec], jobs: int) -> De
     """Inject a bug and return the first failing run. The patch is permanent, so call this inside `forks.in_fork`."""
     inject()
     with closing(run_specs(specs, jobs)) as runs:
-        for count, result in enumerate(runs, 1):
+        for count, result in enumerate(in_seed_order(runs, specs[0].seed), 1):
             if result.failure:
                 lines = str((*result.violations, *result.defects)[0]).strip().splitlines()
                 return Detection(count, result.spec.seed, lines[0] if result.violations else lines[-1])

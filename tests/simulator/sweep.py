@@ -9,6 +9,7 @@ from collections.abc import Callable, Collection, Generator, Iterable, Iterator,
 from itertools import groupby
 from math import ceil
 from multiprocessing import get_context
+from multiprocessing.process import BaseProcess
 from multiprocessing.queues import SimpleQueue
 from multiprocessing.sharedctypes import Synchronized
 from typing import Generic, NamedTuple, TypeVar
@@ -27,6 +28,7 @@ SEEDS_PER_CHECKPOINT = 100
 BLOCKS_PER_WORKER = 4
 """The least number of blocks for each worker, given enough seeds. Small blocks let the workers finish together."""
 BLOCK_SIZE_MIN = 5
+LOOK_AT_WORKERS_S = 1.0
 CPU_S_MAX = 20
 """The CPU time after which a run counts as hung. Wall time would be unreliable on a busy machine."""
 
@@ -96,7 +98,7 @@ def results(
         worker.start()
     try:
         for _ in tasks:
-            result = finished.get()
+            result = _next_result(finished, workers)
             if isinstance(result, ForkFailed):
                 raise result
             yield result
@@ -104,6 +106,26 @@ def results(
         for worker in workers:
             worker.terminate()
             worker.join()
+
+
+def _next_result(finished: ResultQueue[Result], workers: Sequence[BaseProcess]) -> Result | ForkFailed:
+    """Wait for a result. Returns a failure if a worker was killed, because its results would never come."""
+    reader = finished._reader  # type: ignore[attr-defined]
+    while not reader.poll(LOOK_AT_WORKERS_S):
+        if codes := [worker.exitcode for worker in workers if worker.exitcode]:
+            return ForkFailed(f"a worker ended with status {codes[0]}")
+    return finished.get()
+
+
+def in_seed_order(finished: Iterable[RunResult], first_seed: int) -> Iterator[RunResult]:
+    """Yield the results of consecutive seeds in order, each as soon as all earlier ones are there."""
+    early: dict[int, RunResult] = {}
+    next_seed = first_seed
+    for result in finished:
+        early[result.spec.seed] = result
+        while next_seed in early:
+            yield early.pop(next_seed)
+            next_seed += 1
 
 
 def _chunks(tasks: list[Task], size: int) -> Iterator[list[Task]]:

@@ -1,11 +1,13 @@
 """Tests that the table of all simulated runs is consistent."""
 
+from functools import reduce
 from itertools import pairwise
 from pathlib import Path
 
-from tests.simulator.batches import Batch, grow, next_batch, read, write
+from tests.simulator.batches import Batch, next_batch, read, write
 from tests.simulator.plan import Spec
 from tests.simulator.run import RunResult
+from tests.simulator.sweep import in_seed_order
 
 
 def test_each_seed_stands_in_the_table_once() -> None:
@@ -19,7 +21,7 @@ def test_a_batch_begins_where_the_last_one_ended_and_adds_up(tmp_path: Path) -> 
     passing = RunResult(Spec(100), ("node_hangs", "node_crashes"), 250, [], [], "", {}, (), ())
     failing = passing._replace(spec=Spec(101), defects=["a task ended"])
     after_a_gap = passing._replace(spec=Spec(103))
-    *_, added = grow(next_batch("def", [before]), [failing, after_a_gap, passing])
+    added = reduce(Batch.with_result, in_seed_order([failing, after_a_gap, passing], 100), next_batch("def", [before]))
     assert added == Batch("def", added.python, 100, 101, runs=2, faults=4, requests=500, failures=1)
     table = tmp_path / "table.csv"
     write([before, added], table)
