@@ -9,6 +9,7 @@ from typing import Any
 from tests.chaos.checkers import violations
 from tests.chaos.history import NEMESIS, Event, Violation, by_target, conflict, losses, select
 from tests.simulator.cluster import NODES
+from tests.simulator.faults import UNNOTICED_S
 from tests.simulator.member_changes import REMOVING_FAULTS
 from tests.simulator.recovery import RECOVERY_S_MAX
 
@@ -17,7 +18,6 @@ RESTART = "restart"
 NEAR_STALE_MS = 1_000
 PROBES_MS = 1_000
 """Three status probes count as consecutive only if they fit into this time."""
-UNNOTICED_MS = 1_000
 LONGEST_DELEGATION_S = 10
 """The delegation that nodes start with, before a run shortens it. The cluster assumes this value for a removed node."""
 SLACK = 1.05
@@ -25,15 +25,17 @@ SLACK = 1.05
 
 
 def check_history(history: Sequence[Event]) -> list[Violation]:
-    found = [
+    about_data = [
         *violations(history),
         *every_job_is_done(history),
         *deadlock_victims_hold_a_lock(history),
-        *every_node_recovers(history),
         *invalidated_results_stay_gone(history),
+    ]
+    return [
+        *(one for one in about_data if not _may_go_unnoticed(one, history)),
+        *every_node_recovers(history),
         *status_matches_refusals(history),
     ]
-    return [one for one in found if not _may_go_unnoticed(one, history)]
 
 
 def _may_go_unnoticed(found: Violation, history: Sequence[Event]) -> bool:
@@ -47,7 +49,7 @@ def _may_go_unnoticed(found: Violation, history: Sequence[Event]) -> bool:
         if fault.target == "redis_goes_back_in_time":
             reset_ms = fault.completed_ms
             restarted = {one.target for one in select(history, RESTART) if began_ms < one.completed_ms < reset_ms}
-            if abs(began_ms - reset_ms) < UNNOTICED_MS or len(restarted) == NODES:
+            if abs(began_ms - reset_ms) < 1_000 * UNNOTICED_S or len(restarted) == NODES:
                 return True
     return False
 

@@ -37,8 +37,6 @@ class Cluster:
         ]
         members = [url_of(machine) for machine in machines]
         self.nodes = [Node(machine, members, self.redis.url, self.folder, **env) for machine in machines]
-        self.victim = ""
-        """The name of the node that the current fault should hit, or empty for any node."""
         self.operator = asyncio.Lock()
         """The lock that serializes membership changes."""
         self.clients = Machine(self.world, self.network, "clients", "10.0.2.1", "client")

@@ -143,7 +143,8 @@ class Writer:
             done()
 
     def stop(self, grace_s: float) -> bool:
-        """Write the queued jobs at once, because the process is shutting down cleanly."""
+        """Write the transaction in flight and the queued jobs at once, because the process shuts down cleanly."""
+        self._disk.written()
         for job, _ in self._queue:
             self._disk._write(job)
         return True

@@ -7,17 +7,22 @@ The names of faults are hashed and traced. Renaming a fault changes what a seed 
 
 import asyncio
 from collections.abc import Callable, Coroutine
+from contextvars import ContextVar
 from random import Random
 from typing import Any, NamedTuple
 
 from service.limits import CLOCK_DRIFT_MAX
 from tests.simulator.cluster import Cluster
 from tests.simulator.node import Node
+from tests.simulator.pipe import Route
 from tests.simulator.redis_server import SharedAddress
 
 AN_HOUR_S = 3_600.0
 UNNOTICED_S = 1.0
 """When a running Redis is rolled back, the nodes may not notice the loss of writes that are younger than this."""
+
+VICTIM = ContextVar("victim", default="")
+"""The name of the node that the current task's fault is aimed at, or empty. Overlapping faults each have their own."""
 
 FaultAction = Callable[[Cluster, Random], Coroutine[Any, Any, None]]
 
@@ -50,9 +55,9 @@ def fault_of(action: FaultAction) -> Fault:
 
 
 def _pick_running_node(cluster: Cluster, rng: Random) -> Node | None:
-    """Return the cluster's victim if it is running. Otherwise pick a running node, preferring the leader."""
+    """Return the fault's victim if it is running. Otherwise pick a running node, preferring the leader."""
     running = [node for node in cluster.nodes if node.is_running]
-    if targeted := [node for node in running if node.name == cluster.victim]:
+    if targeted := [node for node in running if node.name == VICTIM.get()]:
         return targeted[0]
     if cluster.leader and rng.random() < 0.5:
         return cluster.leader
@@ -123,16 +128,18 @@ async def node_clock_drifts(cluster: Cluster, rng: Random) -> None:
 
 
 @_fault(generations=1)
-async def ways_are_cut(cluster: Cluster, rng: Random) -> None:
+async def routes_are_cut(cluster: Cluster, rng: Random) -> None:
     """Partition random routes among the nodes and Redis, in one direction or in both."""
     machines = [*(node.name for node in cluster.nodes), cluster.redis.machine.name]
+    routes: list[Route] = []
     for _ in range(rng.randint(1, 4)):
         source, target = rng.sample(machines, 2)
-        cluster.network.cut(source, target)
-        if rng.random() < 0.5:
-            cluster.network.cut(target, source)
+        routes += [(source, target), (target, source)][: rng.randint(1, 2)]
+    for route in routes:
+        cluster.network.cut(*route)
     await _random_duration(rng)
-    cluster.network.heal()
+    for route in routes:
+        cluster.network.mend(*route)
 
 
 @_fault(generations=1)
@@ -155,12 +162,13 @@ async def connections_break(cluster: Cluster, rng: Random) -> None:
 
 
 @_fault(generations=1)
-async def a_way_is_slow(cluster: Cluster, rng: Random) -> None:
+async def a_route_is_slow(cluster: Cluster, rng: Random) -> None:
     machines = [*(node.name for node in cluster.nodes), cluster.redis.machine.name]
     source, target = rng.sample(machines, 2)
-    cluster.network.slow_us[source, target] = rng.randrange(1_000, 200_000)
+    slow_us, extra_us = cluster.network.slow_us, rng.randrange(1_000, 200_000)
+    slow_us[source, target] = slow_us.get((source, target), 0) + extra_us
     await _random_duration(rng)
-    cluster.network.slow_us.pop((source, target), None)
+    slow_us[source, target] -= extra_us
 
 
 # -- Redis
@@ -239,7 +247,7 @@ async def redis_is_flushed(cluster: Cluster, rng: Random) -> None:
 
 
 @_fault(loses_data=True)
-async def redis_begins_anew(cluster: Cluster, rng: Random) -> None:
+async def redis_restarts_empty(cluster: Cluster, rng: Random) -> None:
     await restart_redis_with(cluster, rng, lambda: cluster.redis.valkey.restart(b""))
 
 
@@ -295,6 +303,7 @@ async def redis_loses_partitions(cluster: Cluster, rng: Random) -> None:
     docs/explanation/safety.md excludes it.
     """
     valkey = cluster.redis.valkey
+    valkey.accept_writes()  # otherwise it would refuse the deletions
     names = valkey.names()
     partitions = sorted({name.partition(b"}")[0] for name in names})
     lost = rng.sample(partitions, rng.randint(min(1, len(partitions)), len(partitions)))

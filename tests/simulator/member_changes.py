@@ -8,7 +8,7 @@ import asyncio
 from random import Random
 
 from tests.simulator.cluster import Cluster
-from tests.simulator.faults import Fault
+from tests.simulator.faults import VICTIM, Fault
 from tests.simulator.http import Http
 from tests.simulator.node import PORT, Node
 
@@ -19,8 +19,8 @@ DOWNTIME_S = 0.3, 1.5
 
 
 def _pick_node(cluster: Cluster, rng: Random) -> Node:
-    """Return the cluster's victim, or a random node if there is none."""
-    return next((node for node in cluster.nodes if node.name == cluster.victim), None) or rng.choice(cluster.nodes)
+    """Return the fault's victim, or a random node if there is none."""
+    return next((node for node in cluster.nodes if node.name == VICTIM.get()), None) or rng.choice(cluster.nodes)
 
 
 async def _request_change(cluster: Cluster, rng: Random, change: str, node: Node, **fields: str) -> None:

@@ -90,12 +90,6 @@ class Network:
             if pipe.route == (source, target):
                 pipe.resume()
 
-    def heal(self) -> None:
-        """Undo all cuts. The held data arrives soon."""
-        self.cuts.clear()
-        for pipe in self._pipes:
-            pipe.resume()
-
     def delay_us(self, route: Route) -> int:
         """Draw a latency: usually a tenth of a millisecond, and sometimes up to three milliseconds."""
         draw = self.rng.random()

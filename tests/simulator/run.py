@@ -11,6 +11,7 @@ from tests.chaos.workload import run_workload
 from tests.chaos.world import DELEGATION_MS
 from tests.simulator.checkers import RESTART, check_history
 from tests.simulator.cluster import Cluster
+from tests.simulator.faults import VICTIM
 from tests.simulator.injection_points import HELD_US
 from tests.simulator.node import PORT
 from tests.simulator.plan import Plan, ScheduledFault, Spec, plan
@@ -130,7 +131,7 @@ async def _inject(
         point = await cluster.network.injection_points.next(cluster.clients.loop, scheduled.trigger)
     if point:
         triggered.append((fault.name, point.kind, point.about))
-    cluster.victim = point.node if point else scheduled.victim
+    VICTIM.set(point.node if point else scheduled.victim)
     cluster.world.note("fault", fault.name, f"strikes, before a node hears of it: {point}" if point else "strikes")
     began_ms = recorder.now_ms()
     await fault.run(cluster, scheduled.rng)

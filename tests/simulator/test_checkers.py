@@ -79,3 +79,9 @@ def test_a_rollback_may_go_unnoticed_if_every_node_restarted() -> None:
     restarts = [_event("restart", f"n{number}", 500, 500) for number in (1, 2, 3)]
     assert "tokens rise" in {found.rule for found in check_history([*grants, reset, *restarts[:2]])}
     assert "tokens rise" not in {found.rule for found in check_history([*grants, reset, *restarts])}
+
+
+def test_a_rollback_does_not_excuse_a_status_that_is_too_good() -> None:
+    probes = [_event("status", "n1 locks", at, at, code="fence_missing", fine=("/readyz",)) for at in (1, 2, 3)]
+    reset = Event("", NEMESIS, "redis_goes_back_in_time", 0, 100, "ok", values={"loses": True, "generations": 1})
+    assert [found.rule for found in check_history([*probes, reset])] == ["status too good"]

@@ -84,7 +84,7 @@ def test_data_held_by_a_cut_arrives_before_later_data(pair: Pair, seed: int) -> 
             if number == 40:
                 pair.network.cut("client", "server")
             if number == 60:
-                pair.network.heal()
+                pair.network.mend("client", "server")
             writer.write(b"%02d" % number)
             await asyncio.sleep(0.00005)
         await asyncio.sleep(1)

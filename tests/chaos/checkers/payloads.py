@@ -7,7 +7,7 @@ of all these topics.
 
 from collections import Counter
 
-from tests.chaos.history import NEMESIS, Event, History, Violation, conflict, losses, select
+from tests.chaos.history import Event, History, Violation, conflict, losses, select
 
 ORDERS, BILLS, RETURNS, LETTERS, GRAVES = LINKED_TOPICS = ("orders", "bills", "returns", "letters", "graves")
 
@@ -36,11 +36,8 @@ def every_payload_is_somewhere(history: History) -> list[Violation]:
 
 
 def no_payload_is_in_two_places(history: History) -> list[Violation]:
-    """Check that a payload is not delivered again after all its copies were acked.
-
-    Runs with faults are not checked, because a fault may cause a message to be moved twice.
-    """
-    if any(fault.target != "calm" for fault in select(history, NEMESIS)):
+    """Check that a payload is not delivered again after all its copies were acked, unless Redis lost data."""
+    if losses(history):
         return []
     published = {(e.values["data"], e.target) for e in _of_linked_topics(history, "publish") if e.outcome != "refused"}
     copies = Counter(data for data, _ in published)
