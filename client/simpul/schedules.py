@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Mapping
+from contextlib import suppress
 from datetime import UTC, datetime
 from typing import Any, Literal, NamedTuple
 
@@ -12,12 +13,14 @@ import msgspec
 from simpul import api_types
 from simpul.api_types import Scheduled, ScheduleRequest, Unscheduled, UnscheduleRequest
 from simpul.call import Call, Steps, call, read
-from simpul.errors import FieldInvalid
+from simpul.errors import FieldInvalid, ScopeMissing
 from simpul.payload import decode, encode
 from simpul.request_id import new_request_id
 from simpul.seconds import to_ms
 
 Missed = Literal["once", "skip", "all"]
+_IS_OVER = "is over before the first tick"
+"""The reason with which a node refuses the end of a schedule that has no time left. Other reasons are mistakes."""
 _log = logging.getLogger("simpul")
 
 
@@ -78,7 +81,7 @@ def schedule(
         reply = yield call(request)
     except FieldInvalid as error:
         # The cluster decides whether the schedule is over, because the clock of this program may be wrong.
-        if error.fields.get("field") != "ends_at_ms" or (request.ends_at_ms or 0) < (request.starts_at_ms or 0):
+        if error.fields.get("reason") != _IS_OVER:
             raise
         yield from _end(topic, request)
         _log.warning("The schedule %s of %s publishes nothing more before its end, %s.", name, topic, ends_at)
@@ -88,13 +91,20 @@ def schedule(
 
 def _end(topic: str, over: ScheduleRequest) -> Steps[None]:
     """Removes a schedule that is over, unless it is stored with the same times. Then its last message may not be
-    published yet, for example because the topic is full, and the cluster removes it afterwards.
+    published yet, for example because the topic is full, and the cluster removes it afterwards. A program
+    that may not read the schedules cannot compare the times, and removes it at once.
     """
-    times = " ".join((over.cron or "").upper().split()), over.every_ms, over.ends_at_ms
-    for one in (yield from _stored(topic)):
-        if one.name == over.name and (one.cron or "", one.every_ms, one.ends_at_ms) == times:
-            return
+    with suppress(ScopeMissing):
+        for one in (yield from _stored(topic)):
+            if one.name == over.name and _times_of(one) == _times_of(over):
+                return
     yield unschedule(topic, over.name)
+
+
+def _times_of(one: ScheduleRequest | api_types.Schedule) -> tuple[object, ...]:
+    """Everything that decides when a schedule publishes, in the form in which a node stores it."""
+    cron = " ".join((one.cron or "").upper().split())
+    return cron, one.every_ms, one.time_zone or "UTC", one.starts_at_ms or 0, one.ends_at_ms
 
 
 def _since_1970(field: str, at: datetime | None) -> int | None:

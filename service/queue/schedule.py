@@ -118,6 +118,7 @@ async def schedule(queues: QueueContext, request: ScheduleRequest) -> Scheduled:
         await queues.cron_turns.next()
     first = times.after(clock.now_ms)
     if first is None:
+        # The Python client recognizes this reason.
         raise FieldInvalid(field="ends_at_ms", reason="is over before the first tick")
     reply = await queues.call(
         SCHEDULE,

@@ -14,7 +14,15 @@ import msgspec
 import pytest
 from simpul import AsyncSimpul, Simpul, batching, topic_admin
 from simpul.call import Call, Reply
-from simpul.errors import FieldInvalid, MessageUnknown, OperationRefused, TopicFull, TopicInUse, TopicPaused
+from simpul.errors import (
+    FieldInvalid,
+    MessageUnknown,
+    OperationRefused,
+    ScopeMissing,
+    TopicFull,
+    TopicInUse,
+    TopicPaused,
+)
 
 from tests.support import NodeProcess, wait_until
 
@@ -387,6 +395,37 @@ def test_a_program_may_name_its_schedule_between_the_last_message_and_the_end(sp
     assert topic.schedules() == []
     with pytest.raises(FieldInvalid, match="starts_at"):
         topic.schedule("nightly", 1, cron="0 3 * * *", starts_at=now, ends_at=last)
+
+
+def test_an_end_that_is_too_far_away_is_refused_and_removes_no_schedule(sp: Simpul, name: Name) -> None:
+    topic = sp.topic(name())
+    topic.schedule("nightly", 1, cron="0 3 * * *")
+    with pytest.raises(FieldInvalid, match="ends_at"):
+        topic.schedule("nightly", 1, cron="0 3 * * *", ends_at=datetime(9999, 12, 31, tzinfo=UTC))
+    assert [one.name for one in topic.schedules()] == ["nightly"]
+
+
+def test_a_schedule_whose_start_is_moved_beyond_its_last_time_is_removed(sp: Simpul, name: Name) -> None:
+    topic, end = sp.topic(name()), datetime.now(UTC).replace(hour=12) + timedelta(days=9)
+    assert topic.schedule("nightly", 1, cron="0 3 * * *", ends_at=end)
+    assert topic.schedule("nightly", 1, cron="0 3 * * *", starts_at=end - timedelta(hours=1), ends_at=end) == []
+    assert topic.schedules() == []
+
+
+def test_a_program_that_may_only_publish_may_name_its_schedule_after_the_end(
+    sp: Simpul, name: Name, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    topic, send = sp.topic(name()), sp._call
+    topic.schedule("campaign", 1, every=3600)
+
+    def send_without_the_right_to_read(call: Call, **more: Any) -> Reply:
+        if call.method == "GET":
+            raise ScopeMissing("The key lacks queue:read.", "")
+        return send(call, **more)
+
+    monkeypatch.setattr(sp, "_call", send_without_the_right_to_read)
+    assert topic.schedule("campaign", 1, every=3600, ends_at=datetime.now(UTC) - timedelta(seconds=1)) == []
+    assert not topic.unschedule("campaign")
 
 
 def test_the_last_message_is_published_late_although_the_program_names_its_schedule_again(
