@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Generator
+from collections.abc import Callable, Generator
 from typing import Any, NamedTuple, TypeVar
 from urllib.parse import urlencode
 
@@ -29,14 +29,22 @@ class Call(NamedTuple):
     """Whether to try each node only once and without a pause, because the caller can go on without an answer."""
     published_in: tuple[str, ...] = ()
     """Trace contexts in which the messages were published that it is about."""
+    with_wait: Callable[[float], Call] | None = None
+    """Makes the same request with another number of seconds to wait, if nodes take that as a repeat."""
 
     @property
     def method(self) -> str:
         return "POST" if self.body else "GET"
 
 
-def call(request: Request, waits_s: float = 0.0, *, published_in: tuple[str, ...] = ()) -> Call:
-    return Call(request.path, _encode(request), waits_s, published_in=published_in)
+def call(
+    request: Request,
+    waits_s: float = 0.0,
+    *,
+    published_in: tuple[str, ...] = (),
+    with_wait: Callable[[float], Call] | None = None,
+) -> Call:
+    return Call(request.path, _encode(request), waits_s, published_in=published_in, with_wait=with_wait)
 
 
 def read(path: str, **query: Any) -> Call:

@@ -8,6 +8,7 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import datetime
+from functools import partial
 from typing import Any, NamedTuple
 from weakref import WeakValueDictionary, ref
 
@@ -166,8 +167,9 @@ class LockOptions:
             "timeout": wait_s,
             "request_id": request_id,
         }
+        with_wait = partial(self._acquire_request, owner, request_id=request_id)
         if len(self.names) > 1:
-            return call(AcquireAllRequest(resources=list(self.names), **common), wait_s)
+            return call(AcquireAllRequest(resources=list(self.names), **common), wait_s, with_wait=with_wait)
         return call(
             AcquireRequest(
                 resource=self.names[0],
@@ -179,6 +181,7 @@ class LockOptions:
                 **common,
             ),
             wait_s,
+            with_wait=with_wait,
         )
 
 

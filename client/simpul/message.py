@@ -99,6 +99,7 @@ class Source(Protocol):
 def consuming(
     source: Source, consumer: str, most: int, wait_s: float, visibility: float | None, *, request_id: str = ""
 ) -> Call:
+    request_id = request_id or new_request_id()
     return call(
         ConsumeRequest(
             topic=source.name,
@@ -107,9 +108,10 @@ def consuming(
             max=min(most, CONSUME_BATCH_MAX),
             wait_ms=to_ms(wait_s) or None,
             visibility_ms=None if visibility is None else to_ms(visibility),
-            request_id=request_id or new_request_id(),
+            request_id=request_id,
         ),
         wait_s,
+        with_wait=lambda left_s: consuming(source, consumer, most, left_s, visibility, request_id=request_id),
     )
 
 

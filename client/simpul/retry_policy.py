@@ -5,7 +5,7 @@ This module does no I/O. The blocking and the async client send the request, and
     exchange = Exchange(nodes, call, timeout_s)
     while True:
         node, connect_timeout_s, answer_timeout_s = exchange.begin()
-        ...send it there, and call `answered` or `failed`...
+        ...send exchange.call there, and call `answered` or `failed`...
         ...sleep for exchange.pause_s...
 """
 
@@ -53,7 +53,9 @@ class Exchange:
     def __init__(self, nodes: Nodes, call: Call, timeout_s: float) -> None:
         require_fixture(nodes.urls)
         self._nodes = nodes
-        self._call = call
+        self.call = call
+        """The request to send. A repeat may ask for a shorter wait."""
+        self._answer_s = min(ANSWER_S, timeout_s)
         self._began_at = steady_s()
         self._ends_at = self._began_at + call.waits_s + timeout_s
         self._tried: list[str] = []
@@ -75,8 +77,12 @@ class Exchange:
         now = steady_s()
         self.is_repeat = self._may_be_done
         self.sent_at = now
+        left_s = max(self._ends_at - now - self._answer_s, 0.0)
+        if self._node and left_s < self.call.waits_s and self.call.with_wait is not None:
+            # With the whole wait once more, the node would answer only after the client has given up.
+            self.call = self.call.with_wait(left_s)
         self._node = self._nodes.choose()
-        timeout_s = max(min(ANSWER_S + self._call.waits_s, self._ends_at - now), 0.001)
+        timeout_s = max(min(ANSWER_S + self.call.waits_s, self._ends_at - now), 0.001)
         return self._node, min(_CONNECT_S, timeout_s * _CONNECT_SHARE), timeout_s
 
     def answered(self, status: int, headers: Mapping[str, str], body: bytes) -> Reply | None:
@@ -119,7 +125,7 @@ class Exchange:
         said = self._said(self._reasons)
         if self._may_be_done:
             error = NoAnswer(
-                f"No node answered {self._call.method} {self._call.path} at {said}.",
+                f"No node answered {self.call.method} {self.call.path} at {said}.",
                 f"It may have been carried out. {self._nodes.advice}",
             )
         else:
@@ -156,7 +162,7 @@ class Exchange:
     def _pause(self, error: SimpulError, least_s: float) -> None:
         if not error.code or isinstance(error, NoAnswer):
             self._nodes.all_failed(error.detail, self._began_at)
-        if self._call.is_optional:
+        if self.call.is_optional:
             raise error from None
         self._tried.clear()
         back_off_s = min(_PAUSE_S * 2**self._pauses, _PAUSE_S_MAX)

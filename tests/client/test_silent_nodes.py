@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 
 import pytest
-from simpul import AsyncSimpul, Simpul
+from simpul import AsyncSimpul, LockHeld, Simpul
 from simpul.nodes import Nodes
 
 from tests.support import NodeProcess, wait_until
@@ -74,3 +74,22 @@ def test_a_thread_gets_its_lock_though_the_node_where_it_waits_hangs(
         other.ok("/lock/release", **hold)
         assert got.wait(30)
     thread.join()
+
+
+async def test_a_wait_that_goes_on_at_another_node_ends_with_an_answer(
+    urls: list[str], nodes: list[NodeProcess], name: Name, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """More than the client's `timeout` passes at the first node. So the whole wait does not fit in once more."""
+    monkeypatch.setattr("simpul.aio.base_client.ANSWERS_WITHIN_S", 1.5)
+    lock = name()
+    async with AsyncSimpul(urls, timeout=1.0) as asp:
+        asked, other = apart(nodes, asp._nodes)
+        other.ok("/lock/acquire", resource=lock, owner="before")
+        waiting = asyncio.gather(
+            asp.lock(lock, wait=3).acquire(), asp.topic(name()).consume(wait=3), return_exceptions=True
+        )
+        await asyncio.to_thread(wait_until, lambda: has_waiter(other, lock), "the client to wait")
+        with hanging(asked):
+            refusal, messages = await waiting
+    assert isinstance(refusal, LockHeld)
+    assert messages == []

@@ -150,6 +150,7 @@ class AsyncBaseClient:
         exchange = Exchange(self._nodes, call, timeout_s)
         while True:
             node, connect_timeout_s, answer_timeout_s = exchange.begin()
+            call = exchange.call
             timeout = aiohttp.ClientTimeout(total=answer_timeout_s, connect=connect_timeout_s)
             try:
                 target = self._target(node, call.path) if call.body else URL(node + call.path, encoded=True)

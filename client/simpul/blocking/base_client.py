@@ -122,6 +122,7 @@ class BaseClient:
         exchange = Exchange(self._nodes, call, timeout_s)
         while True:
             node, connect_timeout_s, answer_timeout_s = exchange.begin()
+            call = exchange.call
             try:
                 status, told, body = self._connections.send(node, call, headers, connect_timeout_s, answer_timeout_s)
             except ConnectionFailed as error:
