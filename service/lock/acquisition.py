@@ -33,7 +33,7 @@ from service.lock.lock_wait import QueuedRequest
 from service.lock.reattach import enter_again
 from service.lock.release import end_forced_again
 from service.lock.waiting import SESSION_MS
-from service.lock.withdraw import leave_queues, withdraw
+from service.lock.withdraw import Withdrawn, leave_queues, withdraw
 from service.names import NOT_REPEATED, RequestIdentity, encode_name, own_identity
 from service.runtime import system_calls
 from service.runtime.clock import steady_s
@@ -367,12 +367,14 @@ class Acquisition:
         return await self._context.waiting.withdrawals.run(locks[0].partition, self._waiter, take_back)
 
     async def _undo(self, holds: Sequence[Hold]) -> None:
-        await self._withdraw(*_locks_and_tokens(holds))
+        withdrawn = await self._withdraw(*_locks_and_tokens(holds), holds[0].details.holds)
+        if withdrawn.entry_stays:
+            raise OutcomeUnknown(reason="the owner has taken or released the hold since this request took it")
 
-    async def _withdraw(self, locks: Group, tokens: Sequence[int], holds: int = 0) -> None:
+    async def _withdraw(self, locks: Group, tokens: Sequence[int], holds: int = 0) -> Withdrawn:
         """Withdraw the request for these locks. Raises what the store raises."""
         known = {"owner": self._owner, "caller": self._caller_id, "waiter": self._waiter}
-        await withdraw(self._context, locks, self._identity, tokens=tokens, holds=holds, **known)
+        return await withdraw(self._context, locks, self._identity, tokens=tokens, holds=holds, **known)
 
     # Refusals
 

@@ -1,6 +1,7 @@
 """Withdraw a request for locks: give up its places in the wait queues, and end its grant."""
 
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from service.lock.context import LockContext
 from service.lock.lock_keys import Group, keys_of_others, tokens_of
@@ -10,6 +11,15 @@ from service.store.script_call import Script
 from service.store.script_reply import Reply
 
 WITHDRAW = Script("lock.withdraw")
+
+
+class Withdrawn(NamedTuple):
+    """Result of withdrawing a request."""
+
+    positions: tuple[int, ...]
+    """Places that the request had in the queues, 0 for none."""
+    entry_stays: bool
+    """Whether its entry into a re-entrant hold stays, because the owner was told the count since."""
 
 
 async def withdraw(
@@ -22,8 +32,8 @@ async def withdraw(
     caller: bytes = b"",
     tokens: Sequence[int] = (),
     holds: int = 0,
-) -> tuple[int, ...]:
-    """Withdraw a request, and return the places that it had in the queues, 0 for none.
+) -> Withdrawn:
+    """Withdraw a request.
 
     The grant ends unless another caller of the same request also got it as an answer. `tokens` are those of the grant,
     if known, and `holds` is the count that a re-entrant hold had with it.
@@ -36,7 +46,8 @@ async def withdraw(
         identity,
         keys=keys_of_others(locks),
         tokens=tokens_of(tokens),
-        holds=holds,
+        # Only sent where it decides something, because the scripts of an earlier release refuse this argument.
+        holds=holds if holds > 1 and not identity.fingerprint else 0,
         owner=owner,
         caller=caller,
         waiter=waiter,
@@ -44,7 +55,8 @@ async def withdraw(
     )
     if tokens:
         note_endings(context, locks, owner, tokens, reply.locks)
-    return tuple(one.position for one in reply.locks)
+    entry_stays = any(one.outcome == "lock_held" for one in reply.locks)
+    return Withdrawn(tuple(one.position for one in reply.locks), entry_stays)
 
 
 async def leave_queues(context: LockContext, locks: Group, *, owner: bytes, waiter: bytes) -> tuple[int, ...]:
@@ -53,7 +65,7 @@ async def leave_queues(context: LockContext, locks: Group, *, owner: bytes, wait
     places: list[tuple[int, ...]] = []
 
     async def leave() -> None:
-        places.append(await withdraw(context, locks, NOT_REPEATED, owner=owner, waiter=waiter))
+        places.append((await withdraw(context, locks, NOT_REPEATED, owner=owner, waiter=waiter)).positions)
 
     await context.waiting.withdrawals.run(locks[0].partition, waiter, leave)
     return places[0] if places else ()
