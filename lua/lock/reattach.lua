@@ -2,7 +2,8 @@
 -- Promises: holds are restored only during the quarantine, when nothing new is granted. If two holds exclude each other, the
 --   one with the higher token stays, because it was granted after the other had ended. If both have the same token, because
 --   Redis went back in time and gave it out twice, the one in Redis stays. If shared holds with the same or a later token stand
---   beside an exclusive one, that hold was downgraded, and all stay. A semaphore never exceeds its limit.
+--   beside an exclusive one, that hold was downgraded, and all stay. A semaphore never exceeds its limit. A hold
+--   that was restored in this generation is never removed to make room.
 -- KEYS: fence hold readers reader_holds tokens lock_events ended_holds outcome?
 -- ARGV:
 --   owner: holder of the lock
@@ -11,6 +12,8 @@
 --   ttl_ms: length of the lease from now, ms
 --   more?: details of a hold that is not plain: holds, permits, limit and hold_left_ms as in the reply of lock.renew, separated
 --     by spaces; empty = a plain hold
+--   ended?: token and owner of a hold whose lease no node knows, separated by a space. It is removed if a semaphore has too few
+--     free permits; empty = none
 -- Replies:
 --   LOCK_LOST: the hold cannot be restored: the quarantine is over, a later hold or one with the same token excludes it, it has
 --     ended since it was restored, an operator ended it, there are 10000 holders, or there are too few free permits
@@ -33,7 +36,8 @@ if first_outcome then
   own.expires_in_ms = lease_left(lock, own)
   return reply_of_holds({ own }, redis_now_ms())
 end
-if (quarantine_left(redis.call("GET", lock.tokens)) or 0) == 0 or number >= first_count(ARGV.fence) then
+local quarantine_left_ms = quarantine_left(redis.call("GET", lock.tokens)) or 0
+if quarantine_left_ms == 0 or number >= first_count(ARGV.fence) then
   return { LOCK_LOST }
 end
 if redis.call("HEXISTS", KEYS.ended_holds, token) == 1 then
@@ -87,9 +91,35 @@ if latest > number or is_given_twice then
   record_event(KEYS.lock_events, "lost", lock.hold, owner, token, mode)
   return { LOCK_LOST }
 end
+
+-- Names a restored hold of a semaphore in ended_holds. The node that restores a hold knows the new lease only when it has the
+-- reply. Until then the hold may look ended to other nodes.
+local function restored_mark(of_token)
+  return "restored " .. string.match(ARGV.fence, "^%d+") .. " " .. of_token
+end
+
+-- Removes the hold that ARGV.ended names. Returns whether it did.
+local function remove_ended()
+  local ended_token, ended_owner = string.match(ARGV.ended, "^(%d+) (.*)$")
+  local ended = ended_token and ended_owner ~= owner and find_hold(lock, ended_owner)
+  if not ended or ended.token ~= ended_token or redis.call("HEXISTS", KEYS.ended_holds, restored_mark(ended_token)) == 1 then
+    return false
+  end
+  end_hold(lock, ended_owner, ended)
+  local reason = "it had ended before Redis went back to older data"
+  record_event(KEYS.lock_events, "released", lock.hold, ended_owner, ended_token, ended.mode, "reason", reason)
+  return true
+end
+
 if stands_beside() then
   local needed = mode == "semaphore" and permits - (own and own.details.permits or 0) or 0
-  if not own and state.live >= lock_holders_max or not reclaim_permits(lock, state, needed, now_ms) then
+  local function has_room()
+    return (own or state.live < lock_holders_max) and reclaim_permits(lock, state, needed, now_ms)
+  end
+  if not has_room() and remove_ended() then
+    state = state_of(lock, now_ms)
+  end
+  if not has_room() then
     return { LOCK_LOST }
   end
 end
@@ -101,5 +131,9 @@ if downgraded then
 end
 taken_up.mode = mode
 write_hold(lock, owner, taken_up)
+if mode == "semaphore" then
+  redis.call("HSET", KEYS.ended_holds, restored_mark(token), owner)
+  redis.call("PEXPIRE", KEYS.ended_holds, quarantine_left_ms)
+end
 record_event(KEYS.lock_events, "reattached", lock.hold, owner, token, mode, "ttl_ms", client_ms(taken_up.expires_in_ms))
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply_of_holds({ taken_up }, now_ms))

@@ -5,7 +5,6 @@ import msgspec
 from service.decisions.node.lease_proof import NodeSilent
 from service.decisions.node.leases import Lease
 from service.lock.context import LockContext
-from service.lock.force_release import FORCE_RELEASE
 from service.lock.hold import Answer, call_and_record_leases
 from service.lock.inspect import state_of
 from service.lock.lock_keys import LockKeys
@@ -14,7 +13,6 @@ from service.store.congestion import Rank
 from service.store.script_call import Script
 
 REATTACH = Script("lock.reattach", rank=Rank.ENDING)
-_ENDED_BEFORE = b"it had ended before Redis went back to older data"
 
 
 async def reattach(
@@ -36,8 +34,9 @@ async def reattach(
     # length again, but at most what is left of its `max_hold_ms`.
     new_ms = max(ttl_ms or 0, lease.ttl_ms)
     details = (lease.holds, lease.permits, lease.limit, lease.hold_left_ms)
-    while True:
-        answer = await call_and_record_leases(
+
+    async def restore(ended: bytes = b"") -> Answer:
+        return await call_and_record_leases(
             context,
             REATTACH,
             (lock,),
@@ -47,23 +46,24 @@ async def reattach(
             mode=lease.mode,
             ttl_ms=min(new_ms, lease.hold_left_ms) if lease.hold_left_ms else new_ms,
             more=b"%d %d %d %d" % details if any(details) else b"",
+            ended=ended,
         )
-        if answer.is_ok or not lease.permits or not await _remove_ended_holder(context, lock):
-            return answer
 
-
-async def _remove_ended_holder(context: LockContext, lock: LockKeys) -> bool:
-    """Remove one holder whose hold has ended, although Redis still has it. Returns False if there is none, or if the
-    quarantine is over. Raises NodeSilent, and what the store raises."""
+    answer = await restore()
+    if answer.is_ok or not lease.permits:
+        return answer
     state = await state_of(context, lock.resource)
     if not state.forgotten_ms:
-        return False
+        return answer
     for holder in sorted(state.holders, key=lambda one: one.token):
-        owner = encode_name("owner", holder.owner)
-        if await context.lease_proof.has_ended(lock.lock, owner, holder.token):
-            await context.scripts.call(FORCE_RELEASE, lock, items=(owner, holder.token), reason=_ENDED_BEFORE)
-            return True
-    return False
+        name = encode_name("owner", holder.owner)
+        is_forced = context.forced.has_ended(lock.lock, holder.token)
+        if is_forced or await context.lease_proof.has_ended(lock.lock, name, holder.token):
+            answer = await restore(ended=b"%d %s" % (holder.token, name))
+            if answer.is_ok:
+                return answer
+    # Another renewal may have removed an ended holder meanwhile.
+    return await restore()
 
 
 async def enter_again(

@@ -9,7 +9,7 @@ import pytest
 from service.decisions.replicated.commands import ForceRelease
 from service.error_registry import LockHoldExceeded
 from service.keys import COUNTER_BITS
-from tests.lock.nodes import LockNode, Redis
+from tests.lock.nodes import LockNode, Redis, at_once
 
 HELD_BACK_MS = 20_000
 
@@ -186,6 +186,56 @@ class TestRenewing:
         redis.valkey.go_back(earlier)
         redis.begin_generation(HELD_BACK_MS, forget=False)
         assert (await one.ask("renew", resource="r", owner="alice", token=token))["token"] == token
+
+    async def test_nor_does_one_that_an_operator_ended(self, redis: Redis, one: LockNode) -> None:
+        await one.ask("acquire", resource="r", owner="bob", limit=1)
+        earlier = redis.valkey.copy()
+        await one.ask("force_release", resource="r", owner="bob", reason="its host is gone")
+        token = await hold(one, limit=1)
+        redis.valkey.go_back(earlier)
+        redis.begin_generation(HELD_BACK_MS, forget=False)
+        assert (await one.ask("renew", resource="r", owner="alice", token=token))["token"] == token
+
+    async def test_nor_does_one_that_is_removed_while_the_node_looks_for_it(self, redis: Redis, one: LockNode) -> None:
+        await one.ask("acquire", resource="r", owner="bob", limit=1)
+        earlier = redis.valkey.copy()
+        await one.ask("release", resource="r", owner="bob")
+        token = await hold(one, limit=1)
+        redis.valkey.go_back(earlier)
+        redis.begin_generation(HELD_BACK_MS, forget=False)
+        one.link.after["lock.reattach"] = lambda: at_once(one.ask("release", resource="r", owner="bob"))
+        assert (await one.ask("renew", resource="r", owner="alice", token=token))["token"] == token
+
+    async def test_a_holder_whose_renewal_is_not_answered_yet_keeps_its_permit(
+        self, redis: Redis, one: LockNode, two: LockNode, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        """Redis has restored the hold, and the old lease ends before the node has that answer. For this moment no node
+        knows a lease of the hold."""
+        permit = {"resource": "r", "limit": 2}
+        slow = (await two.ask("acquire", owner="bob", ttl_ms=5_000, **permit))["token"]
+        await one.ask("acquire", owner="carol", **permit)
+        earlier = redis.valkey.copy()
+        await one.ask("release", resource="r", owner="carol")
+        token = await hold(one, limit=2)
+        redis.valkey.go_back(earlier)
+        redis.begin_generation(HELD_BACK_MS, forget=False)
+        send = two.link.send
+
+        async def send_and_hear_late(*call: Any) -> Any:
+            reply = await send(*call)
+            if two.link.calls[-1] == "lock.reattach":
+                await asyncio.sleep(0.5)
+            return reply
+
+        monkeypatch.setattr(two.link, "send", send_and_hear_late)
+        await asyncio.sleep(4.8)
+        renewing = asyncio.create_task(two.ask("renew", resource="r", owner="bob", token=slow, ttl_ms=50_000))
+        await asyncio.sleep(0.3)
+        await one.ask("renew", resource="r", owner="alice", token=token, ttl_ms=50_000)
+        assert (await renewing)["ttl_ms"] == 50_000
+        await asyncio.sleep(40)
+        refused = await one.refusal("acquire", owner="dave", timeout=0, **permit)
+        assert {holder.owner for holder in refused.fields["holders"]} == {"alice", "bob"}
 
 
 class TestWhatNodesRemember:
