@@ -3,7 +3,7 @@
 --   one with the higher token stays, because it was granted after the other had ended. If both have the same token, because
 --   Redis went back in time and gave it out twice, the one in Redis stays. If shared holds with the same or a later token stand
 --   beside an exclusive one, that hold was downgraded, and all stay. A semaphore never exceeds its limit. A hold
---   that was restored in this generation is never removed to make room.
+--   that was restored in this generation is never removed to make room, and its re-entrant count is never lowered.
 -- KEYS: fence hold readers reader_holds tokens lock_events ended_holds outcome?
 -- ARGV:
 --   owner: holder of the lock
@@ -14,6 +14,7 @@
 --     by spaces; empty = a plain hold
 --   ended?: token and owner of a hold whose lease no node knows, separated by a space. It is removed if a semaphore has too few
 --     free permits; empty = none
+--   entries=0: 1 = the request takes a re-entrant hold once more, and `more` counts that already
 -- Replies:
 --   LOCK_LOST: the hold cannot be restored: the quarantine is over, a later hold or one with the same token excludes it, it has
 --     ended since it was restored, an operator ended it, there are 10000 holders, or there are too few free permits
@@ -44,6 +45,16 @@ if redis.call("HEXISTS", KEYS.ended_holds, token) == 1 then
   return { LOCK_LOST }
 end
 
+-- The field in ended_holds that marks a hold with details as restored in this generation. From then on Redis may know more of
+-- the hold than the nodes said: they learn of a new lease or count only with the reply.
+local function restored_mark(of_token)
+  return "restored " .. string.match(ARGV.fence, "^%d+") .. " " .. of_token
+end
+
+local function was_restored(of_token)
+  return redis.call("HEXISTS", KEYS.ended_holds, restored_mark(of_token)) == 1
+end
+
 local now_ms = redis_now_ms()
 local taken_up = { token = token, ttl_ms = ttl_ms, expires_in_ms = redis_ms(ttl_ms), now_ms = now_ms }
 if own and own.token == token then
@@ -54,6 +65,9 @@ end
 local holds, permits, limit, hold_left_ms = string.match(ARGV.more, "^(%d+) (%d+) (%d+) (%d+)$")
 if holds then
   taken_up.limit = tonumber(limit)
+  if taken_up.details and was_restored(token) then
+    holds = math.max(holds, taken_up.details.holds + ARGV.entries)
+  end
   -- Nodes do not keep the metadata, so only Redis may still have it.
   local metadata = taken_up.details and taken_up.details.metadata or ""
   taken_up.details = { holds = tonumber(holds), permits = tonumber(permits), granted_at = now_ms, metadata = metadata }
@@ -92,17 +106,11 @@ if latest > number or is_given_twice then
   return { LOCK_LOST }
 end
 
--- Names a restored hold of a semaphore in ended_holds. The node that restores a hold knows the new lease only when it has the
--- reply. Until then the hold may look ended to other nodes.
-local function restored_mark(of_token)
-  return "restored " .. string.match(ARGV.fence, "^%d+") .. " " .. of_token
-end
-
 -- Removes the hold that ARGV.ended names. Returns whether it did.
 local function remove_ended()
   local ended_token, ended_owner = string.match(ARGV.ended, "^(%d+) (.*)$")
   local ended = ended_token and ended_owner ~= owner and find_hold(lock, ended_owner)
-  if not ended or ended.token ~= ended_token or redis.call("HEXISTS", KEYS.ended_holds, restored_mark(ended_token)) == 1 then
+  if not ended or ended.token ~= ended_token or was_restored(ended_token) then
     return false
   end
   end_hold(lock, ended_owner, ended)
@@ -131,7 +139,7 @@ if downgraded then
 end
 taken_up.mode = mode
 write_hold(lock, owner, taken_up)
-if mode == "semaphore" then
+if holds then
   redis.call("HSET", KEYS.ended_holds, restored_mark(token), owner)
   redis.call("PEXPIRE", KEYS.ended_holds, quarantine_left_ms)
 end

@@ -1,7 +1,5 @@
 """Restore a hold that Redis may have lost, while its lease still runs."""
 
-import msgspec
-
 from service.decisions.node.lease_proof import NodeSilent
 from service.decisions.node.leases import Lease
 from service.lock.context import LockContext
@@ -24,8 +22,10 @@ async def reattach(
     *,
     identity: RequestIdentity = NOT_REPEATED,
     ttl_ms: int | None = None,
+    entries: int = 0,
 ) -> Answer:
     """Restore the hold that `lease` proves. `ttl_ms` is the new length of its lease, if it is longer than any before.
+    `entries` is 1 to take a re-entrant hold once more.
 
     If a semaphore has no permits left, one of its holders has ended, and Redis went back to a time before that. Such
     holders are removed. Raises NodeSilent, NoDelegation, LeaseNotCovered, OutcomeUnknown, or what the store raises.
@@ -33,7 +33,7 @@ async def reattach(
     # A node that has failed may have renewed the lease since, and a renewal never shortens a lease. So it gets its full
     # length again, but at most what is left of its `max_hold_ms`.
     new_ms = max(ttl_ms or 0, lease.ttl_ms)
-    details = (lease.holds, lease.permits, lease.limit, lease.hold_left_ms)
+    details = (lease.holds + entries, lease.permits, lease.limit, lease.hold_left_ms)
 
     async def restore(ended: bytes = b"") -> Answer:
         return await call_and_record_leases(
@@ -47,6 +47,7 @@ async def reattach(
             ttl_ms=min(new_ms, lease.hold_left_ms) if lease.hold_left_ms else new_ms,
             more=b"%d %d %d %d" % details if any(details) else b"",
             ended=ended,
+            entries=entries,
         )
 
     answer = await restore()
@@ -88,8 +89,7 @@ async def enter_again(
         lease = await context.lease_proof.lease(lock.lock, owner, token)
         if lease is None or not lease.holds or lease.mode != mode or lease.permits < permits:
             return None
-        lease = msgspec.structs.replace(lease, holds=lease.holds + 1)
-        answer = await reattach(context, lock, owner, token, lease, identity=identity, ttl_ms=ttl_ms)
+        answer = await reattach(context, lock, owner, token, lease, identity=identity, ttl_ms=ttl_ms, entries=1)
     except NodeSilent:
         return None
     return answer if answer.is_ok else None

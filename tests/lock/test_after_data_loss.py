@@ -267,6 +267,29 @@ class TestEnteringAgain:
         granted = await two.ask("acquire", resource="r", owner="alice", reentrant=True, timeout=0)
         assert granted["holds"] == 2
 
+    @pytest.mark.parametrize(("late", "holds"), [("renew", 2), ("acquire", 3)])
+    async def test_a_request_that_reaches_redis_late_loses_no_entry(
+        self, redis: Redis, one: LockNode, two: LockNode, monkeypatch: pytest.MonkeyPatch, *, late: str, holds: int
+    ) -> None:
+        """The nodes have told it the count from before the entry."""
+        token = await hold(one, reentrant=True)
+        redis.begin_generation(HELD_BACK_MS)
+        two.follow()
+        send = two.link.send
+
+        async def send_late(*call: Any) -> Any:
+            if two.link.calls:
+                await asyncio.sleep(0.1)
+            return await send(*call)
+
+        monkeypatch.setattr(two.link, "send", send_late)
+        more = {"token": token} if late == "renew" else {"reentrant": True}
+        asking = asyncio.create_task(two.ask(late, resource="r", owner="alice", **more))
+        await asyncio.sleep(0.05)
+        await hold(one, reentrant=True)
+        await asking
+        assert (await one.ask("release", resource="r", owner="alice", token=token))["holds"] == holds - 1
+
     @pytest.mark.parametrize(
         ("held", "asked", "is_granted"),
         [
