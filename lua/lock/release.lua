@@ -16,7 +16,7 @@
 --   TOKEN_STALE: code for a single lock, never the whole reply: this owner's hold has another token
 -- Complexity: O(n (log h + log w)) with n locks, at most 16, h holders and w waiting requests; notifies at most 100 requests of
 --   each lock, and removes at most 1000 of ended sessions
---- @use lib/fence, lib/idempotency, limits, lock/lib/locks, lock/lib/wait_queue
+--- @use lib/fence, lib/idempotency, limits, lock/lib/hold, lock/lib/locks, lock/lib/wait_queue
 
 local fence, hold, owner = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.hold), ARGV.owner
 if fence ~= ARGV.fence then
@@ -65,6 +65,9 @@ for number, lock in ipairs(locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold)) 
   local code, holds, long_token = release_hold(
     lock, owner, tokens[number], ARGV.all == "1", ARGV.fence, ARGV.wake_channel, KEYS.lock_events
   )
+  if holds > 0 then
+    keep_for_owner(lock, owner)
+  end
   ended = ended or code == OK
   reply[#reply + 1], reply[#reply + 2], reply[#reply + 3] = code, holds, long_token
 end

@@ -2,7 +2,8 @@
 -- Promises: only places of this session are given up, and only a grant that no other caller received. The request that has
 --   waited longest for each lock is next. Afterwards it is as if the request had never been made. If the request took a
 --   re-entrant hold once more, and the owner took or released it since, the hold stays: its owner relies on the latest count.
---   Then the outcome stays, too, so that a repeat of the request does not take the hold again.
+--   So does a hold that the request began, if the owner has released one of several entries since, or has upgraded it. Then
+--   the outcome stays, too, so that a repeat of the request does not take the hold again.
 -- KEYS: fence wait_queue lock_events outcome? locks
 -- ARGV:
 --   owner: owner in the request
@@ -24,17 +25,23 @@
 local fence, owner, waiter, wake_channel = ARGV.fence, ARGV.owner, ARGV.waiter, ARGV.wake_channel
 local locks, reply, tokens = locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold), { OK }, tokens_from(ARGV.tokens)
 
--- Whether the owner took or released the re-entrant hold with this token after it had it `holds` times.
-local function has_changed(lock, token, holds)
-  local own = holds > 1 and find_hold(lock, owner)
-  return own and has_token(own, token) and own.details and own.details.holds ~= holds
+-- Whether the owner relies on the hold with this token as it is now. It had the hold `holds` times with the request.
+local function is_relied_on(lock, token, holds)
+  local own = find_hold(lock, owner)
+  if not own or not has_token(own, token) then
+    return false
+  end
+  if holds > 1 then
+    return own.details and own.details.holds ~= holds
+  end
+  return own.first_token ~= nil
 end
 
 -- Only a request for one lock can be re-entrant.
 local first_outcome = find_outcome(KEYS.outcome, ARGV.fingerprint) or {}
-local first_token = first_outcome[2] and string.format("%.0f", first_outcome[2]) or tokens[1]
+local own_token = first_outcome[2] and string.format("%.0f", first_outcome[2]) or tokens[1]
 local holds_then = string.match(first_outcome[4] or "", "^%l+ (%d+)") or ARGV.holds
-local stays = first_token and has_changed(locks[1], first_token, tonumber(holds_then))
+local stays = #locks == 1 and own_token and is_relied_on(locks[1], own_token, tonumber(holds_then))
 local granted = not stays and remove_recipient(KEYS.outcome, ARGV.fingerprint, ARGV.caller)
 
 for number, lock in ipairs(locks) do

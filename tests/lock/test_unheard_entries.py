@@ -62,3 +62,16 @@ async def test_the_scripts_of_an_earlier_release_take_a_grant_back(one: LockNode
     await one.ask("acquire", caller := Leaving(), **ENTRY, **more)
     await caller.leave()
     assert await one.ask("acquire", resource="r", owner="bob", timeout=0)
+
+
+@pytest.mark.parametrize("more", [{}, {"request_id": "id"}], ids=["plain", "identified"])
+@pytest.mark.parametrize("mode", ["exclusive", "shared"])
+async def test_a_first_entry_stays_if_a_release_has_counted_it(
+    one: LockNode, two: LockNode, mode: str, more: dict[str, Any]
+) -> None:
+    """The owner gets no answer and asks again. It is told that it has the hold twice, and gives one back."""
+    await one.ask("acquire", caller := Leaving(), **ENTRY, mode=mode, **more)
+    assert (await two.ask("acquire", **ENTRY, mode=mode))["holds"] == 2
+    assert (await two.ask("release", **LOCK))["holds"] == 1
+    await caller.leave()
+    assert (await two.refusal("acquire", resource="r", owner="bob", timeout=0)).code == "lock_held"

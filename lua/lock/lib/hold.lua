@@ -18,7 +18,7 @@
 --- @use lib/clock
 
 -- An upgrade gives a hold a new token. The first token is kept in reader_holds, under this byte followed by the owner's name.
--- No owner's name begins with this byte.
+-- No owner's name begins with this byte. A hold that keep_for_owner has marked has a first token, too.
 local first_token_of = "\1"
 
 -- Returns the mode. For an exclusive hold also token, ttl_ms, owner and whether it has details; for a semaphore taken and
@@ -55,8 +55,8 @@ local function ends_of_reader(lock, owner)
 end
 
 -- The current hold of an owner: nothing, or a table with mode, token, ttl_ms (of its lease) and details. It has first_token if
--- the hold was upgraded, and was_exclusive if it is exclusive. Other holds have ends_at and now_ms, and those of a semaphore
--- taken and limit. Pass the table to write_hold to change the hold.
+-- the hold was upgraded or marked, and was_exclusive if it is exclusive. Other holds have ends_at and now_ms, and those of a
+-- semaphore taken and limit. Pass the table to write_hold to change the hold.
 local function find_hold(lock, owner)
   local hold = redis.call("GET", lock.hold)
   if not hold then
@@ -164,6 +164,13 @@ local function write_first_token(lock, owner, first_token)
   if first_token then
     redis.call("HSET", lock.reader_holds, first_token_of .. owner, first_token)
   end
+end
+
+-- Marks a re-entrant hold whose owner is told by a release that it still has it. The withdrawal of the request that began the
+-- hold must not end it then. The mark is a first token, because an upgrade also shows that the owner knows of the hold.
+local function keep_for_owner(lock, owner)
+  local own = find_hold(lock, owner)
+  write_first_token(lock, owner, own.first_token or own.token)
 end
 
 local function write_exclusive(lock, owner, own)
