@@ -330,6 +330,8 @@ class NodeProcess(HttpNode):
 
     def spawn(self) -> None:
         """Start it without waiting for anything."""
+        if NODES_LIVE_HERE:
+            pytest.skip("another process would not have the mutation")
         is_plain = self.command == forked_nodes.COMMAND and self.env["PYTHONPATH"] == str(ROOT)
         with self.log.open("ab") as log:
             if is_plain and "LD_PRELOAD" not in self.env:

@@ -81,7 +81,7 @@ def _is_asked_for(mutation: Mutation, words: list[str], rules: list[str]) -> boo
 
 
 def _judge(mutations: list[Mutation], workers: Workers, progress: Progress, *, is_listed: bool) -> Iterator[Judged]:
-    choice = Choice(_measure(workers, progress), workers.suite.cpu_most_s)
+    choice = Choice(_measure(workers, progress), workers.suite.budget_s)
     task = progress.add_task("mutations", total=len(mutations))
     for order, seen_by in workers.results(choice.order(one) for one in mutations):
         judged = Judged(order.mutation, seen_by)

@@ -18,9 +18,9 @@ class Choice:
     """Tests that reach the place: first the script's own, then those that noticed other mutations of the file, then the
     fastest."""
 
-    def __init__(self, measured: dict[str, Measured], cpu_most_s: float) -> None:
-        self._cpu_most_s = cpu_most_s
-        self._cpu_s = {test: one.cpu_s for test, one in measured.items()}
+    def __init__(self, measured: dict[str, Measured], budget_s: float) -> None:
+        self._budget_s = budget_s
+        self._took_s = {test: one.took_s for test, one in measured.items()}
         self._reaching: dict[Place, list[str]] = defaultdict(list)
         self._noticed: dict[str, Counter[str]] = defaultdict(Counter)
         self._own: dict[str, set[str]] = {}
@@ -31,21 +31,21 @@ class Choice:
     def order(self, mutation: Mutation) -> Judge:
         noticed = self._noticed[mutation.file]
         if mutation.file not in self._own:
-            self._own[mutation.file] = own_tests(mutation.file, self._cpu_s)
+            self._own[mutation.file] = own_tests(mutation.file, self._took_s)
         own = self._own[mutation.file]
 
         def rank(test: str) -> tuple[bool, int, float]:
-            return test not in own, -noticed[test], self._cpu_s[test]
+            return test not in own, -noticed[test], self._took_s[test]
 
         tests = sorted(self._reaching[mutation.place], key=rank)
-        left_s = self._cpu_most_s
+        left_s = self._budget_s
         chosen: list[str] = []
         for test in tests:
-            if not chosen or self._cpu_s[test] <= left_s:
+            if not chosen or self._took_s[test] <= left_s:
                 chosen.append(test)
-                left_s -= self._cpu_s[test]
-        return Judge(mutation, chosen, [self._cpu_s[test] for test in chosen])
+                left_s -= self._took_s[test]
+        return Judge(mutation, chosen, [self._took_s[test] for test in chosen])
 
     def note(self, mutation: Mutation, seen_by: str) -> None:
-        if seen_by in self._cpu_s:
+        if seen_by in self._took_s:
             self._noticed[mutation.file][seen_by] += 1

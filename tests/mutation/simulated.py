@@ -81,7 +81,7 @@ def _judge(reached: dict[str, Measured], checkpoint: Checkpoint, mutation: Mutat
 
     def first_failure() -> str:
         put_in(mutation)
-        for name in sorted(shown, key=lambda name: reached[name].cpu_s):
+        for name in sorted(shown, key=lambda name: reached[name].took_s):
             if failure := _failure(checkpoint, name):
                 return f"{name}: {failure}"
         return ""

@@ -16,7 +16,7 @@ NOUNS = Suite(
     ("service/lock", "service/queue", "service/cache", "service/decisions"),
     ("tests/unit", "tests/lock", "tests/near", "tests/deadlock", "tests/http", "tests/cluster"),
     without=tuple(f"tests/http/test_{name}.py" for name in ("bad_input", "openapi", "turns")),
-    cpu_most_s=8,
+    budget_s=4,
 )
 _RULES = "changes core election follower leader log members progress quorum reads state"
 _SCENARIOS = (
@@ -29,7 +29,7 @@ RAFT = Suite(
     tuple(f"service/raft/{name}.py" for name in _RULES.split()),
     tuple(f"tests/raft/test_{name}.py" for name in _SCENARIOS.split()),
     rules="never,drop,boundary,always,part,simpler",
-    cpu_most_s=7,
+    budget_s=7,
 )
 SUITES = (SCRIPTS, NOUNS, RAFT)
 

@@ -7,6 +7,7 @@ runs in a fork, so that a mutation that never ends or spoils a fixture costs a n
 import os
 import signal
 import sys
+import time
 from collections.abc import Generator, Sequence
 from contextlib import suppress
 from mmap import mmap
@@ -27,8 +28,9 @@ CPU_MOST_S = 3.0
 """Of a test, beyond ten times what it takes on the shipped source: then it is taken to loop for ever."""
 MEASURED_CPU_MOST_S = 100.0
 _LOOK_EACH_S = 0.25
-LOOKS_MOST = 480
-"""At a test that waits for what never comes: two minutes, without the time in which this process was stopped."""
+WAIT_MOST_S = 30.0
+"""A test that takes this much longer than ten times its usual time waits for something that never comes. Time in which
+this process is stopped does not count."""
 _SPOILED = 75
 """Exit status of a fork that is not to be used again. Pytest has none like it."""
 
@@ -41,7 +43,7 @@ class Measure(NamedTuple):
 
 class Measured(NamedTuple):
     failure: str
-    cpu_s: float
+    took_s: float
     reached: set[Place]
 
 
@@ -50,7 +52,7 @@ class Judge(NamedTuple):
 
     mutation: Mutation
     tests: Sequence[str]
-    cpu_s: Sequence[float]
+    took_s: Sequence[float]
 
 
 class Suite(NamedTuple):
@@ -64,9 +66,8 @@ class Suite(NamedTuple):
     """Files of tests that take long and say little of this source."""
     rules: str = "never,drop,boundary"
     """Unless others are asked for. `always`, `part` and `simpler` find more: also what only saves time."""
-    cpu_most_s: float = 2.5
-    """Of all tests of one mutation. What is in every script is run by a thousand tests, most of which say nothing of
-    it."""
+    budget_s: float = 2.5
+    """The time for all tests of one mutation. A thousand tests run some statements, and most say nothing about them."""
 
 
 def work(connection: Connection, suite: Suite, folder: Path) -> NoReturn:
@@ -79,7 +80,17 @@ def work(connection: Connection, suite: Suite, folder: Path) -> NoReturn:
     support.NODES_LIVE_HERE = True
     # Of a test that failed, sockets stay open until its traceback is collected, maybe during another test.
     quiet = ("-p", "no:unraisableexception", "-p", "no:threadexception", "-W", "default")
-    options = ("-q", "-p", "no:cacheprovider", "-p", "no:xdist", "-o", "timeout=0", f"--basetemp={folder / 'pytest'}")
+    options = (
+        "-q",
+        "--tb=native",
+        "-p",
+        "no:cacheprovider",
+        "-p",
+        "no:xdist",
+        "-o",
+        "timeout=0",
+        f"--basetemp={folder / 'pytest'}",
+    )
     tests = [str(ROOT / one) for one in suite.tests]
     without = [f"--ignore={ROOT / one}" for one in suite.without]
     sys.exit(pytest.main([*options, *quiet, *without, *tests], plugins=[_Worker(connection, suite, folder)]))
@@ -91,7 +102,7 @@ class _Worker:
         self._fixtures: dict[str, Any] = {}
         self._subject = suite.subject(folder, self._fixtures)
         self._items: dict[str, pytest.Item] = {}
-        self._ends_at, self._looks = 0.0, 0
+        self._ends_at, self._looks_left = 0.0, 0.0
         self._is_spoiled = False
         self._has_order = mmap(-1, 1)
         """Whether a fork is at work, for the process that waits for it."""
@@ -116,12 +127,13 @@ class _Worker:
         self._items = {item.nodeid: item for item in session.items}
         self._connection.send(list(self._items))
         while fork := os.fork():
-            exit_code = os.waitstatus_to_exitcode(os.waitpid(fork, 0)[1])
-            if exit_code != _SPOILED:
+            if _exit_code_of(fork) != _SPOILED:
                 if not self._has_order[0]:
                     os._exit(0)
                 self._connection.send("a test that ended its process")  # as a node does after a defect
             self._has_order[0] = 0
+        os.setpgid(0, 0)
+        signal.signal(signal.SIGTERM, signal.SIG_DFL)
         signal.signal(signal.SIGALRM, self._look_at_clock)
         with suppress(EOFError, BrokenPipeError):  # whoever gave the orders is gone
             while order := self._connection.recv():
@@ -130,15 +142,15 @@ class _Worker:
                 self._has_order[0] = 0
                 self._connection.send(result)
                 if self._is_spoiled:
-                    _leave()
+                    os._exit(_SPOILED)
         return True
 
     def _measure(self, order: Measure) -> Measured:
         with self._subject.watched() as reached:
-            failure, cpu_s = self._run(order.test, MEASURED_CPU_MOST_S)
+            failure, took_s = self._run(order.test, MEASURED_CPU_MOST_S)
             if failure:
-                failure, cpu_s = self._run(order.test, MEASURED_CPU_MOST_S)  # a lease of 50 ms ends on a busy machine
-        return Measured(failure, cpu_s, reached)
+                failure, took_s = self._run(order.test, MEASURED_CPU_MOST_S)  # a lease of 50 ms ends on a busy machine
+        return Measured(failure, took_s, reached)
 
     def _judged(self, order: Judge) -> str:
         try:
@@ -160,36 +172,40 @@ class _Worker:
         return seen_by
 
     def _first_failure(self, order: Judge) -> str:
-        for test, cpu_s in zip(order.tests, order.cpu_s, strict=True):
+        for test, took_s in zip(order.tests, order.took_s, strict=True):
             # Twice, for on a busy machine any test fails now and then.
-            if all(self._run(test, CPU_MOST_S + 10 * cpu_s)[0] for _ in range(2)):
+            if all(self._run(test, CPU_MOST_S + 10 * took_s)[0] for _ in range(2)):
                 return test
         return ""
 
     def _run(self, test: str, cpu_most_s: float) -> tuple[str, float]:
-        """How it failed, if it did, and what it took of this process and its children."""
+        """Return how the test failed, if it did, and how long it took."""
         item = self._items[test]
         item._initrequest()  # type: ignore[attr-defined] # as pytest-rerunfailures does
-        began_at = _cpu_s()
-        self._ends_at, self._looks = began_at + cpu_most_s, 0
+        began_s = time.monotonic()
+        self._ends_at, self._looks_left = _cpu_s() + cpu_most_s, (cpu_most_s + WAIT_MOST_S) / _LOOK_EACH_S
         signal.setitimer(signal.ITIMER_REAL, _LOOK_EACH_S, _LOOK_EACH_S)
         # Everything but the fixtures of the session ends: which item comes next is not known yet.
         reports = runtestprotocol(item, log=False, nextitem=cast(pytest.Item, item.session))
         signal.setitimer(signal.ITIMER_REAL, 0)
-        return "\n".join(one.longreprtext for one in reports if one.failed), _cpu_s() - began_at
+        return "\n".join(one.longreprtext for one in reports if one.failed), time.monotonic() - began_s
 
     def _look_at_clock(self, _signal: int, _frame: FrameType | None) -> None:
         """A script or a thread that never ends can be neither interrupted nor used again."""
-        self._looks += 1
-        if _cpu_s() > self._ends_at or self._looks > LOOKS_MOST:
+        self._looks_left -= 1
+        if _cpu_s() > self._ends_at or self._looks_left < 0:
             self._connection.send("a test that did not end")
-            _leave()
+            os._exit(_SPOILED)
 
 
-def _leave() -> NoReturn:
-    for child in _children():
-        os.kill(child, signal.SIGKILL)
-    os._exit(_SPOILED)
+def _exit_code_of(fork: int) -> int:
+    """Wait for a fork. The servers that it started are in its process group, and end with it or with this process."""
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
+    try:
+        return os.waitstatus_to_exitcode(os.waitpid(fork, 0)[1])
+    finally:
+        with suppress(ProcessLookupError):
+            os.killpg(fork, signal.SIGKILL)
 
 
 def _children() -> list[int]:
