@@ -598,7 +598,9 @@ class Runner:
     # -- several locks: `names` in their order, "ab" for the locks a and b
 
     def acquire_all(self, owner: str, names: Iterable[str], mode: str = "exclusive", **args: Any) -> Reply:
-        return self._several("lock.acquire", names, owner=owner, mode=mode, **self._request(owner, args))
+        # Nodes send no mode for an exclusive lock, and only such a call takes the fast paths.
+        sent = "" if mode == "exclusive" else mode
+        return self._several("lock.acquire", names, owner=owner, mode=sent, **self._request(owner, args))
 
     def granted_all(self, owner: str, names: Iterable[str], mode: str = "exclusive", **args: Any) -> list[int]:
         """The tokens of locks that are there to be had."""
