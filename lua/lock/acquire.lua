@@ -15,8 +15,8 @@
 --   LOCK_HOLDERS_FULL number: refused: the lock with this number already has 10000 shared holders
 -- Complexity: O(n log h) with n locks, at most 16, and h holders; removes at most 100 ended leases of each lock, 1000 of a
 --   semaphore
---- @use lib/clock, lib/fence, lib/idempotency, lib/tokens, limits, lock/lib/describe_holders, lock/lib/grant, lock/lib/hold
---- @use lock/lib/lease, lock/lib/locks
+--- @use lib/clock, lib/fence, lib/idempotency, lib/tokens, limits, lock/lib/describe_holders, lock/lib/events, lock/lib/grant
+--- @use lock/lib/hold, lock/lib/lease, lock/lib/locks
 
 local fence = redis.call("GET", KEYS.fence)
 local counted = redis.call("GET", KEYS.tokens)
@@ -31,24 +31,34 @@ if ARGV.fingerprint ~= "" then
   end
 end
 
--- The fast path for plain locks that are free. It stands before the functions that the other cases need, because to create
--- those costs more than the whole fast path. Numbers with equally many digits are compared as texts, which is cheaper.
+-- The fast paths grant plain locks that are free, and refuse a lock that has a plain hold. They stand before the functions that
+-- the other cases need, because to create those costs more than a whole fast path. Numbers with equally many digits are compared
+-- as texts, which is cheaper.
 local highest, ttl_ms = ARGV.highest_token, ARGV.ttl_ms
-local is_plain = counted and #counted == #highest and counted > highest and not first_outcome
-is_plain = is_plain and ARGV.mode == "" and ARGV.detail == ""
-is_plain = is_plain and redis.call("EXISTS", KEYS.hold, KEYS.waiters, KEYS.lock_events) == 0
-for at = FIRST.other_hold, is_plain and #KEYS or 0, 5 do
-  is_plain = is_plain and redis.call("EXISTS", KEYS[at], KEYS[at + 3]) == 0
+local may_grant = counted and #counted == #highest and counted > highest
+local is_plain = may_grant and not first_outcome and ARGV.mode == "" and ARGV.detail == ""
+local is_free = is_plain and redis.call("EXISTS", KEYS.hold, KEYS.waiters, KEYS.lock_events) == 0
+for at = FIRST.other_hold, is_free and #KEYS or 0, 5 do
+  is_free = is_free and redis.call("EXISTS", KEYS[at], KEYS[at + 3]) == 0
 end
-if is_plain then
+local hold = is_plain and not is_free and redis.call("GET", KEYS.hold)
+-- If a single lock is neither held nor waited for, the key that was found is the stream of events.
+local is_recorded = is_plain and not (is_free or hold or KEYS[FIRST.other_hold]) and redis.call("EXISTS", KEYS.waiters) == 0
+if is_free or is_recorded then
   local token, expires_in_ms = redis.call("INCR", KEYS.tokens) - 1, math.ceil(ttl_ms * fast / slow)
   local rest = " " .. ttl_ms .. " 0 " .. ARGV.owner
   redis.call("PSETEX", KEYS.hold, expires_in_ms, "x" .. counted .. rest)
-  if ARGV.fingerprint == "" and not KEYS[FIRST.other_hold] then
+  if is_recorded then
+    record_event(KEYS.lock_events, "granted", KEYS.hold, ARGV.owner, counted, "exclusive", "ttl_ms", ttl_ms)
+  end
+  if not KEYS[FIRST.other_hold] then
+    if ARGV.fingerprint ~= "" then
+      keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, token, ttl_ms + 0, "" }, ARGV.caller)
+    end
     return token
   end
   local reply, others = { OK, token, ttl_ms + 0, "" }, (#KEYS - FIRST.other_hold + 1) / 5
-  token = others > 0 and redis.call("INCRBY", KEYS.tokens, others) - others
+  token = redis.call("INCRBY", KEYS.tokens, others) - others
   for at = FIRST.other_hold, #KEYS, 5 do
     redis.call("PSETEX", KEYS[at], expires_in_ms, string.format("x%.0f%s", token, rest))
     reply[#reply + 1], reply[#reply + 2], reply[#reply + 3] = token, ttl_ms + 0, ""
@@ -56,10 +66,19 @@ if is_plain then
   end
   return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply, ARGV.caller)
 end
+if hold then
+  local refusal = refuse_if_plainly_held(hold, KEYS.hold, KEYS.waiters)
+  if refusal then
+    return refusal
+  end
+end
 
-local begins_in_ms = grants_begin_in_ms(counted, highest)
-if not begins_in_ms then
-  return { FENCE_MISSING }
+local begins_in_ms = 0
+if not may_grant then
+  begins_in_ms = grants_begin_in_ms(counted, highest)
+  if not begins_in_ms then
+    return { FENCE_MISSING }
+  end
 end
 local locks, now_ms = locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold), redis_now_ms()
 local owner, mode = ARGV.owner, ARGV.mode == "" and "exclusive" or ARGV.mode
@@ -68,18 +87,14 @@ if first_outcome then
 end
 
 local options, entered, held_at = parse_options(ARGV.detail), {}, nil
-if options.is_reentrant then
-  for number, lock in ipairs(locks) do
-    local own = find_hold(lock, owner)
-    local has_enough = own and own.mode == mode and (own.details and own.details.permits or 0) >= options.permits
-    entered[number] = has_enough and own or nil
-  end
-end
 for number, lock in ipairs(locks) do
   local state = state_of(lock, now_ms)
   if mode == "semaphore" and state.limit and state.limit ~= options.limit then
     return { LIMIT_MISMATCH, state.limit }
   end
+  local own = options.is_reentrant and state.mode == mode and find_hold(lock, owner)
+  local has_enough = own and (own.details and own.details.permits or 0) >= options.permits
+  entered[number] = has_enough and own or nil
   if not entered[number] and not has_room_for(lock, state, mode, options.permits, owner, now_ms) then
     if mode == "shared" and state.mode == mode and state.live >= lock_holders_max then
       return { LOCK_HOLDERS_FULL, number }
@@ -97,7 +112,7 @@ for number, lock in ipairs(locks) do
   held_at = held_at or is_awaited and number
 end
 if held_at then
-  return refuse_with_holders(locks[held_at], held_at)
+  return refuse_with_holders(locks[held_at], held_at, now_ms)
 end
-local reply = grant(locks, owner, mode, tonumber(ARGV.ttl_ms), options, now_ms, KEYS.lock_events, entered)
+local reply = grant(locks, owner, mode, ttl_ms, options, now_ms, KEYS.lock_events, entered)
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply, ARGV.caller)

@@ -11,9 +11,9 @@
 -- Retry: read-only
 --- @use lib/clock, lib/tokens, limits, lock/lib/describe_holders, lock/lib/wait_queue
 local lock, bytes_max, waiters = KEYS.wait_queue, tonumber(ARGV.bytes_max), {}
-local mode, limit, count, holders = describe_holders(lock, bytes_max > 0 and bytes_max or math.huge)
+local now_ms = redis_now_ms()
+local mode, limit, count, holders = describe_holders(lock, now_ms, bytes_max > 0 and bytes_max or math.huge)
 local places = redis.call("ZRANGE", lock.waiters, 0, lock_waiters_shown_max - 1, "WITHSCORES")
-local now_ms = places[1] and redis_now_ms()
 for at = 1, #places, 2 do
   local _, wanted, _, _, _, owner = parse_waiter(redis.call("HGET", lock.waiter_info, places[at]))
   waiters[#waiters + 1] = owner

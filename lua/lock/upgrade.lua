@@ -98,7 +98,7 @@ if others > 0 then
     write_waiter(lock, waiter, session, "upgrade", 0, not_told, ARGV.fingerprint, owner)
     keep_queue(lock, session_ms + ARGV.wait_ms)
   end
-  return refuse_with_holders(lock, 1)
+  return refuse_with_holders(lock, 1, now_ms)
 end
 
 forget_notice(lock, waiter)

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.runner import COUNTER_BITS, GENERATION, KEEP_MS, QUARANTINE_MS, Runner, in_redis, now_ms
+from tests.lua.runner import COUNTER_BITS, GENERATION, KEEP_MS, QUARANTINE_MS, Runner, detail, in_redis, now_ms
 
 FLOOR = GENERATION << COUNTER_BITS
 MODES = ("exclusive", "shared")
@@ -238,3 +238,19 @@ def _add_readers(run: Runner, number: int, *, ends_in_ms: int) -> None:
     owners = [f"many{at}" for at in range(number)]
     run.redis.zadd(run.key("readers", "res"), dict.fromkeys(owners, ends_at))
     run.redis.hset(run.key("reader_holds", "res"), mapping=dict.fromkeys(owners, "1 1000"))
+
+
+@pytest.mark.parametrize("options", ["", detail(metadata="job 7")])
+def test_a_refusal_says_the_same_of_an_exclusive_hold_in_either_mode(run: Runner, options: str) -> None:
+    run.granted("a", detail=options)
+    run.waiting("w")
+    exclusive, shared = (run.acquire_all("b", ["res"], mode).fields for mode in MODES)
+    left_ms_at = -2
+    assert exclusive.pop(left_ms_at) >= shared.pop(left_ms_at) > 0
+    assert exclusive == shared
+
+
+@pytest.mark.parametrize(("held", "asked"), [MODES, MODES[::-1]])
+def test_a_hold_is_not_entered_again_in_another_mode(run: Runner, held: str, asked: str) -> None:
+    run.granted("a", held)
+    assert run.acquire("a", asked, detail=detail(reentrant=True)).code == "lock_held"

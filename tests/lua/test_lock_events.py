@@ -146,3 +146,9 @@ def test_reading_after_an_entry_that_is_gone_is_a_gap(run: Runner) -> None:
     run.record()
     assert run.call("lock.events", "", after="5-0", most=10).fields == [1]
     assert run.call("lock.events", "", after=last_id(run), most=10).fields == [0]
+
+
+def test_a_grant_of_several_locks_is_recorded_for_each(run: Runner) -> None:
+    run.record()
+    tokens = run.granted_all("a", "xy")
+    assert told(run) == [("granted", "a", token) for token in tokens]

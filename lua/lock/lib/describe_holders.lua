@@ -4,7 +4,7 @@
 --     the lock with this number, from 1, is held or waited for. Its mode, empty when it is only waited for; the limit of a
 --     semaphore, else 0; the number of holders and of waiting requests; up to 100 holders, and none after the first 16 KB of
 --     owners and metadata. Those of a semaphore whose lease ends first come first, because then there is room again
---- @use lib/clock, limits, lock/lib/hold, lock/lib/lease
+--- @use limits, lock/lib/hold, lock/lib/lease
 
 -- Describes a hold, given its record: empty for a plain hold, else
 --   <holds> <permits> <hold_left_ms> <metadata> where 0 means that the hold has no such property.
@@ -20,8 +20,8 @@ end
 -- Mode, limit and count as in LOCK_HELD, and a flat list of the holders; the one whose lease ends last comes first, or the one
 -- whose lease ends first if this is the refusal of a semaphore. The list ends once owners and descriptions have `bytes_max`
 -- bytes.
-local function describe_holders(lock, bytes_max, is_refusal)
-  local hold, now_ms = redis.call("GET", lock.hold), redis_now_ms()
+local function describe_holders(lock, now_ms, bytes_max, is_refusal)
+  local hold = redis.call("GET", lock.hold)
   if not hold then
     return "", 0, 0, {}
   end
@@ -55,7 +55,16 @@ local function describe_holders(lock, bytes_max, is_refusal)
 end
 
 -- The refusal that names the lock with this number in the request as held.
-local function refuse_with_holders(lock, number)
-  local mode, limit, count, holders = describe_holders(lock, 16384, true)
+local function refuse_with_holders(lock, number, now_ms)
+  local mode, limit, count, holders = describe_holders(lock, now_ms, 16384, true)
   return { LOCK_HELD, number, mode, limit, count, redis.call("ZCARD", lock.waiters), unpack(holders) }
+end
+
+-- The same refusal for the first lock of a request, if `stored` is a plain exclusive hold; else nothing. `stored` is the value
+-- of the key `hold`. This function needs no clock and no other function, so it is much cheaper.
+local function refuse_if_plainly_held(stored, hold, waiters)
+  local token, owner = string.match(stored, "^x(%d+) %d+ 0 (.*)$")
+  if token then
+    return { LOCK_HELD, 1, "exclusive", 0, 1, redis.call("ZCARD", waiters), owner, token, redis.call("PTTL", hold), "" }
+  end
 end

@@ -62,8 +62,8 @@ local function reply_of_holds(owns, now_ms)
     local details, about = own.details, own.mode == "exclusive" and "" or own.mode .. " 0 0 0 0 0"
     if details then
       local left_ms = hold_left_reply(details, now_ms)
-      local numbers = { own.mode, details.holds, details.permits, own.limit or 0, left_ms, own.was_plain or 0 }
-      about = table.concat(numbers, " ")
+      local limit, was_plain = own.limit or 0, own.was_plain or 0
+      about = string.format("%s %d %d %d %.0f %d", own.mode, details.holds, details.permits, limit, left_ms, was_plain)
     end
     values[#values + 1] = tonumber(own.token)
     values[#values + 1] = own.expires_in_ms > 1 and client_ms(own.expires_in_ms) or -1

@@ -45,8 +45,8 @@ local function print_record(token, ttl_ms, details)
   if not details then
     return token .. " " .. ttl_ms
   end
-  local numbers = { details.holds, details.permits, details.granted_at, details.max_hold_ms }
-  return token .. " " .. ttl_ms .. " " .. table.concat(numbers, " ") .. " " .. details.metadata
+  local numbers = string.format(" %d %d %.0f %.0f ", details.holds, details.permits, details.granted_at, details.max_hold_ms)
+  return token .. " " .. ttl_ms .. numbers .. details.metadata
 end
 
 -- When the lease of a shared hold ends; 0 if there is no such hold.
