@@ -32,14 +32,20 @@ if ARGV.fingerprint ~= "" then
     return first_outcome
   end
 end
+if not hold and not KEYS[FIRST.other_hold] then
+  return { OK, 0, LOCK_NOT_HELD, -1, "" }
+end
 
 -- The fast path for plain holds of locks that nobody waits for. It stands before the functions that the other cases need,
 -- because to create those costs more than the whole fast path.
 local token, ttl_ms, holder = string.match(hold or "", "^x(%d+) (%d+) 0 (.*)$")
-local is_plain = holder == owner and ARGV.fingerprint == "" and redis.call("EXISTS", KEYS.waiters, KEYS.lock_events) == 0
+local is_plain = holder == owner and redis.call("EXISTS", KEYS.waiters, KEYS.lock_events) == 0
 local is_long = is_plain and ttl_ms - lease_ms_short > 0
 if is_plain and not KEYS[FIRST.other_hold] and (ARGV.tokens == "" or ARGV.tokens == token) then
   redis.call("DEL", KEYS.hold)
+  if ARGV.fingerprint ~= "" then
+    return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, 0, OK, -1, is_long and token or "" })
+  end
   return is_long and { OK, 0, OK, -1, token } or 0
 end
 if is_plain and KEYS[FIRST.other_hold] then
@@ -56,7 +62,7 @@ if is_plain and KEYS[FIRST.other_hold] then
   end
   if found and (ARGV.tokens == "" or ARGV.tokens == found) then
     redis.call("DEL", unpack(held))
-    return endings
+    return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, endings)
   end
 end
 

@@ -113,3 +113,16 @@ def test_a_reader_that_leaves_several_tells_when_the_rest_ends_sooner(run: Runne
 def test_when_nothing_was_held_no_outcome_is_kept(run: Runner) -> None:
     assert codes(run, "a", "xy", request_id="r1") == ["lock_not_held"] * 2
     assert run.kinds() == set()
+
+
+def test_a_repeated_release_of_several_does_not_end_the_next_holds(run: Runner) -> None:
+    run.granted_all("a", "xy", request_id="")
+    assert run.release_all("a", "xy", request_id="r1") == (False, [Ending("ok")] * 2)
+    _, token = run.granted_all("a", "xy", request_id="")
+    assert run.release_all("a", "xy", request_id="r1") == (True, [Ending("ok")] * 2)
+    assert run.holders("y") == {"a": token}
+
+
+def test_a_release_of_one_lock_with_a_request_id_names_a_hold_whose_lease_was_long(run: Runner) -> None:
+    token = run.granted("a", ttl_ms=LEASE_MS_SHORT + 1)
+    assert run.release_all("a", ["res"], request_id="r1") == (False, [Ending("ok", -1, b"%d" % token)])
