@@ -61,7 +61,8 @@ for number, lock in ipairs(locks) do
   if not own or not has_token(own, tokens[number]) then
     codes[number], is_lost = LOCK_LOST, true
   else
-    now_ms = now_ms or own.now_ms or redis_now_ms()
+    -- A plain exclusive hold needs no clock.
+    now_ms = now_ms or own.now_ms or own.details and redis_now_ms()
     local left_ms = hold_left(own.details, now_ms)
     codes[number] = left_ms < lease_ms_min and LOCK_HOLD_EXCEEDED or OK
     exceeded_ms = left_ms < lease_ms_min and math.min(exceeded_ms or left_ms, left_ms) or exceeded_ms
