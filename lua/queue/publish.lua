@@ -39,12 +39,16 @@ if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
   if not packed_settings then
     list_plainly(KEYS.settings, KEYS.due, KEYS.ready)
   end
-  if redis.call("HSETNX", KEYS.messages, ARGV.id, now_ms .. " " .. ARGV.data) == 1 then
+  local stored = redis.call("HSETNX", KEYS.messages, ARGV.id, now_ms .. " " .. ARGV.data)
+  if stored == 1 then
     redis.call("RPUSH", KEYS.ready, ARGV.id)
-    if ARGV.fingerprint == "" then
-      return 1
+  end
+  -- To tell a dead letter from other messages needs more keys.
+  if stored == 1 or not may_be_dead(KEYS.messages, ARGV.id) then
+    if ARGV.fingerprint ~= "" then
+      keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, stored })
     end
-    return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, 1 })
+    return stored
   end
 end
 local messages = ARGV.batch ~= "" and cmsgpack.unpack(ARGV.batch) or { ARGV.id, ARGV.delay_ms, ARGV.data }

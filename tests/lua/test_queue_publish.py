@@ -83,3 +83,11 @@ def test_a_repeat_reports_the_duplicates_of_the_first_time(run: Runner) -> None:
     run.publish("a")
     assert run.publish("a", "b", request_id="r1").fields == [0, 1]
     assert run.publish("a", "b", request_id="r1").fields == [0, 1]
+
+
+def test_a_repeat_of_one_duplicate_stores_nothing_after_the_message_is_gone(run: Runner) -> None:
+    run.publish("a")
+    assert run.publish("a", request_id="r1").fields == [0]
+    run.ack(run.receipt())
+    assert run.publish("a", request_id="r1").fields == [0]
+    assert run.counts() == (0, 0, 0)

@@ -178,10 +178,15 @@ local function bury(queue, id, reason, key)
   expect_by(queue, config.dead_letter_topic and now_ms or now_ms + (config.dead_retention_ms or dead_retention_ms_default))
 end
 
+-- Whether a message has a reason to be a dead letter. All dead letters have one.
+local function may_be_dead(messages, id)
+  return redis.call("HEXISTS", messages, "\2" .. id) == 1
+end
+
 -- The reply of a publish for an id that exists already: 0, or -1 when its message is a dead letter.
 local function present_as(messages, delayed, id)
   -- A message that was claimed while it was ready has a reason, too, but it is delayed for the time of the claim.
-  local is_dead = redis.call("HEXISTS", messages, "\2" .. id) == 1 and not redis.call("ZSCORE", delayed, id)
+  local is_dead = may_be_dead(messages, id) and not redis.call("ZSCORE", delayed, id)
   return is_dead and -1 or 0
 end
 
