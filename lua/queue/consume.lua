@@ -27,13 +27,18 @@ end
 
 -- The fast path for one message of a plain topic for which the time of the next due work is known. It stands before the
 -- functions that the other cases need, because to create those costs more than the whole fast path.
-local is_alone = packed_settings == "" and ARGV.max == "1" and ARGV.consumer_id == "" and ARGV.fingerprint == ""
-local due_at = is_alone and redis.call("ZSCORE", KEYS.due, KEYS.ready)
+local is_alone = packed_settings == "" and ARGV.max == "1" and ARGV.consumer_id == ""
+local is_new = is_alone and (ARGV.fingerprint == "" or redis.call("EXISTS", KEYS.outcome) == 0)
+local due_at = is_new and redis.call("ZSCORE", KEYS.due, KEYS.ready)
 if due_at and due_at ~= "inf" then
   local now_ms, us = redis_now()
   local ends_at = now_ms + ARGV.visibility_ms
   -- If nothing is due before the end of this delivery, `due` would have to be brought forward.
-  local id = due_at - now_ms > 0 and due_at - ends_at <= 0 and redis.call("LPOP", KEYS.ready)
+  local due_stays = due_at - now_ms > 0 and due_at - ends_at <= 0
+  local id = due_stays and redis.call("LPOP", KEYS.ready)
+  if due_stays and not id then
+    return { OK }
+  end
   local known = id and redis.call("HMGET", KEYS.messages, id, "\1" .. id)
   -- An id without a record is left over from a partial loss of data: there is nothing to deliver.
   if known and known[1] then
@@ -45,6 +50,9 @@ if due_at and due_at ~= "inf" then
     local note = delivery .. " " .. ARGV.consumer .. "\0" .. generation .. "." .. place
     redis.call("HSET", KEYS.messages, "\1" .. id, note)
     redis.call("ZADD", KEYS.inflight, ends_at, id)
+    if ARGV.fingerprint ~= "" then
+      keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, outcome_of_one(id, delivery))
+    end
     return { OK, id, generation .. "." .. delivery .. "." .. id, attempt + 0, known[1] }
   end
 end

@@ -120,3 +120,11 @@ def test_a_repeat_delivers_nothing_whose_message_redis_has_lost(run: Runner) -> 
     assert run.consume_ids(request_id="r1") == ["a"]
     run.redis.delete(run.key("messages", "topic"))
     assert run.consume_ids(request_id="r1") == []
+
+
+def test_a_repeat_of_a_request_for_one_message_gets_the_same_delivery(run: Runner) -> None:
+    run.publish(*"abc")
+    run.consume()  # from the first delivery on it is known when something is due
+    first = run.consume(request_id="r1")
+    assert run.consume(request_id="r1") == first
+    assert run.consume_ids() == ["c"]

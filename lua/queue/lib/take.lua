@@ -25,6 +25,11 @@ local function new_request(max, visibility_ms, overrides, consumer, generation)
   }
 end
 
+-- The outcome that is kept for repeats of a request that got one message.
+local function outcome_of_one(id, delivery)
+  return { OK, id, delivery }
+end
+
 -- Delivers from a queue that is only a list, while nothing is due in it. To create all functions that `take` needs would cost
 -- more than this. `queue` has only messages, ready and inflight.
 local function take_plainly(queue, asked, reply, outcome)
