@@ -10,12 +10,18 @@
 --     value)
 -- Complexity: O(n) with n entries, at most 1000
 --- @use cache/lib/entry, cache/lib/key_index, lib/counter_loss, lib/fence, lib/idempotency
-local found = redis.call("MGET", KEYS.fence, KEYS.versions)
-local answer = refuse_fence(found[1], ARGV.fence)
-  or find_outcome(KEYS.outcome, ARGV.fingerprint)
-  or is_counter_lost(found[2], ARGV.fence) and { FENCE_MISSING }
-if answer then
-  return answer
+local installed, counted = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.versions)
+if installed ~= ARGV.fence then
+  return refuse_fence(installed, ARGV.fence)
+end
+if ARGV.fingerprint ~= "" then
+  local answer = find_outcome(KEYS.outcome, ARGV.fingerprint)
+  if answer then
+    return answer
+  end
+end
+if is_counter_lost(counted, ARGV.fence) then
+  return { FENCE_MISSING }
 end
 local reply = { OK }
 for at = FIRST.entry, #KEYS do
@@ -25,11 +31,14 @@ for at = FIRST.entry, #KEYS do
     reply[#reply + 1] = 0
     reply[#reply + 1] = tonumber(against)
   else
-    keep_name(found[2], KEYS.names, entry)
+    keep_name(counted, KEYS.names, entry)
     local version, numeral = next_version(KEYS.versions)
-    write_entry(entry, numeral, numeral .. " " .. ARGV[value_at], tonumber(ARGV[value_at + 1]), ARGV.channel)
+    write_entry(entry, numeral, numeral .. " " .. ARGV[value_at], ARGV[value_at + 1], ARGV.channel)
     reply[#reply + 1] = 1
     reply[#reply + 1] = version
   end
+end
+if ARGV.fingerprint == "" then
+  return reply
 end
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)

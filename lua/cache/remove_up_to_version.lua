@@ -10,17 +10,19 @@
 -- Complexity: O(n log m) with n keys, at most 1000, of m names
 -- Retry: safe: a repeat finds the values removed
 --- @use cache/lib/entry, cache/lib/key_index, lib/counter_loss, lib/fence
-local found = redis.call("MGET", KEYS.fence, KEYS.versions)
-local refusal = refuse_fence(found[1], ARGV.fence) or is_counter_lost(found[2], ARGV.fence) and { FENCE_MISSING }
-if refusal then
-  return refusal
+local installed, counted = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.versions)
+if installed ~= ARGV.fence then
+  return refuse_fence(installed, ARGV.fence)
 end
-local removed = 0
+if is_counter_lost(counted, ARGV.fence) then
+  return { FENCE_MISSING }
+end
+local removed, up_to = 0, tonumber(ARGV.up_to)
 for at = FIRST.entry, #KEYS do
   local entry = KEYS[at]
   local head = read_head(entry)
   local is_gone = head == ""
-  if not is_gone and tonumber(entry_version(head)) <= tonumber(ARGV.up_to) then
+  if not is_gone and tonumber(entry_version(head)) <= up_to then
     is_gone = true
     removed = removed + remove_entry(entry, KEYS.versions, ARGV.channel)
   end
