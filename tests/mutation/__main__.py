@@ -21,6 +21,10 @@ from tests.mutation.worker import Measure, Measured
 from tests.mutation.workers import Workers, started
 from tests.simulator.redis import determinism
 
+CORES = os.cpu_count() or 1
+JOBS_PER_CORE = 3
+"""Many mutations make a test wait until its time is up, and the core is free meanwhile."""
+
 
 class Judged(NamedTuple):
     mutation: Mutation
@@ -39,7 +43,9 @@ def main() -> int:
     """Exit status 1 if a mutation survived that is not known to be equivalent."""
     parser = argparse.ArgumentParser(prog="python -m tests.mutation", description=__doc__)
     parser.add_argument("only", nargs="*", help="parts of file names, or ids of mutations (default: all)")
-    parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="processes (default: one for each core)")
+    parser.add_argument(
+        "--jobs", type=int, default=JOBS_PER_CORE * CORES, help="processes (default: three for each core)"
+    )
     parser.add_argument(
         "--sample", action="store_true", help="check within seconds that the tests of scripts notice some mutations"
     )
@@ -54,7 +60,7 @@ def main() -> int:
     console = Console(soft_wrap=True, markup=False, highlight=False)
     has_survivors = False
     if options.sample:
-        with started(options.jobs, SCRIPTS) as workers:
+        with started(min(options.jobs, CORES), SCRIPTS) as workers:
             caught, missed = sample.judge(mutations_of(SCRIPTS), workers)
         console.print(f"{caught} caught, {len(missed)} not:", *map(str, missed), sep="\n  ")
         return int(caught < sample.CAUGHT_LEAST)
@@ -68,7 +74,7 @@ def main() -> int:
             with started(options.jobs, judges) as workers, Progress(console=console, refresh_per_second=2) as progress:
                 judged = list(_judge(chosen, workers, progress, is_listed=options.list))
             if suite is NOUNS and not options.by:
-                judged = list(_with_runs(judged, options.jobs, console))
+                judged = list(_with_runs(judged, min(options.jobs, CORES), console))
             console.print(_table(judged))
             has_survivors |= any(one.has_survived for one in judged)
     return int(has_survivors)

@@ -15,8 +15,8 @@ def own_tests(file: str, tests: Iterable[str]) -> set[str]:
 
 
 class Choice:
-    """Tests that reach the place: first the script's own, then those that noticed other mutations of the file, then the
-    fastest."""
+    """Chooses among the tests that reach the place. The script's own tests come first. Then the fastest come, and a
+    test counts as faster for each mutation of the file that it has noticed."""
 
     def __init__(self, measured: dict[str, Measured], budget_s: float) -> None:
         self._budget_s = budget_s
@@ -34,8 +34,8 @@ class Choice:
             self._own[mutation.file] = own_tests(mutation.file, self._took_s)
         own = self._own[mutation.file]
 
-        def rank(test: str) -> tuple[bool, int, float]:
-            return test not in own, -noticed[test], self._took_s[test]
+        def rank(test: str) -> tuple[bool, float]:
+            return test not in own, self._took_s[test] / (1 + noticed[test]) ** 2
 
         tests = sorted(self._reaching[mutation.place], key=rank)
         left_s = self._budget_s

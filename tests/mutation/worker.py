@@ -169,7 +169,7 @@ class _Worker:
             return str(error)
         if seen_by and self._subject.outlives_tests:
             self._is_spoiled = bool(self._run(seen_by, MEASURED_CPU_MOST_S)[0])
-        return seen_by
+        return f"{seen_by}, and still without the mutation" if self._is_spoiled else seen_by
 
     def _first_failure(self, order: Judge) -> str:
         for test, took_s in zip(order.tests, order.took_s, strict=True):
