@@ -402,12 +402,12 @@ class Hold:
             wait_s = min(left_s, LOCK_WAIT_S_MAX)
             left_s -= wait_s
             try:
-                return self._apply_upgrade((yield self._upgrade_request(wait_s)))
+                return self._apply_upgrade((yield self._upgrade_request(wait_s, new_request_id())))
             except LockHeld:
                 if left_s <= 0:
                     raise
 
-    def _upgrade_request(self, wait_s: float) -> Call:
+    def _upgrade_request(self, wait_s: float, request_id: str) -> Call:
         return call(
             UpgradeRequest(
                 resource=self.names[0],
@@ -415,9 +415,10 @@ class Hold:
                 token=self.token,
                 ttl_ms=to_ms(self._ttl_s),
                 timeout=wait_s,
-                request_id=new_request_id(),
+                request_id=request_id,
             ),
             wait_s,
+            with_wait=partial(self._upgrade_request, request_id=request_id),
         )
 
     def _apply_upgrade(self, reply: Reply) -> int:

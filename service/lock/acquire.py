@@ -34,9 +34,9 @@ from service.limits import (
 )
 from service.lock.acquisition import Acquisition
 from service.lock.context import LockContext
-from service.lock.fields import LeaseMs, LockMode, MultiLockMode, Resources, WaitS
+from service.lock.fields import LeaseMs, LockMode, MultiLockMode, Resources, WaitS, identity_without_timeout
 from service.lock.lock_keys import grouped, lock_keys
-from service.names import Name, RequestId, RequestIdentity, identity_of
+from service.names import Name, RequestId
 from service.operation import Example, operation, variant_of
 from service.payload import check_payload
 from service.scope import Need
@@ -132,14 +132,6 @@ class GrantedAll(msgspec.Struct, kw_only=True):
 _TOKENS = {"r1": 68_719_476_737, "r2": 68_719_476_738}
 
 
-def _identity_of(request: AcquireRequest | AcquireAllRequest) -> RequestIdentity:
-    """The identity without `timeout`. A caller that stops waiting can so repeat the request with a timeout of 0, and
-    learn whether it was granted the lock meanwhile.
-    """
-    asked = msgspec.structs.replace(request, timeout=LOCK_WAIT_S_DEFAULT) if request.request_id else request
-    return identity_of("lock.acquire", asked, request.request_id)
-
-
 @operation(
     LEASE,
     name="acquireLock",
@@ -175,7 +167,7 @@ async def acquire(locks: LockContext, request: AcquireRequest, caller: Caller = 
     FieldInvalid, FieldMissing.
     """
     detail = _encode_options(request)  # fills in the mode, which is part of the identity
-    identity = _identity_of(request)
+    identity = identity_without_timeout("lock.acquire", request)
     groups, mode = ((lock_keys(locks.keys, request.resource),),), cast("LockMode", request.mode)
     acquisition = Acquisition(
         locks, groups, request, identity, mode, detail=detail, is_reentrant=request.reentrant is True
@@ -213,7 +205,7 @@ async def acquire(locks: LockContext, request: AcquireRequest, caller: Caller = 
 async def acquire_all(locks: LockContext, request: AcquireAllRequest, caller: Caller = PRESENT) -> GrantedAll:
     """Acquire leases on several resources, all or none, waiting up to `timeout` seconds."""
     groups = grouped(locks.keys, request.resources)
-    identity = _identity_of(request)
+    identity = identity_without_timeout("lock.acquire", request)
     acquisition = Acquisition(locks, groups, request, identity, request.mode)
     holds = await acquisition.run(caller)
     tokens = {hold.keys.resource: hold.token for hold in holds}

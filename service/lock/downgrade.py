@@ -16,7 +16,7 @@ from service.error_registry import (
 from service.lock.context import LockContext
 from service.lock.fields import Token
 from service.lock.mode_change import ModeChange
-from service.names import Name, RequestId
+from service.names import Name, RequestId, identity_of
 from service.operation import Example, operation
 from service.scope import Need
 from service.store.congestion import Rank
@@ -66,7 +66,7 @@ _TOKEN = 68_719_476_737
 )
 async def downgrade(locks: LockContext, request: DowngradeRequest) -> Downgraded:
     """Turn an exclusive hold into a shared one. It keeps its token and its lease."""
-    change = ModeChange(locks, "lock.downgrade", request)
+    change = ModeChange(locks, request, identity_of("lock.downgrade", request, request.request_id))
     answer = await change.ask(DOWNGRADE)
     if not answer.is_ok:
         raise change.refusal(answer.reply, "exclusive")

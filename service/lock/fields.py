@@ -1,8 +1,9 @@
 """Fields that several lock operations have."""
 
 from collections.abc import Mapping, Sequence
-from typing import Annotated, Literal
+from typing import Annotated, Any, Literal
 
+import msgspec
 from msgspec import Meta
 
 from service.error_registry import FieldInvalid
@@ -12,9 +13,10 @@ from service.limits import (
     LEASE_MS_MIN,
     LOCK_RESOURCES_MAX,
     LOCK_RESOURCES_MIN,
+    LOCK_WAIT_S_DEFAULT,
     LOCK_WAIT_S_MAX,
 )
-from service.names import Name
+from service.names import Name, RequestIdentity, identity_of
 
 LockMode = Literal["exclusive", "shared", "semaphore"]
 """`exclusive` for one holder, `shared` for many readers, `semaphore` for a number of permits."""
@@ -60,3 +62,13 @@ def check_tokens(resources: Sequence[str], tokens: Mapping[str, int]) -> None:
     absent = next((name for name in resources if name not in tokens), None)
     if absent is not None:
         raise FieldInvalid(field="tokens", reason=f"has none for {absent}")
+
+
+def identity_without_timeout(operation: str, request: Any) -> RequestIdentity:
+    """The identity of a request that may wait. Raises FieldInvalid.
+
+    A repeat may have another `timeout`. So a caller can wait for the rest of its time at another node, or learn with a
+    timeout of 0 whether it got the lock meanwhile.
+    """
+    asked = msgspec.structs.replace(request, timeout=LOCK_WAIT_S_DEFAULT) if request.request_id else request
+    return identity_of(operation, asked, request.request_id)

@@ -3,8 +3,6 @@
 from collections.abc import Callable
 from typing import Any, Protocol
 
-import msgspec
-
 from service.error_registry import (
     LockDeadlock,
     LockHoldExceeded,
@@ -22,7 +20,7 @@ from service.lock.hold import Answer, call_and_record_leases
 from service.lock.holders import lock_held
 from service.lock.lock_keys import lock_keys
 from service.lock.waiting import SESSION_MS
-from service.names import encode_name, identity_of, own_identity
+from service.names import RequestIdentity, encode_name, own_identity
 from service.store.script_call import Script
 from service.store.script_reply import Reply
 
@@ -37,13 +35,12 @@ class ModeRequest(Protocol):
 class ModeChange:
     """One upgrade or downgrade request, with its script call and its refusals."""
 
-    def __init__(self, context: LockContext, operation: str, request: ModeRequest) -> None:
-        assert isinstance(request, msgspec.Struct)  # noqa: S101 - every request is a Struct
+    def __init__(self, context: LockContext, request: ModeRequest, identity: RequestIdentity) -> None:
         self.keys = lock_keys(context.keys, request.resource)
         self.owner = encode_name("owner", request.owner)
         self._context = context
         self._request = request
-        self.identity = identity_of(operation, request, request.request_id)
+        self.identity = identity
         if not self.identity.fingerprint:
             # Without an identity, an upgrade that is sent again would be refused, because its first sending made the
             # token stale.

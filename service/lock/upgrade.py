@@ -26,7 +26,7 @@ from service.error_registry import (
 )
 from service.limits import LOCK_WAIT_S_DEFAULT, LOCK_WAIT_S_MAX
 from service.lock.context import LockContext
-from service.lock.fields import LeaseMs, Token
+from service.lock.fields import LeaseMs, Token, identity_without_timeout
 from service.lock.hold import Answer, client_ms
 from service.lock.lock_wait import WAITS, QueuedRequest
 from service.lock.mode_change import ModeChange
@@ -123,7 +123,7 @@ class _Upgrade:
     def __init__(self, context: LockContext, request: UpgradeRequest) -> None:
         self._context = context
         self._request = request
-        self._change = change = ModeChange(context, "lock.upgrade", request)
+        self._change = change = ModeChange(context, request, identity_without_timeout("lock.upgrade", request))
         name = b"upgrade\n" + change.keys.name_in_keys + b"\n" + change.identity.key_suffix
         self._waiter = blake2b(name, digest_size=16).hexdigest().encode()
         """Id of the request in the queue. A retry has the same id, whichever node it goes to."""

@@ -81,15 +81,16 @@ async def test_a_wait_that_goes_on_at_another_node_ends_with_an_answer(
 ) -> None:
     """More than the client's `timeout` passes at the first node. So the whole wait does not fit in once more."""
     monkeypatch.setattr("simpul.aio.base_client.ANSWERS_WITHIN_S", 1.5)
-    lock = name()
+    lock, shared = name(), name()
     async with AsyncSimpul(urls, timeout=1.0) as asp:
         asked, other = apart(nodes, asp._nodes)
         other.ok("/lock/acquire", resource=lock, owner="before")
-        waiting = asyncio.gather(
-            asp.lock(lock, wait=3).acquire(), asp.topic(name()).consume(wait=3), return_exceptions=True
-        )
+        other.ok("/lock/acquire", resource=shared, owner="reader", mode="shared")
+        reading = await asp.lock(shared, shared=True).acquire()
+        waits = asp.lock(lock, wait=3).acquire(), reading.upgrade(wait=3), asp.topic(name()).consume(wait=3)
+        waiting = asyncio.gather(*waits, return_exceptions=True)
         await asyncio.to_thread(wait_until, lambda: has_waiter(other, lock), "the client to wait")
         with hanging(asked):
-            refusal, messages = await waiting
-    assert isinstance(refusal, LockHeld)
+            *refusals, messages = await waiting
+    assert [type(one) for one in refusals] == [LockHeld, LockHeld]
     assert messages == []

@@ -190,3 +190,10 @@ async def test_a_wait_that_was_ended_because_of_a_deadlock_is_refused(one: LockN
     await asyncio.wait([asked])
     assert getattr(asked.exception(), "code", "") == "lock_deadlock"
     assert one.waiting.parked == 0
+
+
+async def test_a_repeat_of_an_upgrade_may_have_another_timeout(one: LockNode, two: LockNode) -> None:
+    token = (await one.ask("acquire", resource="r", owner="alice", mode="shared"))["token"]
+    request = {"resource": "r", "owner": "alice", "token": token, "request_id": "u"}
+    upgraded = await one.ask("upgrade", **request, timeout=5)
+    assert (await two.ask("upgrade", **request, timeout=0))["token"] == upgraded["token"]
