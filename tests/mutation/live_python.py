@@ -63,7 +63,6 @@ class LivePython:
 
 def put_in(mutation: Mutation) -> Callable[[], None]:
     """Have it in this process, until what is returned is called."""
-    gc.unfreeze()  # a node that has started hides all that there was from `get_objects`
     path = ROOT / mutation.file
     shipped, changed = _codes(compile(path.read_text(), path, "exec")), _codes(python.code_with(mutation))
     differing = {place for place, code in changed.items() if shipped[place] != code}
@@ -83,7 +82,13 @@ def put_in(mutation: Mutation) -> Callable[[], None]:
 def _functions_of(path: Path) -> tuple[list[FunctionType], list[Any]]:
     """The functions of a file, and the caches that functools has put around them."""
     name, kinds = str(path), (FunctionType, _lru_cache_wrapper)
+    # A running node sets objects aside at each collection, which hides them from `get_objects`.
+    was_enabled = gc.isenabled()
+    gc.disable()
+    gc.unfreeze()
     callables = [one for one in gc.get_objects() if type(one) in kinds]
+    if was_enabled:
+        gc.enable()
     functions = [one for one in callables if type(one) is FunctionType and one.__code__.co_filename == name]
     return functions, [one for one in callables if type(one) is _lru_cache_wrapper and one.__wrapped__ in functions]
 
