@@ -259,7 +259,7 @@ class DeadLetterMoves:
             reply: Reply = await self._scripts.call(
                 script,
                 to,
-                keys=to.queue_keys if to.subscription is not None else self._fan_out.queue_keys(to),
+                keys=self._fan_out.queue_keys(to),
                 items=items,
                 subscription=to.subscription or "",
                 claimed_until=until,

@@ -68,6 +68,7 @@ async def test_what_is_known_to_be_absent_is_not_found_anywhere(hearing: DirectN
 
 async def test_a_put_is_refused_by_what_is_there(node: DirectNode) -> None:
     version = await put(node, "k", if_version=0)
+    assert node.scripts.calls == ["cache.put"], "the cheaper script"
     refused = await node.refusal("/cache/put", key="k", value=2, if_version=0)
     assert (refused.code, refused.fields) == ("version_mismatch", {"key": "k", "version": version, "if_version": 0})
     refused = await node.refusal("/cache/put", key="k", value=2, fill_token="5")

@@ -109,3 +109,7 @@ async def test_the_field_that_does_not_fit_is_named(
 )
 async def test_fields_that_say_nothing_contradict_nothing(node: DirectNode, path: str, body: dict[str, Any]) -> None:
     assert await node.ask(path, **body)
+
+
+async def test_a_schedule_without_times_is_told_that_they_are_missing(node: DirectNode) -> None:
+    assert (await node.refusal("/queue/schedule", name="s", data=1)).code == "field_missing"

@@ -94,6 +94,13 @@ async def test_a_letter_of_a_subscription_names_it_and_goes_back_to_it(node: Dir
     assert [counts[own]["ready"] for own in ("a", "b")] == [1, 1]
 
 
+async def test_a_move_within_one_server_needs_no_free_memory(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
+    await bury(node, "m")
+    monkeypatch.setattr(node.link.memory, "take", lambda _: pytest.fail("a nearly full Redis would refuse this"))
+    await send(node)
+    assert await found(node, GRAVE) == ["m"]
+
+
 async def test_letters_that_a_topic_refuses_stay_and_can_be_moved_at_once(node: DirectNode) -> None:
     await bury(node, "a", "b")
     await node.ask("/queue/pause", topic=GRAVE, publish=True)

@@ -330,7 +330,9 @@ async def test_a_subscription_is_removed_with_its_messages(node: DirectNode) -> 
     await publish(node, 1, 2)
     await node.ask("/queue/consume", **asked)
     assert (await node.refusal("/queue/unsubscribe", **asked)).code == "topic_in_use"
+    node.scripts.calls.clear()
     assert await node.ask("/queue/unsubscribe", **asked, force=True) == {"unsubscribed": True, "purged": 2}
+    assert node.scripts.calls.count("queue.purge") == 1
     assert (await node.refusal("/queue/unsubscribe", **asked)).code == "subscription_unknown"
 
 

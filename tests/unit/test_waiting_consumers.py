@@ -148,8 +148,9 @@ async def test_a_node_that_stops_gives_back_first(node: DirectNode) -> None:
     asking = await begin(node)
     waiting = node.queues.waiting_consumers
     waiting.start()
+    node.scripts.before["queue.withdraw"] = settled  # so the withdrawal is under way when the node stops
     asking.cancel()
-    await settled()
+    await asyncio.wait([asking])
     await waiting.stop()
     assert await counts(node) == (0, 0)
 
