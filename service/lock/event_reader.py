@@ -99,6 +99,8 @@ class EventReader:
         self._holds = OpenHolds()
         self._timers: dict[tuple[bytes, int], asyncio.TimerHandle] = {}
         """For each hold of a watched lock, the timer for its end."""
+        self._looks: set[asyncio.Task[None]] = set()
+        """Checks of holds that wait for Redis."""
         self._reading = asyncio.Lock()
         self._is_due = asyncio.Event()
         self._unread = 0
@@ -123,11 +125,13 @@ class EventReader:
                 self._task = background.start(self._run(), f"events of partition {self.partition.number}")
 
     async def stop(self) -> None:
+        """End all work at once, because the next reader of the partition may already publish the same events."""
         for timer in self._timers.values():
             timer.cancel()
-        self._timers.clear()
-        await background.stop(self._search)
-        await background.stop(self._task)
+        tasks = [task for task in (self._task, self._search, *self._looks) if task is not None]
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
 
     @property
     def position(self) -> bytes:
@@ -202,23 +206,22 @@ class EventReader:
 
     async def _read_all(self) -> None:
         partition = self.partition
-        if self._is_loading:
-            await self._keep_recording()
         while True:
+            if not self._read_up_to:
+                await self._keep_recording()
             epoch, self._unread = self.epoch, 0
             reply: Reply = await self._scripts.call(EVENTS, partition, after=self._read_up_to, most=READ_AT_ONCE)
             if epoch != self.epoch:
                 continue  # a new generation began before Redis answered
             if reply.is_gap:
                 self.begin_anew("overrun")
-                await self._keep_recording()
                 continue
             if await self._take_all(reply.entries) and len(reply.entries) < READ_AT_ONCE:
                 break
         if self._is_loading and self._read_up_to:
             self._is_loading = False
-            self.look_at_holds()
             if self._interruption:
+                self.look_at_holds(again=True)  # events that were read again have started their timers too late
                 self._audience.interrupt(partition, self._interruption)
 
     async def _take_all(self, entries: Sequence[list[Any]]) -> bool:
@@ -300,7 +303,9 @@ class EventReader:
         self._timers.pop((hold.lock, hold.token), None)
         is_held = self._holds.get(hold.lock, hold.token) is not None
         if is_held and self._audience.is_watched(self._name_of(hold.lock)):
-            background.finite(self._note_end(hold), "noting the end of a hold")
+            look = background.finite(self._note_end(hold), "noting the end of a hold")
+            self._looks.add(look)
+            look.add_done_callback(self._looks.discard)
 
     async def _note_end(self, hold: OpenHold) -> None:
         """Ask Redis how long the hold still runs. If it has ended, this call records the end, unless that was already
