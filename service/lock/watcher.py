@@ -171,8 +171,8 @@ class Replay:
     def __init__(self, position: Position, readers: Mapping[Partition, EventReader]) -> None:
         self.read_up_to = dict(position.read_up_to)
         self.lost: list[EventReader] = []
-        """Readers of partitions in which the client's position is no longer known. Their events are sent from now
-        on."""
+        """Readers of partitions in which the client's position is no longer known. The caller interrupts the watcher
+        for each of them."""
         self.is_overrun = False
         self._next: dict[EventReader, tuple[int, int]] = {}
         """For each reader, its epoch and the number of the next event."""
@@ -181,7 +181,6 @@ class Replay:
             number = next((one.number for one in reader.recent if one.entry_id == entry_id), None)
             if number is None:
                 self.lost.append(reader)
-                self.begin_at_present(reader)
             else:
                 self._next[reader] = reader.epoch, number + 1
 

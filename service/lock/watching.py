@@ -5,6 +5,7 @@ events. If it reconnects, to any node, it sends the position back and continues 
 """
 
 import asyncio
+from collections import Counter
 from collections.abc import Callable, Iterable
 from typing import Protocol
 
@@ -55,7 +56,7 @@ class Watching:
         self._subscriptions = subscriptions
         self._locks = locks
         self._readers: dict[Partition, EventReader] = {}
-        self._users: dict[Partition, int] = {}
+        self._users: Counter[Partition] = Counter()
         """For each partition, the number of watchers that need its reader."""
         self._watchers: set[Watcher] = set()
         self._index: WatchIndex[Watcher] = WatchIndex()
@@ -161,7 +162,6 @@ class Watching:
         for partition in watcher.partitions:
             self._users[partition] -= 1
             if not self._users[partition]:
-                del self._users[partition]
                 self._subscriptions.hear_no_more(partition.lock_events)
                 background.finite(self._readers.pop(partition).stop(), "closing an event reader")
 
@@ -196,7 +196,7 @@ class Watching:
     # Events that were read
 
     def _reader_of(self, partition: Partition) -> EventReader:
-        self._users[partition] = self._users.get(partition, 0) + 1
+        self._users[partition] += 1
         reader = self._readers.get(partition)
         if reader is None:
             reader = self._readers[partition] = EventReader(self._scripts, partition, self, self._reading)
