@@ -9,7 +9,7 @@ With this fixture, a file's async tests run on the loop. The service's clocks fo
 
 import asyncio
 import selectors
-from collections.abc import Callable
+from collections.abc import Awaitable, Callable
 from typing import Any
 
 from service.runtime import system_calls
@@ -67,6 +67,16 @@ async def until(condition: Callable[[], object], within_s: float = 60.0) -> None
     async with asyncio.timeout(within_s):
         while not condition():  # noqa: ASYNC110 - an arbitrary condition can only be polled
             await asyncio.sleep(0.01)
+
+
+async def turns_of(work: Awaitable[object]) -> int:
+    """Do `work`, and return how often other tasks could run meanwhile."""
+    task, turns = asyncio.ensure_future(work), -1
+    while not task.done():
+        await asyncio.sleep(0)
+        turns += 1
+    task.result()
+    return turns
 
 
 VIRTUAL_TIME: Backend = "asyncio", {"loop_factory": VirtualTime}

@@ -3,16 +3,20 @@
 import asyncio
 from typing import Any
 
+import hiredis
 import pytest
 
 from service.error_registry import FieldInvalid, StoreUnavailable
+from service.errors import SimpulError
 from service.lock import list_locks
 from service.lock.blocked_locks import SHOWN_FROM_S, BlockedLocks
 from service.lock.deadlock.reported_waits import ReportedWaits
 from service.lock.deadlock.wait_graph_reader import WaitGraphReader
 from service.lock.deadlock.wait_reports import ReportedWait, WaitReport
 from service.lock.list_locks import Cursor, LockListing
+from service.runtime.loop_turns import Turn
 from tests.lock.nodes import LockNode, Redis, at_once, loading, lost
+from tests.virtual_time import turns_of
 
 EVERYTHING = (b"",)
 
@@ -97,6 +101,7 @@ class TestListing:
         names = [f"a{number}" for number in range(20)]
         for name in (*names, "b*", "b?"):
             await take(one, name, ttl_ms=60_000)
+        one.tokens.learn(one.tokens.all())
         asked = asyncio.create_task(one.ask("acquire", resource="a0", owner="bob", timeout=60))
         await asyncio.sleep(1)
         pages = await self.pages(listing, "a", 3)
@@ -104,7 +109,7 @@ class TestListing:
         assert all(len(page) <= 3 for page in pages)
         assert await self.pages(listing, "b*") == [["b*"]]
         (shown,) = (await listing.page("a0", 1, "", EVERYTHING)).locks
-        assert (shown.owner, shown.waiter_count, shown.longest_wait_ms) == ("alice", 1, 1_000)
+        assert (shown.owner, shown.waiter_count, shown.longest_wait_ms, shown.held_ms) == ("alice", 1, 1_000, 1_000)
         asked.cancel()
         await asyncio.wait([asked])
 
@@ -146,9 +151,21 @@ class TestListing:
             with pytest.raises(FieldInvalid):
                 await listing.page("", 10, text, EVERYTHING)
 
-    async def test_a_redis_that_does_not_answer_is_no_empty_list(self, one: LockNode) -> None:
-        listing = LockListing(one.primaries, one.locks)
-        one.link.is_up = False
+    async def test_a_redis_that_does_not_answer_is_no_empty_list(
+        self, one: LockNode, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        listing, execute = LockListing(one.primaries, one.locks), one.link.execute
+        await take(one)
+
+        async def refuse_scans(*command: Any) -> Any:
+            return hiredis.ReplyError("LOADING") if command[0] == "SCAN" else await execute(*command)
+
+        monkeypatch.setattr(one.link, "execute", refuse_scans)
+        with pytest.raises(SimpulError):
+            await listing.page("", 10, "", EVERYTHING)
+        full = Cursor(one.link.address, "run", 0, (b"r",)).encode()
+        assert len((await listing.page("", 1, full, EVERYTHING)).locks) == 1, "the cursor fills this page"
+        monkeypatch.setattr(one.link, "incarnation", None)
         with pytest.raises(StoreUnavailable):
             await listing.page("", 10, "", EVERYTHING)
 
@@ -165,7 +182,9 @@ class Detector:
 
 
 class TestBlockedLocks:
-    async def test_locks_are_shown_that_somebody_has_for_long_while_others_wait(self, one: LockNode) -> None:
+    async def test_locks_are_shown_that_somebody_has_for_long_while_others_wait(
+        self, one: LockNode, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
         detector: Any = Detector()
         blocked = BlockedLocks(detector, WaitGraphReader(one.scripts, one.redis.keys), one.tokens.grant_times)
 
@@ -176,11 +195,11 @@ class TestBlockedLocks:
 
         assert await shown() == {}
         waiting = []
-        for number, name in enumerate(("old", "new")):
+        for name in ("old", "new"):
             await take(one, name, ttl_ms=600_000)
             one.tokens.learn(one.tokens.all())
             waiting.append(asyncio.create_task(one.ask("acquire", resource=name, owner="bob", timeout=300)))
-            await asyncio.sleep(SHOWN_FROM_S / 2 if number else SHOWN_FROM_S / 2 + 1)
+            await asyncio.sleep(SHOWN_FROM_S / 2)
         for name in ("old", "new"):
             detector.reported.add(
                 WaitReport(
@@ -190,9 +209,17 @@ class TestBlockedLocks:
         graph = await WaitGraphReader(one.scripts, one.redis.keys).read(["old", "new"])
         for name, queue in zip(("old", "new"), graph.values(), strict=True):
             detector.reported.saw(name, queue)
-        assert await shown() == {"old": 61}
+        assert await shown() == {"old": 60}
+        turns = await turns_of(blocked.refresh())
+        monkeypatch.setattr(Turn, "is_over", True)
+        assert await turns_of(blocked.refresh()) >= turns + 2, "other requests are answered between the locks"
         one.link.before["lock.blockers"] = loading
         assert await shown() == {}, "rather than old numbers"
+        await one.ask("release", resource="old", owner="alice")
+        assert await shown() == {}
+        one.link.calls.clear()
+        await shown()
+        assert "lock.blockers" not in one.link.calls, "a lock whose hold is known to be young is not read"
         for asked in waiting:
             asked.cancel()
         await asyncio.wait(waiting)
