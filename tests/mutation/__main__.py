@@ -55,6 +55,9 @@ def main() -> int:
     parser.add_argument(
         "--by", nargs="+", metavar="TESTS", help="show them to these files alone: soon says what a new test is worth"
     )
+    parser.add_argument(
+        "--budget", type=float, help="seconds for all tests of one mutation (default: those of the suite)"
+    )
     parser.add_argument("--list", action="store_true", help="list each mutation with the test that noticed it")
     options = parser.parse_args()
     console = Console(soft_wrap=True, markup=False, highlight=False)
@@ -71,6 +74,7 @@ def main() -> int:
             chosen = random.Random(options.seed).sample(chosen, min(options.some, len(chosen)))
         if chosen:
             judges = suite._replace(tests=tuple(options.by)) if options.by else suite
+            judges = judges._replace(budget_s=options.budget or suite.budget_s)
             with started(options.jobs, judges) as workers, Progress(console=console, refresh_per_second=2) as progress:
                 judged = list(_judge(chosen, workers, progress, is_listed=options.list))
             if suite is NOUNS and not options.by:

@@ -2,9 +2,8 @@
 
 EQUIVALENT: dict[str, str] = {
     "lua/cache/lib/entry.lua:give_tag:boundary:2": "an equal end is set to itself",
-    "lua/fence/shorten.lua::boundary:1": "a quarantine of equal length is set to itself",
-    "lua/lock/acquire_all.lua::boundary:1": "a free lock is looked at as a held one is, which only costs more",
-    "lua/lock/cancel.lua:is_waiting:boundary:1": "nodes renew a session long before its last millisecond",
+    "lua/fence/shorten_quarantine.lua::boundary:1": "a quarantine of equal length is set to itself",
+    "lua/lock/end_deadlocked_wait.lua:is_waiting:boundary:1": "nodes renew a session long before its last millisecond",
     "lua/lock/force_release.lua::boundary:1": "when nothing ended, there is nothing to hand over",
     "lua/lock/lib/wait_queue.lua:keep_queue:boundary:1": "an equal end is set to itself",
     "lua/queue/lib/process_due.lua:clear_head:never:1": "the loop behind it takes them one by one",
@@ -18,7 +17,6 @@ EQUIVALENT: dict[str, str] = {
     "service/cache/freshness.py:Freshness.compared:boundary:1": "it begins at the version that it has reached",
     "service/cache/get.py:get:never:4": "the same answer is made by a longer way",
     "service/cache/get_many.py:get_many:never:3": "a single call does not need its task",
-    "service/cache/key_names.py:_noted:never:1": "it writes a line to the log",
     "service/cache/touch.py:touch:boundary:1": "a life that was just extended is not over",
     "service/decisions/authority.py:Authority.stop:drop:7": "the process ends, and its connections with it",
     "service/decisions/decide.py:Decisions._forward:drop:2": "the task ends with the next change",

@@ -5,6 +5,7 @@ import ast
 import pytest
 
 from tests.mutation import lua, python
+from tests.mutation.equivalent import EQUIVALENT
 from tests.mutation.mutation import Change, named
 
 
@@ -68,3 +69,9 @@ def test_a_mutation_keeps_its_name_when_another_function_changes() -> None:
     assert "x.lua:g:drop:1" in shipped
     assert moved - shipped == {"x.lua:f:drop:2"}
     assert shipped < moved
+
+
+def test_each_mutation_that_is_listed_as_equivalent_exists() -> None:
+    files = {name.partition(":")[0] for name in EQUIVALENT}
+    existing = {one.name for file in files for one in (lua if file.endswith(".lua") else python).mutations_of(file)}
+    assert EQUIVALENT.keys() - existing == set()
