@@ -187,6 +187,24 @@ class TestRenewing:
         redis.begin_generation(HELD_BACK_MS, forget=False)
         assert (await one.ask("renew", resource="r", owner="alice", token=token))["token"] == token
 
+    async def test_a_renewal_that_was_long_on_its_way_does_not_shorten_the_proof(
+        self, redis: Redis, one: LockNode, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        """Redis answers what is left of the lease when the call arrives, and the node counts that from the sending."""
+        own = {"resource": "r", "owner": "alice", "token": await hold(one, ttl_ms=10_000)}
+        send = one.link.send
+
+        async def send_late(*call: Any) -> Any:
+            await asyncio.sleep(4)
+            return await send(*call)
+
+        with monkeypatch.context() as patch:
+            patch.setattr(one.link, "send", send_late)
+            await one.ask("renew", **own, ttl_ms=100)
+        await asyncio.sleep(3)
+        redis.begin_generation(HELD_BACK_MS)
+        assert await one.ask("renew", **own)
+
     async def test_nor_does_one_that_an_operator_ended(self, redis: Redis, one: LockNode) -> None:
         await one.ask("acquire", resource="r", owner="bob", limit=1)
         earlier = redis.valkey.copy()

@@ -63,7 +63,7 @@ def test_a_repeat_is_proof_of_what_is_left_and_keeps_the_length(clock: list[floa
     grant(made, sent_at=100.0, ttl_ms=250)
     found = made.running(LOCK, OWNER, 7)
     assert found is not None
-    assert (found.left_ms, found.ttl_ms) == (250, 1_000), "nor does a repeat that names none shorten it"
+    assert (found.left_ms, found.ttl_ms) == (400, 1_000), "nor does a repeat that names none shorten it"
 
 
 def test_a_hold_that_is_more_than_plain_is_proved_as_it_is_now(clock: list[float]) -> None:

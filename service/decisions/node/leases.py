@@ -98,7 +98,7 @@ class Leases:
         Redis. `length_ms` is the requested length. It differs for a repeated request, whose answer has only the
         remaining time."""
         now, ttl_s = steady_s(), ttl_ms / 1000
-        ended_at, length_ms = now + ttl_s * DRIFT_FACTOR, max(ttl_ms, length_ms)
+        runs_until, ended_at, length_ms = sent_at + ttl_s, now + ttl_s * DRIFT_FACTOR, max(ttl_ms, length_ms)
         running = self._running
         before = running.pop((lock, owner), None)
         if before is not None and before.token > token:
@@ -108,8 +108,9 @@ class Leases:
             return
         if before is not None and before.token == token:
             # An answer never shortens a lease that an earlier answer has reported.
-            ended_at, length_ms = max(ended_at, before.ended_at), max(length_ms, before.ttl_ms)
-        running[lock, owner] = _Granted(token, mode, length_ms, sent_at + ttl_s, ended_at, sent_at, details)
+            runs_until, ended_at = max(runs_until, before.runs_until), max(ended_at, before.ended_at)
+            length_ms = max(length_ms, before.ttl_ms)
+        running[lock, owner] = _Granted(token, mode, length_ms, runs_until, ended_at, sent_at, details)
         for _ in range(_SWEPT_AT_ONCE):
             oldest = next(iter(running))
             lease = running[oldest]
