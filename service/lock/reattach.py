@@ -77,8 +77,8 @@ async def enter_again(
     identity: RequestIdentity,
     ttl_ms: int,
 ) -> Answer | None:
-    """Acquire a re-entrant hold once more during a quarantine. Returns None if its owner has none, or no node can prove
-    its lease.
+    """Acquire a re-entrant hold once more during a quarantine. Returns None if its owner has none, if no node can prove
+    its lease, or if another owner may have got the lock since.
 
     Without this, the owner would wait for the end of its own hold. Raises what `reattach` raises.
     """
@@ -88,6 +88,9 @@ async def enter_again(
     try:
         lease = await context.lease_proof.lease(lock.lock, owner, token)
         if lease is None or not lease.holds or lease.mode != mode or lease.permits < permits:
+            return None
+        # Unlike a renewal, an acquire does not say that its owner still has the hold. It may have released it.
+        if await context.lease_proof.may_be_replaced(lock.lock, owner, lease):
             return None
         answer = await reattach(context, lock, owner, token, lease, identity=identity, ttl_ms=ttl_ms, entries=1)
     except NodeSilent:

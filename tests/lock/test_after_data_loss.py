@@ -285,6 +285,19 @@ class TestEnteringAgain:
         granted = await two.ask("acquire", resource="r", owner="alice", reentrant=True, timeout=0)
         assert granted["holds"] == 2
 
+    @pytest.mark.parametrize("bob", ["one", "two"])
+    @pytest.mark.parametrize("size", [{}, {"limit": 1}], ids=["lock", "semaphore"])
+    async def test_a_released_hold_is_not_entered_beside_a_later_one(
+        self, redis: Redis, one: LockNode, two: LockNode, bob: str, size: dict[str, Any]
+    ) -> None:
+        """The node that granted it has not heard of the release."""
+        await hold(one, reentrant=True, **size)
+        await two.ask("release", resource="r", owner="alice")
+        await (one if bob == "one" else two).ask("acquire", resource="r", owner="bob", **size)
+        redis.begin_generation(HELD_BACK_MS)
+        refused = await two.refusal("acquire", resource="r", owner="alice", reentrant=True, timeout=0, **size)
+        assert refused.code == "lock_quarantine"
+
     @pytest.mark.parametrize(("late", "holds"), [("renew", 2), ("acquire", 3)])
     async def test_a_request_that_reaches_redis_late_loses_no_entry(
         self, redis: Redis, one: LockNode, two: LockNode, monkeypatch: pytest.MonkeyPatch, *, late: str, holds: int

@@ -31,6 +31,8 @@ class Question(msgspec.Struct, array_like=True, frozen=True):
     token: int
     forget: bool = False
     """Forget the hold before answering, because it was changed since, and this node's record is out of date."""
+    mode: str = ""
+    """The mode of the hold, if the answer is to say `knows_later`."""
 
 
 class Answer(msgspec.Struct, array_like=True, frozen=True):
@@ -41,6 +43,8 @@ class Answer(msgspec.Struct, array_like=True, frozen=True):
     """Whether the node may have known more before it was restarted."""
     has_forgotten: bool = True
     """Whether leases may run that the node granted and no longer knows. Nodes of older releases do not say."""
+    knows_later: bool = True
+    """Whether it granted a hold that may have taken the place of this one. Nodes of older releases do not say."""
 
 
 class NodeSilent(Exception):
@@ -53,6 +57,7 @@ class _Heard(NamedTuple):
     lease: Lease | None = None
     has_restarted: bool = False
     has_forgotten: bool = True
+    knows_later: bool = True
 
 
 _encoder = msgspec.msgpack.Encoder()
@@ -112,8 +117,16 @@ class LeaseProof:
         found = self._known(lock, owner, ANY_TOKEN, await self._ask_others(lock, owner, ANY_TOKEN))
         return max((lease.token for lease in found), default=None)
 
-    async def _ask_others(self, lock: bytes, owner: bytes, token: int) -> list[_Heard]:
-        body = _encoder.encode(Question(lock, owner, token))
+    async def may_be_replaced(self, lock: bytes, owner: bytes, lease: Lease) -> bool:
+        """Whether a later hold may run in the place of this one. A node still knows the lease of a hold that was
+        released through another node."""
+        if self._leases.has_forgotten or self._leases.knows_later(lock, lease.token, lease.mode):
+            return True
+        heard = await self._ask_others(lock, owner, lease.token, lease.mode)
+        return any(one.has_forgotten or one.knows_later for one in heard)
+
+    async def _ask_others(self, lock: bytes, owner: bytes, token: int, mode: str = "") -> list[_Heard]:
+        body = _encoder.encode(Question(lock, owner, token, mode=mode))
         return await asyncio.gather(*(self._ask(node, body) for node in self._network.others))
 
     def _known(self, lock: bytes, owner: bytes, token: int, heard: Iterable[_Heard]) -> list[Lease]:
@@ -152,7 +165,8 @@ class LeaseProof:
         if asked.forget:
             self._leases.forget(asked.lock, asked.owner, asked.token)
         lease = self._leases.running(asked.lock, asked.owner, asked.token)
-        return _encoder.encode(Answer(lease, self._leases.has_restarted, self._leases.has_forgotten))
+        knows_later = not asked.mode or self._leases.knows_later(asked.lock, asked.token, asked.mode)
+        return _encoder.encode(Answer(lease, self._leases.has_restarted, self._leases.has_forgotten, knows_later))
 
     async def _ask(self, node: NodeId, body: bytes) -> _Heard:
         # This happens only once in a quarantine, for each owner that got its lock through another node.

@@ -177,6 +177,14 @@ class Leases:
             details = details._replace(hold_left_ms=max(1, details.hold_left_ms - gone_ms))
         return Lease(found.token, found.mode, found.ttl_ms, left_ms, *details)
 
+    def knows_later(self, lock: bytes, token: int, mode: str) -> bool:
+        """Whether this node granted a later hold that may have taken the place of the one with this token and mode.
+        This checks all leases, so call it rarely."""
+        return any(
+            name == lock and found.token > token and not found.mode == mode == "shared"
+            for (name, _), found in self._running.items()
+        )
+
     def end_at(self) -> float:
         """When the last lease that this node granted has ended, at the latest. This checks all leases, so call it
         rarely.
