@@ -3,7 +3,7 @@
 --   one with the higher token stays, because it was granted after the other had ended. If both have the same token, because
 --   Redis went back in time and gave it out twice, the one in Redis stays. If shared holds with the same or a later token stand
 --   beside an exclusive one, that hold was downgraded, and all stay. A semaphore never exceeds its limit. A hold
---   that was restored in this generation is never removed to make room, and its re-entrant count is never lowered.
+--   that was restored in this generation is never removed to make room. A re-entrant count is never lowered.
 -- KEYS: fence hold readers reader_holds tokens lock_events ended_holds outcome?
 -- ARGV:
 --   owner: holder of the lock
@@ -45,8 +45,8 @@ if redis.call("HEXISTS", KEYS.ended_holds, token) == 1 then
   return { LOCK_LOST }
 end
 
--- The field in ended_holds that marks a hold with details as restored in this generation. From then on Redis may know more of
--- the hold than the nodes said: they learn of a new lease or count only with the reply.
+-- The field in ended_holds that marks a hold of a semaphore as restored in this generation. The node that restores a hold knows
+-- the new lease only when it has the reply. Until then the hold may look ended to other nodes.
 local function restored_mark(of_token)
   return "restored " .. string.match(ARGV.fence, "^%d+") .. " " .. of_token
 end
@@ -65,7 +65,8 @@ end
 local holds, permits, limit, hold_left_ms = string.match(ARGV.more, "^(%d+) (%d+) (%d+) (%d+)$")
 if holds then
   taken_up.limit = tonumber(limit)
-  if taken_up.details and was_restored(token) then
+  -- Redis may count an entry that no node has heard of. A repeat of that request finds its outcome, and adds nothing.
+  if taken_up.details then
     holds = math.max(holds, taken_up.details.holds + ARGV.entries)
   end
   -- Nodes do not keep the metadata, so only Redis may still have it.
@@ -139,7 +140,7 @@ if downgraded then
 end
 taken_up.mode = mode
 write_hold(lock, owner, taken_up)
-if holds then
+if mode == "semaphore" then
   redis.call("HSET", KEYS.ended_holds, restored_mark(token), owner)
   redis.call("PEXPIRE", KEYS.ended_holds, quarantine_left_ms)
 end

@@ -9,7 +9,7 @@ import pytest
 from service.decisions.replicated.commands import ForceRelease
 from service.error_registry import LockHoldExceeded
 from service.keys import COUNTER_BITS
-from tests.lock.nodes import LockNode, Redis, at_once
+from tests.lock.nodes import LockNode, Redis, at_once, loading, lost
 
 HELD_BACK_MS = 20_000
 
@@ -297,6 +297,19 @@ class TestEnteringAgain:
         redis.begin_generation(HELD_BACK_MS)
         refused = await two.refusal("acquire", resource="r", owner="alice", reentrant=True, timeout=0, **size)
         assert refused.code == "lock_quarantine"
+
+    async def test_an_entry_that_only_redis_knows_stays_for_its_repeat(
+        self, redis: Redis, one: LockNode, two: LockNode
+    ) -> None:
+        """Redis has kept its data, and with it the outcome. So the repeat does not take the hold once more."""
+        token = await hold(one, reentrant=True)
+        two.link.after["lock.acquire"], two.link.before["lock.withdraw"] = lost, loading
+        entry = {"resource": "r", "owner": "alice", "reentrant": True, "request_id": "id", "timeout": 0}
+        await two.refusal("acquire", **entry)
+        redis.begin_generation(100, forget=False)
+        await one.ask("renew", resource="r", owner="alice", token=token)
+        await asyncio.sleep(0.2)
+        assert (await one.ask("acquire", **entry))["holds"] == 2
 
     @pytest.mark.parametrize(("late", "holds"), [("renew", 2), ("acquire", 3)])
     async def test_a_request_that_reaches_redis_late_loses_no_entry(
