@@ -48,13 +48,13 @@ def release(client: str, at: At, token: int, outcome: Outcome = "ok", code: str 
     return event(client, "release", "r", at, outcome, code=code, token=token)
 
 
-def enter(owner: str, at: At, token: int, holds: int, outcome: Outcome = "ok") -> Event:
-    return event(owner, "enter", "e", at, outcome, owner=owner, token=token, holds=holds, ttl_ms=1000)
+def enter(owner: str, at: At, token: int, holds: int, outcome: Outcome = "ok", **values: Any) -> Event:
+    return event(owner, "enter", "e", at, outcome, owner=owner, token=token, holds=holds, ttl_ms=1000, **values)
 
 
-def leave(owner: str, at: At, token: int, holds: int, outcome: Outcome = "ok") -> Event:
+def leave(owner: str, at: At, token: int, holds: int, outcome: Outcome = "ok", **values: Any) -> Event:
     """`holds`: how often it is still in."""
-    return event(owner, "leave", "e", at, outcome, owner=owner, token=token, holds=holds)
+    return event(owner, "leave", "e", at, outcome, owner=owner, token=token, holds=holds, **values)
 
 
 def take(owner: str, at: At, token: int, permits: int = 1, outcome: Outcome = "ok") -> Event:
@@ -64,6 +64,11 @@ def take(owner: str, at: At, token: int, permits: int = 1, outcome: Outcome = "o
 
 def give(owner: str, at: At, token: int, outcome: Outcome = "ok") -> Event:
     return event(owner, "give", "s", at, outcome, owner=owner, token=token)
+
+
+def prolong(owner: str, at: At, token: int, outcome: Outcome = "ok") -> Event:
+    """A renewal of permits."""
+    return event(owner, "prolong", "s", at, outcome, owner=owner, token=token, ttl_ms=1000)
 
 
 def loss(at: At) -> Event:

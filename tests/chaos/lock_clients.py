@@ -6,7 +6,7 @@ force-releases locks, including those whose holders keep renewing.
 """
 
 import asyncio
-from collections.abc import Callable, Coroutine, Mapping
+from collections.abc import Awaitable, Callable, Coroutine, Mapping
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -23,6 +23,8 @@ FORCED = "forced"
 JOBS = ("job0", "job1")
 """The locks that a worker holds for a long job while others wait to take over."""
 REENTRANT = "entered"
+ENTRIES_MAX = 6
+"""The most releases with which an owner tries to end a re-entrant hold. After that the hold ends with its lease."""
 SEMAPHORE, LIMIT = "seats", 3
 TTL_MS = (300, 1000)
 SENDS_MAX = 3
@@ -30,6 +32,7 @@ SENDS_MAX = 3
 REFUSALS_IGNORED = 40
 """The number of refused renewals after which a watchdog gives up."""
 GRANT_FIELDS = {name: name for name in ("token", "ttl_ms", "waited_ms")}
+ENTRY_FIELDS = {**GRANT_FIELDS, "holds": "holds"}
 CHANGE_FIELDS = {"token": "new_token", "ttl_ms": "ttl_ms", "waited_ms": "waited_ms"}
 
 LockClient = Callable[[RunContext, str], Coroutine[Any, Any, None]]
@@ -305,34 +308,106 @@ async def force_release(session: LockSession, resource: str) -> None:
 
 
 async def _reentrant_client(context: RunContext, name: str) -> None:
-    """Enter a re-entrant lock up to three times and leave it as often, through random nodes."""
-    session = LockSession(context, name)
-    client, rng = session.client, session.rng
+    """Use a re-entrant lock through random nodes: mostly as one busy owner, and sometimes as a new, orderly one."""
+    session, beside = LockSession(context, name), LockSession(context, f"{name}+")
+    # The pause before a repeat can take most of a lease, and little overlaps meanwhile.
+    session.answers_lost = beside.answers_lost = context.answers_lost / 3
     number = 0
     while context.running:
         number += 1
-        owner, token, depth = f"{name}-{number}", 0, 0
-        for _ in range(rng.randint(1, 3)):
-            body = {"resource": REENTRANT, "owner": owner, "reentrant": True, "ttl_ms": 1000, "timeout": 0.3}
-            kept = {**GRANT_FIELDS, "holds": "holds"}
-            entered = await client.ask(random_node(rng), "/lock/acquire", REENTRANT, body, kept, operation="enter")
-            if entered.outcome != "ok":
+        if session.rng.random() < 0.3:
+            await _enter_in_order(session, f"{name}-{number}")
+        else:
+            await _BusyOwner(session, beside).work()
+        await context.rest(session.rng.uniform(0.01, 0.2))
+    session.client.close()
+    beside.client.close()
+
+
+async def _enter_in_order(session: LockSession, owner: str) -> None:
+    """Enter up to three times and leave as often. Stop at the first failure, so that the count is exactly known."""
+    client, rng = session.client, session.rng
+    token, depth = 0, 0
+    for _ in range(rng.randint(1, 3)):
+        body = {"resource": REENTRANT, "owner": owner, "reentrant": True, "ttl_ms": 1000, "timeout": 0.3}
+        entered = await client.ask(random_node(rng), "/lock/acquire", REENTRANT, body, ENTRY_FIELDS, operation="enter")
+        if entered.outcome != "ok":
+            break
+        token, depth = int(entered.values["token"]), depth + 1
+        await session.pause(0, 0.05)
+    for _ in range(depth if rng.random() < 0.9 else 0):
+        body = {"resource": REENTRANT, "owner": owner, "token": token}
+        left = await client.ask(random_node(rng), "/lock/release", REENTRANT, body, ENTRY_FIELDS, operation="leave")
+        if left.outcome != "ok":
+            break
+
+
+class _BusyOwner:
+    """An owner that enters and leaves, while it renews, enters or abandons an entry over a second connection."""
+
+    def __init__(self, session: LockSession, beside: LockSession) -> None:
+        self._session, self._beside, self._rng = session, beside, session.rng
+        self._token = 0
+        self._depth = 0
+        """The entries that it has heard of and not given back, or 1 if a release has said that some are left."""
+
+    async def work(self) -> None:
+        rng = self._rng
+        if rng.random() < 0.5:
+            # Give up on a slow node and ask again. That node may take its entry back only after the next two requests.
+            await self._enter(self._beside, leaves=partial(asyncio.sleep, 0.02))
+            if (await self._enter(self._session)).values.get("holds", 0) > 1:
+                await self._leave(self._session)
+            await self._session.pause(0, 0.1)
+        for _ in range(rng.randint(1, 6)):
+            leaves = rng.random() < self._depth / 3
+            # No renewal may follow the last release: see "What can still go wrong" in docs/explanation/safety.md.
+            others = (self._renew, self._renew, self._enter) if self._depth > leaves else (self._idle,)
+            other = rng.choice((self._abandon, *others))
+            await asyncio.gather(self._soon(self._leave if leaves else self._enter, self._session), other(self._beside))
+            if not self._depth or not self._session.context.running:
                 break
-            token, depth = int(entered.values["token"]), depth + 1
-            await session.pause(0, 0.05)
-        for _ in range(depth if rng.random() < 0.9 else 0):
-            body = {"resource": REENTRANT, "owner": owner, "token": token}
-            left = await client.ask(
-                random_node(rng), "/lock/release", REENTRANT, body, {"holds": "holds"}, operation="leave"
-            )
-            if left.outcome != "ok":
-                break
-        await session.pause(0.01, 0.05)
-    client.close()
+            await self._session.pause(0, rng.choice((0.005, 0.3)))
+        for _ in range(ENTRIES_MAX):
+            if self._depth:
+                await self._leave(self._session)
+                await self._session.context.rest(self._rng.uniform(0, 0.1) if self._depth else 0)
+
+    async def _soon(self, step: Callable[[LockSession], Awaitable[object]], session: LockSession) -> None:
+        await session.pause(0, self._rng.choice((0.002, 0.03)))
+        await step(session)
+
+    async def _send(self, session: LockSession, path: str, operation: str, body: dict[str, Any], **note: Any) -> Event:
+        body = {"resource": REENTRANT, "owner": self._session.name, **body}
+        return await session.send(path, REENTRANT, body, ENTRY_FIELDS, operation=operation, overlaps=True, **note)
+
+    async def _enter(self, session: LockSession, **note: Any) -> Event:
+        body = {"reentrant": True, "ttl_ms": session.ttl_ms(), "timeout": self._rng.choice((0, 0.3))}
+        entered = await self._send(session, "/lock/acquire", "enter", body, **note)
+        if entered.outcome == "ok":
+            token = int(entered.values["token"])
+            self._token, self._depth = token, self._depth + 1 if token == self._token else 1
+        return entered
+
+    async def _abandon(self, session: LockSession) -> None:
+        """Ask for an entry and disconnect at once, so that the node takes it back."""
+        await self._enter(session, leaves=partial(asyncio.sleep, 0))
+
+    async def _idle(self, _: LockSession) -> None:
+        """Send nothing."""
+
+    async def _renew(self, session: LockSession) -> None:
+        await self._send(session, "/lock/renew", "prolong", {"token": self._token, "ttl_ms": session.ttl_ms()})
+
+    async def _leave(self, session: LockSession) -> None:
+        self._depth -= 1
+        left = await self._send(session, "/lock/release", "leave", {"token": self._token})
+        if left.values.get("holds") and left.values["token"] == self._token:
+            self._depth = max(self._depth, 1)
 
 
 async def _semaphore_client(context: RunContext, name: str) -> None:
-    """Take one or two permits of a semaphore."""
+    """Take one or two permits of a semaphore. Sometimes keep them for longer, and renew early or at the last moment."""
     session = LockSession(context, name)
     number = 0
     while context.running:
@@ -347,11 +422,17 @@ async def _semaphore_client(context: RunContext, name: str) -> None:
         }
         taken = await session.send("/lock/acquire", SEMAPHORE, body, operation="take")
         if taken.outcome == "ok":
+            own = {"resource": SEMAPHORE, "owner": body["owner"], "token": taken.values["token"]}
+            lease = taken
+            while context.running and lease.outcome == "ok" and session.rng.random() < 0.4:
+                left_s = (lease_end_ms(lease) - context.recorder.now_ms()) / 1000
+                await context.rest(left_s * session.rng.choice((0.2, 0.5, 0.98)))
+                renewal = {**own, "ttl_ms": session.ttl_ms()}
+                lease = await session.send("/lock/renew", SEMAPHORE, renewal, operation="prolong")
             await session.pause(0, 0.2)
             if session.rng.random() < 0.9:
-                back = {"resource": SEMAPHORE, "owner": body["owner"], "token": taken.values["token"]}
-                await session.send("/lock/release", SEMAPHORE, back, {}, operation="give")
-        await session.pause(0.01, 0.05)
+                await session.send("/lock/release", SEMAPHORE, own, {}, operation="give")
+        await session.pause(0.01, 0.05 if taken.outcome == "ok" else 0.2)
     session.client.close()
 
 

@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 
 from tests.chaos.checkers import CACHES, LOCKS, Checker, violations
+from tests.chaos.checkers.beliefs import beliefs_fit_the_limit, no_entry_is_lost
 from tests.chaos.checkers.cache import no_refused_value_is_read, no_stale_read, no_stale_strong_read, reads
 from tests.chaos.checkers.entries import is_a_fenced_reentrant_mutex, is_a_reentrant_mutex
 from tests.chaos.checkers.generations import COUNTER, generations_are_not_wasted
@@ -28,6 +29,7 @@ from tests.chaos.histories import (
     invalidate,
     leave,
     loss,
+    prolong,
     put,
     release,
     renew,
@@ -38,6 +40,14 @@ from tests.chaos.histories import (
 from tests.chaos.history import Event, load, save
 
 plain = partial(write, kind="plain")
+busy_enter, busy_leave = partial(enter, overlaps=True), partial(leave, overlaps=True)
+RELEASED_BY_A_REPEAT = [
+    busy_enter("a", (0, 5), 1, 1),
+    busy_enter("a", (6, 7), 1, 2),
+    busy_leave("a", (8, 9), 1, 0, "unknown"),
+    busy_leave("a", (20, 21), 1, 0, asked_ms=8),
+    busy_enter("b", (30, 35), 2, 1),
+]
 
 BAD: dict[str, tuple[Checker, list[Event]]] = {
     "two grants within one lease": (no_two_holders, [acquire("a", (0, 5), 1), acquire("b", (10, 15), 2)]),
@@ -219,6 +229,19 @@ BAD: dict[str, tuple[Checker, list[Event]]] = {
         is_a_semaphore,
         [take("a", (0, 5), 1, 2), take("b", (6, 7), 2), take("c", (8, 9), 3)],
     ),
+    "a permit of a lease that was renewed": (
+        beliefs_fit_the_limit,
+        [take("a", (0, 5), 1, 3), prolong("a", (800, 805), 1), take("b", (1100, 1105), 2)],
+    ),
+    "somebody who enters after a release has said that an entry is left": (
+        beliefs_fit_the_limit,
+        [busy_enter("a", (0, 5), 1, 2), busy_leave("a", (6, 7), 1, 1), busy_enter("b", (10, 15), 2, 1)],
+    ),
+    "a repeated release that takes back two entries": (beliefs_fit_the_limit, RELEASED_BY_A_REPEAT),
+    "an entry that was heard and is not counted": (
+        no_entry_is_lost,
+        [busy_enter("a", (0, 5), 1, 1), busy_enter("a", (6, 7), 1, 2), busy_leave("a", (8, 9), 1, 0)],
+    ),
     "a permit given back twice": (is_a_semaphore, [take("a", (0, 5), 1), give("a", (6, 7), 1), give("a", (8, 9), 1)]),
     "a permit given back by a stranger": (is_a_semaphore, [take("a", (0, 5), 1), give("b", (6, 7), 1)]),
     "an overwritten value": (no_stale_read, [put(1, (0, 1)), put(2, (5, 6)), get(1, (1007, 1008))]),
@@ -398,6 +421,25 @@ GOOD: dict[str, list[Event]] = {
         take("c", (9, 15), 3, 2),
     ],
     "a permit whose lease has ended": [take("a", (0, 5), 1, 3), take("b", (990, 1005), 2)],
+    "a permit whose renewal was not answered": [
+        take("a", (0, 5), 1, 3),
+        prolong("a", (800, 805), 1, "unknown"),
+        take("b", (1100, 1105), 2),
+    ],
+    "somebody who enters while the release of the entry that was left is on its way": [
+        busy_enter("a", (0, 5), 1, 2),
+        busy_leave("a", (6, 7), 1, 1),
+        busy_leave("a", (8, 20), 1, 0),
+        busy_enter("b", (10, 15), 2, 1),
+    ],
+    "a repeated release that acts again after a loss": [*RELEASED_BY_A_REPEAT, loss((10, 11))],
+    "an entry that a repeated release does not count, because it came after the first sending": [
+        busy_enter("a", (0, 5), 1, 1),
+        busy_enter("a", (6, 7), 1, 2),
+        busy_leave("a", (8, 9), 1, 1, "unknown"),
+        busy_enter("a", (10, 11), 1, 2),
+        busy_leave("a", (20, 21), 1, 1, asked_ms=8),
+    ],
     "a permit taken and never told": [take("a", (0, 5), 1, 3, "unknown"), take("b", (6, 7), 2)],
     "writes that build on each other": [write(1, "a", 1, 0, 1), write(2, "a", 1, 1, 2), write(3, "b", 2, 2, 3)],
     "a stale writer that was refused": [

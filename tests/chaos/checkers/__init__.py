@@ -5,6 +5,7 @@ No checker flags a history that a correct service can produce. tests/chaos/test_
 
 from collections.abc import Callable
 
+from tests.chaos.checkers.beliefs import beliefs_fit_the_limit, no_entry_is_lost
 from tests.chaos.checkers.cache import no_refused_value_is_read, no_stale_read, no_stale_strong_read
 from tests.chaos.checkers.counters import each_increment_counts_once, one_writer_replaces_a_version
 from tests.chaos.checkers.effects import each_message_has_one_effect
@@ -52,6 +53,8 @@ LOCKS: tuple[Checker, ...] = (
     is_a_reentrant_mutex,
     is_a_fenced_reentrant_mutex,
     is_a_semaphore,
+    beliefs_fit_the_limit,
+    no_entry_is_lost,
     generations_are_not_wasted,
 )
 QUEUES: tuple[Checker, ...] = (
@@ -91,6 +94,7 @@ NEEDS_STEADY_CLOCK: dict[str, tuple[Checker, ...]] = {
         is_a_reentrant_mutex,
         is_a_fenced_reentrant_mutex,
         is_a_semaphore,
+        beliefs_fit_the_limit,
         duplicates_have_a_reason,
         refusals_have_a_reason,
         no_early_delivery,

@@ -3,6 +3,9 @@
 The models follow Hazelcast's Jepsen tests and add leases. `enter` has the values owner, token, ttl_ms and `holds`,
 which is the depth afterwards. `leave` has owner, token and `holds`. An `enter` with an unknown outcome may deepen an
 existing hold. It is never modelled as a first entry, because no client has its token.
+
+The models need an owner that sends one request at a time and repeats none. The events of other owners have the value
+`overlaps`, and only beliefs.py judges them.
 """
 
 from collections.abc import Callable
@@ -79,7 +82,8 @@ def is_a_fenced_reentrant_mutex(history: History) -> list[Violation]:
 def _check(rule: str, history: History, step: Callable[..., Entered | None]) -> list[Violation]:
     found = []
     judge = partial(step, counts=not losses(history))
-    for resource, events in by_target(select(history, "enter", "leave")).items():
+    in_order = (event for event in select(history, "enter", "leave") if not event.values.get("overlaps"))
+    for resource, events in by_target(in_order).items():
         try:
             stuck = linearize(events, Entered(), judge)
         except Undecided as why:

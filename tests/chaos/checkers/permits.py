@@ -2,7 +2,7 @@
 
 The model follows Hazelcast's Jepsen tests and adds leases: an unreleased permit is free once its lease can have ended.
 `take` has the values owner, token, permits, limit and ttl_ms. `give` has owner and token. Each owner name is used for
-one hold only.
+one hold only. Renewals are left to beliefs.py, and so are events with the value `overlaps`.
 """
 
 from typing import NamedTuple
@@ -40,7 +40,8 @@ def permits(state: frozenset[Taken], event: Event) -> frozenset[Taken] | None:
 def is_a_semaphore(history: History) -> list[Violation]:
     """Check that the takes and gives are linearizable under the `permits` model."""
     found = []
-    for resource, events in by_target(select(history, "take", "give")).items():
+    in_order = (event for event in select(history, "take", "give") if not event.values.get("overlaps"))
+    for resource, events in by_target(in_order).items():
         try:
             stuck = linearize(events, frozenset[Taken](), permits)
         except Undecided as why:
