@@ -15,7 +15,7 @@ ALWAYS_ON = *STATUS_PROBES, *LEASE_HOLDERS
 WORKLOADS: tuple[tuple[ClientFunction, ...], ...] = (
     lock_clients.CONTENTION[2:],
     lock_clients.FORCED_RELEASE,
-    lock_clients.REENTRANT_AND_SEMAPHORE,
+    (*lock_clients.REENTRANT_AND_SEMAPHORE, *programs.COUNTING),
     programs.LOCKING,
     queue_clients.PLAIN_AND_PRIORITY,
     queue_clients.ORDERING_KEYS,

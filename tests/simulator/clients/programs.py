@@ -11,7 +11,7 @@ from simpul import AsyncMessage, AsyncSimpul, SimpulError
 
 from tests.chaos.checkers.register import GUARDED, PLAIN
 from tests.chaos.history import Event
-from tests.chaos.lock_clients import MIXED
+from tests.chaos.lock_clients import LIMIT, MIXED, REENTRANT, SEMAPHORE
 from tests.chaos.run_context import EXCLUSIVE, RunContext
 from tests.simulator.clients.library import library
 
@@ -64,6 +64,27 @@ class Program:
                 self._record_release(held, ends_ms)
             raise
         self._record_release(held, ends_ms)
+
+    @asynccontextmanager
+    async def counted(self, lock: Any, entry: str, release: str, **about: Any) -> AsyncIterator[None]:
+        """Wrap a semaphore or a re-entrant lock, and record it as tests/chaos/checkers/beliefs.py needs it."""
+        now_ms = self.context.recorder.now_ms
+        asked_ms = now_ms()
+        async with lock as held:
+            (resource,), own = held.names, {"owner": held.owner, "token": held.token, "overlaps": True}
+
+            async def watch() -> None:
+                while held.left:
+                    self.record("prolong", resource, now_ms(), ttl_ms=1000 * held.left, **own)
+                    await asyncio.sleep(POLL_S)
+
+            self.record(entry, resource, asked_ms, ttl_ms=now_ms() - asked_ms + 1000 * held.left, **own, **about)
+            watching = asyncio.ensure_future(watch())
+            try:
+                yield
+            finally:
+                watching.cancel()
+                self.record(release, resource, now_ms(), "unknown", **own)
 
     async def upgrade(self, held: Any) -> None:
         """Upgrade a shared hold to an exclusive one. Raises SimpulError."""
@@ -144,6 +165,36 @@ async def _takes_locks_of_all_kinds(context: RunContext, name: str) -> None:
         await _maybe_cancel(program, rng.choice((several, nested, upgraded))())
         await asyncio.sleep(rng.uniform(0.01, 0.1))
     await program.sp.close()
+
+
+async def _takes_permits_and_enters_again(context: RunContext, name: str) -> None:
+    """Work under a semaphore, or in nested blocks of a re-entrant lock. Some blocks last until they are renewed."""
+    program = Program(context, name)
+    sp, rng, numbers = program.sp, program.rng, count()
+
+    def times() -> dict[str, Any]:
+        return {"ttl": rng.uniform(0.3, 1.0), "wait": rng.choice((0.0, 0.3))}
+
+    async def pause() -> None:
+        await context.rest(rng.choice((0.05, 0.4)) * rng.random())
+
+    async def seated() -> None:
+        size: dict[str, Any] = {"limit": LIMIT, "permits": rng.choice((1, 2))}
+        semaphore = sp.semaphore(SEMAPHORE, owner=f"{name}-{next(numbers)}", **size, **times())
+        async with program.counted(semaphore, "take", "give", **size):
+            await pause()
+
+    async def entered(depth: int = 2) -> None:
+        async with program.counted(sp.lock(REENTRANT, reentrant=True, owner=name, **times()), "enter", "leave"):
+            await pause()
+            if depth > 1:
+                await entered(depth - 1)
+                await pause()
+
+    while context.running:
+        await _maybe_cancel(program, seated() if rng.random() < 0.5 else entered())
+        await asyncio.sleep(rng.uniform(0.05, 0.2))
+    await sp.close()
 
 
 async def _maybe_cancel(program: Program, work: Coroutine[Any, Any, None]) -> None:
@@ -232,5 +283,6 @@ async def _calls_a_cached_function(context: RunContext, name: str) -> None:
 
 
 LOCKING = (_updates_under_a_lock, _updates_under_a_lock, _takes_locks_of_all_kinds, _takes_locks_of_all_kinds)
+COUNTING = (_takes_permits_and_enters_again,)
 WORKING = (_works_through_a_topic,)
 CACHING = (_calls_a_cached_function, _calls_a_cached_function)
