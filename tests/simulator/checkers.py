@@ -7,11 +7,13 @@ from collections.abc import Sequence
 from typing import Any
 
 from tests.chaos.checkers import violations
+from tests.chaos.checkers.holds import OPERATIONS, holds
+from tests.chaos.checkers.lease import lease_end_ms
 from tests.chaos.history import NEMESIS, Event, Violation, by_target, conflict, losses, select
 from tests.simulator.cluster import NODES
 from tests.simulator.faults import UNNOTICED_S
 from tests.simulator.member_changes import REMOVING_FAULTS
-from tests.simulator.recovery import RECOVERY_S_MAX
+from tests.simulator.recovery import DEADLOCK, RECOVERY_S_MAX
 
 RESTART = "restart"
 """The operation of an event that records a node's restart. The event's target is the node."""
@@ -22,6 +24,8 @@ LONGEST_DELEGATION_S = 10
 """The delegation that nodes start with, before a run shortens it. The cluster assumes this value for a removed node."""
 SLACK = 1.05
 """The factor by which Redis may keep a lease longer than its holder was told."""
+ROUNDED_MS = 3
+"""The time by which a node's record of a lease may fall short, because several steps round it down."""
 
 
 def check_history(history: Sequence[Event]) -> list[Violation]:
@@ -29,11 +33,13 @@ def check_history(history: Sequence[Event]) -> list[Violation]:
         *violations(history),
         *every_job_is_done(history),
         *deadlock_victims_hold_a_lock(history),
+        *lost_locks_have_a_reason(history),
         *invalidated_results_stay_gone(history),
     ]
     return [
         *(one for one in about_data if not _may_go_unnoticed(one, history)),
         *every_node_recovers(history),
+        *deadlocks_are_ended(history),
         *status_matches_refusals(history),
     ]
 
@@ -105,6 +111,37 @@ def _may_hold(history: Sequence[Event], victim: Event, target: str) -> bool:
         return False
     longest_ms = max(event.completed_ms + float(event.values.get("ttl_ms", 0)) for event in before)
     return longest_ms * SLACK > victim.invoked_ms or any(event.outcome == "unknown" for event in before)
+
+
+def deadlocks_are_ended(history: Sequence[Event]) -> list[Violation]:
+    """Check that one of the deadlocks that were planted after the last fault was ended."""
+    planted = select(history, DEADLOCK)
+    if not planted or any(event.outcome == "ok" for event in planted):
+        return []
+    return [conflict("deadlock lasts", f"none of {len(planted)} deadlocks was ended", planted[0], planted[-1])]
+
+
+def lost_locks_have_a_reason(history: Sequence[Event]) -> list[Violation]:
+    """Check that a renewal is not refused with `lock_lost` while the lease runs and the holder has sent no release.
+
+    Runs with data loss are not checked, and neither are locks that are force-released or upgraded. A node that restarts
+    or leaves forgets its leases, which then cannot be proved in a quarantine.
+    """
+    if losses(history) or any(fault.target in REMOVING_FAULTS for fault in select(history, NEMESIS)):
+        return []
+    found, restarts = [], select(history, RESTART)
+    for resource, events in by_target(select(history, *OPERATIONS)).items():
+        if select(events, "force_release", "upgrade"):
+            continue
+        refusals = {(one.client, one.completed_ms): one for one in events if one.code == "lock_lost"}
+        for hold in holds(events):
+            since, refusal = hold.since, refusals.get((hold.client, hold.end_ms))
+            if refusal is None or any(since.asked_ms <= one.completed_ms <= hold.end_ms for one in restarts):
+                continue
+            if (hold.end_ms - since.invoked_ms) * SLACK + ROUNDED_MS < lease_end_ms(since) - since.invoked_ms:
+                says = f"{resource}: {hold.client} was told that it lost a lock whose lease ran"
+                found.append(conflict("lost without a reason", says, since, refusal))
+    return found
 
 
 def every_node_recovers(history: Sequence[Event]) -> list[Violation]:

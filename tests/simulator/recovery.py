@@ -7,7 +7,7 @@ from typing import Any
 
 from tests.chaos.history import Event
 from tests.chaos.recorder import Client
-from tests.chaos.run_context import RunContext
+from tests.chaos.run_context import RunContext, random_node
 from tests.chaos.world import SETTINGS
 from tests.simulator.clients.status_probes import PROBE_REQUESTS, STATUS_PAGES, healthy_pages
 from tests.simulator.cluster import Cluster
@@ -18,6 +18,10 @@ data. The cluster then waits one second each for the delegation, the lease and a
 CLEANUP_S = 6.0
 """The time allowed after the last request for leases to expire and for delayed withdrawals to finish."""
 ANNOUNCED_MS = int(SETTINGS["SIMPUL_LEASE_COVER_MS"])
+DEADLOCK = "deadlock"
+"""The operation of an event that records a planted deadlock. Its outcome is ok if one of the two waits was ended."""
+DEADLOCK_S_MAX = 0.5
+"""The time in which a deadlock must be ended. Nodes report a wait after 50 ms."""
 _PAUSE_S = 0.2
 _POLL_S = 0.25
 _TTL_MS = 200
@@ -45,6 +49,41 @@ async def probe_recovery(context: RunContext) -> None:
             context.recorder.instant("alive", "serves", f"n{node + 1} {path}", event.outcome, since_ms=began_ms)
         await _until_healthy(client, node, began_ms, has_locks=context.job_ms <= ANNOUNCED_MS)
     client.close()
+    if context.job_ms <= ANNOUNCED_MS:
+        await _plant_deadlocks(context)
+
+
+async def _plant_deadlocks(context: RunContext) -> None:
+    """Let two owners wait for each other's lock until a deadlock is ended. `deadlocks_are_ended` checks that one was.
+
+    Nodes may serve while they still elect a leader, so there are further attempts, each with new owners and locks.
+    """
+    recorder = context.recorder
+    ends_ms = recorder.now_ms() + 1_000 * RECOVERY_S_MAX
+    (one, rng), (other, _) = context.client("deadlocked"), context.client("deadlocked too")
+    clients, nodes = (one, other), (random_node(rng), random_node(rng))
+
+    async def ask(side: int, operation: str, lock: int, **more: Any) -> Event:
+        body = {"resource": f"cycle-{number}-{lock}", "owner": f"cycle-{number}-{side}", **more}
+        return await clients[side].exchange(nodes[side], f"/lock/{operation}", "cycle", body)
+
+    async def cross(side: int) -> str:
+        waited = await ask(side, "acquire", 1 - side, ttl_ms=_TTL_MS, timeout=DEADLOCK_S_MAX)
+        await ask(side, "release", side)
+        return waited.code
+
+    number = 0
+    while recorder.now_ms() < ends_ms:
+        number += 1
+        held = await asyncio.gather(*(ask(side, "acquire", side, ttl_ms=ANNOUNCED_MS, timeout=0) for side in (0, 1)))
+        if all(event.outcome == "ok" for event in held):
+            is_ended = "lock_deadlock" in await asyncio.gather(cross(0), cross(1))
+            recorder.instant("deadlocked", DEADLOCK, "cycle", "ok" if is_ended else "refused")
+            if is_ended:
+                break
+        await asyncio.sleep(_PAUSE_S)
+    one.close()
+    other.close()
 
 
 async def _until_healthy(client: Client, node: int, since_ms: float, *, has_locks: bool) -> None:

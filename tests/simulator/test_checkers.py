@@ -7,9 +7,11 @@ from tests.chaos.history import NEMESIS, Event
 from tests.simulator.checkers import (
     check_history,
     deadlock_victims_hold_a_lock,
+    deadlocks_are_ended,
     every_job_is_done,
     every_node_recovers,
     invalidated_results_stay_gone,
+    lost_locks_have_a_reason,
     status_matches_refusals,
 )
 
@@ -42,6 +44,27 @@ def test_a_victim_of_a_deadlock_that_held_nothing_is_found() -> None:
     assert deadlock_victims_hold_a_lock([held, released, victim])
     assert deadlock_victims_hold_a_lock([replace(held, client="another"), victim])
     assert not deadlock_victims_hold_a_lock([victim, replace(victim, target="c")])
+
+
+def test_deadlocks_of_which_none_is_ended_are_found() -> None:
+    lasted = _event("deadlock", "cycle", 500, 500, "refused")
+    assert deadlocks_are_ended([lasted])
+    assert not deadlocks_are_ended([lasted, _event("deadlock", "cycle", 800, 800)])
+    assert not deadlocks_are_ended([])
+
+
+def test_a_lock_that_is_lost_without_a_reason_is_found() -> None:
+    held = _event("acquire", "r", 0, 10, token=1, ttl_ms=1_000)
+    lost = replace(_event("renew", "r", 500, 510, "refused", token=1), code="lock_lost")
+    assert [found.events for found in lost_locks_have_a_reason([held, lost])] == [(held, lost)]
+    assert not lost_locks_have_a_reason([held, replace(lost, completed_ms=990)])
+    for reason in (
+        LOSS,
+        _event("restart", "n1", 100, 100),
+        _event("release", "r", 100, 110, "unknown", token=1),
+        _event("force_release", "r", 100, 110, owner="program", token=1),
+    ):
+        assert not lost_locks_have_a_reason([held, reason, lost])
 
 
 def test_a_node_that_serves_late_or_not_at_all_is_found() -> None:
