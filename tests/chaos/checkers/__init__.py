@@ -73,14 +73,9 @@ QUEUES: tuple[Checker, ...] = (
     every_payload_is_somewhere,
     no_payload_is_in_two_places,
 )
-CACHES: tuple[Checker, ...] = (
-    no_stale_read,
-    no_stale_strong_read,
-    no_refused_value_is_read,
-    each_increment_counts_once,
-    one_writer_replaces_a_version,
-)
-CHECKERS = LOCKS + QUEUES + CACHES
+CACHES: tuple[Checker, ...] = (no_stale_read, no_stale_strong_read, no_refused_value_is_read)
+COUNTERS: tuple[Checker, ...] = (each_increment_counts_once, one_writer_replaces_a_version)
+CHECKERS = LOCKS + QUEUES + CACHES + COUNTERS
 
 
 NEEDS_STEADY_CLOCK: dict[str, tuple[Checker, ...]] = {
