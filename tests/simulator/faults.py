@@ -105,10 +105,9 @@ async def node_hangs(cluster: Cluster, rng: Random) -> None:
 async def node_is_suspended(cluster: Cluster, rng: Random) -> None:
     """Suspend a node's machine. Unlike in a hang, the clock of its event loop stops too."""
     if node := _pick_running_node(cluster, rng):
-        began_s = node.machine.clocks.steady_s
-        node.machine.pause()
+        node.machine.suspend()
         await _random_duration(rng)
-        node.machine.resume(slept_s=node.machine.clocks.steady_s - began_s)
+        node.machine.resume()
 
 
 @_fault()

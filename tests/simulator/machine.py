@@ -30,6 +30,7 @@ class Machine:
         self.defects: list[str] = []
         """The uncaught errors of all processes that ran on this machine."""
         self._dead: list[Loop] = []
+        self._suspended_at_s: float | None = None
         network.machines[host] = self
 
     def start(self, work: Coroutine[Any, Any, Any], name: str = "") -> asyncio.Task[Any]:
@@ -38,6 +39,7 @@ class Machine:
 
     def end_process(self, *, power_loss: bool = False) -> None:
         """Kill the current process. With `power_loss`, its peers are not told that their connections closed."""
+        self._suspended_at_s = None
         self.loop.kill()
         self.network.process_ended(self.loop, power_loss=power_loss)
         self.disk.crash()
@@ -62,9 +64,16 @@ class Machine:
         """Pause the process, as SIGSTOP does. The kernel still accepts connections and data."""
         self.loop.is_paused = True
 
-    def resume(self, slept_s: float = 0.0) -> None:
-        """Resume the process. `slept_s` is how long the whole machine was suspended."""
-        self.clocks.asleep_s += slept_s
+    def suspend(self) -> None:
+        """Pause the whole machine. The clock of its event loop stops too."""
+        self.pause()
+        if self._suspended_at_s is None:
+            self._suspended_at_s = self.clocks.steady_s
+
+    def resume(self) -> None:
+        if self._suspended_at_s is not None:
+            self.clocks.asleep_s += self.clocks.steady_s - self._suspended_at_s
+            self._suspended_at_s = None
         self.loop.is_paused = False
         self.loop.reschedule()
 

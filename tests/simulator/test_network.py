@@ -175,3 +175,11 @@ def test_timers_follow_the_clock_of_their_machine(pair: Pair) -> None:
     pair.client.clocks.run_at(0.5)
     pair.run(asyncio.sleep(1))
     assert pair.world.now_us == pytest.approx(2 * S, abs=100)
+
+
+def test_overlapping_suspensions_never_turn_the_clock_of_a_loop_back(pair: Pair) -> None:
+    machine, began_s = pair.client, pair.client.clocks.loop_s
+    for step in (machine.suspend, machine.suspend, machine.resume, machine.resume):
+        step()
+        pair.world.run_until(pair.world.now_us + S)
+    assert machine.clocks.loop_s - began_s == pytest.approx(2)
