@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator
-from typing import Any
+from typing import Any, cast
 
 import pytest
 
@@ -11,7 +11,7 @@ from service.decisions.leader.membership import LEARNERS_SINCE, Membership
 from service.error_registry import NodeOutdated
 from service.errors import SimpulError
 from tests.unit.raft_members import Member, Members
-from tests.virtual_time import VIRTUAL_TIME, Backend
+from tests.virtual_time import VIRTUAL_TIME, Backend, VirtualTime
 
 A, B, C = "http://a", "http://b", "http://c"
 D, AT_D = "http://d#disk", "http://d"
@@ -197,6 +197,13 @@ class TestReplacing:
         follower = cluster.all[cluster.other]
         assert await cluster.change("replace", cluster.one, AT_D, at=follower) == "this node does not lead any more"
         assert cluster.voters == {A, B, C}
+
+    async def test_a_leader_that_stood_still_does_not_take_a_dead_node_for_the_new_one(self, cluster: Cluster) -> None:
+        cluster.cut_off.add(cluster.one)
+        replacing = asyncio.ensure_future(cluster.change("replace", cluster.one, cluster.one))
+        await asyncio.sleep(0)
+        cast(VirtualTime, asyncio.get_running_loop()).pass_time(5)
+        assert await replacing == "member_behind"
 
 
 class TestMoving:

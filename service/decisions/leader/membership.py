@@ -105,7 +105,7 @@ class Membership:
 
     async def _replaced(self, gone: str, url: str) -> list[NodeId]:
         """The silent voters at `gone`; an empty list if the node at `url` has replaced them before."""
-        await asyncio.sleep((ANSWER_HEARTBEATS + 2) * self._runner.heartbeat_s)
+        await self._let_heartbeats_pass(ANSWER_HEARTBEATS + 2)
         if not self._runner.leads():
             raise NotCommitted(reason="this node does not lead any more")
         members = self._runner.members
@@ -131,6 +131,13 @@ class Membership:
             if self._answers(node):
                 return node
         raise MemberBehind(url=url)
+
+    async def _let_heartbeats_pass(self, count: int) -> None:
+        """Waits in ticks, as the silence of a member is measured. No ticks pass while this process stands still."""
+        core = self._runner.core
+        until_tick = core.ticks + count * core.config.heartbeat_ticks
+        while core.ticks < until_tick and self._runner.leads():  # noqa: ASYNC110 - ticks have no event
+            await asyncio.sleep(self._runner.heartbeat_s)
 
     def _answers(self, node: NodeId) -> bool:
         return self._runner.silent_s(node) <= ANSWER_HEARTBEATS * self._runner.heartbeat_s
@@ -212,7 +219,7 @@ class Membership:
         """Makes a change and waits until it is committed. Temporary obstacles are waited for."""
         obstacle = ""
         # By then, every member that was gone at the time of the request is known to be silent.
-        await asyncio.sleep((ANSWER_HEARTBEATS + 1) * self._runner.heartbeat_s)
+        await self._let_heartbeats_pass(ANSWER_HEARTBEATS + 1)
         try:
             async with asyncio.timeout(CHANGE_S):
                 while True:
