@@ -35,7 +35,8 @@ local found, bytes, more = {}, 0, 0
 local function look_at(id, is_ready)
   local record, delivered, reason = unpack(redis.call("HMGET", messages, id, "\1" .. id, "\2" .. id))
   local claimed = claimed_until(reason)
-  if not record or claimed > now_ms and claimed ~= claimed_before then
+  local is_taken = claimed > now_ms or which ~= "dead" and not is_ready and is_being_moved(queue, reason)
+  if not record or is_taken and claimed ~= claimed_before then
     return
   end
   if tonumber(string.match(record, "^%d+")) > first_claimed_at then

@@ -48,7 +48,7 @@ local function stays(id)
     -- A claimed message becomes ready by itself.
     return reason
   end
-  return claimed_until(reason) > queue.now_ms or ARGV.leaves_sent == "1" and was_sent_here(record or "")
+  return is_being_moved(queue, reason) or ARGV.leaves_sent == "1" and was_sent_here(record or "")
 end
 
 local kicked = 0

@@ -132,6 +132,28 @@ async def test_a_move_whose_outcome_is_unknown_keeps_its_letters_until_it_cannot
     assert await found(node, GRAVE) == ["a"]
 
 
+@pytest.mark.parametrize("to", [{}, {"to": "elsewhere"}])
+async def test_no_redrive_takes_a_letter_whose_move_to_the_dead_letter_topic_was_interrupted(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch, to: dict[str, str]
+) -> None:
+    monkeypatch.setattr(dead_letter_moves, "CLAIM_MS", 100)
+    await node.ask("/queue/settings", topic="t", dead_letter_topic=GRAVE)
+    await bury(node, "a")
+    node.scripts.after["queue.move_in"] = fails(OutcomeUnknown)
+    with pytest.raises(OutcomeUnknown):
+        await send(node)
+    del node.scripts.after["queue.move_in"]
+    ends_ms = (await node.ask("/queue/peek", topic="t"))["now_ms"] + 100
+
+    async def has_ended() -> bool:
+        return bool((await node.ask("/queue/peek", topic="t"))["now_ms"] > ends_ms)
+
+    await eventually(has_ended, "the claim to end")
+    assert await node.ask("/queue/redrive", topic="t", **to) == {"redriven": 0, "left": 1}
+    await send(node)
+    assert (await found(node, "t", "dead"), await found(node, GRAVE)) == ([], ["a"])
+
+
 async def test_a_move_that_stopped_in_the_middle_is_completed_by_the_next(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:

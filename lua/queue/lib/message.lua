@@ -195,6 +195,12 @@ local function claimed_until(reason)
   return tonumber(string.match(reason or "", "%z(%d+)") or 0)
 end
 
+-- Whether a redrive must leave a dead letter alone. After an interrupted move the dead-letter topic may have it already. The
+-- partition's owner completes that move soon.
+local function is_being_moved(queue, reason)
+  return claimed_until(reason) > (queue.config.dead_letter_topic and 0 or queue.now_ms)
+end
+
 -- A dead letter that another topic sent here has the reason in its headers (service/queue/dead_letter_moves.py).
 local function was_sent_here(record)
   local key_bytes, headers_bytes, at = string.match(record, "^%d+\t%d %d+ (%d+) (%d+) ()")

@@ -36,8 +36,11 @@ def every_payload_is_somewhere(history: History) -> list[Violation]:
 
 
 def no_payload_is_in_two_places(history: History) -> list[Violation]:
-    """Check that a payload is not delivered again after all its copies were acked, unless Redis lost data."""
-    if losses(history):
+    """Check that a payload is not delivered again after all its copies were acked.
+
+    Runs are not checked if Redis lost data, or if a redrive may have been interrupted: see docs/reference/queue.md.
+    """
+    if losses(history) or select(history, "redrive", outcome="unknown"):
         return []
     published = {(e.values["data"], e.target) for e in _of_linked_topics(history, "publish") if e.outcome != "refused"}
     copies = Counter(data for data, _ in published)
