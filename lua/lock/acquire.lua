@@ -42,7 +42,7 @@ for at = FIRST.other_hold, is_free and #KEYS or 0, 5 do
   is_free = is_free and redis.call("EXISTS", KEYS[at], KEYS[at + 3]) == 0
 end
 local hold = is_plain and not is_free and redis.call("GET", KEYS.hold)
--- If a single lock is neither held nor waited for, the key that was found is the stream of events.
+-- The EXISTS above also counts the stream of events. A single lock without a hold or waiters is free, and its grant is recorded.
 local is_recorded = is_plain and not (is_free or hold or KEYS[FIRST.other_hold]) and redis.call("EXISTS", KEYS.waiters) == 0
 if is_free or is_recorded then
   local token, expires_in_ms = redis.call("INCR", KEYS.tokens) - 1, math.ceil(ttl_ms * fast / slow)

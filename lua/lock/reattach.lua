@@ -98,7 +98,7 @@ elseif state.mode and latest <= number and not stands_beside() then
     -- and is restored as a shared one.
     mode, latest = "shared", 0
   elseif #live > 100 then
-    -- There are too many holders to compare. The owner held the lock until now, so its hold is accepted.
+    -- There are too many holders to compare. One of them may have a later token, so this hold is not restored.
     return { LOCK_LOST }
   end
 end

@@ -72,7 +72,7 @@ for number, lock in ipairs(locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold)) 
     lock, owner, tokens[number], ARGV.all == "1", ARGV.fence, ARGV.wake_channel, KEYS.lock_events
   )
   if holds > 0 then
-    keep_for_owner(lock, owner)
+    mark_known_to_owner(lock, owner)
   end
   ended = ended or code == OK
   reply[#reply + 1], reply[#reply + 2], reply[#reply + 3] = code, holds, long_token

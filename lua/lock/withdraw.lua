@@ -1,9 +1,8 @@
 --- lock.withdraw: withdraw a request for locks of a partition: its places in the queues, and the holds granted to it.
 -- Promises: only places of this session are given up, and only a grant that no other caller received. The request that has
---   waited longest for each lock is next. Afterwards it is as if the request had never been made. If the request took a
---   re-entrant hold once more, and the owner took or released it since, the hold stays: its owner relies on the latest count.
---   So does a hold that the request began, if the owner has released one of several entries since, or has upgraded it. Then
---   the outcome stays, too, so that a repeat of the request does not take the hold again.
+--   waited longest for each lock is next. The grant is undone unless the owner relies on it. That is so if the count of a
+--   re-entrant hold changed after this request took it again, or if the owner upgraded or partly released a hold that this
+--   request began. Then the hold and the stored outcome stay, so a repeat of the request does not take the hold again.
 -- KEYS: fence wait_queue lock_events outcome? locks
 -- ARGV:
 --   owner: owner in the request
@@ -34,13 +33,13 @@ local function is_relied_on(lock, token, holds)
   if holds > 1 then
     return own.details and own.details.holds ~= holds
   end
-  return own.first_token ~= nil
+  return is_known_to_owner(own)
 end
 
--- Only a request for one lock can be re-entrant.
 local first_outcome = find_outcome(KEYS.outcome, ARGV.fingerprint) or {}
 local own_token = first_outcome[2] and string.format("%.0f", first_outcome[2]) or tokens[1]
 local holds_then = string.match(first_outcome[4] or "", "^%l+ (%d+)") or ARGV.holds
+-- Only a request for one lock can be re-entrant.
 local stays = #locks == 1 and own_token and is_relied_on(locks[1], own_token, tonumber(holds_then))
 local granted = not stays and remove_recipient(KEYS.outcome, ARGV.fingerprint, ARGV.caller)
 

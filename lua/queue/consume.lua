@@ -33,7 +33,7 @@ local due_at = is_new and redis.call("ZSCORE", KEYS.due, KEYS.ready)
 if due_at and due_at ~= "inf" then
   local now_ms, us = redis_now()
   local ends_at = now_ms + ARGV.visibility_ms
-  -- If nothing is due before the end of this delivery, `due` would have to be brought forward.
+  -- `due` needs no update if the next due time of the topic is in the future, and not after the end of this delivery.
   local due_stays = due_at - now_ms > 0 and due_at - ends_at <= 0
   local id = due_stays and redis.call("LPOP", KEYS.ready)
   if due_stays and not id then

@@ -43,7 +43,7 @@ if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
   if stored == 1 then
     redis.call("RPUSH", KEYS.ready, ARGV.id)
   end
-  -- To tell a dead letter from other messages needs more keys.
+  -- A duplicate that may be a dead letter takes the slow path, which has the keys to tell.
   if stored == 1 or not may_be_dead(KEYS.messages, ARGV.id) then
     if ARGV.fingerprint ~= "" then
       keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, stored })

@@ -368,7 +368,7 @@ class Acquisition:
 
     async def _undo(self, holds: Sequence[Hold]) -> None:
         withdrawn = await self._withdraw(*_locks_and_tokens(holds), holds[0].details.holds)
-        if withdrawn.entry_stays:
+        if withdrawn.hold_stays:
             raise OutcomeUnknown(reason="the owner has taken or released the hold since this request took it")
 
     async def _withdraw(self, locks: Group, tokens: Sequence[int], holds: int = 0) -> Withdrawn:

@@ -27,8 +27,8 @@ async def reattach(
     """Restore the hold that `lease` proves. `ttl_ms` is the new length of its lease, if it is longer than any before.
     `entries` is 1 to take a re-entrant hold once more.
 
-    If a semaphore has no permits left, one of its holders has ended, and Redis went back to a time before that. Such
-    holders are removed. Raises NodeSilent, NoDelegation, LeaseNotCovered, OutcomeUnknown, or what the store raises.
+    After a rollback, Redis may still list holders of a semaphore that have ended. If too few permits are free, they are
+    removed in turn. Raises NodeSilent, NoDelegation, LeaseNotCovered, OutcomeUnknown, or what the store raises.
     """
     # A node that has failed may have renewed the lease since, and a renewal never shortens a lease. So it gets its full
     # length again, but at most what is left of its `max_hold_ms`.

@@ -18,8 +18,8 @@ class Withdrawn(NamedTuple):
 
     positions: tuple[int, ...]
     """Places that the request had in the queues, 0 for none."""
-    entry_stays: bool
-    """Whether its entry into a re-entrant hold stays, because the owner was told the count since."""
+    hold_stays: bool
+    """Whether its hold stays, because the owner has used the hold since and relies on it."""
 
 
 async def withdraw(
@@ -55,8 +55,8 @@ async def withdraw(
     )
     if tokens:
         note_endings(context, locks, owner, tokens, reply.locks)
-    entry_stays = any(one.outcome == "lock_held" for one in reply.locks)
-    return Withdrawn(tuple(one.position for one in reply.locks), entry_stays)
+    hold_stays = any(one.outcome == "lock_held" for one in reply.locks)
+    return Withdrawn(tuple(one.position for one in reply.locks), hold_stays)
 
 
 async def leave_queues(context: LockContext, locks: Group, *, owner: bytes, waiter: bytes) -> tuple[int, ...]:

@@ -18,7 +18,7 @@
 --- @use lib/clock
 
 -- An upgrade gives a hold a new token. The first token is kept in reader_holds, under this byte followed by the owner's name.
--- No owner's name begins with this byte. A hold that keep_for_owner has marked has a first token, too.
+-- No owner's name begins with this byte. mark_known_to_owner also writes a first token.
 local first_token_of = "\1"
 
 -- Returns the mode. For an exclusive hold also token, ttl_ms, owner and whether it has details; for a semaphore taken and
@@ -166,11 +166,17 @@ local function write_first_token(lock, owner, first_token)
   end
 end
 
--- Marks a re-entrant hold whose owner is told by a release that it still has it. The withdrawal of the request that began the
--- hold must not end it then. The mark is a first token, because an upgrade also shows that the owner knows of the hold.
-local function keep_for_owner(lock, owner)
-  local own = find_hold(lock, owner)
-  write_first_token(lock, owner, own.first_token or own.token)
+-- An owner that has upgraded a hold, or has released one of several entries, knows of the hold and relies on it. The withdrawal
+-- of the request that began the hold must not end it then. In both cases the hold has a first token.
+local function is_known_to_owner(own)
+  return own.first_token ~= nil
+end
+
+local function mark_known_to_owner(lock, owner)
+  local own = find_hold(lock, owner) -- nothing if the lease has ended while this script ran
+  if own then
+    write_first_token(lock, owner, own.first_token or own.token)
+  end
 end
 
 local function write_exclusive(lock, owner, own)

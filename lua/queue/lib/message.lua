@@ -178,7 +178,7 @@ local function bury(queue, id, reason, key)
   expect_by(queue, config.dead_letter_topic and now_ms or now_ms + (config.dead_retention_ms or dead_retention_ms_default))
 end
 
--- Whether a message has a reason to be a dead letter. All dead letters have one.
+-- Whether a reason is stored for a message. Dead letters and claimed messages have one.
 local function may_be_dead(messages, id)
   return redis.call("HEXISTS", messages, "\2" .. id) == 1
 end
