@@ -105,7 +105,6 @@ class _LocalQueue:
     def cancel_timer(self) -> None:
         if self.timer is not None:
             self.timer.cancel()
-            self.timer = None
 
 
 class Waiting(background.Daemon, work="renewing the sessions of waiters"):

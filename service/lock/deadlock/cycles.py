@@ -21,8 +21,6 @@ def find(graph: WaitGraph, may_end: Callable[[Wait], bool]) -> list[tuple[Step, 
     others.
     """
     reduction = Reduction(graph)
-    if not reduction.stuck:
-        return []
     needs = Needs(reduction)
     component_of = _components(needs.edges)
     youngest: dict[int, tuple[int, bytes, Node]] = {}

@@ -150,18 +150,17 @@ class Reduction:
         """For each waiter, the locks that it waits for and its wait in each queue."""
         self._states = {lock: _LockState(queue) for lock, queue in graph.items()}
         self._locks_of: defaultdict[bytes, set[bytes]] = defaultdict(set)
-        owners = set()
+        holders = set()
         for lock, queue in graph.items():
             for hold in queue.holds:
-                owners.add(hold.owner)
+                holders.add(hold.owner)
                 self._locks_of[hold.owner].add(lock)
             for wait in queue.waits:
-                owners.add(wait.owner)
                 self.waits_of[wait.owner].add(wait.waiter)
                 self.queues_of[wait.waiter].append((lock, wait))
                 self._locks_of[wait.owner].add(lock)
         self._due = list(graph)
-        for owner in owners:
+        for owner in holders:
             self._finish_if_done(owner)
         while self._due:
             self._serve(self._due.pop())
