@@ -5,6 +5,7 @@ import logging
 from collections.abc import AsyncIterator, Callable, Sequence
 from threading import Event
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 
@@ -14,6 +15,7 @@ from service.limits import LOCK_CYCLE_SHOWN_MAX
 from service.lock.acquisition import ACQUIRE, WAIT
 from service.lock.deadlock import detector, wait_reports
 from service.lock.deadlock.detector import DeadlockDetector
+from service.lock.deadlock.graph import Reduction
 from service.lock.deadlock.wait_reports import ReportedWait, WaitReport
 from service.lock.lock_keys import LockKeys
 from service.lock.release import RELEASE
@@ -147,24 +149,29 @@ async def test_the_youngest_wait_of_a_circle_is_ended_after_two_readings_of_each
     assert (scene.detector.found, scene.detector.ended, scene.detector.known_waits) == (1, 1, 2)
 
 
-async def test_a_long_circle_is_named_in_part_in_the_log(scene: Scene, caplog: pytest.LogCaptureFixture) -> None:
+@pytest.mark.parametrize(
+    ("length", "ending"), [(LOCK_CYCLE_SHOWN_MAX, "'"), (LOCK_CYCLE_SHOWN_MAX + 2, "', and 2 more")]
+)
+async def test_a_long_circle_is_named_in_part_in_the_log(
+    scene: Scene, caplog: pytest.LogCaptureFixture, length: int, ending: str
+) -> None:
     caplog.set_level(logging.INFO)
-
-    length = LOCK_CYCLE_SHOWN_MAX + 2
     for number in range(length):
         scene.store.acquire(f"o{number}", f"r{number}")
     await scene.tell(*(scene.store.wait(f"o{number}", f"r{(number + 1) % length}") for number in range(length)))
     await scene.explored()
     (line,) = [record.getMessage() for record in caplog.records if "deadlock" in record.getMessage()]
     assert line.count(" waits for ") == LOCK_CYCLE_SHOWN_MAX
-    assert line.endswith(", and 2 more")
+    assert line.endswith(ending)
 
 
-async def test_a_holder_that_waits_for_nothing_costs_one_reading(scene: Scene) -> None:
-    scene.store.acquire("a", "x")
-    await scene.tell(*(scene.store.wait(f"w{number}", "x") for number in range(50)))
-    await scene.explored()
-    assert scene.store.calls == ["lock.blockers"]
+async def test_a_holder_that_waits_for_nothing_costs_one_reading_and_no_search(scene: Scene) -> None:
+    token = scene.store.acquire("a", "x")
+    with patch.object(detector, "Reduction", wraps=Reduction) as searches:
+        await scene.tell(*(scene.store.wait(f"w{number}", "x") for number in range(50)))
+        await scene.explored()
+    assert (scene.store.calls, scene.detector.graph_reader.lines_read, searches.call_count) == (["lock.blockers"], 1, 0)
+    assert scene.detector.reported.oldest_tokens == {"x": token}
 
 
 async def test_an_owner_that_asks_again_does_not_wait_for_its_earlier_request(scene: Scene) -> None:

@@ -118,6 +118,13 @@ CASES: Mapping[str, tuple[WaitGraph, str]] = {
         ),
         "a y b, b x a",
     ),
+    "readers that only stand between are not named": (
+        graph(
+            x=line([], [wait(owner, place, SHARED) for place, owner in enumerate("bra")]),
+            y=line([hold("a")], [wait("b", 0, SHARED)]),
+        ),
+        "a x b, b y a",
+    ),
 }
 
 
@@ -153,6 +160,8 @@ def test_every_knot_has_a_victim_of_its_own() -> None:
         v=line([hold("d")], [wait("c", 2)]),
     )
     assert [cycle[0].wait.owner for cycle in find(seen, lambda _: True)] == [b"b", b"d"]
+    with_semaphore = {**seen, b"s": line([hold("e", SEMAPHORE)], [], limit=2)}
+    assert len(find(with_semaphore, lambda _: True)) == 1, "the first victim may free permits for the others"
 
 
 def test_a_wait_that_may_not_be_ended_is_passed_over() -> None:
@@ -160,6 +169,9 @@ def test_a_wait_that_may_not_be_ended_is_passed_over() -> None:
     ((victim, _),) = find(seen, lambda one: one.owner == b"a")
     assert victim.wait.owner == b"a"
     assert find(seen, lambda _: False) == []
+    seen = {**seen, b"x": line([hold("a")], [wait("first", 2), wait("ahead", 3), wait("b", 4)])}
+    ((victim, *_),) = find(seen, lambda one: one.owner != b"b")
+    assert victim.wait.owner == b"ahead"
 
 
 def test_what_two_readings_do_not_agree_upon_proves_nothing() -> None:
@@ -189,6 +201,12 @@ def test_a_long_line_behind_a_circle_is_no_part_of_it() -> None:
     ((first, _),) = find(seen, lambda _: True)
     assert first.wait.owner == b"b"
     assert not Reduction(without(seen, {b"b"})).stuck
+
+
+def test_a_wait_for_one_lock_costs_no_helper_nodes() -> None:
+    many = [wait(f"w{number}", 10 + number) for number in range(100)]
+    seen = graph(x=line([hold("a")], [wait("b", 2), *many]), y=line([hold("b")], [wait("a", 1)]))
+    assert len(Needs(Reduction(seen)).edges) < 2.2 * len(many), "a node for the wait, and one for its owner"
 
 
 def crowd(size: int, mode: str, names: int) -> WaitGraph:

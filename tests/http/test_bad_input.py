@@ -134,14 +134,6 @@ def test_deep_nesting_is_refused_and_named(
 @pytest.mark.parametrize(
     ("more", "field"),
     [
-        ({"mode": "semaphore"}, "limit"),
-        ({"mode": "exclusive", "limit": 2}, "limit"),
-        ({"mode": "shared", "limit": 2}, "limit"),
-        ({"permits": 1}, "permits"),
-        ({"mode": "shared", "permits": 1}, "permits"),
-        ({"mode": "semaphore", "limit": 2, "permits": 3}, "permits"),
-        ({"ttl_ms": 1_000, "max_hold_ms": 999}, "max_hold_ms"),
-        ({"max_hold_ms": 29_999}, "max_hold_ms"),
         ({"mode": "upgrade"}, "mode"),
         ({"reentrant": 1}, "reentrant"),
         ({"reentrant": "true"}, "reentrant"),

@@ -240,12 +240,3 @@ def test_a_change_that_cannot_be_is_refused(node: NodeProcess, resource: str, ki
     assert change(node, kind, resource, "a", token - 1)["code"] == "token_stale"
     assert change(node, kind, resource, "stranger", token)["code"] == "lock_not_held"
     assert node.get(f"/lock/{resource}").json["holders"][0]["token"] == token
-
-
-def test_a_force_release_of_many_holds_is_one_line_in_the_log(node: NodeProcess, resource: str) -> None:
-    for number in range(5):
-        acquire(node, resource, f"reader{number}", mode="shared")
-    ended = node.post("/lock/force-release", {"resource": resource, "reason": "a test"})
-    assert len(ended.json["holds"]) == 5
-    (line,) = [line for line in node.log.read_text().splitlines() if f"force-release of {resource}:" in line]
-    assert line.endswith(" and 2 more: a test")

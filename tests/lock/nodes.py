@@ -190,7 +190,7 @@ class LockNode:
             partitions_of=lambda _: redis.keys.partitions,
         )
         self.primaries = primaries
-        self.scripts = Scripts(primaries, nothing, redis.keys, outcome_keep_ms=600_000)
+        self.scripts = Scripts(primaries, nothing, redis.keys, outcome_keep_ms=60_000)
         self.leases, self.tokens = Leases(), HighestTokens()
         machine, decisions = redis.log.machine, redis.log
         network: Any = SimpleNamespace(me=self.id, others=())
@@ -211,7 +211,7 @@ class LockNode:
             tokens=self.tokens,
             forced=ForcedReleases(machine, redis.keys, self.leases),
             decisions=decisions,  # type: ignore[arg-type]
-            outcome_keep_ms=600_000,
+            outcome_keep_ms=60_000,
         )
         self.watching = Watching(self.scripts, redis.keys, self, self.locks)
         self.hear(redis.keys.wake_channel, self.waiting.heard_wake)

@@ -89,10 +89,11 @@ class TestReleasing:
         self, redis: Redis, one: LockNode
     ) -> None:
         for _ in range(2):
-            token = await hold(one, reentrant=True)
+            token = await hold(one, reentrant=True, limit=1)
         redis.begin_generation()
-        await one.ask("acquire", resource="r", owner="bob")
+        await one.ask("acquire", resource="r", owner="bob", limit=1)
         assert (await one.refusal("release", resource="r", owner="alice", token=token)).code == "lock_not_held"
+        assert one.link.calls.count("lock.reattach") == 1, "after the quarantine no holder is removed"
         assert (await one.refusal("acquire", resource="r", owner="carol", timeout=0)).code == "lock_held"
 
 
@@ -102,10 +103,6 @@ class TestRenewing:
         redis.begin_generation(HELD_BACK_MS)
         renewed = await two.ask("renew", resource="r", owner="alice", token=token)
         assert renewed == {"renewed": True, "ttl_ms": 5_000, "token": token}
-        redis.begin_generation()
-        await asyncio.sleep(0)
-        told = await one.refusal("acquire", resource="x", owner="bob", limit=1, permits=2)
-        assert told.code == "field_invalid"
 
     async def test_several_are_restored_each_by_its_own_proof(self, redis: Redis, one: LockNode) -> None:
         names = ["{g}1", "{g}2"]
@@ -186,6 +183,7 @@ class TestRenewing:
         redis.valkey.go_back(earlier)
         redis.begin_generation(HELD_BACK_MS, forget=False)
         assert (await one.ask("renew", resource="r", owner="alice", token=token))["token"] == token
+        assert one.link.calls.count("lock.reattach") == 2
 
     async def test_a_renewal_that_was_long_on_its_way_does_not_shorten_the_proof(
         self, redis: Redis, one: LockNode, monkeypatch: pytest.MonkeyPatch
@@ -264,6 +262,15 @@ class TestWhatNodesRemember:
         assert one.redis.log.machine.state.cover(one.id).lease_ms == 3_600_000
         await two.ask("release", resource="r", owner="alice", token=token)
         assert [ended.token for ended in two.locks.ended_leases._untold[one.id]] == [token]
+
+    async def test_a_lease_counts_until_its_last_entry_is_released(self, one: LockNode) -> None:
+        for _ in range(2):
+            token = await hold(one, reentrant=True)
+        assert one.tokens.highest(one.redis.keys.partition_of(b"r")) == token
+        assert (await one.refusal("release", resource="r", owner="alice", token=token + 1)).code == "token_stale"
+        assert one.leases.left_ms() > 0
+        await one.ask("release", resource="r", owner="alice", all=True)
+        assert one.leases.left_ms() == 0
 
     async def test_a_repeated_release_ends_no_later_hold(self, one: LockNode) -> None:
         await hold(one)
@@ -383,6 +390,11 @@ class TestGenerationsThatBeginMeanwhile:
 
         one.link.after["lock.acquire"] = end
         assert (await one.refusal("acquire", resource="r", owner="alice")).code == "no_delegation"
+        one.link.calls.clear()
+        assert ((await one.refusal("acquire", resource="r", owner="alice")).code, one.link.calls) == (
+            "no_delegation",
+            [],
+        )
         assert await two.ask("acquire", resource="r", owner="bob", timeout=0)
 
     async def test_but_what_it_renewed_may_run(self, one: LockNode, two: LockNode) -> None:

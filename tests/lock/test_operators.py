@@ -1,11 +1,13 @@
 """What operators see of locks, and what they can end."""
 
 import asyncio
+from functools import partial
 from typing import Any
 
 import hiredis
 import pytest
 
+from service.decisions.replicated.commands import ForceRelease
 from service.error_registry import FieldInvalid, StoreUnavailable
 from service.errors import SimpulError
 from service.lock import list_locks
@@ -49,6 +51,33 @@ class TestForcedReleases:
         assert (await one.refusal("acquire", resource="r", owner="carol", timeout=0)).code == "lock_held"
         for other in ({"reason": "other"}, {"resource": "other"}):
             assert (await one.refusal("force_release", **{**ask, **other})).code == "request_id_reused"
+
+    async def test_a_repeat_through_a_node_whose_log_is_behind_ends_no_later_hold(
+        self, redis: Redis, one: LockNode, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        token = await take(one)
+        await one.ask("release", resource="r", owner="alice")
+        await take(one, owner="bob")
+        first = partial(redis.log.propose, ForceRelease("r", (("alice", token),), "why"), "id")
+        monkeypatch.setattr(redis.log, "confirm_read", first)
+        ended = await one.ask("force_release", resource="r", reason="why", request_id="id")
+        assert ended["holds"] == [{"owner": "alice", "token": token}]
+
+    @pytest.mark.parametrize("field", ["owner", "reason", "request_id"])
+    async def test_a_text_that_is_no_name_is_refused_by_its_field(self, one: LockNode, field: str) -> None:
+        await take(one)
+        refused = await one.refusal("force_release", **{"resource": "r", "reason": "why", field: "ö" * 257})
+        assert (refused.code, refused.fields["field"]) == ("field_invalid", field)
+
+    @pytest.mark.parametrize(("count", "ending"), [(3, "): why"), (5, ") and 2 more: why")])
+    async def test_it_is_one_line_in_the_log_however_many_holds_it_ends(
+        self, one: LockNode, caplog: pytest.LogCaptureFixture, count: int, ending: str
+    ) -> None:
+        for number in range(count):
+            await take(one, owner=f"reader{number}", mode="shared")
+        assert len((await one.ask("force_release", resource="r", reason="why"))["holds"]) == count
+        (line,) = [line for line in caplog.messages if line.startswith("force-release of r:")]
+        assert line.endswith(ending)
 
     async def test_a_hold_that_ended_by_itself_meanwhile_is_none(self, one: LockNode) -> None:
         token = await take(one)

@@ -5,12 +5,14 @@ from functools import partial
 from types import SimpleNamespace
 from typing import Any
 
+import msgspec
 import pytest
 
 from service.caller import Caller
+from service.error_registry import LockHeld
 from service.limits import LEASE_MS_SHORT
+from service.lock.acquire import AcquireRequest, acquire
 from service.lock.lock_keys import grouped
-from service.scope import Access, Scope
 from service.store.memory_limit import LOCK_BYTES
 from tests.lock.nodes import LockNode, Redis, loading, lost
 from tests.virtual_time import until
@@ -33,10 +35,12 @@ async def test_the_names_are_of_different_partitions(redis: Redis) -> None:
     assert len(grouped(redis.keys, NAMES)) == len(NAMES)
 
 
-async def test_a_refused_request_holds_nothing(one: LockNode, two: LockNode) -> None:
+@pytest.mark.parametrize("more", [{"timeout": 0}, {"timeout": 100}, {"timeout": 100, "request_id": "id"}], ids=repr)
+async def test_a_refused_request_holds_nothing(one: LockNode, two: LockNode, more: dict[str, Any]) -> None:
+    """Also after a wait that is longer than outcomes are usually kept."""
     last = grouped(one.redis.keys, NAMES)[-1][0].resource
-    await two.ask("acquire", resource=last, owner="carol")
-    refused = await one.refusal("acquire_all", resources=NAMES, owner="alice", timeout=0)
+    await two.ask("acquire", resource=last, owner="carol", ttl_ms=200_000)
+    refused = await one.refusal("acquire_all", resources=NAMES, owner="alice", **more)
     assert (refused.code, refused.fields["resource"]) == ("lock_held", last)
     assert await free(two, *{*NAMES} - {last})
 
@@ -64,8 +68,10 @@ async def test_a_request_whose_last_answer_is_lost_gives_everything_back_soon(on
 async def test_a_request_that_redis_refused_has_nothing_to_give_back(one: LockNode) -> None:
     one.link.before["lock.acquire"] = loading
     assert (await one.refusal("acquire", resource="r", owner="alice", request_id="id")).code == "store_loading"
+    await one.ask("acquire", resource="r", owner="bob")
+    assert (await one.refusal("acquire", resource="r", owner="alice", request_id="id", timeout=0)).code == "lock_held"
     await asyncio.sleep(0.01)
-    assert one.link.calls == ["lock.acquire"]
+    assert one.link.calls == ["lock.acquire"] * 3
 
 
 async def test_a_grant_whose_answer_is_lost_is_taken_back_if_it_can_be_told_from_others(
@@ -101,20 +107,38 @@ async def test_a_wait_begins_anew_if_what_it_had_is_lost(redis: Redis, one: Lock
     assert granted["waited_ms"] < 5_000
 
 
-async def test_if_leases_always_end_on_the_way_the_request_gives_up(redis: Redis, one: LockNode) -> None:
-    def forget() -> None:
-        redis.begin_generation()
-        one.link.after["lock.acquire"] = partial(forget_later, 2)
+async def test_a_lock_that_ends_during_the_wait_for_another_is_taken_again(one: LockNode, two: LockNode) -> None:
+    first, _, last = (group[0].resource for group in grouped(one.redis.keys, NAMES))
+    await two.ask("acquire", resource=last, owner="carol")
+    asked = asyncio.create_task(one.ask("acquire_all", resources=NAMES, owner="alice", ttl_ms=3_000, timeout=20))
+    await asyncio.sleep(0.5)
+    await two.ask("release", resource=first, owner="alice")
+    await asyncio.sleep(1)
+    assert not await free(two, first)
+    await two.ask("release", resource=last, owner="carol")
+    assert await asked
 
-    def forget_later(left: int) -> None:
-        if left:
-            one.link.after["lock.acquire"] = partial(forget_later, left - 1)
-        else:
-            forget()
 
-    one.link.after["lock.acquire"] = partial(forget_later, 1)
-    refused = await one.refusal("acquire_all", resources=NAMES[:2], owner="alice", timeout=0)
-    assert refused.code in ("lock_lost", "outcome_unknown")
+@pytest.mark.parametrize("cause", ["loss of data", "pause"])
+async def test_locks_that_end_before_the_last_is_taken_are_taken_again(redis: Redis, two: LockNode, cause: str) -> None:
+    loop: Any = asyncio.get_running_loop()
+    end = redis.begin_generation if cause == "loss of data" else partial(loop.pass_time, 4)
+    two.link.after["lock.acquire"] = lambda: two.link.before.update({"lock.acquire": end})
+    granted = await two.ask("acquire_all", resources=NAMES, owner="alice", mode="shared", ttl_ms=3_000, timeout=0)
+    assert granted["mode"] == "shared"
+    assert await two.ask("renew_all", resources=NAMES, owner="alice", tokens=granted["tokens"])
+
+
+async def test_if_leases_always_end_on_the_way_the_request_gives_up(one: LockNode) -> None:
+    loop: Any = asyncio.get_running_loop()
+
+    def pause() -> None:
+        loop.pass_time(4)
+        one.link.before["lock.acquire"] = pause
+
+    pause()
+    refused = await one.refusal("acquire_all", resources=NAMES, owner="alice", ttl_ms=3_000, timeout=0)
+    assert refused.code == "lock_lost"
 
 
 async def test_a_wait_ends_with_its_time_and_says_at_what_place(one: LockNode, two: LockNode) -> None:
@@ -202,6 +226,15 @@ class TestUpgrades:
             assert (await asked).code == "lock_held"
         assert await two.ask("acquire", resource="r", owner="carol", mode="shared", timeout=0)
 
+    async def test_an_upgrade_whose_answer_is_lost_asks_again_and_gets_its_grant(self, one: LockNode) -> None:
+        alice, _ = await self.begin(one, "alice", "bob")
+        asked = asyncio.create_task(one.ask("upgrade", resource="r", owner="alice", token=alice, timeout=20))
+        await asyncio.sleep(1)
+        one.link.after["lock.upgrade"] = lost
+        await one.ask("release", resource="r", owner="bob")
+        granted = await asked
+        assert (granted["token"], granted["waited_ms"] < 2_200) == (alice + 2, True)
+
     async def test_without_time_an_upgrade_does_not_wait(self, one: LockNode) -> None:
         alice, _ = await self.begin(one, "alice", "bob")
         refused = await one.refusal("upgrade", resource="r", owner="alice", token=alice, timeout=0)
@@ -233,14 +266,55 @@ class TestOneLock:
         await one.ask("acquire", resource="s", owner="alice", ttl_ms=LEASE_MS_SHORT + 1)
         assert asked == [LOCK_BYTES + len("s" + "alice")]
 
-    async def test_the_leader_hears_which_locks_a_waiting_client_may_use(self, one: LockNode) -> None:
-        class Client(Caller):
-            access = Access("key", (Scope.parse("lock:use:r"),))
+    @pytest.mark.parametrize(
+        ("more", "field"),
+        [
+            ({"mode": "semaphore"}, "limit"),
+            ({"mode": "exclusive", "limit": 2}, "limit"),
+            ({"mode": "shared", "limit": 2}, "limit"),
+            ({"permits": 1}, "permits"),
+            ({"mode": "shared", "permits": 1}, "permits"),
+            ({"mode": "semaphore", "limit": 2, "permits": 3}, "permits"),
+            ({"ttl_ms": 1_000, "max_hold_ms": 999}, "max_hold_ms"),
+            ({"max_hold_ms": 29_999}, "max_hold_ms"),
+        ],
+        ids=repr,
+    )
+    async def test_options_that_do_not_fit_together_are_refused_by_their_field(
+        self, one: LockNode, more: dict[str, Any], field: str
+    ) -> None:
+        refused = await one.refusal("acquire", resource="r", owner="alice", **more)
+        assert (refused.status, refused.fields["field"], one.link.calls) == (422, field, [])
+
+    async def test_one_holder_may_take_all_permits(self, one: LockNode) -> None:
+        assert (await one.ask("acquire", resource="r", owner="alice", limit=2, permits=2))["permits"] == 2
+
+    @pytest.mark.parametrize("more", [{}, {"metadata": None}], ids=repr)
+    async def test_a_plain_lock_takes_the_fast_path_of_the_script(
+        self, one: LockNode, monkeypatch: pytest.MonkeyPatch, more: dict[str, Any]
+    ) -> None:
+        """Only the fast path replies with the token alone."""
+        send, replies = one.link.send, []
+
+        async def send_and_note(*call: Any) -> Any:
+            replies.append(await send(*call))
+            return replies[-1]
+
+        monkeypatch.setattr(one.link, "send", send_and_note)
+        assert [(await one.ask("acquire", resource="r", owner="alice", **more))["token"]] == replies
+
+    async def test_a_request_keeps_its_metadata_and_not_the_whole_body(self, one: LockNode) -> None:
+        body = bytearray(b'{"resource": "r", "owner": "alice", "metadata": [1]}')
+        request = msgspec.json.decode(body, type=AcquireRequest)
+        await acquire(one.locks, request)
+        body.clear()  # raises BufferError while anything points into the body
+
+    async def test_a_request_without_time_does_not_count_as_waiting(self, one: LockNode) -> None:
+        class AtItsQuota(Caller):
+            def wait(self, waiting: Any) -> Any:
+                waiting.close()
+                raise AssertionError("it may not wait")
 
         await one.ask("acquire", resource="r", owner="alice")
-        asked = asyncio.create_task(one.ask("acquire", Client(), resource="r", owner="bob", timeout=9))
-        await asyncio.sleep(0.01)
-        ((parked,),) = one.waiting._by_waiter.values()
-        assert parked.access is Client.access
-        asked.cancel()
-        await asyncio.wait([asked])
+        with pytest.raises(LockHeld):
+            await one.ask("acquire", AtItsQuota(), resource="r", owner="bob", timeout=0)

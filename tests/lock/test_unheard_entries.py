@@ -9,7 +9,7 @@ import pytest
 
 from service.caller import Caller
 from service.store.bundle import shipped
-from tests.lock.nodes import LockNode, at_once
+from tests.lock.nodes import LockNode, at_once, lost
 
 LOCK = {"resource": "r", "owner": "alice"}
 ENTRY = {**LOCK, "reentrant": True, "timeout": 0}
@@ -75,3 +75,30 @@ async def test_a_first_entry_stays_if_a_release_has_counted_it(
     assert (await two.ask("release", **LOCK))["holds"] == 1
     await caller.leave()
     assert (await two.refusal("acquire", resource="r", owner="bob", timeout=0)).code == "lock_held"
+
+
+async def test_an_entry_without_a_request_id_stays_if_a_later_entry_has_counted_it(one: LockNode) -> None:
+    await one.ask("acquire", **ENTRY)
+    await one.ask("acquire", caller := Leaving(), **ENTRY)
+    assert (await one.ask("acquire", **ENTRY))["holds"] == 3
+    await caller.leave()
+    assert (await one.ask("release", **LOCK))["holds"] == 2
+
+
+async def test_an_entry_without_a_request_id_is_taken_back_only_once(one: LockNode) -> None:
+    """A second call would end the owner's earlier entry."""
+    await one.ask("acquire", **ENTRY)
+    await one.ask("acquire", caller := Leaving(), **ENTRY)
+    one.link.after["lock.withdraw"] = lost
+    await caller.leave()
+    assert (await one.ask("acquire", **ENTRY))["holds"] == 2
+    await asyncio.sleep(3)
+    assert (await one.ask("release", **LOCK))["holds"] == 1
+
+
+async def test_a_grant_after_a_wait_is_taken_back_with_one_call_and_forgotten(one: LockNode, two: LockNode) -> None:
+    await two.ask("acquire", resource="r", owner="bob", ttl_ms=1_000)
+    await one.ask("acquire", caller := Leaving(), **LOCK)
+    await caller.leave()
+    assert one.link.calls[-2:] == ["lock.wait", "lock.withdraw"]
+    assert one.leases.left_ms() == 0

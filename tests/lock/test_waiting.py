@@ -2,17 +2,15 @@
 
 import asyncio
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 
 from service.error_registry import LockWaitersFull
-from service.lock.deadlock.graph import Hold, Wait
-from service.lock.deadlock.needs import Step
-from service.lock.deadlock.wait_reports import verdict
 from service.lock.lock_keys import lock_keys
-from service.lock.waiting import SESSION_MS, SESSION_SURE_S
+from service.lock.waiting import EVERY, SESSION_MS, SESSION_SURE_S
 from service.runtime.clock import steady_s
-from tests.lock.nodes import LockNode, Redis, loading
+from tests.lock.nodes import LockNode, Redis, loading, lost
 
 WAITS: dict[str, Any] = {"resource": "r", "timeout": 60}
 
@@ -23,16 +21,56 @@ async def begin_to_wait(node: LockNode, owner: str, **more: Any) -> asyncio.Task
     return asked
 
 
-async def test_a_lock_passes_on_when_its_lease_ends(one: LockNode, two: LockNode) -> None:
-    await one.ask("acquire", resource="r", owner="alice", ttl_ms=5_000)
+async def test_a_lock_passes_on_when_its_lease_ends_and_nothing_is_polled(one: LockNode, two: LockNode) -> None:
+    token = (await one.ask("acquire", resource="r", owner="alice", ttl_ms=5_000))["token"]
     began_s = steady_s()
-    assert await (await begin_to_wait(two, "bob"))
-    assert steady_s() - began_s == pytest.approx(5.1, abs=0.1)
+    asked = await begin_to_wait(two, "bob")
+    await one.ask("renew", resource="r", owner="alice", token=token, ttl_ms=25_000)
+    assert await asked
+    assert steady_s() - began_s == pytest.approx(25.5, abs=0.1)
+    calls = [call for call in two.link.calls if call != "lock.renew_session"]
+    assert calls == ["lock.acquire", "lock.wait", "lock.hand_over", "lock.hand_over", "lock.wait"]
+
+
+async def test_a_queue_has_one_timer_which_ends_with_the_last_wait(one: LockNode, two: LockNode) -> None:
+    token = (await one.ask("acquire", resource="r", owner="alice", ttl_ms=5_000))["token"]
+    await two.refusal("acquire", resource="r", owner="bob", timeout=1)
+    waiting = [await begin_to_wait(two, "carol", timeout=9)]
+    await one.ask("renew", resource="r", owner="alice", token=token, ttl_ms=25_000)
+    waiting.append(await begin_to_wait(two, "dave", timeout=9))
+    await asyncio.gather(*waiting, return_exceptions=True)
+    assert "lock.hand_over" not in two.link.calls
+
+
+async def test_a_request_for_several_locks_also_looks_by_itself(one: LockNode, two: LockNode) -> None:
+    await one.ask("acquire", resource="{g}1", owner="alice")
+    await two.refusal("acquire_all", resources=["{g}1", "{g}2"], owner="bob", timeout=25)
+    assert two.link.calls.count("lock.wait") == 3
+
+
+@pytest.mark.parametrize("by_prefix", [False, True])
+async def test_a_lock_that_is_free_earlier_than_announced_passes_on_at_once(one: LockNode, by_prefix: bool) -> None:
+    await one.ask("acquire", resource="r", owner="alice")
+    asked = await begin_to_wait(one, "bob")
+    keys, began_s = lock_keys(one.redis.keys, "r"), steady_s()
+    one.redis.valkey.command("DEL", keys.lock)
+    one.waiting.heard_wake(EVERY + keys.partition.lock if by_prefix else keys.lock)
+    assert await asked
+    assert steady_s() == began_s
+
+
+async def test_a_turn_that_another_node_does_not_use_passes_on(one: LockNode, two: LockNode) -> None:
+    await one.ask("acquire", resource="r", owner="alice")
+    silent, asked = await begin_to_wait(one, "bob", timeout=5), await begin_to_wait(two, "carol")
+    one.link.is_up = False
+    await two.ask("release", resource="r", owner="alice")
+    assert (await asked)["waited_ms"] < 3_200
+    await asyncio.gather(silent, return_exceptions=True)
 
 
 async def test_waiters_get_the_lock_in_their_order_over_all_nodes(one: LockNode, two: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice")
-    waiting = [await begin_to_wait(node, f"w{number}") for number, node in enumerate((two, one, two))]
+    waiting = [await begin_to_wait(node, f"w{at}", request_id=f"id{at}") for at, node in enumerate((two, one, two))]
     await one.ask("release", resource="r", owner="alice")
     for number, asked in enumerate(waiting):
         assert (await asked)["owner"] == f"w{number}"
@@ -64,7 +102,7 @@ async def test_after_a_loss_of_data_waiters_join_again_and_wait_for_the_quaranti
     redis: Redis, one: LockNode, two: LockNode
 ) -> None:
     await one.ask("acquire", resource="r", owner="alice", ttl_ms=60_000)
-    waiting = [await begin_to_wait(two, f"w{number}") for number in range(3)]
+    waiting = [await begin_to_wait(two, f"w{number}") for number in range(10)]
     redis.begin_generation(5_000)
     two.follow()
     began_s = steady_s()
@@ -72,6 +110,19 @@ async def test_after_a_loss_of_data_waiters_join_again_and_wait_for_the_quaranti
         assert (await asked)["owner"] == f"w{number}", "in their order"
         assert steady_s() - began_s == pytest.approx(5, abs=0.2)
         await one.ask("release", resource="r", owner=f"w{number}")
+
+
+async def test_waiters_join_again_at_once_if_older_data_has_their_session_but_not_their_places(
+    redis: Redis, one: LockNode, two: LockNode
+) -> None:
+    await one.ask("acquire", resource="r", owner="alice")
+    asked = await begin_to_wait(two, "bob")
+    redis.valkey.evict([*lock_keys(redis.keys, "r").keys])
+    redis.begin_generation(forget=False)
+    two.follow()
+    began_s = steady_s()
+    assert await asked
+    assert steady_s() == began_s
 
 
 async def test_a_node_whose_session_has_ended_joins_again(one: LockNode, two: LockNode) -> None:
@@ -133,6 +184,29 @@ async def test_one_that_redis_refuses_later_waits_on_and_one_refused_at_first_is
     assert await asked
 
 
+@pytest.mark.parametrize("quarantine_ms", [0, 5_000])
+async def test_a_waiter_whose_grant_is_lost_on_the_way_asks_until_redis_confirms_it(
+    redis: Redis, one: LockNode, two: LockNode, quarantine_ms: int
+) -> None:
+    token = (await one.ask("acquire", resource="r", owner="alice"))["token"]
+    asked = await begin_to_wait(two, "bob")
+    two.link.after["lock.wait"] = lost
+    await one.ask("release", resource="r", owner="alice")
+    await asyncio.sleep(0.01)
+    if quarantine_ms:
+        redis.begin_generation(quarantine_ms, forget=False)
+    granted = await asked
+    assert (granted["token"], granted["waited_ms"] < quarantine_ms + 1_200) == (token + 1, True)
+
+
+async def test_a_place_that_redis_did_not_let_go_is_given_up_later(one: LockNode, two: LockNode) -> None:
+    await one.ask("acquire", resource="r", owner="alice")
+    two.link.before["lock.withdraw"] = loading
+    await two.refusal("acquire", resource="r", owner="bob", timeout=1)
+    await asyncio.sleep(1.1)
+    assert (await one.refusal("acquire", resource="r", owner="carol", timeout=0)).fields["waiters"] == 0
+
+
 async def test_a_node_lets_only_so_many_wait_and_none_once_it_stops(one: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice", ttl_ms=60_000)
     one.waiting._parked_max = 2
@@ -148,22 +222,30 @@ async def test_a_node_lets_only_so_many_wait_and_none_once_it_stops(one: LockNod
     assert (await one.refusal("acquire", **WAITS, owner="w3")).code == "node_stopping"
 
 
-async def test_a_node_that_stops_gives_back_first_what_it_must(one: LockNode) -> None:
+async def test_a_node_that_stops_gives_back_first_what_it_must_and_then_calls_nothing(one: LockNode) -> None:
+    await one.ask("acquire", resource="r", owner="alice", ttl_ms=5_000)
+    asked = await begin_to_wait(one, "bob", timeout=10)
+    one.link.before["lock.withdraw"] = loading
+    await one.refusal("acquire", resource="r", owner="carol", timeout=1)
     began_s = steady_s()
     one.waiting.take_backs.start(asyncio.sleep(0.5))
     await one.waiting.stop()
     assert steady_s() - began_s == pytest.approx(0.5)
-
-
-async def test_a_node_without_waiters_calls_nothing(one: LockNode) -> None:
-    await one.ask("acquire", resource="r", owner="alice", ttl_ms=60_000)
-    asked = await begin_to_wait(one, "bob")
-    asked.cancel()
-    await asyncio.wait([asked])
-    await asyncio.sleep(0.1)
     one.link.calls.clear()
-    await asyncio.sleep(10)
+    await asyncio.sleep(8)
     assert one.link.calls == []
+    await asyncio.gather(asked, return_exceptions=True)
+
+
+async def test_a_node_without_waiters_calls_nothing_and_sets_no_timer(one: LockNode) -> None:
+    await one.ask("acquire", resource="r", owner="alice", ttl_ms=60_000)
+    await one.refusal("acquire", resource="r", owner="bob", timeout=1)
+    await asyncio.sleep(2)
+    one.link.calls.clear()
+    loop = asyncio.get_running_loop()
+    with patch.object(loop, "call_at", wraps=loop.call_at) as timers:
+        await asyncio.sleep(10)
+    assert (one.link.calls, timers.call_count) == ([], 1), "the timer of this test"
 
 
 async def test_a_repeat_of_a_waiting_request_has_its_place(one: LockNode, two: LockNode) -> None:
@@ -175,21 +257,9 @@ async def test_a_repeat_of_a_waiting_request_has_its_place(one: LockNode, two: L
     first.cancel()
     await asyncio.wait([first])
     await one.ask("release", resource="r", owner="alice")
-    assert (await again)["owner"] == "bob"
+    assert ((await again)["owner"], other.done()) == ("bob", False)
     await one.ask("release", resource="r", owner="bob")
     assert await other
-
-
-async def test_a_wait_that_was_ended_because_of_a_deadlock_is_refused(one: LockNode) -> None:
-    await one.ask("acquire", resource="r", owner="alice", ttl_ms=60_000)
-    asked = await begin_to_wait(one, "bob")
-    (waiter,) = one.waiting._by_waiter
-    lock = lock_keys(one.redis.keys, "r").lock
-    cycle = (Step(lock, Wait(waiter, 1, b"bob", "exclusive"), Hold(b"alice", 1, "exclusive")),)
-    one.waiting.heard_notice(waiter + b" " + verdict(cycle, {lock: b"r"}))
-    await asyncio.wait([asked])
-    assert getattr(asked.exception(), "code", "") == "lock_deadlock"
-    assert one.waiting.parked == 0
 
 
 async def test_a_repeat_of_an_upgrade_may_have_another_timeout(one: LockNode, two: LockNode) -> None:

@@ -1,5 +1,7 @@
 """What the leader knows of waits, by what nodes tell it, whatever becomes of the messages."""
 
+import pickle
+
 from service.lock.deadlock.graph import SHARED, Hold, Wait, WaitQueue, oldest_blocker
 from service.lock.deadlock.reported_waits import ReportedWaits
 from service.lock.deadlock.wait_reports import ReportedWait, WaitReport
@@ -30,6 +32,7 @@ def test_waits_are_known_by_owner_until_they_end() -> None:
     table.add(report(2, ended=("w1", "w3", "never")))
     assert (waiting(table), waiting(table, "bob"), len(table)) == ([b"w2"], [], 1)
     assert (table.knows(b"w2"), table.knows(b"w1")) == (True, False)
+    assert b"bob" not in pickle.dumps(table), "nothing is kept of an owner that waits no more"
 
 
 def test_waits_are_listed_in_the_order_in_which_nodes_reported_them() -> None:
@@ -49,6 +52,7 @@ def test_the_oldest_hold_of_a_lock_is_known_while_somebody_waits_for_it() -> Non
     table.add(report(2, ended=("w2",)))
     assert table.oldest_tokens == {"r1": 7}
     table.add(report(3, ended=("w1",)))
+    table.saw("r1", queue)
     assert table.oldest_tokens == {}
 
 
@@ -99,8 +103,7 @@ def test_a_wait_told_again_is_new_again_and_counts_once() -> None:
 
 def test_a_new_office_begins_with_nothing() -> None:
     table = ReportedWaits()
-    table.add(report(7, told("w1")))
+    table.add(report(7, ReportedWait(b"w1", b"alice", ("r1",), "client")))
+    table.saw("r1", WaitQueue((), ()))
     table.take_over(2)
-    assert (len(table), waiting(table), list(table.all())) == (0, [], [])
-    table.add(report(8, told("w1")))
-    assert waiting(table) == [b"w1"]
+    assert vars(table) == {**vars(ReportedWaits()), "term": 2}

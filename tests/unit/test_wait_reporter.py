@@ -8,12 +8,13 @@ import pytest
 
 from service.limits import NAME_BYTES_MAX
 from service.lock.deadlock import wait_reports
-from service.lock.deadlock.wait_reporter import GRACE_S, WaitReporter
+from service.lock.deadlock.wait_reporter import AGAIN_S, ENDS_AFTER_S, GRACE_S, WaitReporter
 from service.lock.deadlock.wait_reports import BATCH_MAX, ReportedWait, WaitReport
 from service.raft.connection import Unreachable
 from service.raft.ready import Role, SoftState
 from service.raft.wire import PARCEL_BYTES_MAX
-from tests.support import eventually
+from service.runtime.clock import steady_s
+from tests.virtual_time import VIRTUAL_TIME, Backend, until
 
 
 class Leader:
@@ -22,6 +23,7 @@ class Leader:
     def __init__(self) -> None:
         self.soft_state = SoftState(Role.FOLLOWER, 1, "leader")
         self.heard: list[WaitReport] = []
+        self.heard_at_s: list[float] = []
         self.answers_lost = 0
         self._moved = asyncio.Event()
 
@@ -29,6 +31,7 @@ class Leader:
         if len(body) > PARCEL_BYTES_MAX:
             raise Unreachable("it closed the connection")
         self.heard.append(wait_reports.decode(body))
+        self.heard_at_s.append(steady_s())
         if self.answers_lost:
             self.answers_lost -= 1
             raise Unreachable("the answer was lost")
@@ -47,6 +50,11 @@ class Leader:
 
     def waiters(self, at: int = -1) -> list[bytes]:
         return [wait.waiter for wait in self.heard[at].began]
+
+
+@pytest.fixture
+def anyio_backend() -> Backend:
+    return VIRTUAL_TIME
 
 
 @pytest.fixture
@@ -72,7 +80,7 @@ async def grace() -> None:
 
 
 async def has(leader: Leader, count: int) -> None:
-    await eventually(lambda: len(leader.heard) >= count, f"{count} tellings")
+    await until(lambda: len(leader.heard) >= count)
 
 
 async def test_a_wait_that_is_over_within_the_grace_is_told_to_nobody(
@@ -94,7 +102,7 @@ async def test_ten_thousand_waits_are_told_in_few_messages_and_then_nothing_is(
     for number in range(10 * BATCH_MAX):
         wait_reporter.began(wait(number))
 
-    await eventually(lambda: sum(len(one.began) for one in leader.heard) == 10 * BATCH_MAX, "all to be told")
+    await until(lambda: sum(len(one.began) for one in leader.heard) == 10 * BATCH_MAX)
     messages = len(leader.heard)
     assert messages <= 100
     assert [one.number for one in leader.heard] == list(range(1, messages + 1))
@@ -110,21 +118,55 @@ async def test_waits_with_long_names_are_reported_in_messages_that_a_leader_take
     for number in range(BATCH_MAX):
         wait_reporter.began(ReportedWait(b"w%d" % number, names[0].encode(), names))
 
-    async def all_reported() -> bool:
+    def all_reported() -> bool:
         return sum(len(one.began) for one in leader.heard) == BATCH_MAX
 
-    await eventually(all_reported, "all to be reported")
+    await until(all_reported)
     leader.heard.clear()
     leader.change("other", 2)
-    await eventually(all_reported, "all to be reported at once to the next leader")
+    await until(all_reported)
 
 
-async def test_the_end_of_a_told_wait_is_told_later(leader: Leader, wait_reporter: WaitReporter) -> None:
+async def test_each_wait_is_told_after_its_own_grace(leader: Leader, wait_reporter: WaitReporter) -> None:
+    began_s = steady_s()
+    for number in (1, 2):
+        wait_reporter.began(wait(number))
+        await asyncio.sleep(GRACE_S / 2)
+    await has(leader, 2)
+    assert [at_s - began_s for at_s in leader.heard_at_s] == pytest.approx([GRACE_S, 1.5 * GRACE_S])
+
+
+async def test_the_end_of_a_told_wait_is_told_later_and_once(leader: Leader, wait_reporter: WaitReporter) -> None:
     wait_reporter.began(wait(1))
     await has(leader, 1)
     wait_reporter.ended(b"w1")
     await has(leader, 2)
-    assert (leader.heard[1].began, leader.heard[1].ended) == ((), (b"w1",))
+    wait_reporter.began(wait(1))  # a repeat of the request, which ends within the grace
+    wait_reporter.ended(b"w1")
+    for number in (2, 3):
+        wait_reporter.began(wait(number))
+        await grace()
+        wait_reporter.ended(b"w2")
+    await asyncio.sleep(2 * ENDS_AFTER_S)
+    said = [(one.began, one.ended) for one in leader.heard[1:]]
+    assert said == [((), (b"w1",)), ((wait(2),), ()), ((wait(3),), (b"w2",))]
+
+
+async def test_a_new_leader_hears_nothing_of_earlier_terms(leader: Leader, wait_reporter: WaitReporter) -> None:
+    for number in (1, 2):
+        wait_reporter.began(wait(number))
+    await has(leader, 1)
+    leader.change(None, 2)
+    await grace()
+    wait_reporter.ended(b"w2")
+    wait_reporter.began(wait(3))
+    await grace()
+    wait_reporter.began(wait(1))
+    leader.change("other", 3)
+    await has(leader, 2)
+    wait_reporter.ended(b"w1")
+    await asyncio.sleep(2 * ENDS_AFTER_S)
+    assert [(one.term, one.began, one.ended) for one in leader.heard[1:]] == [(3, (wait(3),), ())]
 
 
 async def test_a_new_leader_or_a_new_term_is_told_everything_again(leader: Leader, wait_reporter: WaitReporter) -> None:
@@ -151,8 +193,11 @@ async def test_what_may_not_have_been_heard_is_told_again_under_a_later_number(
     await has(leader, 3)
     assert [one.number for one in leader.heard] == [1, 2, 3]
     assert leader.waiters() == [b"w1", b"w2"]
-    await grace()
-    assert len(leader.heard) == 3
+    assert leader.heard_at_s[2] - leader.heard_at_s[0] == pytest.approx(2 * AGAIN_S)
+    leader.answers_lost = 1
+    wait_reporter.ended(b"w1")
+    await asyncio.sleep(2 * ENDS_AFTER_S)
+    assert [one.ended for one in leader.heard[3:]] == [(b"w1",)] * 2
 
 
 async def test_a_wait_that_ends_while_its_beginning_is_on_its_way_is_told_to_have_ended(
