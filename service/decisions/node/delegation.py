@@ -33,7 +33,7 @@ class Delegation:
         self._announcement = announcement
         self._leases = leases
         self._usual_ms = usual_ms
-        self._steps_ms = (usual_ms, *(step_ms for step_ms in _STEPS_MS if step_ms > usual_ms))
+        self._steps_ms = (usual_ms, *_STEPS_MS)
         self.heard_at_s = self._started_at = steady_s()
         """Time when the last report was sent that a leader answered."""
         self._was_extended = False

@@ -63,13 +63,10 @@ class ForcedReleases:
 
     def _follow(self) -> None:
         """Removes leases that an operator ended, so that nobody waits for them."""
-        known = self._machine.state.forced
-        if not known or known[-1].index <= self._followed_to:
-            return
-        for one in known:
+        for one in self._machine.state.forced:
             if one.index > self._followed_to:
                 name = one.resource.encode()
                 lock = self._keys.partition_of(name).lock + name
                 for owner, token in one.holds:
                     self._leases.ended(lock, owner.encode(), token)
-        self._followed_to = known[-1].index
+                self._followed_to = one.index
