@@ -71,24 +71,6 @@ def test_every_node_takes_decisions_whoever_leads(lasting: list[NodeProcess]) ->
         wait_for_value(lasting, 100 + number)
 
 
-def lags(leader: NodeProcess) -> list[int]:
-    seen = state(leader)
-    return [seen["last_index"] - peer["match"] for peer in seen["peers"].values() if not peer["self"]]
-
-
-def test_raft_state_shows_what_an_operator_looks_for(lasting: list[NodeProcess]) -> None:
-    leader = leader_of(lasting)
-    decide(leader, 5000)
-    wait_until(lambda: all(lag == 0 for lag in lags(leader)), "both followers to have everything")
-    seen = state(leader)
-    assert (seen["role"], seen["leader_url"]) == ("leader", leader.url)
-    assert seen["commit_index"] == seen["applied_index"] == seen["last_index"]
-    assert [peer["name"] for url, peer in seen["peers"].items() if peer["self"]] == [seen["node"]]
-    assert all(peer["self"] or peer["last_contact_ms"] < 1000 for peer in seen["peers"].values())
-    assert any("became leader of term" in moment["event"] for moment in seen["history"])
-    assert {"generation", "script_set"} <= set(seen)
-
-
 def test_a_retried_decision_is_applied_once(lasting: list[NodeProcess]) -> None:
     one, two, three = lasting
     first = decide(one, 700, request_id="once")

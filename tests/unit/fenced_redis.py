@@ -8,6 +8,7 @@ from __future__ import annotations
 import itertools
 import socket
 from collections.abc import Callable, Iterable, Sequence
+from types import SimpleNamespace
 from typing import Any
 
 import hiredis
@@ -17,7 +18,7 @@ from service.decisions.replicated import commands
 from service.decisions.replicated.commands import ActivateScripts, Command, FoundCluster, Request, StageScripts
 from service.decisions.replicated.machine import DecisionMachine
 from service.error_registry import OutcomeUnknown, StoreUnavailable
-from service.keys import COUNTER_BITS, Keys, Partition
+from service.keys import COUNTER_BITS, PARTITIONS, Keys, Partition
 from service.runtime.clock import wall_s
 from service.store.bundle import pack, shipped
 from service.store.incarnation import Incarnation
@@ -39,6 +40,9 @@ class Primary:
             f"run of {name}", f"data of {name}", "", "master", "9", False
         )
         self.connects = 1
+        self.is_admitted = True
+        self.refusal = StoreUnavailable(address=name, reason="connection refused")
+        self.memory = SimpleNamespace(refusal=None)
         self.calls: list[str] = []
         """The names of the scripts that were called."""
         self.on_call: dict[str, Callable[[], Any]] = {}
@@ -60,11 +64,11 @@ class Primary:
 
     @property
     def is_up(self) -> bool:
-        return self.incarnation is not None
+        return self.incarnation is not None and self.is_admitted
 
     async def execute(self, *command: Any) -> Any:
         if self.incarnation is None:
-            raise StoreUnavailable(address=self.address, reason="connection refused")
+            raise self.refusal
         broken = self.errors.get(command[0])
         if isinstance(broken, Exception):
             raise broken
@@ -111,6 +115,7 @@ class FencedRedis:
     def __init__(self, port: int, count: int = 1) -> None:
         self.keys = Keys(f"fenced-{next(_numbers)}")
         self.links = [Primary(port, f"redis{number}") for number in range(1, count + 1)]
+        self.table = self.links * (PARTITIONS // count)
         primaries: Any = self
         self.scripts = FenceScripts(shipped(), primaries, self.keys)
         self.heeded: list[str] = []

@@ -8,12 +8,13 @@ import pytest
 
 from service.decisions.decide import Decisions
 from service.decisions.node.announcement import LeaseAnnouncement
-from service.decisions.node.delegation import Delegation
+from service.decisions.node.delegation import FIRST_WORD_S, Delegation
 from service.decisions.node.leases import Leases
 from service.decisions.replicated import commands
 from service.decisions.replicated.commands import Command, RegisterNode, Request
 from service.decisions.replicated.machine import DecisionMachine
 from service.error_registry import LeaseNotCovered, NoDelegation, NodeRemoved, NotCommitted
+from service.runtime import system_calls
 from service.runtime.clock import steady_s
 from tests.unit.late_decisions import LateDecisions
 
@@ -58,6 +59,50 @@ def test_a_node_whose_log_is_behind_grants_as_soon_as_it_sees_what_was_decided()
     asyncio.run(made.obtain(600_000))
     assert made.covers(600_000)
     assert decisions.proposed == 1, "decided once is enough"
+
+
+@pytest.fixture
+def clock(monkeypatch: pytest.MonkeyPatch) -> list[float]:
+    now = [100.0]
+    monkeypatch.setattr(system_calls, "clock_s", lambda _: now[0])
+    return now
+
+
+def test_the_announced_length_is_granted_without_a_decision_until_the_delegation_ends(clock: list[float]) -> None:
+    made, decisions = delegation(LogBehind)
+    clock[0] += 10
+    asyncio.run(made.obtain(60_000))
+    assert (made.covers(60_000), made.covers(60_001), decisions.proposed) == (True, False, 0)
+    clock[0] += 0.001
+    assert not made.covers(60_000)
+    with pytest.raises(NoDelegation):
+        made.check()
+
+
+async def test_only_a_longer_announcement_is_taken_back_and_only_while_the_delegation_runs(clock: list[float]) -> None:
+    made, decisions = delegation(LogBehind)
+
+    async def proposed() -> int:
+        made.lower_if_due()
+        await asyncio.sleep(0)
+        return int(decisions.proposed)
+
+    assert await proposed() == 0
+    await made.obtain(600_000)
+    assert not made.covers(600_001), "the shortest length that is enough"
+    clock[0] += 11
+    assert await proposed() == 1
+    made.extend(steady_s(), 10_000)
+    assert await proposed() == 2
+
+
+def test_a_starting_node_waits_some_seconds_for_an_answer_with_a_delegation(clock: list[float]) -> None:
+    nothing: Any = None
+    made = Delegation(nothing, Leases(), usual_ms=60_000)
+    made.extend(steady_s(), 0)
+    is_awaited = made.is_awaited
+    clock[0] += FIRST_WORD_S
+    assert (is_awaited, made.is_awaited) == (True, False)
 
 
 def test_a_node_that_is_a_member_again_waits_for_its_first_delegation() -> None:

@@ -10,12 +10,17 @@ import pytest
 
 from service.decisions.authority import Authority
 from service.decisions.member import storage_path
+from service.decisions.metrics import decision_metrics
 from service.decisions.node.fence import Fence
+from service.decisions.replicated.commands import EnforceKeys
 from service.error_registry import NodeRemoved
 from service.keys import PARTITIONS, Keys
-from service.store.bundle import shipped
+from service.runtime.clock import steady_s
+from tests.unit.small_script_set import small_set
 from tests.unit.wired_members import Wire, url_of
 from tests.virtual_time import VIRTUAL_TIME, Backend, until
+
+KEYS = Keys("simpul")
 
 
 @pytest.fixture
@@ -32,8 +37,7 @@ class Nodes:
 
     def start(self, name: str, *founders: str, **env: str) -> Authority:
         member = self.wire.member(name, *founders, **env)
-        keys, fence = Keys("simpul"), Fence(member.machine)
-        authority = self.all[name] = Authority(member.config, member, fence, keys, shipped())
+        authority = self.all[name] = Authority(member.config, member, Fence(member.machine), KEYS, small_set(1))
         primaries: Any = SimpleNamespace(links=(), partitions_of=lambda _: ())
         scripts: Any = SimpleNamespace(latency={}, activate=lambda *_: None)
         authority.connect(primaries, scripts)
@@ -58,12 +62,21 @@ async def nodes(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> AsyncIterato
 
 async def test_partitions_have_owners_among_the_nodes(nodes: Nodes) -> None:
     alone = nodes.start("n9", "n9")
-    assert (alone.owner_of(alone._keys.partitions[0]), alone.owned()) == (None, [])
+    assert (alone.owner_of(KEYS.partitions[0]), alone.owned()) == (None, [])
     founders = await nodes.found()
     owned = [one for authority in founders for one in authority.owned()]
     assert sorted(one.number for one in owned) == [*range(PARTITIONS)]
     assert founders[0].owner_of(founders[1].owned()[0]) == founders[1].member.config.node_id
     assert sorted(one._place() for one in founders) == [0, 1, 2]
+
+
+async def test_the_metrics_of_the_leader_show_how_many_entries_each_follower_lacks(nodes: Nodes) -> None:
+    leader, near, far = await nodes.found()
+    nodes.wire.away.add(far.member.id)
+    await leader.member.decisions.propose(EnforceKeys(True))
+    (lag,) = (one for one in decision_metrics(leader) if one.name == "simpul_raft_follower_lag")
+    shown = {one.labels["peer"]: one.value for one in lag.samples}
+    assert shown == {near.member.config.node_id: 0, far.member.config.node_id: 1}
 
 
 async def test_a_removed_node_uses_no_redis_and_grants_no_locks(nodes: Nodes) -> None:
@@ -73,6 +86,22 @@ async def test_a_removed_node_uses_no_redis_and_grants_no_locks(nodes: Nodes) ->
     removed.delegation.ends_at = 0.0
     with pytest.raises(NodeRemoved):
         removed.delegation.check()
+
+
+async def test_a_node_hears_that_its_lease_was_released_through_another_one(nodes: Nodes) -> None:
+    granting, releasing, _ = await nodes.found()
+    granting.leases.granted(b"lock", b"alice", 7, "exclusive", 600_000, sent_at=steady_s())
+    releasing.ended_leases.note(b"lock", b"alice", 7)
+    await until(lambda: granting.leases.left_ms() == 0, 2)
+
+
+async def test_nodes_that_were_stopped_leave_no_task_and_no_connection(nodes: Nodes) -> None:
+    before = asyncio.all_tasks()
+    await nodes.found()
+    while nodes.all:
+        await nodes.all.popitem()[1].stop()
+    await asyncio.sleep(0.01)
+    assert (asyncio.all_tasks() - before, nodes.wire.open) == (set(), {})
 
 
 class TestLearners:
@@ -113,3 +142,4 @@ async def test_the_only_node_can_be_moved(nodes: Nodes) -> None:
     assert not moved.member.runner.has_begun
     await moved.move_member(url_of("n1"), "http://new:8001", by="")
     assert moved.member.url == "http://new:8001"
+    assert moved.owner_of(KEYS.partitions[0]) == "n1"

@@ -65,6 +65,17 @@ def test_a_node_without_a_note_reckons_with_the_length_that_was_announced_before
     assert leases.left_ms() == pytest.approx(WORST_MS, abs=5_000), "what this life announces is another matter"
 
 
+def test_the_log_on_its_disk_may_lack_the_latest_announcement(node: Node, monkeypatch: pytest.MonkeyPatch) -> None:
+    async def catch_up(_: float) -> None:
+        node.decisions.decide_late()
+
+    monkeypatch.setattr(node.decisions, "confirm_read", catch_up)
+    node.decisions.is_late = True
+    asyncio.run(node.announcement().replace(6 * ANNOUNCED_MS))
+    node.decisions.is_late = False
+    assert left_ms(node) == pytest.approx(6 * WORST_MS, abs=5_000)
+
+
 def test_a_node_that_was_stopped_reckons_with_what_it_noted(node: Node) -> None:
     lives, _ = node.start(is_disk_new=True)
     asyncio.run(lives.settle())
@@ -106,6 +117,9 @@ def test_leases_of_a_former_cluster_are_announced_and_outlive_a_crash(node: Node
     asyncio.run(lives.adopt_leases(3_600_000))
     assert leases.left_ms() == pytest.approx(3_600_000 * 1.01 / 0.99, abs=5_000)
     assert node.announcement().lease_ms == 3_600_000, "so that a silent node counts with them"
+    announced = node.announcement().decided
+    asyncio.run(lives.adopt_leases(3_600_000))
+    assert node.announcement().decided == announced, "a repeat needs no decision"
     assert left_ms(node) == pytest.approx(3_600_000 * 1.01 / 0.99, abs=5_000)
 
 
@@ -127,9 +141,12 @@ def test_nothing_is_settled_while_no_leader_decides(node: Node) -> None:
 
 def test_a_node_that_is_not_registered_answers_for_no_former_cluster(tmp_path: Path) -> None:
     async def adopt() -> None:
-        lives, _ = Node(tmp_path).start(is_disk_new=True)
+        node = Node(tmp_path)
+        lives, _ = node.start(is_disk_new=True)
         await lives.settle()
-        with pytest.raises(NotCommitted):
-            await lives.adopt_leases(1_000)
+        for lease_ms in (1_000, 3_600_000):
+            with pytest.raises(NotCommitted):
+                await lives.adopt_leases(lease_ms)
+        assert not node.machine.state.outcomes, "it proposes nothing that would be refused"
 
     asyncio.run(adopt())

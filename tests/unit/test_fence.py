@@ -2,12 +2,17 @@
 
 import asyncio
 from collections.abc import AsyncIterator
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
+from service.decisions import condition
 from service.decisions.node import fence as fences
+from service.decisions.node.delegation import Delegation
 from service.decisions.node.fence import BLESSING_S, Fence
+from service.decisions.node.fence_scripts import CHECK_WRITABLE
+from service.decisions.node.leases import Leases
 from service.decisions.node.reports import Answer
 from service.decisions.node.rollback import RAISE_TOKEN_COUNTER, RollbackWatch
 from service.decisions.replicated.commands import (
@@ -22,6 +27,7 @@ from service.decisions.replicated.rules import script_sets
 from service.error_registry import NodeRemoved, StoreReadOnly, StoreUnavailable
 from service.errors import SimpulError
 from service.keys import COUNTER_BITS
+from service.runtime.clock import steady_s
 from service.store.bundle import ScriptSet, pack
 from service.store.script_call import Script
 from tests.support import DEFAULT_FLAVOUR, RedisServer
@@ -215,7 +221,9 @@ class TestFollowing:
             node.log.decide(StageScripts(one.version, pack(one)))
         await asyncio.sleep(0.1)
         assert {*node.fence.known_sets()} == {*node.fence.loaded()} == {SET.version, later.version}
-        assert {version for version, _ in node.fence._loaded} <= {SET.version, later.version}
+        for one in (NEXT, later):
+            node.log.decide(StageScripts(one.version, pack(one)))
+        assert node.fence.loaded()[later.version] == "not loaded at redis1 yet", "Redis may have been restarted since"
 
 
 class TestRefusedCalls:
@@ -248,7 +256,7 @@ class TestRefusedCalls:
         for _ in range(3):
             assert not await fence.refused(None)
         assert (node.asked, type(fence.refusal)) == (1, StoreReadOnly)
-        await asyncio.sleep(fences.REFUSED_S + 0.01)
+        await asyncio.sleep(fences.REFUSED_S)
         node.decides = [raised(2, ACCEPTED)]
         assert await fence.refused(None), "there is a new fence to try"
         assert node.asked == 2
@@ -256,6 +264,46 @@ class TestRefusedCalls:
         await asyncio.sleep(fences.REFUSED_S + 0.01)
         assert await fence.refused(None)
         assert fence.refusal is None
+
+
+class TestCondition:
+    """What a node says of itself in GET /readyz is what its clients would meet."""
+
+    @pytest.fixture(autouse=True)
+    async def _serving(self, node: Node) -> None:
+        node.log.decide(raised(1, ACCEPTED))
+        node.connect()
+        node.redis.be_of("ours", 1)
+        nothing: Any = None
+        self.delegation = Delegation(nothing, Leases(), usual_ms=60_000)
+        self.delegation.extend(steady_s(), 10_000)
+
+    async def refusals(self, node: Node) -> list[str | None]:
+        """Of all that needs Redis, and of new locks."""
+        primaries: Any = node.redis
+        authority: Any = SimpleNamespace(fence=node.fence, fence_scripts=node.redis.scripts, delegation=self.delegation)
+        found = await condition.find_out(primaries, authority)
+        return [one.code if one else None for one in (found.store, found.locks)]
+
+    async def test_only_locks_need_a_delegation_and_everything_needs_writes(self, node: Node) -> None:
+        assert await self.refusals(node) == [None, None]
+        node.redis.put("tokens", f"{2**50} {1 << COUNTER_BITS}", 7)  # the end of a quarantine, and the counter
+        assert await self.refusals(node) == [None, "locks_held_back"]
+        await asyncio.sleep(11)
+        assert await self.refusals(node) == [None, "no_delegation"]
+        node.link.on_call[CHECK_WRITABLE] = lambda: "READONLY You can't write against a read only replica."
+        assert await self.refusals(node) == ["store_read_only"] * 2
+
+    async def test_a_lost_fence_counts_only_if_the_leader_does_not_repair_it(self, node: Node) -> None:
+        node.redis.forget(7)
+        assert await self.refusals(node) == ["fence_missing"] * 2
+        node.decides = [raised(2, ACCEPTED)]
+        node.fence.on_generation(lambda: node.redis.be_of("ours", 2))
+        assert await self.refusals(node) == [None, None]
+
+    async def test_a_redis_that_answers_does_not_work_before_it_is_admitted(self, node: Node) -> None:
+        node.link.is_admitted = False
+        assert await self.refusals(node) == ["store_unavailable"] * 2
 
 
 class TestRollback:

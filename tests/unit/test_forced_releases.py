@@ -1,11 +1,14 @@
 """What nodes remember of holds that operators ended: enough, and in bounded memory."""
 
+import pytest
+
 from service.decisions.node.forced_releases import ForcedReleases
 from service.decisions.node.leases import Leases
 from service.decisions.replicated import commands
 from service.decisions.replicated.commands import ForceRelease, Request
 from service.decisions.replicated.machine import DecisionMachine
 from service.decisions.replicated.rules import forced_releases
+from service.error_registry import NoSuchHold
 from service.keys import Keys, partition_number
 from service.runtime.clock import steady_s
 
@@ -31,7 +34,7 @@ def test_nobody_waits_for_a_lease_that_was_ended_but_for_a_later_one_of_the_same
 
 def test_a_node_that_was_behind_learns_from_a_snapshot_whose_holds_were_ended() -> None:
     others, machine, leases = DecisionMachine(), DecisionMachine(), Leases()
-    ForcedReleases(machine, KEYS, leases)
+    forced = ForcedReleases(machine, KEYS, leases)
     for token in (5, 6):
         leases.granted(LOCK, b"%d" % token, token, "shared", 60_000, sent_at=steady_s())
     for token in (5, *range(100, 100 + forced_releases.FORCED_KEPT)):
@@ -39,6 +42,8 @@ def test_a_node_that_was_behind_learns_from_a_snapshot_whose_holds_were_ended() 
     machine.restore(others.save())
     assert leases.running(LOCK, b"5", 5) is None
     assert leases.running(LOCK, b"6", 6) is not None
+    with pytest.raises(NoSuchHold):  # a repeat of the oldest request must not end other holds
+        forced.of_request("r", "id-1")
 
 
 def test_tokens_that_are_not_remembered_any_more_prove_nothing_and_can_be_renewed() -> None:

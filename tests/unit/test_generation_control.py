@@ -206,7 +206,8 @@ class TestOtherClusters:
     async def test_their_data_is_taken_over_only_when_an_operator_says_so(self, redis: FencedRedis) -> None:
         leader = Leader(redis)
         redis.be_of("theirs", 5)
-        assert await leader.settle() == "Foreign"
+        with pytest.raises(Foreign, match="Redis holds the data of the cluster theirs"):
+            await leader.control.settle(lambda: 0, lambda *_: ())
         leader.log.decide(AdoptData("theirs", 9_000))
         assert await leader.settle(5_000) == "done"
         assert (leader.generation, leader.why) == (6, "took over data of generation 5")

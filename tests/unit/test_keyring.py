@@ -110,6 +110,8 @@ def test_after_a_rotation_both_keys_count_until_the_old_one_ends() -> None:
     for both in (old, new):
         assert cluster.keyring.access_of(header(both)).allows("lock:use", "a")
     cluster.rotate(old, now_ms)
+    assert cluster.machine.state.access_keys[old.key_id].first_expires_at_ms == 0, "it was created without an end"
+    assert cluster.machine.state.access_keys[new.key_id].first_expires_at_ms == 0
     with pytest.raises(KeyExpired):
         cluster.keyring.access_of(header(old))
 

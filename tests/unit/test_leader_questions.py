@@ -118,6 +118,19 @@ class TestLostDisks:
             await leader.client.declare_lost(B, "old disk", "id", by="")
             assert leader.log.machine.state.lost_disks == ["old disk"]
 
+    async def test_a_leader_that_no_majority_hears_declares_no_disk_lost(
+        self, leader: Leader, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        """Every node seems silent to it."""
+
+        async def confirm_read(_: float) -> None:
+            raise NotCommitted(reason="no majority")
+
+        monkeypatch.setattr(leader.log, "confirm_read", confirm_read)
+        with pytest.raises(NotCommitted):
+            await leader.client.declare_lost(B, "old disk", "id", by="")
+        assert leader.log.machine.state.lost_disks == []
+
     @pytest.mark.parametrize(("node", "disk"), [(A, "old disk"), (B, "other disk")])
     async def test_only_a_registered_disk_can_be_lost(self, leader: Leader, node: str, disk: str) -> None:
         leader.silent_ms = 0

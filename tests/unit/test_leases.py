@@ -1,5 +1,6 @@
 """What a node remembers of its grants: never less than others must wait for, never more than a holder may claim."""
 
+import os
 from pathlib import Path
 from time import process_time
 
@@ -32,9 +33,9 @@ def test_a_holder_may_claim_its_lease_from_the_question_and_others_wait_from_the
     assert found is not None
     assert (found.left_ms, found.mode, found.ttl_ms) == (750, "exclusive", 1_000)
     assert made.end_at() == 101.0
-    clock[0] = 100.76
+    clock[0] = 100.75
     assert made.running(LOCK, OWNER, 7) is None
-    assert made.left_ms() == pytest.approx(241, abs=1)
+    assert made.left_ms() == 251
 
 
 def test_only_owner_and_token_together_are_proof(clock: list[float]) -> None:
@@ -120,9 +121,9 @@ def test_only_the_hold_that_was_changed_is_forgotten(clock: list[float]) -> None
 def test_ended_leases_do_not_pile_up(clock: list[float]) -> None:
     made = Leases()
     for number in range(1_000):
-        grant(made, sent_at=clock[0], owner=b"%d" % number, ttl_ms=10)
-        clock[0] += 0.02
-    assert len(made) <= 2
+        grant(made, sent_at=clock[0], owner=b"%d" % number)
+        clock[0] += 1
+    assert len(made) == 1
 
 
 def test_long_leases_keep_their_proof_while_many_short_ones_come_and_go(
@@ -147,7 +148,7 @@ def test_a_client_with_long_leases_without_end_takes_no_proof_from_short_ones(
     made = Leases()
     short = [b"short%d" % number for number in range(5)]
     for owner in short:
-        grant(made, sent_at=100.0, owner=owner)
+        grant(made, sent_at=100.0, owner=owner, ttl_ms=LEASE_MS_SHORT)
     for number in range(100):
         grant(made, sent_at=100.0, owner=b"%d" % number, ttl_ms=LEASE_MS_SHORT + 1)
     assert all(made.running(LOCK, owner, 7) for owner in short)
@@ -182,6 +183,19 @@ def test_a_note_is_read_once_and_only_on_the_same_boot(tmp_path: Path, monkeypat
     assert last_lease_file.read_and_delete(note) is None
 
 
+def test_a_note_is_on_the_disk_before_it_has_its_name_and_gone_from_there_before_it_is_used(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    note, flushed = tmp_path / "leases.json", []
+    monkeypatch.setattr(
+        os, "fsync", lambda _: flushed.append({one.name: one.read_text() for one in tmp_path.iterdir()})
+    )
+    last_lease_file.write(note, 1.0)
+    written = note.read_text()
+    last_lease_file.read_and_delete(note)
+    assert flushed == [{"leases.new": written}, {}]
+
+
 def test_a_note_that_cannot_be_read_counts_as_none(tmp_path: Path) -> None:
     note = tmp_path / "leases.json"
     for text in ("", "{}", '{"boot": 1}', "[]"):
@@ -203,6 +217,16 @@ def test_a_late_answer_about_an_earlier_hold_leaves_the_newer_one() -> None:
     found = leases.running(b"lock", b"owner", 2)
     assert found is not None
     assert found.left_ms > 10_000
+    leases.ended(b"lock", b"owner", 2)
+    assert leases.left_ms() > 0, "its owner may rely on the late answer, too"
+
+
+def test_a_node_may_have_forgotten_leases_until_those_of_its_earlier_process_end(clock: list[float]) -> None:
+    made = Leases()
+    made.earlier(101.0)
+    assert (made.has_restarted, made.has_forgotten) == (True, True)
+    clock[0] = 101.0
+    assert (made.has_restarted, made.has_forgotten) == (False, False)
 
 
 def test_a_grant_costs_the_same_however_many_leases_run(monkeypatch: pytest.MonkeyPatch) -> None:

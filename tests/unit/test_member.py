@@ -9,14 +9,15 @@ from pathlib import Path
 
 import pytest
 
-from service.decisions.member import EXIT_CODE, Member, _end_process, storage_path
-from service.decisions.replicated.commands import EnforceKeys, ReplaceDisk
-from service.error_registry import NotCommitted
+from service.decisions import decide, raft_status
+from service.decisions.member import EXIT_CODE, JOIN_AGAIN_S, Member, _end_process, storage_path
+from service.decisions.replicated.commands import ChangeSetting, EnforceKeys, ReplaceDisk
+from service.error_registry import DecisionUnknown, NotCommitted
 from service.raft.errors import RaftError
 from service.raft.listener import JOIN_PATH
 from service.raft.members import name_of
 from service.raft.messages import Snapshot
-from service.raft.storage import Compact
+from service.raft.storage import Compact, Register
 from service.runtime.clock import steady_s
 from tests.unit.wired_members import Wire, url_of
 from tests.virtual_time import VIRTUAL_TIME, Backend, until
@@ -42,6 +43,25 @@ async def test_founders_found_one_cluster_and_call_each_other_by_their_names(wir
     assert cluster_id
     assert {one.name_of(url_of("n2")) for one in members} == {"n2"}
     assert members[0].by_url() == {url_of(name): url_of(name) for name in ("n1", "n2", "n3")}
+
+
+async def test_the_leader_shows_operators_how_far_each_follower_is(wire: Wire) -> None:
+    leader, follower, behind = await wire.found("n1", "n2", "n3")
+    assert raft_status.of(leader, steady_s()).snapshot_index == 0
+    wire.away.add(behind.id)
+    for _ in range(20):
+        await leader.decisions.propose(ChangeSetting("snapshot_entries", 16))
+    await asyncio.sleep(1)
+    seen = raft_status.of(leader, steady_s())
+    last, near, far = seen.last_index, seen.peers[follower.url], seen.peers[behind.url]
+    assert (seen.role, seen.leader, seen.leader_url) == ("leader", leader.url, leader.url)
+    assert 0 < seen.snapshot_index <= seen.commit_index == seen.applied_index == last
+    assert seen.peer_address == str(leader.config.peer_address)
+    assert any("became leader of term" in moment.event for moment in seen.history)
+    assert [peer.name for peer in seen.peers.values() if peer.is_self] == [seen.node]
+    assert (near.match, near.next, near.mode) == (last, last + 1, "replicate")
+    assert (near.last_contact_ms or 0) < 1_000 <= (far.last_contact_ms or 0)
+    assert {peer.match for peer in raft_status.of(follower, steady_s()).peers.values()} == {None}
 
 
 async def test_a_restarted_node_knows_what_was_decided_and_decides_nothing_more(wire: Wire) -> None:
@@ -81,6 +101,18 @@ async def test_a_disk_that_cannot_be_read_is_closed(wire: Wire) -> None:
 
 
 class TestStopping:
+    async def test_no_task_and_no_connection_is_left(self, wire: Wire) -> None:
+        """One member has never found a leader, and another one still waits for the answer to a proposal."""
+        before = asyncio.all_tasks()
+        _, follower, _ = await wire.found("n1", "n2", "n3")
+        wire.member("n9", "n7", "n8", "n9").start()
+        wire.more_answers = {node: {decide.PATH: lambda *_: asyncio.sleep(60, b"")} for node in wire.members}
+        with pytest.raises(DecisionUnknown):
+            await follower.decisions.propose(EnforceKeys(True), timeout_s=0.01)
+        await wire.stop()
+        await asyncio.sleep(0.01)
+        assert (asyncio.all_tasks() - before, wire.open, follower.runner.is_dead) == (set(), {}, True)
+
     async def test_a_leader_hands_over_before_it_stops(self, wire: Wire, caplog: pytest.LogCaptureFixture) -> None:
         caplog.set_level("INFO", "simpul.raft")
         leader, *others = await wire.found("n1", "n2", "n3")
@@ -89,11 +121,13 @@ class TestStopping:
         assert "leadership handed over before stopping" in caplog.text
         await until(lambda: any(one.runner.leads() for one in others), 0.5)
 
-    async def test_the_only_member_hands_over_to_nobody(self, wire: Wire) -> None:
+    async def test_the_only_member_hands_over_to_nobody(self, wire: Wire, caplog: pytest.LogCaptureFixture) -> None:
+        caplog.set_level("INFO", "simpul.raft")
         (node,) = await wire.found("n1")
         began_s = steady_s()
         await node.hand_over()
         assert (steady_s(), node.runner.is_dead) == (began_s, True)
+        assert "before stopping" not in caplog.text
 
     async def test_a_node_that_left_forgets_what_it_stored(self, wire: Wire) -> None:
         node = wire.member("n1", "n1")
@@ -126,6 +160,7 @@ class TestJoining:
         assert 2.5 < steady_s() - began_s < 6
         assert caplog.text.count("does not take this node in yet") == 1
         assert node.machine.state.cluster_id == leader.machine.state.cluster_id
+        assert JOIN_PATH not in wire.open.values()
         asked = wire.sent.count((url_of("n1"), JOIN_PATH))
         await node.stop()
         again = wire.member("n2", SIMPUL_JOIN=url_of("n1"))
@@ -133,6 +168,8 @@ class TestJoining:
         await until(lambda: again.runner.soft_state.leader is not None)
         await asyncio.sleep(2)
         assert wire.sent.count((url_of("n1"), JOIN_PATH)) == asked, "it is a member already"
+        await leader.runner.change_members(lambda core: core.remove(again.id))
+        assert Register(again.id, "") in wire.disks["n1"].jobs, "the disk of a member that left is forgotten"
 
     async def test_namesakes_are_pointed_out(self, wire: Wire, caplog: pytest.LogCaptureFixture) -> None:
         names = ("n1", "n2", "n3")
@@ -155,7 +192,11 @@ class TestTheEnd:
         again.start()
         await asyncio.sleep(5)
         assert again.machine.state.cluster_id == "", "the others do not speak to it"
+        wire.away.add(other.id)
         await leader.decisions.propose(ReplaceDisk(other.id, other.identity.disk))
+        await asyncio.sleep(0.1)
+        assert raft_status.of(leader, steady_s()).peers[other.url].match == 0, "what the lost disk had is gone"
+        wire.away.clear()
         await until(lambda: leader.machine.state.nodes[other.id].disk == again.identity.disk)
         assert wire.ended == []
 
@@ -172,6 +213,25 @@ class TestTheEnd:
         copy = wire.member("n1", "n1")
         copy.start()
         await until(lambda: wire.ended == [copy.id], 20)
+
+    async def test_a_node_registers_again_if_the_other_disk_was_declared_lost_meanwhile(
+        self, wire: Wire, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        """Its log has that decision only when it has caught up."""
+        (node,) = await wire.found("n1")
+        await node.stop()
+        wire.disks["n1"].identity = None
+        again, caught_up_s = wire.member("n1", "n1"), list[float]()
+
+        async def catch_up() -> None:
+            await again.decisions.propose(ReplaceDisk(node.id, node.identity.disk), "once")
+            caught_up_s.append(steady_s())
+
+        monkeypatch.setattr(again.decisions, "confirm_read", catch_up)
+        again.start()
+        await until(lambda: len(caught_up_s) == 2)
+        assert (wire.ended, again.machine.state.nodes[node.id].disk) == ([], again.identity.disk)
+        assert caught_up_s[1] - caught_up_s[0] == pytest.approx(JOIN_AGAIN_S, abs=0.1), "after a pause"
 
     def test_the_process_ends_at_once_and_says_why(self, monkeypatch: pytest.MonkeyPatch) -> None:
         happened: list[object] = []

@@ -1,4 +1,4 @@
-"""What nodes tell each other beside Raft: ended leases, and the scripts of their installations."""
+"""What nodes tell each other beside Raft: running and ended leases, and the scripts of their installations."""
 
 import asyncio
 from types import SimpleNamespace
@@ -6,13 +6,15 @@ from typing import Any
 
 import pytest
 
-from service.decisions.node import ended_leases, script_sources
+from service.decisions.node import ended_leases, lease_proof, script_sources
 from service.decisions.node.ended_leases import TELL_EVERY_S, EndedLeases
+from service.decisions.node.lease_proof import LeaseProof
 from service.decisions.node.leases import Leases
 from service.decisions.node.script_sources import ScriptSources
 from service.error_registry import RaftMessageInvalid, ScriptSetNotInstalled
 from service.raft.channel import Answer
 from service.raft.connection import Unreachable
+from service.runtime import background
 from service.runtime.clock import steady_s
 from service.store.bundle import pack
 from tests.unit.fenced_redis import Log
@@ -56,6 +58,7 @@ class TestEndedLeases:
     def others(self, monkeypatch: pytest.MonkeyPatch) -> Others:
         made = Others()
         monkeypatch.setattr(ended_leases, "Connection", made.connect)
+        monkeypatch.setattr(background, "phase_s", 0.25)  # by chance, the first round could be left out
         return made
 
     def releasing(self, others: Others) -> EndedLeases:
@@ -111,6 +114,45 @@ class TestEndedLeases:
     async def test_only_a_list_of_leases_is_taken(self, others: Others) -> None:
         with pytest.raises(RaftMessageInvalid):
             await self.releasing(others).answer(A, b"?")
+
+
+class TestLeaseProof:
+    HOLD = b"lock", b"alice", 7
+
+    async def test_no_other_node_proves_a_hold_that_an_operator_may_have_ended(
+        self, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        """The log of the granting node may be behind."""
+        network: Any = SimpleNamespace(others=(A,))
+        own, granted = Leases(), Leases()
+        granted.granted(*self.HOLD, "exclusive", 60_000, sent_at=steady_s())
+        proof, granting = LeaseProof(own, network, tuple), LeaseProof(granted, network, tuple)
+
+        async def ask_once(*about: Any) -> Answer:
+            return Answer("", await granting.answer(B, about[3]))
+
+        monkeypatch.setattr(lease_proof, "ask_once", ask_once)
+        assert await proof.lease(*self.HOLD)
+        assert await proof.is_running(*self.HOLD)
+        assert not await proof.has_ended(*self.HOLD)
+        own.is_doubtful = lambda *_: True
+        assert (await proof.lease(*self.HOLD), await proof.is_running(*self.HOLD)) == (None, False)
+        with pytest.raises(RaftMessageInvalid):
+            await granting.answer(B, b"?")
+
+    async def test_a_silent_node_is_told_of_a_reentrant_hold_until_the_lease_ends(
+        self, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        network: Any = SimpleNamespace(others=(A,))
+        began_s, told_after_s = steady_s(), []
+
+        async def ask_once(*_: Any) -> None:
+            told_after_s.append(steady_s() - began_s)
+
+        monkeypatch.setattr(lease_proof, "ask_once", ask_once)
+        await LeaseProof(Leases(), network, tuple).forget_elsewhere(*self.HOLD, 2_000)
+        await asyncio.sleep(10)
+        assert told_after_s == [0, 1, 2]
 
 
 class TestScriptSources:

@@ -151,11 +151,16 @@ def test_a_new_office_forgets_what_an_earlier_one_heard() -> None:
 def test_leases_of_a_cluster_whose_data_was_taken_over_hold_back_for_their_time() -> None:
     clock, state = Clock(), state_of(hold_ms=20_000)
     node_statuses = NodeStatuses(clock)
+    clock.now += 100
     for node in (ONE, TWO):
         node_statuses.hear(report(node), state)
     assert node_statuses.old_leases_left_ms(state) == 20_000
     clock.now += 15
     assert node_statuses.old_leases_left_ms(state) == 5_000
+    node_statuses.take_over()
+    for node in (ONE, TWO):
+        node_statuses.hear(report(node), state)
+    assert node_statuses.old_leases_left_ms(state) == 20_000, "each term counts from its own beginning"
 
 
 def test_nodes_heard_lately_are_live() -> None:
@@ -186,6 +191,8 @@ def test_a_node_that_misses_a_redis_which_another_reaches_does_no_duties_after_a
     assert able(ONE) == (ONE, TWO)
     clock.now += 0.001
     assert able(ONE) == (ONE,)
+    node_statuses.take_over()
+    assert able(ONE) == (ONE, TWO), "it may have reached Redis while another node led"
     state.owners = (ONE,)
     node_statuses.take_over()
     assert able(ONE) == (ONE,), "a new leader gives it nothing back"
@@ -265,8 +272,9 @@ def test_nothing_is_concluded_before_every_node_had_the_time_to_report() -> None
     node_statuses.hear(report(TWO), state)
     assert node_statuses.is_settled(state)
     node_statuses.take_over()
+    clock.now += CLUSTER_SETTINGS["owner_silent_ms"].default / 1000
     assert not node_statuses.is_settled(state)
-    clock.now += CLUSTER_SETTINGS["owner_silent_ms"].default / 1000 + 0.001
+    clock.now += 0.001
     assert node_statuses.is_settled(state)
 
 

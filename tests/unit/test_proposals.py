@@ -94,13 +94,15 @@ def enforced(member: Member) -> bool:
 
 
 async def test_a_follower_has_the_leader_decide_and_both_count_it(cluster: Cluster) -> None:
-    follower = cluster.follower
+    follower, tasks = cluster.follower, asyncio.all_tasks()
     assert await follower.decisions.propose(EnforceKeys(True)) == {"is_enforced": True}
     await follower.decisions.confirm_read()
     assert enforced(follower)
     with pytest.raises(FieldInvalid):
         await follower.decisions.propose(ChangeSetting("unknown", 1))
     assert follower.decisions.counts == {"ok": 1, "field_invalid": 1}
+    await asyncio.sleep(0)
+    assert asyncio.all_tasks() <= tasks, "a node that forwards all day collects no tasks"
 
 
 async def test_those_that_are_asked_at_once_share_a_message(cluster: Cluster) -> None:

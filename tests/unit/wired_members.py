@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -14,7 +15,7 @@ from service.raft.channel import Answer, Request
 from service.raft.connection import Connection, Unreachable
 from service.raft.listener import Answering, Listener
 from service.raft.state import Stored
-from service.raft.storage import Compact, Identity, Loaded, Save
+from service.raft.storage import Compact, Identity, Job, Loaded, Save
 from service.raft.transport import Counts
 from service.runtime.histogram import LatencyHistogram
 from tests.raft.local_listener import SECRET
@@ -31,6 +32,7 @@ class Disk(PromptDisk):
         self.identity: Identity | None = None
         self.error: Exception | None = None
         """Why it cannot be read."""
+        self.is_started = False
         self.stopped = 0
 
     def load(self, expected: Identity) -> Loaded:
@@ -51,7 +53,11 @@ class Disk(PromptDisk):
                 stored = Stored(stored.hard_state, job.snapshot, kept)
         return Loaded(self.identity, stored, {})
 
-    def start(self) -> None: ...
+    def start(self) -> None:
+        self.is_started = True
+
+    def submit(self, job: Job, done: Callable[[], None]) -> None:
+        super().submit(job, done if self.is_started else lambda: None)
 
     def stop(self, grace_s: float) -> bool:
         self.stopped += 1
@@ -68,6 +74,8 @@ class Wire:
         self.away: set[str] = set()
         self.sent: list[tuple[str, str]] = []
         """To whom, and the path."""
+        self.open: dict[Connection, str] = {}
+        """The connections that were used and not closed, with the path of the last request."""
         self.more_answers: dict[str, dict[str, Answering]] = {}
         self.ended: list[str] = []
         """Members whose processes had to end."""
@@ -78,10 +86,12 @@ class Wire:
             return await wire._post(connection, path, body, deadline_s)
 
         monkeypatch.setattr(Connection, "post", post)
+        monkeypatch.setattr(Connection, "close", lambda connection: wire.open.pop(connection, None))
 
     async def _post(self, connection: Any, path: str, body: bytes, deadline_s: float) -> Answer:
         sender, to = connection._network._me, connection._node
         self.sent.append((to, path))
+        self.open[connection] = path
         there = self.members.get(to) or next((one for one in self.members.values() if one.config.self_url == to), None)
         if there is None or self.away & {sender, there.id}:
             raise Unreachable("nothing listens there")
