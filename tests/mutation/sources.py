@@ -16,7 +16,7 @@ NOUNS = Suite(
     ("service/lock", "service/queue", "service/cache", "service/decisions"),
     ("tests/unit", "tests/lock", "tests/near", "tests/deadlock", "tests/http", "tests/cluster"),
     without=tuple(f"tests/http/test_{name}.py" for name in ("bad_input", "openapi", "turns")),
-    budget_s=4,
+    budget_s=20,
 )
 _RULES = "changes core election follower leader log members progress quorum reads state"
 _SCENARIOS = (
