@@ -42,8 +42,8 @@ from service.http.traffic import Traffic
 from service.keys import Keys
 from service.lock.blocked_locks import BlockedLocks
 from service.lock.context import LockContext
-from service.lock.deadlock.assembly import Deadlocks
 from service.lock.deadlock.wait_graph_reader import WaitGraphReader
+from service.lock.deadlock.wiring import Deadlocks
 from service.lock.list_locks import LockListing
 from service.lock.metrics import lock_metrics
 from service.lock.waiting import EVERY, Waiting

@@ -35,12 +35,12 @@ from simpul.api_types import (
 from simpul.call import Call, Reply, Steps, call
 from simpul.clock import steady_s
 from simpul.error import SimpulError
+from simpul.error_messages import about_own_hold
 from simpul.errors import LockHeld, LockLost, LockNotHeld, LockQuarantine, LockReleased, TokenStale
 from simpul.owner import process_owner
 from simpul.payload import encode
 from simpul.request_id import new_request_id
 from simpul.seconds import seconds_to_wait, to_ms, warn_of_hours
-from simpul.translated_errors import about_own_hold
 
 OnLost = Callable[[LockLost], None]
 _RENEWED_AFTER = 1 / 3

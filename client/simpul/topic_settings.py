@@ -12,11 +12,11 @@ import msgspec
 from simpul.api_types import TOPIC_DEFAULTS, SettingsRequest
 from simpul.argument_names import meant_by
 from simpul.call import Call, Steps, read
+from simpul.error_messages import in_client_name
 from simpul.errors import ScopeMissing, TopicInUse
 from simpul.message import Source
 from simpul.request_id import new_request_id
 from simpul.seconds import to_ms
-from simpul.translated_errors import in_client_name
 
 _log = logging.getLogger("simpul")
 

@@ -16,7 +16,7 @@
 -- Complexity: O(n log h) with n locks, at most 16, and h holders; removes at most 100 ended leases of each lock, 1000 of a
 --   semaphore
 --- @use lib/clock, lib/fence, lib/idempotency, lib/tokens, limits, lock/lib/describe_holders, lock/lib/events, lock/lib/grant
---- @use lock/lib/hold, lock/lib/lease, lock/lib/locks
+--- @use lock/lib/hold, lock/lib/lease, lock/lib/multi_lock
 
 local fence = redis.call("GET", KEYS.fence)
 local counted = redis.call("GET", KEYS.tokens)

@@ -14,7 +14,7 @@
 --   LOCK_QUARANTINE left_ms: Redis lost data, and may show a hold that has ended, or miss one that runs: see lock.reattach
 -- Complexity: O(n log h) with n locks, at most 16, and h shared holders
 --- @use lib/clock, lib/counter_loss, lib/fence, lib/idempotency, lib/tokens, limits, lock/lib/events, lock/lib/grant
---- @use lock/lib/hold, lock/lib/lease, lock/lib/locks
+--- @use lock/lib/hold, lock/lib/lease, lock/lib/multi_lock
 
 local found, owner = redis.call("MGET", KEYS.fence, KEYS.hold), ARGV.owner
 if found[1] ~= ARGV.fence then

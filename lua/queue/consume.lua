@@ -13,8 +13,8 @@
 --     place
 -- Replies:
 --   OK messages[id:text receipt:text attempt record:bytes]: receipt is generation.attempt.time.id; attempt is negative if the
---     message should be handled alone (see queue/lib/vanished); record is the publish time in ms, a space, and the payload, or a
---     form with attributes (see queue/lib/message)
+--     message should be handled alone (see queue/lib/poison_messages); record is the publish time in ms, a space, and
+--     the payload, or a form with attributes (see queue/lib/message)
 -- Complexity: O(n log f) with n = max, at most 1000, and f in flight; processes at most 1000 lapsed deliveries
 --   and 100 due messages of each other kind
 --- @use lib/clock, lib/fence, lib/idempotency, queue/lib/delivery, queue/lib/process_due, queue/lib/queue, queue/lib/receipt

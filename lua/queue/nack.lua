@@ -16,7 +16,7 @@
 --   OK state:text delay_ms: ready, delayed, dead or expired
 -- Complexity: O(log m) with m messages of the topic that are delayed, in flight, dead or have attributes
 --- @use lib/idempotency, limits, queue/lib/due, queue/lib/last_errors, queue/lib/message, queue/lib/queue, queue/lib/receipt
---- @use queue/lib/vanished, queue/lib/waiting_consumers
+--- @use queue/lib/poison_messages, queue/lib/waiting_consumers
 local queue, answer = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 answer = answer or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if answer then

@@ -5,7 +5,7 @@ import msgspec
 from service.cluster.guidance import MEMBERS, TROUBLESHOOTING, page_about
 from service.cluster.nodes import ClusterNode
 from service.decisions.authority import Authority
-from service.decisions.condition import Condition
+from service.decisions.node_health import NodeHealth
 from service.error_registry import NoDelegation, OutcomeUnknown, StoreUnavailable
 from service.errors import SimpulError
 from service.keys import PARTITIONS
@@ -27,7 +27,7 @@ class ClusterFault(msgspec.Struct):
     """Path of a page with more information. Each node serves it."""
 
 
-def faults_of(authority: Authority, found: Condition, nodes: dict[str, ClusterNode]) -> list[ClusterFault]:
+def faults_of(authority: Authority, found: NodeHealth, nodes: dict[str, ClusterNode]) -> list[ClusterFault]:
     """Current faults, the worst first."""
     if authority.removal.refusal is not None:
         return [_refused(_ALL, authority.removal.refusal)]
@@ -36,7 +36,7 @@ def faults_of(authority: Authority, found: Condition, nodes: dict[str, ClusterNo
     return [*leaderless, *_wrong_here(found), *([] if leaderless else _wrong_elsewhere(authority, found, nodes))]
 
 
-def _wrong_here(found: Condition) -> list[ClusterFault]:
+def _wrong_here(found: NodeHealth) -> list[ClusterFault]:
     """Faults that this node would report when it refuses requests."""
     if found.store is not None:
         return [_refused(_ALL, found.store, found.store_partitions)]
@@ -80,7 +80,7 @@ def _wrong_with_the_leader(authority: Authority, nodes: dict[str, ClusterNode]) 
     ]
 
 
-def _wrong_elsewhere(authority: Authority, here: Condition, nodes: dict[str, ClusterNode]) -> list[ClusterFault]:
+def _wrong_elsewhere(authority: Authority, here: NodeHealth, nodes: dict[str, ClusterNode]) -> list[ClusterFault]:
     silent_ms = authority.member.machine.setting("owner_silent_ms")
     unheard = {url: node.name for url, node in nodes.items() if node.heard_ms is None or node.heard_ms > silent_ms}
     found = [_lost(name, url_in(url)) for url, name in unheard.items() if url_in(url) != url]

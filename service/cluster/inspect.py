@@ -7,7 +7,7 @@ import msgspec
 from service.cluster.data_losses import DataLoss, recent_losses
 from service.cluster.faults import ClusterFault, faults_of
 from service.cluster.nodes import ClusterNode, nodes_of
-from service.decisions import condition, inspection
+from service.decisions import inspection, node_health
 from service.decisions.authority import Authority
 from service.decisions.inspection import PartitionsView, RedisView
 from service.decisions.replicated.commands import CLUSTER_SETTINGS
@@ -124,7 +124,7 @@ async def inspect(primaries: Primaries, authority: Authority, request: InspectCl
     if request.consistency == "strong":
         await member.decisions.confirm_read()
     machine, runner = member.machine, member.runner
-    found = await condition.find_out(primaries, authority)
+    found = await node_health.check(primaries, authority)
     servers = await inspection.redis(primaries, machine)
     nodes = await nodes_of(authority)
     state = machine.state

@@ -2,8 +2,8 @@
 
 from service.caller import Caller
 from service.error_registry import NotCommitted
-from service.lock.deadlock.assembly import Deadlocks
 from service.lock.deadlock.overview import BlockingHold, LockWait, LockWaits
+from service.lock.deadlock.wiring import Deadlocks
 from service.read import read
 from service.scope import NeedOfList
 

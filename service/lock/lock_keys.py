@@ -27,7 +27,7 @@ class LockKeys:
             partition.waiters + name,
             partition.waiter_info + name,
         )
-        """All keys of this lock, without those of its partition, in the order of lua/lock/lib/locks."""
+        """All keys of this lock, without those of its partition, in the order of lua/lock/lib/multi_lock."""
 
     @property
     def resource(self) -> str:

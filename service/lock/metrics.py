@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from prometheus_client.core import Metric
 
 from service.event_stream_limits import EventStreams
-from service.lock.deadlock.assembly import Deadlocks
+from service.lock.deadlock.wiring import Deadlocks
 from service.lock.waiting import Waiting
 from service.lock.watching import Watching
 from service.runtime.prometheus_helpers import counters, gauges, histograms

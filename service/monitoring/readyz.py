@@ -6,7 +6,7 @@ import msgspec
 
 from service.cluster.data_losses import DataLoss, recent_losses
 from service.cluster.faults import in_words
-from service.decisions import condition
+from service.decisions import node_health
 from service.decisions.authority import Authority
 from service.error_registry import LocksHeldBack, NoDelegation, StoreUnavailable
 from service.errors import SimpulError
@@ -68,7 +68,7 @@ async def readyz(primaries: Primaries, authority: Authority, subscriber: Subscri
         raise primaries.refusal.with_traceback(None)
     if authority.delegation.is_awaited:
         authority.delegation.check()
-    found = await condition.find_out(primaries, authority)
+    found = await node_health.check(primaries, authority)
     if found.store is not None and found.is_useless:
         raise found.store.with_traceback(None)
     if not subscriber.is_up:

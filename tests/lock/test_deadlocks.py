@@ -13,9 +13,9 @@ from service.caller import PRESENT, Caller
 from service.error_registry import LockDeadlock, NotCommitted
 from service.limits import LOCK_WAITERS_SHOWN_MAX
 from service.lock.deadlock import wait_reporter
-from service.lock.deadlock.assembly import Deadlocks
 from service.lock.deadlock.detector import AGAIN_S
 from service.lock.deadlock.wait_reporter import ENDS_AFTER_S, GRACE_S
+from service.lock.deadlock.wiring import Deadlocks
 from service.runtime.loop_turns import TURN_S, Turn
 from service.scope import Access, Scope
 from tests.lock.nodes import LockNode, loading

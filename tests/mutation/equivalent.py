@@ -45,7 +45,7 @@ EQUIVALENT: dict[str, str] = {
     "service/lock/acquisition.py:Acquisition._identify:boundary:1": "an outcome is kept for a minute longer",
     "service/lock/acquisition.py:Acquisition._may_have_lost_some:boundary:2": "a renewal is due a microsecond later",
     "service/lock/acquisition.py:Acquisition._wait_for:boundary:2": "a renewal is due a microsecond later",
-    "service/lock/deadlock/assembly.py:Deadlocks.stop:drop:3": "the process ends, and its connections with it",
+    "service/lock/deadlock/wiring.py:Deadlocks.stop:drop:3": "the process ends, and its connections with it",
     "service/lock/deadlock/cycles.py:_shortest_way_back:drop:6": "a search in a cycle always returns",
     "service/lock/deadlock/detector.py:DeadlockDetector._explore:never:2": "no lock is read again, so none is found",
     "service/lock/deadlock/detector.py:DeadlockDetector._may_end:boundary:1": "a report is awaited 1 ms longer",

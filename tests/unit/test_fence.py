@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from service.decisions import condition
+from service.decisions import node_health
 from service.decisions.node import fence as fences
 from service.decisions.node.delegation import Delegation
 from service.decisions.node.fence import BLESSING_S, Fence
@@ -282,7 +282,7 @@ class TestCondition:
         """Of all that needs Redis, and of new locks."""
         primaries: Any = node.redis
         authority: Any = SimpleNamespace(fence=node.fence, fence_scripts=node.redis.scripts, delegation=self.delegation)
-        found = await condition.find_out(primaries, authority)
+        found = await node_health.check(primaries, authority)
         return [one.code if one else None for one in (found.store, found.locks)]
 
     async def test_only_locks_need_a_delegation_and_everything_needs_writes(self, node: Node) -> None:

@@ -1,5 +1,5 @@
 -- Deliveries: acknowledges them, and writes them into replies. Which receipts are valid: queue/lib/receipt.
---- @use queue/lib/message, queue/lib/receipt, queue/lib/vanished, queue/lib/waiting_consumers
+--- @use queue/lib/message, queue/lib/receipt, queue/lib/poison_messages, queue/lib/waiting_consumers
 
 -- Removes the messages in the list `named` whose delivery is current. The list has id, delivery and generation of each,
 -- starting at `first`. Adds a code for each message to `codes`. Returns the ids of the removed messages, and the records of

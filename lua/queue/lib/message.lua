@@ -8,7 +8,7 @@
 --             time: in hundredths of a millisecond since 1970
 --             place: time of the first delivery, `us.ms`, with the microseconds of that second. Messages leave the head
 --             of the queue in this order. If a consumer reported an error, a <nul> and the last error follow.
---             Later deliveries keep the place and the error (see also queue/lib/vanished)
+--             Later deliveries keep the place and the error (see also queue/lib/poison_messages)
 --   "\2" id   why it is a dead letter. If it is claimed, a <nul> and the end of the claim in ms follow (see queue.claim)
 --   "\3" id   its place in `ordering_queue`, while it waits for its ordering key
 --- @use limits, queue/lib/due, queue/lib/queue

@@ -1,7 +1,7 @@
 -- Does the due work of a queue: lapsed deliveries become ready again, delays end, expired messages are removed, and consumers
 -- are woken. One call does a limited amount of work; what is left is due again at once. `due` stays correct: nothing falls due
 -- before the time that it has.
---- @use limits, queue/lib/due, queue/lib/last_errors, queue/lib/message, queue/lib/queue, queue/lib/vanished
+--- @use limits, queue/lib/due, queue/lib/last_errors, queue/lib/message, queue/lib/queue, queue/lib/poison_messages
 --- @use queue/lib/waiting_consumers
 local batch_max, retry_ms = 100, 1000
 

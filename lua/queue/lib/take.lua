@@ -2,7 +2,7 @@
 --
 -- `asked` is the result of new_request. Both functions add the deliveries to `reply`. If an outcome is kept for repeats, they
 -- add the id and delivery of each message to `outcome`. Both return the number of deliveries.
---- @use lib/clock, limits, queue/lib/delivery, queue/lib/due, queue/lib/message, queue/lib/queue, queue/lib/vanished
+--- @use lib/clock, limits, queue/lib/delivery, queue/lib/due, queue/lib/message, queue/lib/queue, queue/lib/poison_messages
 --- @use queue/lib/waiting_consumers
 
 -- A call stops taking messages after this many bytes.

@@ -19,7 +19,7 @@ REDIS_ANSWERS_S = 0.5
 """How many seconds to wait for Redis."""
 
 
-class Condition(NamedTuple):
+class NodeHealth(NamedTuple):
     """The errors with which requests are refused at present; None where requests work."""
 
     store: SimpulError | None
@@ -50,7 +50,7 @@ class _Look(NamedTuple):
     keys: dict[int, PartitionKeys]
 
 
-async def find_out(primaries: Primaries, authority: Authority) -> Condition:
+async def check(primaries: Primaries, authority: Authority) -> NodeHealth:
     """Ask Redis now, without changing anything there."""
     looks, shown = await _look(primaries, authority)
     if shown.astray and await authority.fence.refused(None):
@@ -65,7 +65,7 @@ async def find_out(primaries: Primaries, authority: Authority) -> Condition:
     full = [link.memory.refusal for link in primaries.table if link.memory.refusal is not None]
     storing, concerned_of_storing = (store, concerned) if store or not full else (full[0], len(full))
     locks = store or _refusal_of_locks(authority, shown)
-    return Condition(store, concerned, locks, storing, concerned_of_storing, shown)
+    return NodeHealth(store, concerned, locks, storing, concerned_of_storing, shown)
 
 
 async def _look(primaries: Primaries, authority: Authority) -> tuple[list[_Look], PartitionsView]:
