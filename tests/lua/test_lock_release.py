@@ -5,7 +5,8 @@ from typing import Any
 import pytest
 
 from service.limits import LEASE_MS_SHORT
-from tests.lua.runner import HANDED, WAKE_CHANNEL, Ending, Runner, heard, waiter_of
+from service.store import bundle
+from tests.lua.runner import HANDED, WAKE_CHANNEL, Ending, Runner, detail, heard, waiter_of
 
 MODES = ("exclusive", "shared")
 
@@ -126,3 +127,25 @@ def test_a_repeated_release_of_several_does_not_end_the_next_holds(run: Runner) 
 def test_a_release_of_one_lock_with_a_request_id_names_a_hold_whose_lease_was_long(run: Runner) -> None:
     token = run.granted("a", ttl_ms=LEASE_MS_SHORT + 1)
     assert run.release_all("a", ["res"], request_id="r1") == (False, [Ending("ok", -1, b"%d" % token)])
+
+
+RACING_CLOCK = """
+local server, ahead_s = redis, 0
+local redis = setmetatable({
+  call = function(command, ...)
+    local reply = server.call(command, ...)
+    if command == "TIME" then
+      reply[1], ahead_s = tostring(reply[1] + ahead_s), ahead_s + 3600
+    end
+    return reply
+  end,
+}, { __index = redis })
+"""
+"""Each reading of the clock is an hour later. Up to Redis 7.0, time passes during a script."""
+
+
+def test_an_entry_is_released_although_the_lease_ends_during_the_script(run: Runner) -> None:
+    for _ in range(2):
+        run.granted("a", "shared", detail=detail(reentrant=True))
+    run.scripts = bundle._begun_with(RACING_CLOCK, bundle.shipped()).scripts
+    assert run.release("a").code == "ok"
