@@ -55,6 +55,7 @@ def main(arguments: Sequence[str]) -> int:
         return 2
     if options.seed is not None:
         spec = Spec(options.seed, options.faults, options.clients, options.timing_seed, with_digest=True)
+        spec = spec._replace(with_whole_story=options.story)
         return _show(console, next(iter(run_specs([spec], 1))), STORY_LINES * 1_000 if options.story else STORY_LINES)
     return _sweep(console, options)
 

@@ -81,6 +81,8 @@ class Spec(NamedTuple):
     """Another timing seed runs the same plan with other delays."""
     with_digest: bool = False
     """Whether to record every byte for the trace's digest. Recording does not change the run."""
+    with_whole_story: bool = False
+    """Whether the result tells of every request, also if the run passes."""
 
     @property
     def command(self) -> str:
@@ -104,7 +106,10 @@ class ScheduledFault(NamedTuple):
     """The node to hit, or empty for any node. The node of an injection point takes precedence."""
 
     def __str__(self) -> str:
-        return f"{self.number}: {self.fault.name} at {self.at_s:.2f} s" + ", triggered" * (self.trigger is not None)
+        return (
+            f"{self.number}: {self.fault.name} at {self.at_s:.2f} s"
+            + ", or at the next injection point after that" * (self.trigger is not None)
+        )
 
 
 class Conditions(NamedTuple):

@@ -38,7 +38,7 @@ class RunResult(NamedTuple):
     triggered: tuple[tuple[str, str, str], ...]
     """The faults that fired at an injection point, each with the point's kind and script."""
     story: tuple[str, ...]
-    """The readable timeline of a failing run. It is empty if the run passed."""
+    """The readable timeline of the run. It is empty if the run passed and nobody asked for it."""
 
     @property
     def failure(self) -> str:
@@ -68,6 +68,9 @@ def simulate(cluster: Cluster, spec: Spec) -> RunResult:
     history, client_rate = recorder.history, planned.conditions.client_rate
     defects += [defect for machine in cluster.network.machines.values() for defect in machine.defects]
     violations = check_history(history)
+    story: tuple[str, ...] = ()
+    if violations or defects or spec.with_whole_story:
+        story = format_story(cluster.world.trace, history, violations, client_rate, is_whole=spec.with_whole_story)
     return RunResult(
         spec,
         tuple(scheduled.fault.name for scheduled in planned.schedule),
@@ -77,7 +80,7 @@ def simulate(cluster: Cluster, spec: Spec) -> RunResult:
         cluster.world.trace.digest() if spec.with_digest else "",
         dict(cluster.network.injection_points.hits),
         tuple(triggered),
-        format_story(cluster.world.trace, history, violations, client_rate) if violations or defects else (),
+        story,
     )
 
 

@@ -1,4 +1,4 @@
-"""The readable timeline of a run: its faults, the nodes' logs, and the requests related to the first violation."""
+"""The readable timeline of a run: its faults, the nodes' logs, and the clients' requests."""
 
 from collections.abc import Sequence
 
@@ -10,9 +10,12 @@ SHOWN_KINDS = ("fault", "log", "defect")
 
 
 def format_story(
-    trace: Trace, history: Sequence[Event], violations: Sequence[Violation], client_rate: float
+    trace: Trace, history: Sequence[Event], violations: Sequence[Violation], client_rate: float, *, is_whole: bool
 ) -> tuple[str, ...]:
-    """Return one line for each event, ordered by completion time on the clients' clock."""
+    """Return one line for each event, ordered by completion time on the clients' clock.
+
+    Unless `is_whole`, only the requests of the first violation's clients and targets are shown.
+    """
     began_s = trace.events[0].at_us / S if trace.events else 0.0
     lines = [
         ((one.at_us / S - began_s) * client_rate, f"{one.who}: {one.what!s}")
@@ -22,7 +25,8 @@ def format_story(
     shown = violations[0].events if violations else ()
     targets, clients = {event.target for event in shown}, {event.client for event in shown}
     for event in history:
-        if event in shown or (event.operation != NEMESIS and event.target in targets and event.client in clients):
+        is_related = event.target in targets and event.client in clients
+        if event in shown or (event.operation != NEMESIS and (is_whole or is_related)):
             lines.append((event.completed_ms / 1000, _describe(event) + "   <--" * (event in shown)))
     return tuple(f"{at_s:8.3f} s  {what}" for at_s, what in sorted(lines))
 

@@ -41,7 +41,7 @@ def test_a_seed_repeats_a_run_byte_for_byte_with_all_its_faults_and_clients() ->
     (result,) = run_specs([spec], jobs=1)
     # Another hash seed changes the order of sets. The run must not depend on that order.
     again = subprocess.run(
-        [sys.executable, *spec.command.split()[1:]],
+        [sys.executable, *spec.command.split()[1:], "--story"],
         env={**os.environ, "PYTHONHASHSEED": "7"},
         cwd=ROOT,
         capture_output=True,
@@ -49,3 +49,4 @@ def test_a_seed_repeats_a_run_byte_for_byte_with_all_its_faults_and_clients() ->
         check=True,
     )
     assert f"trace {result.digest}" in again.stdout
+    assert "acquire kept through" in again.stdout, "the story of a run that passes has its requests"
