@@ -1,4 +1,4 @@
-"""`make mutants`: change the source by rule, one place at a time, and see a test fail."""
+"""`make mutants`: change the source in one place at a time, and check that a test kills each mutant."""
 
 import argparse
 import os
@@ -12,142 +12,148 @@ from rich.console import Console
 from rich.progress import Progress
 from rich.table import Table
 
-from tests.mutation import reached, sample, simulated
-from tests.mutation.choice import Choice
+from tests.mutation import coverage_cache, sample, simulated_runs
 from tests.mutation.equivalent import EQUIVALENT
-from tests.mutation.mutation import Mutation
-from tests.mutation.sources import NOUNS, SCRIPTS, SUITES, mutations_of
-from tests.mutation.worker import Measure, Measured
-from tests.mutation.workers import Workers, started
+from tests.mutation.mutant import Mutant
+from tests.mutation.selection import Selection
+from tests.mutation.suites import SCRIPTS, SERVICE, SUITES, mutants_of
+from tests.mutation.worker import CoverageResult, MeasureCoverage
+from tests.mutation.worker_pool import WorkerPool, start_pool
 from tests.simulator.redis import determinism
 
 CORES = os.cpu_count() or 1
 JOBS_PER_CORE = 3
-"""Many mutations make a test wait until its time is up, and the core is free meanwhile."""
+"""Many mutants make a test wait for its timeout. Another job can use the core in that time."""
 
 
-class Judged(NamedTuple):
-    mutation: Mutation
-    seen_by: str
+class MutantResult(NamedTuple):
+    mutant: Mutant
+    killed_by: str
+    """The test or the error that killed the mutant, or empty."""
 
     @property
     def is_equivalent(self) -> bool:
-        return not self.seen_by and self.mutation.name in EQUIVALENT
+        return not self.killed_by and self.mutant.name in EQUIVALENT
 
     @property
     def has_survived(self) -> bool:
-        return not self.seen_by and not self.is_equivalent
+        return not self.killed_by and not self.is_equivalent
 
 
 def main() -> int:
-    """Exit status 1 if a mutation survived that is not known to be equivalent."""
+    """Return exit status 1 if a mutant survived that is not listed as equivalent."""
     parser = argparse.ArgumentParser(prog="python -m tests.mutation", description=__doc__)
-    parser.add_argument("only", nargs="*", help="parts of file names, or ids of mutations (default: all)")
+    parser.add_argument("only", nargs="*", help="parts of file names, or names of mutants (default: all)")
     parser.add_argument(
         "--jobs", type=int, default=JOBS_PER_CORE * CORES, help="processes (default: three for each core)"
     )
     parser.add_argument(
-        "--sample", action="store_true", help="check within seconds that the tests of scripts notice some mutations"
+        "--sample", action="store_true", help="check within seconds that the Lua tests kill a sample of mutants"
     )
-    parser.add_argument("--rules", help="by which rules, with commas between (default: those of the suite)")
-    parser.add_argument("--some", type=int, default=0, help="use only this many, chosen by --seed")
-    parser.add_argument("--seed", default="", help="choose other mutations")
+    parser.add_argument("--rules", help="mutation operators, separated by commas (default: those of the suite)")
+    parser.add_argument("--some", type=int, default=0, help="run only this many mutants, chosen by --seed")
+    parser.add_argument("--seed", default="", help="the seed for --some")
     parser.add_argument(
-        "--by", nargs="+", metavar="TESTS", help="show them to these files alone: soon says what a new test is worth"
+        "--by", nargs="+", metavar="TESTS", help="run only these test files, to see which mutants they kill"
     )
     parser.add_argument(
-        "--budget", type=float, help="seconds for all tests of one mutation (default: those of the suite)"
+        "--budget", type=float, help="seconds for all tests of one mutant (default: those of the suite)"
     )
-    parser.add_argument("--list", action="store_true", help="list each mutation with the test that noticed it")
+    parser.add_argument("--list", action="store_true", help="list each mutant with the test that killed it")
     options = parser.parse_args()
     console = Console(soft_wrap=True, markup=False, highlight=False)
     has_survivors = False
     if options.sample:
-        with started(min(options.jobs, CORES), SCRIPTS) as workers:
-            caught, missed = sample.judge(mutations_of(SCRIPTS), workers)
-        console.print(f"{caught} caught, {len(missed)} not:", *map(str, missed), sep="\n  ")
-        return int(caught < sample.CAUGHT_LEAST)
+        with start_pool(min(options.jobs, CORES), SCRIPTS) as pool:
+            killed, survivors = sample.run(mutants_of(SCRIPTS), pool)
+        console.print(f"{killed} killed, {len(survivors)} survived:", *map(str, survivors), sep="\n  ")
+        return int(killed < sample.KILLED_MIN)
     for suite in SUITES:
-        rules = (options.rules or suite.rules).split(",")
-        chosen = [one for one in mutations_of(suite) if _is_asked_for(one, options.only, rules)]
+        operators = (options.rules or suite.operators).split(",")
+        chosen = [one for one in mutants_of(suite) if _is_selected(one, options.only, operators)]
         if options.some:
             chosen = random.Random(options.seed).sample(chosen, min(options.some, len(chosen)))
         if chosen:
-            judges = suite._replace(tests=tuple(options.by)) if options.by else suite
-            judges = judges._replace(budget_s=options.budget or suite.budget_s)
-            with started(options.jobs, judges) as workers, Progress(console=console, refresh_per_second=2) as progress:
-                judged = list(_judge(chosen, workers, progress, is_listed=options.list))
-            if suite is NOUNS and not options.by:
-                judged = list(_with_runs(judged, min(options.jobs, CORES), console))
-            console.print(_table(judged))
-            has_survivors |= any(one.has_survived for one in judged)
+            adjusted = suite._replace(tests=tuple(options.by)) if options.by else suite
+            adjusted = adjusted._replace(budget_s=options.budget or suite.budget_s)
+            with (
+                start_pool(options.jobs, adjusted) as pool,
+                Progress(console=console, refresh_per_second=2) as progress,
+            ):
+                results = list(_run_mutants(chosen, pool, progress, is_listed=options.list))
+            if suite is SERVICE and not options.by:
+                results = list(_retry_survivors(results, min(options.jobs, CORES), console))
+            console.print(_table(results))
+            has_survivors |= any(one.has_survived for one in results)
     return int(has_survivors)
 
 
-def _is_asked_for(mutation: Mutation, words: list[str], rules: list[str]) -> bool:
-    if mutation.name in words:
+def _is_selected(mutant: Mutant, words: list[str], operators: list[str]) -> bool:
+    if mutant.name in words:
         return True
-    return mutation.change.rule in rules and (not words or any(word in mutation.name for word in words))
+    return mutant.change.operator in operators and (not words or any(word in mutant.name for word in words))
 
 
-def _judge(mutations: list[Mutation], workers: Workers, progress: Progress, *, is_listed: bool) -> Iterator[Judged]:
-    choice = Choice(_measure(workers, progress), workers.suite.budget_s)
-    task = progress.add_task("mutations", total=len(mutations))
-    for order, seen_by in workers.results(choice.order(one) for one in mutations):
-        judged = Judged(order.mutation, seen_by)
-        choice.note(*judged)
+def _run_mutants(
+    mutants: list[Mutant], pool: WorkerPool, progress: Progress, *, is_listed: bool
+) -> Iterator[MutantResult]:
+    selection = Selection(_measure_coverage(pool, progress), pool.suite.budget_s)
+    task = progress.add_task("mutants", total=len(mutants))
+    for request, killed_by in pool.results(selection.request_for(one) for one in mutants):
+        result = MutantResult(request.mutant, killed_by)
+        selection.record(*result)
         if is_listed:
-            progress.console.print(f"{judged.mutation}: {seen_by or 'NOT SEEN'}")
-        elif judged.has_survived:
-            progress.console.print(f"SURVIVED {judged.mutation}\n  make mutants ARGS={judged.mutation.name}")
+            progress.console.print(f"{result.mutant}: {killed_by or 'NOT KILLED'}")
+        elif result.has_survived:
+            progress.console.print(f"SURVIVED {result.mutant}\n  make mutants ARGS={result.mutant.name}")
         progress.advance(task)
-        yield judged
+        yield result
 
 
-def _with_runs(judged: list[Judged], jobs: int, console: Console) -> Iterator[Judged]:
-    """Simulated runs see some of what survived."""
-    yield from (one for one in judged if not one.has_survived)
-    survivors = [one.mutation for one in judged if one.has_survived]
+def _retry_survivors(results: list[MutantResult], jobs: int, console: Console) -> Iterator[MutantResult]:
+    """Run the simulator against the survivors, and yield the final result of every mutant."""
+    yield from (one for one in results if not one.has_survived)
+    survivors = [one.mutant for one in results if one.has_survived]
     if skip_reason := determinism.skip_reason():
         console.print(f"no simulated runs: {skip_reason}")
-        yield from (Judged(one, "") for one in survivors)
+        yield from (MutantResult(one, "") for one in survivors)
         return
-    for mutation, seen_by in simulated.judge(survivors, jobs) if survivors else ():
-        if seen_by:
-            console.print(f"SEEN AFTER ALL {mutation}\n  by {seen_by}")
-        yield Judged(mutation, seen_by)
+    for mutant, killed_by in simulated_runs.run_mutants(survivors, jobs) if survivors else ():
+        if killed_by:
+            console.print(f"KILLED IN SIMULATION {mutant}\n  by {killed_by}")
+        yield MutantResult(mutant, killed_by)
 
 
-def _measure(workers: Workers, progress: Progress) -> dict[str, Measured]:
-    """What each test takes and reaches; those that fail are left out."""
-    measured = reached.load(workers.suite, workers.tests)
-    new = [test for test in workers.tests if test not in measured]
-    task = progress.add_task("tests", total=len(new))
+def _measure_coverage(pool: WorkerPool, progress: Progress) -> dict[str, CoverageResult]:
+    """Return the duration and the coverage of each test. Tests that fail on the original source are left out."""
+    coverage = coverage_cache.load(pool.suite, pool.tests)
+    unmeasured = [test for test in pool.tests if test not in coverage]
+    task = progress.add_task("tests", total=len(unmeasured))
     try:
-        for order, result in workers.results(map(Measure, new)):
+        for request, result in pool.results(map(MeasureCoverage, unmeasured)):
             if isinstance(result, str) or result.failure:
-                why = result if isinstance(result, str) else result.failure
-                progress.console.print(f"LEFT OUT, for it fails without any mutation: {order.test}\n{why}")
+                failure = result if isinstance(result, str) else result.failure
+                progress.console.print(f"LEFT OUT, because it fails on the original source: {request.test}\n{failure}")
             else:
-                measured[order.test] = result
+                coverage[request.test] = result
             progress.advance(task)
     finally:
-        if new:
-            reached.save(workers.suite, measured)
-    return measured
+        if unmeasured:
+            coverage_cache.save(pool.suite, coverage)
+    return coverage
 
 
-def _table(judged: list[Judged]) -> Table:
-    files: dict[str, list[Judged]] = defaultdict(list)
-    for one in judged:
-        files[one.mutation.file].append(one)
+def _table(results: list[MutantResult]) -> Table:
+    files: dict[str, list[MutantResult]] = defaultdict(list)
+    for one in results:
+        files[one.mutant.file].append(one)
         files["all"].append(one)
-    table = Table("file", "mutations", "caught", "equivalent", "survived")
+    table = Table("file", "mutants", "killed", "equivalent", "survived")
     for file in (*sorted(files.keys() - {"all"}), "all"):
         found = files[file]
         counts = (
             len(found),
-            sum(1 for one in found if one.seen_by),
+            sum(1 for one in found if one.killed_by),
             sum(one.is_equivalent for one in found),
             sum(one.has_survived for one in found),
         )

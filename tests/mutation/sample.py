@@ -1,35 +1,35 @@
-"""A look at the scripts that costs seconds: do their own tests notice some mutations?"""
+"""A quick check that the Lua tests kill a fixed sample of mutants."""
 
 import hashlib
 from typing import NamedTuple
 
-from tests.mutation.choice import own_tests
-from tests.mutation.mutation import Mutation
-from tests.mutation.worker import Judge
-from tests.mutation.workers import Workers
+from tests.mutation.mutant import Mutant
+from tests.mutation.selection import own_tests
+from tests.mutation.worker import RunMutant
+from tests.mutation.worker_pool import WorkerPool
 
-MUTATIONS = 8
-CAUGHT_LEAST = 4
-"""Fewer say that the tests have gone blind. `make mutants` takes what is missed one by one."""
-
-
-class Sample(NamedTuple):
-    caught: int
-    missed: list[Mutation]
+SAMPLE_SIZE = 8
+KILLED_MIN = 4
+"""Fewer kills mean that the tests have become too weak. `make mutants` reports every survivor."""
 
 
-def judge(mutations: list[Mutation], workers: Workers) -> Sample:
-    """Shows some to the tests of their script."""
-    orders: list[Judge] = []
-    for mutation in sorted(mutations, key=_chance):
-        if tests := sorted(own_tests(mutation.file, workers.tests)):
-            orders.append(Judge(mutation, tests, [0.1] * len(tests)))
-        if len(orders) == MUTATIONS:
+class SampleResult(NamedTuple):
+    killed: int
+    survivors: list[Mutant]
+
+
+def run(mutants: list[Mutant], pool: WorkerPool) -> SampleResult:
+    """Run a sample of the mutants, each against the tests that were written for its script."""
+    requests: list[RunMutant] = []
+    for mutant in sorted(mutants, key=_shuffle_key):
+        if tests := sorted(own_tests(mutant.file, pool.tests)):
+            requests.append(RunMutant(mutant, tests, [0.1] * len(tests)))
+        if len(requests) == SAMPLE_SIZE:
             break
-    missed = [order.mutation for order, seen_by in workers.results(orders) if not seen_by]
-    return Sample(len(orders) - len(missed), missed)
+    survivors = [request.mutant for request, killed_by in pool.results(requests) if not killed_by]
+    return SampleResult(len(requests) - len(survivors), survivors)
 
 
-def _chance(mutation: Mutation) -> bytes:
-    """The same order for as long as names stay."""
-    return hashlib.sha256(mutation.name.encode()).digest()
+def _shuffle_key(mutant: Mutant) -> bytes:
+    """Return a pseudo-random sort key that depends only on the mutant's name."""
+    return hashlib.sha256(mutant.name.encode()).digest()

@@ -1,7 +1,7 @@
-"""A process that has collected the tests once and then runs those it is told to, on source with or without a mutation.
+"""A worker collects the tests once and then runs them on request, against the original source or a mutant.
 
-It is a pytest session whose loop takes orders. Servers and other fixtures of the session stay for all of them. The loop
-runs in a fork, so that a mutation that never ends or spoils a fixture costs a new fork and not a new collection.
+The worker is a pytest session whose test loop serves requests. Servers and other session fixtures are shared by all
+requests. The loop runs in a fork, so a mutant that hangs or corrupts a fixture costs only a new fork.
 """
 
 import os
@@ -20,65 +20,67 @@ import pytest
 from _pytest.runner import runtestprotocol
 
 from tests import support
-from tests.mutation.mutation import ROOT, Mutation, Place
-from tests.mutation.subject import Subject
+from tests.mutation.injection import Injector
+from tests.mutation.mutant import ROOT, Location, Mutant
 from tests.simulator.timed import is_on_virtual_time
 
-CPU_MOST_S = 3.0
-"""Of a test, beyond ten times what it takes on the shipped source: then it is taken to loop for ever."""
-MEASURED_CPU_MOST_S = 100.0
-_LOOK_EACH_S = 0.25
-WAIT_MOST_S = 30.0
-"""A test that takes this much longer than ten times its usual time waits for something that never comes. Time in which
-this process is stopped does not count."""
-_SPOILED = 75
-"""Exit status of a fork that is not to be used again. Pytest has none like it."""
+CPU_S_MAX = 3.0
+"""A test counts as an endless loop when its CPU time exceeds ten times its usual duration by this much."""
+ORIGINAL_CPU_S_MAX = 100.0
+_CHECK_INTERVAL_S = 0.25
+WAIT_S_MAX = 30.0
+"""A test counts as hung when it has run this much longer than its CPU limit.
+
+Time in which this process is stopped does not count.
+"""
+_CORRUPTED = 75
+"""A fork exits with this status when it must not be used again. Pytest does not use this status."""
 
 
-class Measure(NamedTuple):
-    """Run a test on the shipped source and see what it reaches."""
+class MeasureCoverage(NamedTuple):
+    """A request to run one test on the original source and record its coverage."""
 
     test: str
 
 
-class Measured(NamedTuple):
+class CoverageResult(NamedTuple):
     failure: str
-    took_s: float
-    reached: set[Place]
+    duration_s: float
+    covered: set[Location]
 
 
-class Judge(NamedTuple):
-    """Run tests on the source with a mutation until one fails."""
+class RunMutant(NamedTuple):
+    """A request to run tests against a mutant until one fails."""
 
-    mutation: Mutation
+    mutant: Mutant
     tests: Sequence[str]
-    took_s: Sequence[float]
+    duration_s: Sequence[float]
 
 
 class Suite(NamedTuple):
-    """Tests, and the kind of source that they judge."""
+    """The sources to mutate, and the tests that must kill their mutants."""
 
     name: str
-    subject: type[Subject]
+    injector: type[Injector]
     sources: tuple[str, ...]
     tests: tuple[str, ...]
-    without: tuple[str, ...] = ()
-    """Files of tests that take long and say little of this source."""
-    rules: str = "never,drop,boundary"
-    """Unless others are asked for. `always`, `part` and `simpler` find more: also what only saves time."""
+    excluded: tuple[str, ...] = ()
+    """These test files are skipped, because they are slow and kill few mutants."""
+    operators: str = "never,drop,boundary"
+    """The default operators. `always`, `part` and `simpler` add many survivors in code that only saves time."""
     budget_s: float = 2.5
-    """The time for all tests of one mutation. A thousand tests run some statements, and most say nothing about them."""
+    """The time for all tests of one mutant. A thousand tests cover some statements, and few of them check those."""
 
 
-def work(connection: Connection, suite: Suite, folder: Path) -> NoReturn:
-    """The life of a worker. It answers with the ids of all tests, then each order with its result."""
+def run_worker(connection: Connection, suite: Suite, folder: Path) -> NoReturn:
+    """Run a worker. It first sends the ids of all tests, and then answers each request with its result."""
     folder.mkdir(parents=True)
     with (folder / "worker.log").open("w") as log:
         os.dup2(log.fileno(), sys.stdout.fileno())
         os.dup2(log.fileno(), sys.stderr.fileno())
     support.FLAVOURS = support.EXTREMES = (support.DEFAULT_FLAVOUR,)  # before the tests import it
     support.NODES_LIVE_HERE = True
-    # Of a test that failed, sockets stay open until its traceback is collected, maybe during another test.
+    # The sockets of a failed test stay open until its traceback is collected, maybe during another test.
     quiet = ("-p", "no:unraisableexception", "-p", "no:threadexception", "-W", "default")
     options = (
         "-q",
@@ -92,29 +94,29 @@ def work(connection: Connection, suite: Suite, folder: Path) -> NoReturn:
         f"--basetemp={folder / 'pytest'}",
     )
     tests = [str(ROOT / one) for one in suite.tests]
-    without = [f"--ignore={ROOT / one}" for one in suite.without]
-    sys.exit(pytest.main([*options, *quiet, *without, *tests], plugins=[_Worker(connection, suite, folder)]))
+    excluded = [f"--ignore={ROOT / one}" for one in suite.excluded]
+    sys.exit(pytest.main([*options, *quiet, *excluded, *tests], plugins=[_Worker(connection, suite, folder)]))
 
 
 class _Worker:
     def __init__(self, connection: Connection, suite: Suite, folder: Path) -> None:
         self._connection = connection
         self._fixtures: dict[str, Any] = {}
-        self._subject = suite.subject(folder, self._fixtures)
+        self._injector = suite.injector(folder, self._fixtures)
         self._items: dict[str, pytest.Item] = {}
-        self._ends_at, self._looks_left = 0.0, 0.0
-        self._is_spoiled = False
-        self._has_order = mmap(-1, 1)
-        """Whether a fork is at work, for the process that waits for it."""
+        self._cpu_deadline_s, self._checks_left = 0.0, 0.0
+        self._is_corrupted = False
+        self._is_busy = mmap(-1, 1)
+        """Whether the fork is serving a request. The memory is shared with the parent, which waits for the fork."""
 
     @pytest.hookimpl(wrapper=True)
     def pytest_fixture_setup(self, fixturedef: pytest.FixtureDef[Any]) -> Generator[None, Any, Any]:
-        made = yield
-        self._fixtures[fixturedef.argname] = made
-        return made
+        fixture = yield
+        self._fixtures[fixturedef.argname] = fixture
+        return fixture
 
     def pytest_collection_modifyitems(self, items: list[pytest.Item]) -> None:
-        """Tests of clusters start processes of nodes, unless they are on virtual time."""
+        """Keep only those cluster tests that run on virtual time. The others start nodes in separate processes."""
         clusters = ROOT / "tests" / "cluster"
         items[:] = [
             one
@@ -127,79 +129,84 @@ class _Worker:
         self._items = {item.nodeid: item for item in session.items}
         self._connection.send(list(self._items))
         while fork := os.fork():
-            if _exit_code_of(fork) != _SPOILED:
-                if not self._has_order[0]:
+            if _exit_code_of(fork) != _CORRUPTED:
+                if not self._is_busy[0]:
                     os._exit(0)
                 self._connection.send("a test that ended its process")  # as a node does after a defect
-            self._has_order[0] = 0
+            self._is_busy[0] = 0
         os.setpgid(0, 0)
         signal.signal(signal.SIGTERM, signal.SIG_DFL)
-        signal.signal(signal.SIGALRM, self._look_at_clock)
-        with suppress(EOFError, BrokenPipeError):  # whoever gave the orders is gone
-            while order := self._connection.recv():
-                self._has_order[0] = 1
-                result = self._measure(order) if isinstance(order, Measure) else self._judged(order)
-                self._has_order[0] = 0
+        signal.signal(signal.SIGALRM, self._check_timeout)
+        with suppress(EOFError, BrokenPipeError):  # the worker pool is gone
+            while request := self._connection.recv():
+                self._is_busy[0] = 1
+                result = (
+                    self._measure_coverage(request)
+                    if isinstance(request, MeasureCoverage)
+                    else self._run_mutant(request)
+                )
+                self._is_busy[0] = 0
                 self._connection.send(result)
-                if self._is_spoiled:
-                    os._exit(_SPOILED)
+                if self._is_corrupted:
+                    os._exit(_CORRUPTED)
         return True
 
-    def _measure(self, order: Measure) -> Measured:
-        with self._subject.watched() as reached:
-            failure, took_s = self._run(order.test, MEASURED_CPU_MOST_S)
+    def _measure_coverage(self, request: MeasureCoverage) -> CoverageResult:
+        with self._injector.record_coverage() as covered:
+            failure, duration_s = self._run(request.test, ORIGINAL_CPU_S_MAX)
             if failure:
-                failure, took_s = self._run(order.test, MEASURED_CPU_MOST_S)  # a lease of 50 ms ends on a busy machine
-        return Measured(failure, took_s, reached)
+                # Retry once, because a short lease can expire on a busy machine.
+                failure, duration_s = self._run(request.test, ORIGINAL_CPU_S_MAX)
+        return CoverageResult(failure, duration_s, covered)
 
-    def _judged(self, order: Judge) -> str:
+    def _run_mutant(self, request: RunMutant) -> str:
         try:
-            return self._judge(order)
+            return self._inject_and_test(request)
         except Exception as error:
-            # It broke what the tests share, such as a server's end.
-            self._is_spoiled = True
-            return f"what the tests share: {error!r}"
+            # The mutant broke a shared fixture, for example by stopping a server.
+            self._is_corrupted = True
+            return f"a broken shared fixture: {error!r}"
 
-    def _judge(self, order: Judge) -> str:
-        """Which test failed, if one did."""
+    def _inject_and_test(self, request: RunMutant) -> str:
+        """Return the test or the error that killed the mutant, or an empty string."""
         try:
-            with self._subject.mutated(order.mutation):
-                seen_by = self._first_failure(order)
-        except self._subject.refusal as error:
+            with self._injector.injected(request.mutant):
+                killed_by = self._first_failure(request)
+        except self._injector.build_error as error:
             return str(error)
-        if seen_by and self._subject.outlives_tests:
-            self._is_spoiled = bool(self._run(seen_by, MEASURED_CPU_MOST_S)[0])
-        return f"{seen_by}, and still without the mutation" if self._is_spoiled else seen_by
+        if killed_by and self._injector.can_leak_state:
+            self._is_corrupted = bool(self._run(killed_by, ORIGINAL_CPU_S_MAX)[0])
+        return f"{killed_by}, which still fails after the mutant is removed" if self._is_corrupted else killed_by
 
-    def _first_failure(self, order: Judge) -> str:
-        for test, took_s in zip(order.tests, order.took_s, strict=True):
-            # Twice, for on a busy machine any test fails now and then.
-            if all(self._run(test, CPU_MOST_S + 10 * took_s)[0] for _ in range(2)):
+    def _first_failure(self, request: RunMutant) -> str:
+        for test, duration_s in zip(request.tests, request.duration_s, strict=True):
+            # A test must fail twice, because any test can fail once on a busy machine.
+            if all(self._run(test, CPU_S_MAX + 10 * duration_s)[0] for _ in range(2)):
                 return test
         return ""
 
-    def _run(self, test: str, cpu_most_s: float) -> tuple[str, float]:
-        """Return how the test failed, if it did, and how long it took."""
+    def _run(self, test: str, cpu_s_max: float) -> tuple[str, float]:
+        """Return the test's failure, which is empty if it passed, and its duration."""
         item = self._items[test]
         item._initrequest()  # type: ignore[attr-defined] # as pytest-rerunfailures does
         began_s = time.monotonic()
-        self._ends_at, self._looks_left = _cpu_s() + cpu_most_s, (cpu_most_s + WAIT_MOST_S) / _LOOK_EACH_S
-        signal.setitimer(signal.ITIMER_REAL, _LOOK_EACH_S, _LOOK_EACH_S)
-        # Everything but the fixtures of the session ends: which item comes next is not known yet.
+        self._cpu_deadline_s, self._checks_left = _cpu_s() + cpu_s_max, (cpu_s_max + WAIT_S_MAX) / _CHECK_INTERVAL_S
+        signal.setitimer(signal.ITIMER_REAL, _CHECK_INTERVAL_S, _CHECK_INTERVAL_S)
+        # The next test is not known yet, so all fixtures except those of the session are torn down.
         reports = runtestprotocol(item, log=False, nextitem=cast(pytest.Item, item.session))
         signal.setitimer(signal.ITIMER_REAL, 0)
         return "\n".join(one.longreprtext for one in reports if one.failed), time.monotonic() - began_s
 
-    def _look_at_clock(self, _signal: int, _frame: FrameType | None) -> None:
-        """A script or a thread that never ends can be neither interrupted nor used again."""
-        self._looks_left -= 1
-        if _cpu_s() > self._ends_at or self._looks_left < 0:
-            self._connection.send("a test that did not end")
-            os._exit(_SPOILED)
+    def _check_timeout(self, _signal: int, _frame: FrameType | None) -> None:
+        """End the fork if the test has timed out. A hung script or thread cannot be interrupted or used again."""
+        self._checks_left -= 1
+        if _cpu_s() > self._cpu_deadline_s or self._checks_left < 0:
+            self._connection.send("a test that timed out")
+            os._exit(_CORRUPTED)
 
 
 def _exit_code_of(fork: int) -> int:
-    """Wait for a fork. The servers that it started are in its process group, and end with it or with this process."""
+    """Wait for a fork and return its exit code. Kill its process group, which contains the servers that it started."""
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     try:
         return os.waitstatus_to_exitcode(os.waitpid(fork, 0)[1])
@@ -213,7 +220,7 @@ def _children() -> list[int]:
 
 
 def _cpu_s() -> float:
-    """Of this process and the servers that it started."""
+    """Return the CPU time of this process and of the servers that it started."""
     own = os.times()
     ticks = 0
     for child in _children():

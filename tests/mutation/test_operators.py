@@ -1,16 +1,16 @@
-"""What the rules of mutation make of a few lines."""
+"""Tests of the mutants that the operators make from short sources."""
 
 import ast
 
 import pytest
 
-from tests.mutation import lua, python
+from tests.mutation import lua_operators, python_operators
 from tests.mutation.equivalent import EQUIVALENT
-from tests.mutation.mutation import Change, named
+from tests.mutation.mutant import Change, name_mutants
 
 
 def changed(source: str, changes: list[Change]) -> set[str]:
-    """The source with each of the changes."""
+    """Return the source once for each change, with that change applied."""
     return {source[: one.start] + one.text + source[one.end :] for one in changes}
 
 
@@ -19,7 +19,7 @@ def always_and_never(head: str, condition: str) -> set[str]:
 
 
 @pytest.mark.parametrize(
-    ("source", "mutated"),
+    ("source", "expected"),
     [
         ("if held then return no end", {"if (false and (held)) then return no end"}),
         (
@@ -32,12 +32,12 @@ def always_and_never(head: str, condition: str) -> set[str]:
         ("local lock = KEYS[4]", set()),
     ],
 )
-def test_lua_is_changed_in_one_place(source: str, mutated: set[str]) -> None:
-    assert changed(source, lua.changes_of(source.encode())) == mutated
+def test_lua_is_changed_in_one_place(source: str, expected: set[str]) -> None:
+    assert changed(source, lua_operators.changes_of(source.encode())) == expected
 
 
 @pytest.mark.parametrize(
-    ("body", "mutated"),
+    ("body", "expected"),
     [
         ("if held: return", {"if held and False: return"}),
         ("self.held = None", {"if False: self.held = None"}),
@@ -50,28 +50,32 @@ def test_lua_is_changed_in_one_place(source: str, mutated: set[str]) -> None:
         ("if a: log.info(b)", set()),
     ],
 )
-def test_python_is_changed_in_one_place(body: str, mutated: set[str]) -> None:
+def test_python_is_changed_in_one_place(body: str, expected: set[str]) -> None:
     head = "def f():\n    "
     tree = ast.parse(head + body)
-    shipped = ast.unparse(tree)
-    assert {ast.unparse(tree) for _ in python.changes_in(tree)} == {
-        ast.unparse(ast.parse(head + one)) for one in mutated
+    original = ast.unparse(tree)
+    assert {ast.unparse(tree) for _ in python_operators.changes_in(tree)} == {
+        ast.unparse(ast.parse(head + one)) for one in expected
     }
-    assert ast.unparse(tree) == shipped
+    assert ast.unparse(tree) == original
 
 
-def test_a_mutation_keeps_its_name_when_another_function_changes() -> None:
+def test_a_mutant_keeps_its_name_when_another_function_changes() -> None:
     source = b"local function f() if a then b() end end\nlocal function g() if a then b() end end"
-    shipped, moved = (
-        {one.name for one in named("x.lua", lua.changes_of(text))}
+    original, moved = (
+        {one.name for one in name_mutants("x.lua", lua_operators.changes_of(text))}
         for text in (source, source.replace(b"b()", b"b() c()", 1))
     )
-    assert "x.lua:g:drop:1" in shipped
-    assert moved - shipped == {"x.lua:f:drop:2"}
-    assert shipped < moved
+    assert "x.lua:g:drop:1" in original
+    assert moved - original == {"x.lua:f:drop:2"}
+    assert original < moved
 
 
-def test_each_mutation_that_is_listed_as_equivalent_exists() -> None:
+def test_each_mutant_that_is_listed_as_equivalent_exists() -> None:
     files = {name.partition(":")[0] for name in EQUIVALENT}
-    existing = {one.name for file in files for one in (lua if file.endswith(".lua") else python).mutations_of(file)}
+    existing = {
+        one.name
+        for file in files
+        for one in (lua_operators if file.endswith(".lua") else python_operators).mutants_of(file)
+    }
     assert EQUIVALENT.keys() - existing == set()

@@ -1,4 +1,4 @@
-"""Several workers, each with an order at a time."""
+"""A pool of worker processes. Each worker serves one request at a time."""
 
 import multiprocessing
 import shutil
@@ -9,11 +9,11 @@ from multiprocessing.connection import Connection, wait
 from pathlib import Path
 from typing import Any
 
-from tests.mutation.worker import Suite, work
+from tests.mutation.worker import Suite, run_worker
 
 
-class Workers:
-    """`results` gives each order to whoever is free."""
+class WorkerPool:
+    """Distributes requests among the workers. `results` sends each request to the next free worker."""
 
     def __init__(self, suite: Suite, connections: list[Connection]) -> None:
         self.suite = suite
@@ -22,14 +22,14 @@ class Workers:
         for other in connections[1:]:
             other.recv()
 
-    def results(self, orders: Iterable[Any]) -> Iterator[tuple[Any, Any]]:
+    def results(self, requests: Iterable[Any]) -> Iterator[tuple[Any, Any]]:
         busy: dict[Connection, Any] = {}
-        waiting = iter(orders)
+        waiting = iter(requests)
         while True:
-            while self._free and (order := next(waiting, None)):
+            while self._free and (request := next(waiting, None)):
                 connection = self._free.pop()
-                connection.send(order)
-                busy[connection] = order
+                connection.send(request)
+                busy[connection] = request
             if not busy:
                 return
             ready = wait(list(busy))
@@ -40,19 +40,19 @@ class Workers:
 
 
 @contextmanager
-def started(jobs: int, suite: Suite) -> Iterator[Workers]:
+def start_pool(jobs: int, suite: Suite) -> Iterator[WorkerPool]:
     context = multiprocessing.get_context("spawn")  # a fork would keep the connections of the others open
     folder = Path(tempfile.mkdtemp(prefix="mutants-"))
     processes, connections = [], []
     try:
         for number in range(jobs):
             ours, theirs = context.Pipe()
-            process = context.Process(target=work, args=(theirs, suite, folder / str(number)))
+            process = context.Process(target=run_worker, args=(theirs, suite, folder / str(number)))
             process.start()
             theirs.close()
             processes.append(process)
             connections.append(ours)
-        yield Workers(suite, list(connections))
+        yield WorkerPool(suite, list(connections))
         for one in connections:
             one.send(None)
         for process in processes:
