@@ -436,7 +436,8 @@ async def _semaphore_client(context: RunContext, name: str) -> None:
     session.client.close()
 
 
-CONTENTION: tuple[LockClient, ...] = (*[_contender] * 6, _multi_lock_client)
+LIGHT_CONTENTION: tuple[LockClient, ...] = (*[_contender] * 4, _multi_lock_client)
+CONTENTION: tuple[LockClient, ...] = (*[_contender] * 2, *LIGHT_CONTENTION)
 WORKING: tuple[LockClient, ...] = (*(partial(_worker, resource=one) for one in JOBS), *[_visitor] * 2)
 FORCED_RELEASE: tuple[LockClient, ...] = (*[_watchdog] * 2, _operator)
 REENTRANT_AND_SEMAPHORE: tuple[LockClient, ...] = (*[_reentrant_client] * 2, *[_semaphore_client] * 2)

@@ -26,5 +26,7 @@ Many runs:
 Scripted tests:
     timed                   `@on_virtual_time` gives a test a cluster; http and event_stream are its clients
 
+Rules and clients that also work on real processes belong in tests/chaos. The simulator imports them from there.
+
 test_recovery_cost.py shows how to drive a cluster directly.
 """

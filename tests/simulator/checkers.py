@@ -11,7 +11,7 @@ from tests.chaos.checkers.holds import OPERATIONS, holds
 from tests.chaos.checkers.lease import lease_end_ms
 from tests.chaos.history import NEMESIS, Event, Violation, by_target, conflict, losses, select
 from tests.simulator.cluster import NODES
-from tests.simulator.faults import UNNOTICED_S
+from tests.simulator.faults import UNNOTICED_S, redis_goes_back_in_time
 from tests.simulator.member_changes import REMOVING_FAULTS
 from tests.simulator.recovery import DEADLOCK, RECOVERY_S_MAX
 
@@ -52,7 +52,7 @@ def _may_go_unnoticed(found: Violation, history: Sequence[Event]) -> bool:
     """
     began_ms = found.events[0].completed_ms if found.events else 0.0
     for fault in select(history, NEMESIS):
-        if fault.target == "redis_goes_back_in_time":
+        if fault.target == redis_goes_back_in_time.__name__:
             reset_ms = fault.completed_ms
             restarted = {one.target for one in select(history, RESTART) if began_ms < one.completed_ms < reset_ms}
             if abs(began_ms - reset_ms) < 1_000 * UNNOTICED_S or len(restarted) == NODES:

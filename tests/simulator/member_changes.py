@@ -104,5 +104,5 @@ MEMBER_CHANGES = tuple(
         a_node_is_removed_and_joins_again,
     )
 )
-REMOVING_FAULTS = frozenset(one.name for one in MEMBER_CHANGES[2:])
+REMOVING_FAULTS = frozenset(run.__name__ for run in (a_host_is_replaced, a_node_is_removed_and_joins_again))
 """The faults that remove a member. After a data loss, the cluster waits for any lease that it may have granted."""

@@ -42,13 +42,13 @@ MEMBER_CHANGE_SHARE = 0.25
 DATA_LOSS_SHARE = 0.6
 """The share of runs in which Redis may lose acknowledged writes."""
 WORST_CASES: tuple[tuple[Scenario, FaultAction], ...] = (
-    ("just then", redis_is_flushed),
-    ("just then", redis_goes_back_in_time),
-    ("renewed again", redis_is_flushed),
-    ("ended by force", redis_goes_back_in_time),
-    ("before", a_host_of_a_node_and_redis_fails),
-    ("twice", a_host_of_a_node_and_redis_fails),
-    ("renewed elsewhere", a_host_of_a_node_and_redis_fails),
+    ("acquired at the fault", redis_is_flushed),
+    ("acquired at the fault", redis_goes_back_in_time),
+    ("renewed after the fault", redis_is_flushed),
+    ("released by force", redis_goes_back_in_time),
+    ("acquired before the fault", a_host_of_a_node_and_redis_fails),
+    ("released and reacquired", a_host_of_a_node_and_redis_fails),
+    ("renewed through another node", a_host_of_a_node_and_redis_fails),
 )
 """Pairs of a way to take a lock and the fault that tests it hardest. The lease must hold through any of them."""
 TRIGGERED_SHARE = 0.8
@@ -56,11 +56,15 @@ TRIGGERED_SHARE = 0.8
 _STRIDES = tuple(prime**0.5 for prime in (2, 3, 5, 7, 11, 13, 17, 19, 23, 29))
 """One irrational stride for each fault of a run. Their multiples spread evenly modulo 1, so consecutive seeds choose
 different injection points."""
-LEASES_MS: dict[Scenario | None, tuple[int, ...]] = {"renewed again": (1_000,), "renewed elsewhere": (3_000,)}
+LEASES_MS: dict[Scenario | None, tuple[int, ...]] = {
+    "renewed after the fault": (1_000,),
+    "renewed through another node": (3_000,),
+}
 ANY_LEASE_MS = 1_000, 3_000, 600_000
 """The choices for a run's longest lease. With a lease beyond SIMPUL_LEASE_COVER_MS, a data loss stops all grants for a
 long time."""
-ANSWERS_LOST = 0.3
+LOST_REPLY_SHARE = 0.3
+"""The share of replies that lock and counter clients discard as if the network had lost them."""
 PACE = 2.5
 """The factor by which clients pause longer. Simulated nodes answer at once, so clients would otherwise send more."""
 WORKLOADS_MIN, WORKLOADS_MAX = 1, 2
@@ -150,7 +154,7 @@ class Plan(NamedTuple):
     def client_options(self) -> dict[str, Any]:
         """The keyword arguments for the clients' RunContext."""
         leases = {"job_ms": self.lease_ms, "watchdog_ms": self.lease_ms}
-        return {"lossless": not self.loses_data, "answers_lost": ANSWERS_LOST, "pace": PACE, **leases}
+        return {"lossless": not self.loses_data, "answers_lost": LOST_REPLY_SHARE, "pace": PACE, **leases}
 
 
 def plan(spec: Spec) -> Plan:
@@ -203,7 +207,7 @@ def _gap_s(rng: Random) -> float:
 def _worst_case_fault(seed: int, number: int, at_s: float, scenario: Scenario, fault: Fault) -> ScheduledFault:
     rng = Random(f"{seed}:at worst")
     victim = f"n{rng.randint(1, NODES)}"
-    has_trigger = scenario == "just then" and fault.run is redis_is_flushed
+    has_trigger = scenario == "acquired at the fault" and fault.run is redis_is_flushed
     trigger = Trigger(fault.name, 0.0, rng, GRANTS, victim) if has_trigger else None
     return ScheduledFault(number, fault, at_s, trigger, rng, victim)
 

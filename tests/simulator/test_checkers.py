@@ -14,7 +14,9 @@ from tests.simulator.checkers import (
     lost_locks_have_a_reason,
     status_matches_refusals,
 )
+from tests.simulator.faults import redis_goes_back_in_time
 
+ROLLBACK = redis_goes_back_in_time.__name__
 LOSS = Event("", NEMESIS, "flush", 0, 1, "ok", values={"loses": True})
 
 
@@ -98,7 +100,7 @@ def test_a_status_that_says_fine_three_times_while_requests_are_refused_is_found
 
 def test_a_rollback_may_go_unnoticed_if_every_node_restarted() -> None:
     grants = [_event("acquire", "r", at, at + 1, token=7, ttl_ms=10, mode="exclusive") for at in (0, 4_000)]
-    reset = Event("", NEMESIS, "redis_goes_back_in_time", 100, 3_000, "ok", values={"loses": True, "generations": 1})
+    reset = Event("", NEMESIS, ROLLBACK, 100, 3_000, "ok", values={"loses": True, "generations": 1})
     restarts = [_event("restart", f"n{number}", 500, 500) for number in (1, 2, 3)]
     assert "tokens rise" in {found.rule for found in check_history([*grants, reset, *restarts[:2]])}
     assert "tokens rise" not in {found.rule for found in check_history([*grants, reset, *restarts])}
@@ -106,5 +108,5 @@ def test_a_rollback_may_go_unnoticed_if_every_node_restarted() -> None:
 
 def test_a_rollback_does_not_excuse_a_status_that_is_too_good() -> None:
     probes = [_event("status", "n1 locks", at, at, code="fence_missing", fine=("/readyz",)) for at in (1, 2, 3)]
-    reset = Event("", NEMESIS, "redis_goes_back_in_time", 0, 100, "ok", values={"loses": True, "generations": 1})
+    reset = Event("", NEMESIS, ROLLBACK, 0, 100, "ok", values={"loses": True, "generations": 1})
     assert [found.rule for found in check_history([*probes, reset])] == ["status too good"]

@@ -13,7 +13,7 @@ from tests.simulator.clients.status_probes import STATUS_PROBES
 
 ALWAYS_ON = *STATUS_PROBES, *LEASE_HOLDERS
 WORKLOADS: tuple[tuple[ClientFunction, ...], ...] = (
-    lock_clients.CONTENTION[2:],
+    lock_clients.LIGHT_CONTENTION,
     lock_clients.FORCED_RELEASE,
     (*lock_clients.REENTRANT_AND_SEMAPHORE, *programs.COUNTING),
     programs.LOCKING,

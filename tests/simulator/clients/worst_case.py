@@ -12,13 +12,23 @@ from tests.chaos.lock_clients import GRANT_FIELDS, Holder, LockSession, force_re
 from tests.chaos.run_context import RunContext
 from tests.chaos.workload import ClientFunction
 
-Scenario = Literal["just then", "before", "twice", "renewed elsewhere", "renewed again", "ended by force"]
+Scenario = Literal[
+    "acquired at the fault",
+    "acquired before the fault",
+    "released and reacquired",
+    "renewed through another node",
+    "renewed after the fault",
+    "released by force",
+]
 """How the holder gets its lock.
 
-`just then`: at the time of the fault. `before`: earlier. `twice`: it releases and acquires again, so the node is about
-to announce shorter leases. `renewed elsewhere`: it acquires through one node and renews through the victim. `renewed
-again`: after the fault it also renews through the first node, which knows less about the lease. `ended by force`: an
-operator releases the lock during the fault, and the holder is not told.
+acquired at the fault: The holder acquires at the time of the fault.
+acquired before the fault: The holder acquires at a random earlier time.
+released and reacquired: The holder releases and acquires again, so the node is about to announce shorter leases.
+renewed through another node: The holder acquires through one node and renews through the victim.
+renewed after the fault: The holder does the same. After the fault it also renews through the first node, which knows
+    less about the lease.
+released by force: An operator releases the lock during the fault, and the holder is not told.
 """
 RESOURCE = "survivor"
 FINAL_WAIT_S = 3
@@ -35,9 +45,9 @@ async def _holder(context: RunContext, name: str, *, scenario: Scenario, node: i
     session.answers_lost = 0.0
     is_renewed, first = scenario.startswith("renewed"), (node + 1) % len(context.nodes)
     session.pinned_node = first if is_renewed else node
-    await context.rest(fault_at_s * (0 if is_renewed else 1 if scenario == "just then" else rng.random()))
+    await context.rest(fault_at_s * (0 if is_renewed else 1 if scenario == "acquired at the fault" else rng.random()))
     holder = await _acquire(session, context.job_ms)
-    if holder and scenario == "twice":
+    if holder and scenario == "released and reacquired":
         await holder.release()
         await session.pause(0, LOWERED_WITHIN_S)
         await _acquire(session, context.job_ms)
@@ -45,7 +55,7 @@ async def _holder(context: RunContext, name: str, *, scenario: Scenario, node: i
         session.pinned_node = node
         await context.rest((fault_at_ms - context.recorder.now_ms()) / 1_000 - rng.uniform(0, 0.05))
         await holder.renew()
-        if scenario == "renewed again":
+        if scenario == "renewed after the fault":
             session.pinned_node = first
             await context.rest((fault_at_ms - context.recorder.now_ms()) / 1_000 + 0.1)
             await holder.renew(ttl_ms=100)
@@ -103,7 +113,7 @@ async def _acquire(session: LockSession, lease_ms: int, wait_s: float = 0.5) -> 
 
 def worst_case_clients(scenario: Scenario, victim: str, fault_at_s: float) -> tuple[ClientFunction, ...]:
     """Return the two clients of a scenario. `victim` is the node that the fault hits."""
-    if scenario == "ended by force":
+    if scenario == "released by force":
         return partial(_forced_out, fault_at_s=fault_at_s), partial(_operator, fault_at_s=fault_at_s)
     holder = partial(_holder, scenario=scenario, node=int(victim[1:]) - 1, fault_at_s=fault_at_s)
     return holder, partial(_rival, fault_at_s=fault_at_s)
