@@ -2,7 +2,8 @@
 
 Faults can overlap, so each must accept any state. For example, a node that is already down is not crashed again.
 
-The names of faults are hashed and traced. Renaming a fault changes what a seed does.
+Adding, reordering or renaming a fault changes what a seed does: plans draw from FAULTS by position, and the names are
+hashed and traced. A test must therefore not rely on the plan of a fixed seed.
 """
 
 import asyncio
@@ -32,7 +33,11 @@ class Fault(NamedTuple):
     loses_data: bool
     """Whether Redis may lose acknowledged writes."""
     generations: int = 0
-    """The number of new generations that the fault may cause."""
+    """The number of new generations that the fault may cause.
+
+    This is the fault's allowance in the checker of wasted generations, tests/chaos/checkers/generations.py. A run fails
+    if the generation rises by more than the sum of its faults' allowances.
+    """
 
     @property
     def name(self) -> str:

@@ -219,7 +219,7 @@ def find(one: KnownBug, specs: Sequence[Spec], jobs: int) -> Detection | None:
         if found is None:
             break
         runs += found.runs
-        (without_bug,) = run_specs([Spec(found.seed)], 1)
+        (without_bug,) = run_specs([specs[runs - 1]], 1)
         if not without_bug.failure:
             return found._replace(runs=runs)
     return None

@@ -4,6 +4,7 @@ Each fault has its own random generator. Removing a fault therefore changes noth
 """
 
 import asyncio
+from collections.abc import Callable, Iterator
 from random import Random
 from typing import Any, NamedTuple
 
@@ -71,6 +72,8 @@ WORKLOADS_MIN, WORKLOADS_MAX = 1, 2
 FAR_MS = 0, 0, 2, 15
 """The choices for one node's latency to Redis and the other nodes. At 50 ms the node could not reconnect: a new
 connection takes four round trips, which must fit into half of these runs' SIMPUL_ELECTION_MS."""
+SEEDS_SEARCHED = 10_000
+"""`plans_with` stops after this many seeds, so that a condition that no plan meets cannot hang a test."""
 
 
 class Spec(NamedTuple):
@@ -180,6 +183,11 @@ def plan(spec: Spec) -> Plan:
     ends_at_s = max(scheduled.at_s for scheduled in schedule)
     kept = (scheduled for scheduled in schedule if spec.faults is None or scheduled.number in spec.faults)
     return Plan(spec.seed, tuple(kept), tuple(clients), ends_at_s, _conditions(rng), lease_ms)
+
+
+def plans_with(is_suitable: Callable[[Plan], bool]) -> Iterator[Plan]:
+    """Yield the suitable plans in the order of their seeds. Tests use this because a new fault changes every plan."""
+    return filter(is_suitable, (plan(Spec(seed)) for seed in range(SEEDS_SEARCHED)))
 
 
 def _random_faults(rng: Random, seed: int, at_s: float, *, loses_data: bool) -> list[ScheduledFault]:

@@ -8,8 +8,9 @@ from contextlib import closing
 import pytest
 from simpul.request_id import new_request_id
 
+from tests.simulator.clients import programs
 from tests.simulator.coverage import Coverage
-from tests.simulator.plan import Spec
+from tests.simulator.plan import ANY_LEASE_MS, FAULT_KINDS_MAX, Plan, Spec, plans_with
 from tests.simulator.redis import determinism
 from tests.simulator.sweep import run_specs
 from tests.support import ROOT
@@ -35,8 +36,15 @@ def test_no_promise_is_broken() -> None:
     assert coverage.pairs > SEEDS
 
 
+def _is_varied_and_short(plan: Plan) -> bool:
+    """Return whether a plan has programs, many kinds of fault, and no long lease that recovery must wait for."""
+    has_programs = not set(plan.clients).isdisjoint((*programs.LOCKING, *programs.WORKING, *programs.CACHING))
+    kinds = {scheduled.fault.name for scheduled in plan.schedule}
+    return has_programs and len(kinds) >= FAULT_KINDS_MAX and plan.lease_ms < max(ANY_LEASE_MS)
+
+
 def test_a_seed_repeats_a_run_byte_for_byte_with_all_its_faults_and_clients() -> None:
-    spec = Spec(8, with_digest=True)  # this seed has programs and many kinds of fault
+    spec = Spec(next(plans_with(_is_varied_and_short)).seed, with_digest=True)
     new_request_id()  # other tests in this process may have done the same
     (result,) = run_specs([spec], jobs=1)
     # Another hash seed changes the order of sets. The run must not depend on that order.
