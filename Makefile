@@ -11,10 +11,10 @@ export PIP_CONSTRAINT := $(CURDIR)/constraints.txt
 export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
-.PHONY: help run servers test check lint types imports lua generate sim simulate mutants model fuzz chaos clients bench load clean
+.PHONY: help run servers test check lint types imports lua generate simulate-raft simulate mutants model fuzz chaos clients bench load clean
 
 help:  ## Show this list
-	@grep -hE '^[a-z]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | awk -F '\t' '{printf "  make %-10s %s\n", $$1, $$2}'
+	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | awk -F '\t' '{printf "  make %-14s %s\n", $$1, $$2}'
 
 run: $(VENV)/.run  ## Start Redis and three nodes on 8001-8003 and follow their logs; ARGS="--nodes 1" goes to simpul up
 	@$(BIN)/simpul up $(ARGS)
@@ -50,14 +50,14 @@ generate: $(VENV)/.run  ## Make the files that repeat what others say (errors, r
 	@$(BIN)/python -m service.generate
 
 SEEDS ?= 10000
-sim: $(VENV)/.test  ## The Raft simulator over SEEDS=10000 seeds; a failure prints the command that replays it
+simulate-raft: $(VENV)/.test  ## The Raft simulator over SEEDS=10000 seeds; a failure prints the command that replays it
 	@$(BIN)/python -m tests.raft.simulator --seeds $(SEEDS) $(ARGS)
 
 simulate: SEEDS := 1000
 simulate: $(VENV)/.test  ## The whole service in a simulator, SEEDS=1000 runs with clients and faults; a failure tells its story
 	@$(BIN)/python -m tests.simulator --seeds $(SEEDS) $(ARGS)
 
-mutants: $(VENV)/.test  ## Change the source by rule, one place at a time, and see a test fail; ARGS="lua/lock" chooses some
+mutants: $(VENV)/.test  ## Mutation testing: check that a test kills each mutant of the source; ARGS="lua/lock" chooses some
 	@$(BIN)/python -m tests.mutation $(ARGS)
 
 model: $(VENV)/.test  ## Random use of locks, queues and groups, compared with models, 100 000 steps each; ARGS="--steps 20000 --only modes"

@@ -1,4 +1,4 @@
-"""The simulator's own claims, and a bounded number of its seeds. `make sim` runs thousands."""
+"""The simulator's own claims, and a bounded number of its seeds. `make simulate-raft` runs thousands."""
 
 import os
 import subprocess
