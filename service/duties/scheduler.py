@@ -62,6 +62,8 @@ class DutyScheduler(background.Daemon, work="duties"):
         self._numbers = count()
         self._known: tuple[int, int, int] = (0, 0, 0)
         self._woken = asyncio.Event()
+        self._working = asyncio.Lock()
+        """Keeps `catch_up` and the background work apart. A duty that runs twice at once is refused, and pauses."""
 
     def start(self) -> None:
         self._machine.on_change(self._follow)
@@ -90,10 +92,17 @@ class DutyScheduler(background.Daemon, work="duties"):
                     self._schedule(asyncio.get_running_loop().time(), one, partition)
                 self._woken.set()
 
-    async def do_all(self) -> None:
-        """Do each duty of every own partition once, and return when all are done."""
-        for partition in self._own():
-            await asyncio.gather(*(self._do(duty, partition) for duty in self._duties))
+    async def catch_up(self, within_s: float) -> bool:
+        """Do the duties of every own partition until none is due. Returns False if some are due after `within_s`."""
+        loop = asyncio.get_running_loop()
+        ends_at = loop.time() + within_s
+        async with self._working:
+            due = self._own()
+            while due and loop.time() < ends_at:
+                partition = due.pop(0)
+                if 0 in await asyncio.gather(*(self._do(duty, partition) for duty in self._duties)):
+                    due.append(partition)
+        return not due
 
     def _own(self) -> list[Partition]:
         owners = self._machine.state.owners
@@ -122,7 +131,8 @@ class DutyScheduler(background.Daemon, work="duties"):
                 if self._next.get((duty, partition)) == number:
                     ready.append((duty, partition))
             if ready:
-                await asyncio.gather(*(self._do(duty, partition) for duty, partition in ready))
+                async with self._working:
+                    await asyncio.gather(*(self._do(duty, partition) for duty, partition in ready))
                 continue
             pause_s = self._due[0][0] - loop.time() if self._due else None
             try:
@@ -131,16 +141,18 @@ class DutyScheduler(background.Daemon, work="duties"):
             except TimeoutError:
                 continue
 
-    async def _do(self, duty: Duty, partition: Partition) -> None:
+    async def _do(self, duty: Duty, partition: Partition) -> float | None:
+        """Do a duty, and schedule its next call. Returns the seconds until then, or None if there is none."""
         assigned, known, number = self.assigned, self._known, self._next.get((duty, partition))
         try:
             again_s = await duty.work(partition, assigned)
         except DutyStale as error:
             log.debug("%s", error.detail)
-            return
+            return None
         except SimpulError as error:
             log.debug("duty in partition %d: %s", partition.number, error.detail)
             again_s = AGAIN_S
         is_looked_at = self._next.get((duty, partition)) != number
         if again_s is not None and known == self._known and not is_looked_at:
             self._schedule(asyncio.get_running_loop().time() + again_s, duty, partition)
+        return again_s

@@ -28,7 +28,7 @@ def routes(services: Services) -> list[Route]:
             now_ms = await link.execute("EVAL", movable_time.MOVE, 0, ms)
         if ms:
             services[Subscriber].begin_anew()
-            await services[DutyScheduler].do_all()
+            await services[DutyScheduler].catch_up(10.0)
         return Response(msgspec.json.encode({"now_ms": now_ms}), media_type="application/json")
 
     return [Route("/test/advance", advance, methods=["POST"])] if movable_time.IS_ON else []
