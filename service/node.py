@@ -29,6 +29,7 @@ from service.raft.listener import Listener
 from service.runtime import background, logs
 from service.runtime.garbage_collection import ShortCollections
 from service.runtime.private_files import keep_new_files_private, make_private
+from service.store import movable_time
 from service.tls.certificates import CertificateError, Certificates
 from service.tls.protocol import TlsProtocol
 
@@ -225,9 +226,19 @@ def _check_data_folder(config: Config) -> None:
         ) from None
 
 
+def _check_movable_time(config: Config) -> None:
+    if not movable_time.IS_ON:
+        return
+    danger = "SIMPUL_MOVABLE_TIME=1 is only for tests: a client that moves the time ends the locks of all others"
+    if not is_loopback(config.host):
+        raise ConfigError(f"{danger}. Other machines can reach SIMPUL_HOST={config.host}: leave one of the two out")
+    log.warning(danger)
+
+
 def run(config: Config) -> int:
     """Serve until SIGINT or SIGTERM. Returns the exit code. Raises ConfigError."""
     logs.configure(config)
+    _check_movable_time(config)
     keep_new_files_private()
     config = replace(config, cluster_secret=cluster_secret.of(config))
     _check_data_folder(config)

@@ -2,33 +2,59 @@
 offers it.
 """
 
-import msgspec
-from starlette.requests import Request
-from starlette.responses import Response
-from starlette.routing import Route
+from typing import Annotated
 
+import hiredis
+import msgspec
+
+from service.answer_guarantees import CHANGED
+from service.config import Config
 from service.duties import DutyScheduler
-from service.operation import Services
+from service.error_registry import FieldInvalid
+from service.keys import Keys
+from service.operation import operation
+from service.scope import Need
 from service.store import movable_time
+from service.store.error_replies import typed_error
+from service.store.movable_time import MOVED_MS_MAX
 from service.store.primaries import Primaries
 from service.store.subscriber import Subscriber
 
+DUTIES_S_MAX = 10.0
+"""How long a request goes on with the work that has become due."""
 
-class _Advance(msgspec.Struct):
-    ms: int
+
+class AdvanceRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """How far to move the time."""
+
+    ms: Annotated[int, msgspec.Meta(ge=-MOVED_MS_MAX, le=MOVED_MS_MAX)]
+    """Milliseconds forward, or back if negative."""
 
 
-def routes(services: Services) -> list[Route]:
-    """The routes; None on a node whose time cannot be moved."""
+class Advanced(msgspec.Struct):
+    """The time has moved."""
 
-    async def advance(request: Request) -> Response:
-        """Moves the time, and answers what time it is when all work that is then due has been done."""
-        ms = msgspec.json.decode(await request.body(), type=_Advance).ms
-        for link in services[Primaries].links:
-            now_ms = await link.execute("EVAL", movable_time.MOVE, 0, ms)
-        if ms:
-            services[Subscriber].begin_anew()
-            await services[DutyScheduler].catch_up(10.0)
-        return Response(msgspec.json.encode({"now_ms": now_ms}), media_type="application/json")
+    now_ms: int
+    """The time of the server, in milliseconds since 1970."""
+    is_done: bool
+    """Whether the work that has become due is done. If not, it goes on in the background."""
 
-    return [Route("/test/advance", advance, methods=["POST"])] if movable_time.IS_ON else []
+
+async def advance(
+    primaries: Primaries, config: Config, subscriber: Subscriber, duties: DutyScheduler, request: AdvanceRequest
+) -> Advanced:
+    """Move the time, and do the work that is then due."""
+    for link in primaries.links:
+        now_ms = await link.execute("EVAL", movable_time.MOVE, 0, request.ms, Keys(config.cluster_name).all_names)
+        if isinstance(now_ms, hiredis.ReplyError):
+            raise typed_error(str(now_ms), link.address)
+        if now_ms is None:
+            raise FieldInvalid(field="ms", reason="would move the time more than 100 years from the real time")
+    if not request.ms:
+        return Advanced(now_ms, is_done=True)
+    subscriber.begin_anew()
+    return Advanced(now_ms, is_done=await duties.catch_up(DUTIES_S_MAX))
+
+
+if movable_time.IS_ON:  # every declared operation is served
+    operation(CHANGED, name="advanceTime", path="/test/advance", needs=(Need("cluster:operate"),))(advance)

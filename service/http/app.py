@@ -15,7 +15,6 @@ from service import console
 from service.config import Config
 from service.error_registry import MethodNotAllowed
 from service.errors import SimpulError
-from service.http import advance_time
 from service.http.connection_limits import Clients
 from service.http.event_stream import StreamEndpoint
 from service.http.operation_endpoint import OperationEndpoint, unforeseen
@@ -70,7 +69,7 @@ class Application(Starlette):
                     await background.stop(watch)
 
         super().__init__(
-            routes=[*console.ROUTES, *advance_time.routes(services)],
+            routes=console.ROUTES,
             exception_handlers={HTTPException: _nothing_there, Exception: _defect},
             lifespan=lifespan,
         )

@@ -9,6 +9,9 @@ import os
 IS_ON = os.environ.get("SIMPUL_MOVABLE_TIME") == "1"
 """Only for test servers: every client that reaches such a node can end all locks."""
 
+MOVED_MS_MAX = 100 * 365 * 24 * 60 * 60 * 1000
+"""How far all moves together may take the time."""
+
 _MOVED = "simpul:moved_ms"
 
 BEGINNING = f"""
@@ -31,8 +34,11 @@ local redis = setmetatable({{
 """This code is put at the beginning of each script."""
 
 MOVE = f"""
+if math.abs((redis.call("GET", "{_MOVED}") or 0) + ARGV[1]) > {MOVED_MS_MAX} then
+  return false
+end
 local moved_ms = redis.call("INCRBY", "{_MOVED}", ARGV[1])
-for _, key in ipairs(redis.call("KEYS", "*")) do
+for _, key in ipairs(redis.call("KEYS", ARGV[2])) do
   local left_ms = redis.call("PTTL", key)
   if left_ms >= 0 then
     redis.call("PEXPIRE", key, left_ms - ARGV[1])
@@ -41,4 +47,5 @@ end
 local clock = redis.call("TIME")
 return clock[1] * 1000 + math.floor(clock[2] / 1000) + moved_ms
 """
-"""Moves the time forward by some milliseconds, or back by a negative number of them. Returns what time it is then."""
+"""Moves the time forward by some milliseconds, or back by a negative number of them, for the keys that match a
+pattern. Returns what time it is then, or nil if that would be too far."""
