@@ -341,6 +341,16 @@ class Hold:
         to.
         """
         self._lose_by_operator(name, reason, {})
+        self._tell_if_lost()
+
+    def _lose_if_late(self) -> None:
+        """Handles a jump of the clock. This does at once what the next timer would lead to."""
+        if not self._is_released and not self._is_of_parent and steady_s() >= self._stop_at:
+            self._lose_by_time()
+            self._tell_if_lost()
+
+    def _tell_if_lost(self) -> None:
+        """Tells the program that the lock is lost. Any thread may call this."""
 
     def _lose_by_refusal(self, error: SimpulError) -> None:
         """Handles a node's answer that the hold has ended. If an operator ended it, the answer has the reason."""

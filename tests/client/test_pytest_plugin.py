@@ -183,6 +183,8 @@ def test_a_server_is_started_when_none_is_named_and_ends_however_the_tests_end(
 
 
 PATIENT = """
+import asyncio, time
+from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime, timedelta
 import pytest
 from simpul import AsyncSimpul, LockHeld, LockLost, Retry
@@ -248,13 +250,61 @@ def test_a_message_that_fails_is_tried_after_its_pauses(simpul):
 def test_workers_of_another_test_are_gone(simpul):
     simpul.topic("prints").publish("page")
     assert simpul.drain() == 0
+
+def test_all_missed_ticks_are_published(simpul):
+    topic = simpul.topic("minutes")
+    first = topic.schedule("n", 1, every=60, missed="all")[0]
+    simpul.advance(to=first + timedelta(days=2))
+    assert topic.status().ready == 2881
+
+def test_a_lease_that_is_over_is_lost_at_once(simpul):
+    told = []
+    with pytest.raises(LockLost), simpul.lock("l", ttl=30, on_lost=lambda _: told.append(simpul.now())) as held:
+        simpul.advance(31)
+        seen = held.lost.is_set(), len(told)
+    assert seen == (True, 1)
+
+    async def work(goes_on):
+        async with AsyncSimpul() as asp:
+            with pytest.raises(LockLost):
+                async with asp.lock("l", ttl=30):
+                    simpul.advance(31)
+                    if goes_on:
+                        await asyncio.sleep(0)
+                        pytest.fail("it was not cancelled")
+            await asyncio.sleep(0)  # nothing is cancelled after the block
+
+    asyncio.run(work(True))
+    asyncio.run(work(False))
+
+def test_a_waiter_gets_a_lease_that_it_can_use(simpul):
+    simpul.lock("l", ttl=10, max_hold=10, owner="another").acquire()
+    with ThreadPoolExecutor() as threads:
+        waiter = threads.submit(simpul.lock("l", wait=20).acquire)
+        time.sleep(0.5)
+        simpul.advance(25)
+        waiter.result().check()
+        waiter.result().release()
+
+def test_mistakes_are_explained_before_anything_moves(simpul):
+    tomorrow = datetime.now() + timedelta(days=1)
+    for arguments, advice in [
+        ({"to": tomorrow}, "has no time zone"),
+        ({"to": tomorrow.date()}, "is no datetime"),
+        ({"seconds": tomorrow}, "advance.to="),
+        ({"seconds": 1e12}, "100 years"),
+        ({"seconds": float("inf")}, "100 years"),
+    ]:
+        with pytest.raises((TypeError, ValueError), match=advice):
+            simpul.advance(**arguments)
+    assert abs(datetime.now(UTC) - simpul.now()) < timedelta(seconds=10)
 """
 
 
 def test_a_test_can_let_time_pass(suite: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("SIMPUL_TEST_URL", raising=False)
     suite.makepyfile(test_patient=PATIENT)
-    suite.runpytest_subprocess("test_patient.py").assert_outcomes(passed=5)
+    suite.runpytest_subprocess("test_patient.py").assert_outcomes(passed=9)
 
 
 def test_the_time_of_a_server_that_others_use_stays_as_it_is(

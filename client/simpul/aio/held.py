@@ -82,14 +82,13 @@ class AsyncHeld(Hold):
         return is_only_ours and kind is not None and issubclass(kind, asyncio.CancelledError)
 
     def _cancel_body_if_lost(self) -> None:
-        if self._lost is not None and self._body is not None and not self._has_cancelled:
+        if self._lost is not None and self._body is not None and not self._has_cancelled and not self._is_released:
             self._has_cancelled = True
             self._body.cancel(f"the lock on {' and '.join(self.names)} is lost")
 
-    def _take_away(self, name: str, reason: str) -> None:
-        super()._take_away(name, reason)
-        # The caller may run in another thread than the event loop.
-        self._loop.call_soon_threadsafe(self._cancel_body_if_lost)
+    def _tell_if_lost(self) -> None:
+        if not self._loop.is_closed():
+            self._loop.call_soon_threadsafe(self._cancel_body_if_lost)
 
     # -- renewal
 

@@ -16,6 +16,7 @@ from simpul.hold import Hold, LockOptions
 if TYPE_CHECKING:
     from simpul.blocking.base_client import BaseClient
 
+ON_LOST_THREAD = "simpul-on-lost"
 _TRY_S_MAX = 1.0
 """How long one attempt to renew may take: a node that hangs must not delay the renewal of other locks."""
 
@@ -94,10 +95,6 @@ class Held(Hold):
             self._apply_renewal(reply)
             self._renewal_timer = self._client._timers.at(self._renew_at(), self._start_renewal)
 
-    def _take_away(self, name: str, reason: str) -> None:
-        super()._take_away(name, reason)
-        self._tell_if_lost()
-
     def _stop_if_due(self) -> None:
         if self._is_released or self.lost.is_set():
             return
@@ -113,4 +110,4 @@ class Held(Hold):
             return
         self.lost.set()
         if self._on_lost is not None:
-            threading.Thread(target=self._on_lost, args=(self._lost,), name="simpul-on-lost", daemon=True).start()
+            threading.Thread(target=self._on_lost, args=(self._lost,), name=ON_LOST_THREAD, daemon=True).start()

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import asyncio
+import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
-from datetime import UTC, datetime
-from typing import Any
+from datetime import UTC, date, datetime
+from typing import Any, cast
 
 import msgspec
 
@@ -14,6 +15,7 @@ from simpul import blocking, clock
 from simpul.aio.base_client import clients as async_clients
 from simpul.argument_names import explains_arguments
 from simpul.blocking.base_client import clients
+from simpul.blocking.held import ON_LOST_THREAD
 from simpul.call import Call, Reply
 from simpul.errors import NotFound
 from simpul.function_checks import finished
@@ -23,11 +25,16 @@ from simpul.message import Delivered, Reject, Retry, pause_of
 from simpul.once import suppress_already_done
 from simpul.payload import encode
 from simpul.seconds import require_seconds, to_ms
+from simpul.testing.namespace import moving_time
 from simpul.topic_admin import State
 from simpul.worker_options import RegisteredWorker
 
 _AT_ONCE = 100
 _MOVED_WITHIN_S = 10.0
+_DUTIES_S = 10.0
+"""How long the server goes on with the work that `advance` has made due."""
+_ON_LOST_S = 1.0
+_ADVANCE_S_MAX = 100 * 365 * 24 * 60 * 60
 _LOOKS_EVERY_S = 0.01
 _TICK_S = 0.001
 """The server counts milliseconds."""
@@ -55,35 +62,49 @@ class SimpulFixture(blocking.Simpul):
         for hold in list(holds.values()):
             if hold.tokens.get(name) in tokens:
                 hold._take_away(name, reason)
+        _await_on_lost()
 
     def now(self) -> datetime:
         """What time it is for the server, in UTC. `advance` moves it, and `datetime.now()` stays as it is."""
-        return self._move(0)
+        return datetime.fromtimestamp(self._move(0)["now_ms"] / 1000, UTC)
 
     def advance(self, seconds: float = 0, *, to: datetime | None = None) -> None:
         """Move the time forward at once, by some seconds or `to` a moment: delays end, schedules fire, leases and
         values expire. The next test begins with the real time again.
 
         Nothing is renewed in the meantime, as if this program had been suspended. So a lock with a shorter lease is
-        lost.
+        lost. Raises TimeoutError if the time has moved, but the server has not finished the work that became due.
         """
+        if isinstance(cast(object, seconds), date):
+            raise TypeError(f"{seconds!r} is no number of seconds. For a moment, use advance(to=moment).")
         if to is not None:
-            seconds = (to - self.now()).total_seconds() + _TICK_S
+            seconds = (_require_moment(to) - self.now()).total_seconds() + _TICK_S
         if require_seconds(seconds) < 0:
             raise ValueError(f"The time only moves forward, and that is {-seconds:g} seconds in the past.")
-        self._move(to_ms(seconds))
-        clock.moved_s += seconds
+        if self._moved_ms / 1000 + seconds > _ADVANCE_S_MAX:
+            raise ValueError(f"A test can move the time by 100 years in all. Give fewer seconds than {seconds:g}.")
+        with moving_time:
+            is_done = self._move(to_ms(seconds))["is_done"]
+            clock.moved_s += seconds
+        for hold in list(holds.values()):
+            hold._lose_if_late()
+        _await_on_lost()
+        if not is_done:
+            raise TimeoutError(
+                f"The time has moved, but the server needs more than {_DUTIES_S:g} seconds for the work that is due. "
+                "Advance in smaller steps."
+            )
 
-    def _move(self, ms: int) -> datetime:
+    def _move(self, ms: int) -> Any:
         try:
-            reply = self._call(Call("/test/advance", encode({"ms": ms}), is_optional=True))
+            reply = self._call(Call("/test/advance", encode({"ms": ms}), _DUTIES_S, is_optional=True))
         except NotFound:
             raise RuntimeError(
                 "The time of this server cannot be moved. Leave SIMPUL_TEST_URL out, or start the server for tests: "
                 "SIMPUL_MOVABLE_TIME=1 simpul up --nodes 1"
             ) from None
         self._moved_ms += ms
-        return datetime.fromtimestamp(msgspec.json.decode(reply.body)["now_ms"] / 1000, UTC)
+        return msgspec.json.decode(reply.body)
 
     def end_test(self) -> None:
         """Forget the workers of this test, and undo `advance` for the server. The clock of this process stays ahead,
@@ -134,6 +155,21 @@ class SimpulFixture(blocking.Simpul):
                     f"the dead letters of {topic} were not sent to {status.settings['dead_letter_topic']}"
                 )
             time.sleep(_LOOKS_EVERY_S)
+
+
+def _require_moment(to: object) -> datetime:
+    if not isinstance(to, datetime):
+        raise TypeError(f"to: {to!r} is no datetime. Give a moment, such as datetime(2030, 1, 1, tzinfo=UTC).")
+    if to.utcoffset() is None:
+        raise ValueError(f"to: {to} has no time zone. Give it a tzinfo, or count from now(): now() + timedelta(days=1)")
+    return to
+
+
+def _await_on_lost() -> None:
+    """Waits for the `on_lost` functions that run, but not for long: they may wait for the test."""
+    for thread in threading.enumerate():
+        if thread.name == ON_LOST_THREAD and thread.is_alive() and thread is not threading.current_thread():
+            thread.join(_ON_LOST_S)
 
 
 class _Tries:

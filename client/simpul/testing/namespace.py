@@ -5,6 +5,7 @@ answers.
 from __future__ import annotations
 
 import secrets
+import threading
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager, suppress
 from typing import Any
@@ -31,6 +32,10 @@ _KEYS_AT_ONCE = 1000
 _REMOVAL_S = 5.0
 _Fields = dict[str, msgspec.Raw]
 
+moving_time = threading.RLock()
+"""Held while the time moves, first for the server and then for this process. Replies wait for the end of that, so that
+a client sees how much of a lease is left."""
+
 
 @contextmanager
 def namespace(url: str) -> Iterator[None]:
@@ -40,11 +45,15 @@ def namespace(url: str) -> Iterator[None]:
 
     def call_blocking(self: BaseClient, call: Call, *, timeout_s: float | None = None) -> Reply:
         with names.used_by(self):
-            return names.without(blocking_call(self, names.added(call), timeout_s=timeout_s))
+            reply = blocking_call(self, names.added(call), timeout_s=timeout_s)
+        with moving_time:
+            return names.without(reply)
 
     async def call_async(self: AsyncBaseClient, call: Call, *, timeout_s: float | None = None) -> Reply:
         with names.used_by(self):
-            return names.without(await async_call(self, names.added(call), timeout_s=timeout_s))
+            reply = await async_call(self, names.added(call), timeout_s=timeout_s)
+        with moving_time:
+            return names.without(reply)
 
     BaseClient._call, AsyncBaseClient._call = call_blocking, call_async  # type: ignore[method-assign]
     _forget_settings()
