@@ -24,6 +24,7 @@ EQUIVALENT: dict[str, str] = {
     "service/decisions/leader/leader_requests.py:LeaderClient._change:boundary:1": "two readings are never equal",
     "service/decisions/leader/membership.py:Membership._answers:boundary:1": "a tick more or less of silence",
     "service/decisions/leader/membership.py:Membership._check_url:boundary:1": "a tick more or less of silence",
+    "service/decisions/leader/membership.py:Membership._let_heartbeats_pass:boundary:1": "it waits a heartbeat longer",
     "service/decisions/leader/membership.py:Membership._may_move:boundary:1": "a tick more or less of silence",
     "service/decisions/leader/membership.py:Membership.tidy:boundary:1": "a tick more or less of silence",
     "service/decisions/leader/reconciler.py:Reconciler._answer:boundary:1": "either is soon enough",

@@ -26,7 +26,7 @@ class LogBehind:
 
     def __init__(self, machine: DecisionMachine, *, catches_up: bool = True) -> None:
         self._machine = machine
-        self._catches_up = catches_up
+        self.catches_up = catches_up
         self._log: list[bytes] = []
         self._index = 1
         self.proposed = 0
@@ -36,7 +36,7 @@ class LogBehind:
         self._log.append(commands.encode(Request(f"id-{self.proposed}", command)))
 
     async def confirm_read(self, *_: Any) -> None:
-        if not self._catches_up:
+        if not self.catches_up:
             raise NotCommitted(reason="no leader")
         for data in self._log:
             self._index += 1
@@ -76,7 +76,8 @@ def test_the_announced_length_is_granted_without_a_decision_until_the_delegation
     clock[0] += 0.001
     assert not made.covers(60_000)
     with pytest.raises(NoDelegation):
-        made.check()
+        asyncio.run(made.obtain(600_000))
+    assert decisions.proposed == 0, "a node without a delegation announces nothing"
 
 
 async def test_only_a_longer_announcement_is_taken_back_and_only_while_the_delegation_runs(clock: list[float]) -> None:
@@ -148,3 +149,13 @@ def test_a_shorter_announcement_that_is_decided_late_leaves_no_long_lease_uncove
         return made
 
     assert asyncio.run(lease_beside_a_late_decision()).covers(600_000)
+
+
+async def test_a_shorter_length_that_may_still_be_decided_counts_although_a_longer_one_was_proposed_since() -> None:
+    made, decisions = delegation(LogBehind)
+    await made.obtain(600_000)
+    decisions.catches_up = False
+    made.lower_if_due()
+    await asyncio.sleep(0)
+    with pytest.raises(LeaseNotCovered):
+        await made.obtain(600_000)

@@ -95,6 +95,15 @@ async def test_a_node_hears_that_its_lease_was_released_through_another_one(node
     await until(lambda: granting.leases.left_ms() == 0, 2)
 
 
+async def test_a_node_that_was_stopped_knows_after_its_start_that_it_had_no_leases(nodes: Nodes) -> None:
+    alone = nodes.start("n1", "n1")
+    await until(lambda: alone.member.machine.state.owners)
+    await alone.stop()
+    again = nodes.start("n1", "n1")
+    await until(again.delegation.left_s)
+    assert again.leases.left_ms() == 0
+
+
 async def test_nodes_that_were_stopped_leave_no_task_and_no_connection(nodes: Nodes) -> None:
     before = asyncio.all_tasks()
     await nodes.found()
