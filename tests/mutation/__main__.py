@@ -17,7 +17,7 @@ from tests.mutation.equivalent import EQUIVALENT
 from tests.mutation.mutant import Mutant
 from tests.mutation.selection import Selection
 from tests.mutation.suites import SCRIPTS, SERVICE, SUITES, mutants_of
-from tests.mutation.worker import CoverageResult, MeasureCoverage
+from tests.mutation.worker import INCONCLUSIVE, CoverageResult, MeasureCoverage
 from tests.mutation.worker_pool import WorkerPool, start_pool
 from tests.simulator.redis import determinism
 
@@ -94,16 +94,28 @@ def _is_selected(mutant: Mutant, words: list[str], operators: list[str]) -> bool
     return mutant.change.operator in operators and (not words or any(word in mutant.name for word in words))
 
 
+def _conclusive_results(mutants: list[Mutant], pool: WorkerPool, selection: Selection) -> Iterator[MutantResult]:
+    """Run each mutant. It is run again without a test that also fails after the mutant is removed."""
+    while mutants:
+        again = []
+        for request, killed_by in pool.results(selection.request_for(one) for one in mutants):
+            if killed_by.startswith(INCONCLUSIVE):
+                selection.unreliable.add(killed_by.removeprefix(INCONCLUSIVE))
+                again.append(request.mutant)
+            else:
+                yield MutantResult(request.mutant, killed_by)
+        mutants = again
+
+
 def _run_mutants(
     mutants: list[Mutant], pool: WorkerPool, progress: Progress, *, is_listed: bool
 ) -> Iterator[MutantResult]:
     selection = Selection(_measure_coverage(pool, progress), pool.suite.budget_s)
     task = progress.add_task("mutants", total=len(mutants))
-    for request, killed_by in pool.results(selection.request_for(one) for one in mutants):
-        result = MutantResult(request.mutant, killed_by)
+    for result in _conclusive_results(mutants, pool, selection):
         selection.record(*result)
         if is_listed:
-            progress.console.print(f"{result.mutant}: {killed_by or 'NOT KILLED'}")
+            progress.console.print(f"{result.mutant}: {result.killed_by or 'NOT KILLED'}")
         elif result.has_survived:
             progress.console.print(f"SURVIVED {result.mutant}\n  make mutants ARGS={result.mutant.name}")
         progress.advance(task)

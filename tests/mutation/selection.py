@@ -30,6 +30,8 @@ class Selection:
         self._covering: dict[Location, list[str]] = defaultdict(list)
         self._kills: dict[str, Counter[str]] = defaultdict(Counter)
         self._own: dict[str, set[str]] = {}
+        self.unreliable: set[str] = set()
+        """Tests that have failed without a mutant. They are not selected any more."""
         for test, one in coverage.items():
             for location in one.covered:
                 self._covering[location].append(test)
@@ -43,7 +45,7 @@ class Selection:
         def rank(test: str) -> tuple[bool, float]:
             return test not in own, self._duration_s[test] / (1 + kills[test]) ** 2
 
-        tests = sorted(self._covering[mutant.location], key=rank)
+        tests = sorted((test for test in self._covering[mutant.location] if test not in self.unreliable), key=rank)
         left_s = self._budget_s
         selected: list[str] = []
         for test in tests:

@@ -10,12 +10,14 @@ from tests.mutation.python_injection import PythonInjector
 from tests.mutation.worker import Suite
 
 SCRIPTS = Suite("scripts", LuaInjector, ("lua",), ("tests/lua",))
+_HTTP_ONLY = "bad_input", "framing", "limits", "openapi", "protocol", "turns"
+"""Tests of the HTTP tier that are slow or depend on timing."""
 SERVICE = Suite(
     "service",
     PythonInjector,
     ("service/lock", "service/queue", "service/cache", "service/decisions"),
     ("tests/unit", "tests/lock", "tests/near", "tests/deadlock", "tests/http", "tests/cluster"),
-    excluded=tuple(f"tests/http/test_{name}.py" for name in ("bad_input", "openapi", "turns")),
+    excluded=tuple(f"tests/http/test_{name}.py" for name in _HTTP_ONLY),
     budget_s=20,
 )
 _RAFT_MODULES = "changes core election follower leader log members progress quorum reads state"

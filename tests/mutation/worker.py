@@ -33,6 +33,8 @@ WAIT_S_MAX = 30.0
 
 Time in which this process is stopped does not count.
 """
+INCONCLUSIVE = "inconclusive: "
+"""Precedes a test that still fails after the mutant is removed. Such a test shows nothing about the mutant."""
 _CORRUPTED = 75
 """A fork exits with this status when it must not be used again. Pytest does not use this status."""
 
@@ -176,7 +178,7 @@ class _Worker:
             return str(error)
         if killed_by and self._injector.can_leak_state:
             self._is_corrupted = bool(self._run(killed_by, ORIGINAL_CPU_S_MAX)[0])
-        return f"{killed_by}, which still fails after the mutant is removed" if self._is_corrupted else killed_by
+        return INCONCLUSIVE + killed_by if self._is_corrupted else killed_by
 
     def _first_failure(self, request: RunMutant) -> str:
         for test, duration_s in zip(request.tests, request.duration_s, strict=True):
