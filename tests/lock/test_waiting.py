@@ -242,6 +242,7 @@ async def test_a_node_without_waiters_calls_nothing_and_sets_no_timer(one: LockN
     await one.refusal("acquire", resource="r", owner="bob", timeout=1)
     await asyncio.sleep(2)
     one.link.calls.clear()
+    one.waiting.heard_wake(lock_keys(one.redis.keys, "r").lock)  # the node has forgotten the lock
     loop = asyncio.get_running_loop()
     with patch.object(loop, "call_at", wraps=loop.call_at) as timers:
         await asyncio.sleep(10)

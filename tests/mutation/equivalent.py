@@ -37,6 +37,7 @@ EQUIVALENT: dict[str, str] = {
     "service/decisions/node/grant_times.py:GrantTimes.look:boundary:1": "the earlier of two equal ones is found",
     "service/decisions/node/grant_times.py:_thinned:boundary:1": "a moment exactly at the limit may be kept or dropped",
     "service/decisions/node/last_lease_file.py:_flush_folder:drop:2": "a process keeps one more descriptor open",
+    "service/decisions/node/grant_times.py:GrantTimes.look:boundary:2": "the moments are thinned out one look earlier",
     "service/decisions/node/leases.py:Leases.granted:boundary:3": "ended leases are looked for one lease earlier",
     "service/decisions/node/leases.py:Leases.granted:never:3": "each grant looks for ended leases, which costs time",
     "service/decisions/node/removal.py:RemovalWatch._run:drop:3": "it looks a second later",

@@ -331,7 +331,7 @@ class TestRollback:
         await asyncio.sleep(1.1)
         assert node.fence.tokens.highest(partition) == first + 1
         assert node.asked == 0
-        node.redis.be_of("ours", 1)
+        node.link.ask("DECR", partition.tokens)  # only the last token is forgotten
         await asyncio.sleep(1.1)
         assert node.asked == 1
         node.link.incarnation = None

@@ -32,6 +32,7 @@ def test_a_grant_is_as_old_as_the_moment_at_which_its_token_was_seen(clock: Cloc
         clock.now_s = at_s
         look(times, token)
     clock.now_s = 100
+    assert sum(map(len, times._seen)) == 2, "a token that was seen before takes no room"
     assert [times.age_ms(PARTITION, token) for token in (1, 5, 6, 9, 10)] == [90_000, 90_000, 70_000, 70_000, 0]
     assert times.age_ms(Keys("simpul").partitions[4], 1) == 0
 
