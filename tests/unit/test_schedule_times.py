@@ -180,6 +180,7 @@ def test_of_missed_ticks_the_last_all_or_none_are_published() -> None:
     assert turn(EVERY, "skip", 60_000, late) == Turn([], 360_000)
     assert turn(EVERY, "skip", 60_000, late - 1) == Turn([300_000], 360_000)
     assert turn(EVERY, "all", 60_000, late) == Turn([60_000, 120_000, 180_000, 240_000, 300_000], 360_000)
+    assert turn(EVERY, "all", 60_000, 120_000) == Turn([60_000, 120_000], 180_000)
 
 
 def test_many_missed_ticks_are_published_a_bounded_number_at_a_time() -> None:
