@@ -12,18 +12,21 @@ import selectors
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from service.runtime import system_calls
+from service.runtime import background, system_calls
 
 Backend = tuple[str, dict[str, Any]]
 """The type that the fixture `anyio_backend` returns."""
 BEGINS_AT_S = 1_000_000.0
+PHASE_S = 0.123
+"""Replaces the random phase of background work, so that it is done at the same times in each run of a test.
+It is no round number, so that this work does not fall on the moments at which tests look."""
 
 
 class VirtualTime(asyncio.SelectorEventLoop):
     def __init__(self) -> None:
         self._now_s = BEGINS_AT_S
-        self._real_clock_s = system_calls.clock_s
-        system_calls.clock_s = lambda _: self._now_s
+        self._real = system_calls.clock_s, background.phase_s
+        system_calls.clock_s, background.phase_s = lambda _: self._now_s, PHASE_S
         super().__init__(_Skipping(self))
 
     def time(self) -> float:
@@ -43,7 +46,7 @@ class VirtualTime(asyncio.SelectorEventLoop):
         return done
 
     def close(self) -> None:
-        system_calls.clock_s = self._real_clock_s
+        system_calls.clock_s, background.phase_s = self._real
         super().close()
 
 
