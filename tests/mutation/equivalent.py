@@ -59,6 +59,7 @@ EQUIVALENT: dict[str, str] = {
     "service/lock/event_reader.py:EventReader._run:boundary:1": "recording is extended with nine minutes left anyway",
     "service/lock/list_locks.py:LockListing.page:boundary:2": "a page may look at a few more keys",
     "service/lock/list_locks.py:LockListing.page:boundary:3": "a page of very long names may have one more lock",
+    "service/lock/lock_keys.py:keys_of_others:boundary:1": "a single lock has no other keys either way",
     "service/lock/lock_keys.py:keys_of_others:boundary:1": "an empty list stands for an empty tuple",
     "service/lock/lock_wait.py:QueuedRequest._look:drop:5": "the generation that began the quarantine has marked it",
     "service/lock/lock_wait.py:QueuedRequest.answered:boundary:1": "one more look at the queues changes nothing",
