@@ -26,8 +26,8 @@ acquired at the fault: The holder acquires at the time of the fault.
 acquired before the fault: The holder acquires at a random earlier time.
 released and reacquired: The holder releases and acquires again, so the node is about to announce shorter leases.
 renewed through another node: The holder acquires through one node and renews through the victim.
-renewed after the fault: The holder does the same. After the fault it also renews through the first node, which knows
-    less about the lease.
+renewed after the fault: The holder does the same, and the renewal is longer than the first lease. After the fault it
+    also renews through the first node, which knows only the shorter lease.
 released by force: An operator releases the lock during the fault, and the holder is not told.
 """
 RESOURCE = "survivor"
@@ -46,7 +46,11 @@ async def _holder(context: RunContext, name: str, *, scenario: Scenario, node: i
     is_renewed, first = scenario.startswith("renewed"), (node + 1) % len(context.nodes)
     session.pinned_node = first if is_renewed else node
     await context.rest(fault_at_s * (0 if is_renewed else 1 if scenario == "acquired at the fault" else rng.random()))
-    holder = await _acquire(session, context.job_ms)
+    first_ms = context.job_ms
+    if scenario == "renewed after the fault":
+        first_ms //= 2
+        await context.rest(fault_at_s - first_ms / 2_000)
+    holder = await _acquire(session, first_ms)
     if holder and scenario == "released and reacquired":
         await holder.release()
         await session.pause(0, LOWERED_WITHIN_S)
@@ -54,7 +58,7 @@ async def _holder(context: RunContext, name: str, *, scenario: Scenario, node: i
     elif holder and is_renewed:
         session.pinned_node = node
         await context.rest((fault_at_ms - context.recorder.now_ms()) / 1_000 - rng.uniform(0, 0.05))
-        await holder.renew()
+        await (holder.renew() if first_ms == context.job_ms else holder.renew(ttl_ms=context.job_ms))
         if scenario == "renewed after the fault":
             session.pinned_node = first
             await context.rest((fault_at_ms - context.recorder.now_ms()) / 1_000 + 0.1)
