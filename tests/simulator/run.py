@@ -138,7 +138,9 @@ async def _inject(
     cluster.world.note("fault", fault.name, f"strikes, before a node hears of it: {point}" if point else "strikes")
     began_ms = recorder.now_ms()
     await fault.run(cluster, scheduled.rng)
-    details = {"loses": fault.loses_data, "generations": fault.generations, "giving_back_ms": GIVING_BACK_MS}
+    # Held data can make the leader step down. The next leader may raise the generation again.
+    generations = max(fault.generations, 1 if point else 0)
+    details = {"loses": fault.loses_data, "generations": generations, "giving_back_ms": GIVING_BACK_MS}
     details["held_ms"] = max(HELD_US) // MS if point else 0
     recorder.fault(fault.name, began_ms, **details)
     cluster.world.note("fault", fault.name, "is over")
