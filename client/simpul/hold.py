@@ -350,7 +350,7 @@ class Hold:
             self._tell_if_lost()
 
     def _tell_if_lost(self) -> None:
-        """Tells the program that the lock is lost. Any thread may call this."""
+        """Tells the program that the lock is lost. This may be called from any thread."""
 
     def _lose_by_refusal(self, error: SimpulError) -> None:
         """Handles a node's answer that the hold has ended. If an operator ended it, the answer has the reason."""
