@@ -2632,8 +2632,8 @@ paths:
       operationId: publishMessages
       summary: Publish one message in `data`, or a batch in `messages`.
       description: 'The message is always where somebody can find it, until it is acknowledged, or its `ttl_ms`, the retention
-        of its topic, `drop_oldest` or a purge removes it. It is in two places only while it moves between partitions. This
-        holds while Redis keeps its data.
+        of its topic, `drop_oldest` or a purge removes it. It is in two places only while it moves between partitions, or
+        after a move that was interrupted. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:publish` for `topic`.'
@@ -2892,8 +2892,8 @@ paths:
       operationId: redriveMessages
       summary: Give dead letters another chance, in this topic or in another.
       description: 'The message is always where somebody can find it, until it is acknowledged, or its `ttl_ms`, the retention
-        of its topic, `drop_oldest` or a purge removes it. It is in two places only while it moves between partitions. This
-        holds while Redis keeps its data.
+        of its topic, `drop_oldest` or a purge removes it. It is in two places only while it moves between partitions, or
+        after a move that was interrupted. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:manage` for `topic`, `queue:publish` for `to`.'

@@ -28,7 +28,8 @@ RELEASED = Guarantee(
 PUBLISHED = Guarantee(
     "published, redriven",
     "The message is always where somebody can find it, until it is acknowledged, or its `ttl_ms`, the retention of "
-    "its topic, `drop_oldest` or a purge removes it. It is in two places only while it moves between partitions.",
+    "its topic, `drop_oldest` or a purge removes it. It is in two places only while it moves between partitions, "
+    "or after a move that was interrupted.",
     REDIS_KEEPS_DATA,
 )
 DELIVERED = Guarantee(
