@@ -9,7 +9,7 @@ from service.store.bundle import shipped
 from tests.simulator.machine import Machine
 from tests.simulator.network import Network
 from tests.simulator.pipe import Pipe, Segment
-from tests.simulator.redis.connection import read_commands
+from tests.simulator.redis.commands import read_commands
 from tests.simulator.redis.server import DeterministicValkey
 from tests.simulator.transport import Transport
 from tests.simulator.world import World
@@ -46,7 +46,7 @@ class RedisServer:
 
     def exchange(self, session: ServerConnection, data: bytes) -> None:
         scripts = _scripts_in(data)
-        if not read_commands(data).names.isdisjoint((b"SUBSCRIBE", b"UNSUBSCRIBE")):
+        if not read_commands(data).others.isdisjoint((b"SUBSCRIBE", b"UNSUBSCRIBE")):
             session.subscribe_commands += data
         self._set_time()
         for to, received in self.valkey.exchange(session.number, data):

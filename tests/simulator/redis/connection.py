@@ -2,9 +2,6 @@
 
 import socket
 import struct
-from typing import Any
-
-import hiredis
 
 ANSWER_S_MAX = 10.0
 _READ_BYTES = 1 << 18
@@ -26,25 +23,16 @@ class StuckError(Exception):
 
 
 class Connection:
-    __slots__ = ("_partial", "_socket", "is_subscribed")
+    __slots__ = ("_socket", "is_subscribed")
 
     def __init__(self, address: str) -> None:
         self.is_subscribed = False
         """Whether the connection is subscribed to a channel."""
-        self._partial = b""
-        """Buffered commands, of which the last is incomplete."""
         self._socket = socket.socket(socket.AF_UNIX)
         # Unlike Python's socket timeout, SO_RCVTIMEO costs no extra system call.
         timeout = struct.pack("ll", *divmod(int(ANSWER_S_MAX * 1e6), 1_000_000))
         self._socket.setsockopt(socket.SOL_SOCKET, socket.SO_RCVTIMEO, timeout)
         self._socket.connect(address)
-
-    def complete_commands(self, data: bytes) -> bytes:
-        """Buffer `data` and return the buffer once its last command is complete. Until then, return no bytes."""
-        data = self._partial + data
-        is_complete = read_commands(data).is_complete
-        self._partial = b"" if is_complete else data
-        return data if is_complete else b""
 
     def ask(self, commands: bytes) -> bytes:
         """Send complete commands and return their replies. Raises StuckError.
@@ -85,50 +73,3 @@ class Connection:
         while self._socket.recv(_READ_BYTES):
             pass
         self._socket.close()
-
-
-class ParsedCommands:
-    """The commands that a client sent in one piece of data."""
-
-    __slots__ = ("commands", "hashes", "is_complete", "names")
-
-    def __init__(self, commands: list[Any], is_complete: bool) -> None:
-        self.commands = commands
-        self.is_complete = is_complete
-        """Whether the last command is complete."""
-        self.names = {command[0] for command in commands}
-        self.hashes = tuple([command[1] for command in commands if command[0] == b"EVALSHA"])
-        """The hashes of the scripts that are called."""
-
-
-_last_read = b"", ParsedCommands([], is_complete=False)
-
-
-def read_commands(data: bytes) -> ParsedCommands:
-    """Parse the data. The last result is cached, because several callers parse the same data in a row."""
-    global _last_read  # noqa: PLW0603 - lru_cache would hash a megabyte of scripts
-    if data is not _last_read[0]:
-        _last_read = data, _parse(data)
-    return _last_read[1]
-
-
-def _parse(data: bytes) -> ParsedCommands:
-    """Parse commands with the reply parser, since both have the same format.
-
-    A sentinel number is appended. It parses as that number only if the last command is complete.
-    """
-    if not data.startswith(b"*"):
-        # The only inline command is the PING of a subscriber.
-        return ParsedCommands([], data.endswith(b"PING\r\n"))
-    reader = hiredis.Reader()
-    reader.feed(data)
-    reader.feed(b":7\r\n")
-    found: list[Any] = []
-    try:
-        while (command := reader.gets()) is not False:
-            if command == 7:
-                return ParsedCommands(found, is_complete=True)
-            found.append(command)
-    except hiredis.ProtocolError:
-        pass  # the sentinel landed inside an incomplete command
-    return ParsedCommands(found, is_complete=False)

@@ -5,12 +5,13 @@ are rewritten so that clients still see an empty cache after a restart.
 """
 
 from collections.abc import Callable, Iterable, Sequence
+from functools import cache
 from hashlib import sha1
 from typing import Any
 
 import hiredis
 
-from tests.simulator.redis.connection import read_commands
+from tests.simulator.redis.commands import read_commands
 
 _NO_SCRIPT = b"0" * 40
 """A hash that no script has, so Valkey answers NOSCRIPT."""
@@ -19,6 +20,7 @@ Compiled = Callable[[Sequence[bytes]], Sequence[int]]
 """A function that returns 1 for each hash that the real process has compiled, and 0 for the others."""
 
 
+@cache
 def hash_of(source: bytes) -> bytes:
     return sha1(source, usedforsecurity=False).hexdigest().encode()
 
@@ -39,9 +41,9 @@ class KnownScripts:
     def translate(self, data: bytes) -> bytes:
         """Rewrite complete commands so that Valkey answers as if it had only the known scripts."""
         sent = read_commands(data)
-        if sent.names.isdisjoint((b"EVAL", b"SCRIPT")) and all(map(self.sources.__contains__, sent.hashes)):
+        if sent.others.isdisjoint((b"EVAL", b"SCRIPT")) and all(map(self.sources.__contains__, sent.hashes)):
             return data
-        commands = [tuple(command) for command in sent.commands]
+        commands = [*sent.parsed]
         loads = {at: hash_of(command[2]) for at, command in enumerate(commands) if command[:2] == (b"SCRIPT", b"LOAD")}
         compiled = dict(zip(loads, self._compiled([*loads.values()]), strict=True)) if loads else {}
         is_changed = False

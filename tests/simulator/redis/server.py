@@ -19,7 +19,8 @@ from typing import Any, Literal
 
 import hiredis
 
-from tests.simulator.redis.connection import Connection, read_commands
+from tests.simulator.redis.commands import read_commands
+from tests.simulator.redis.connection import Connection
 from tests.simulator.redis.determinism import Clocks
 from tests.simulator.redis.identity import Identity
 from tests.simulator.redis.known_scripts import KnownScripts
@@ -39,6 +40,7 @@ _OPTIONS = {
     "hz": "1",
     "dynamic-hz": "no",
     "slowlog-log-slower-than": "-1",
+    "latency-tracking": "no",
     # This thread would spin, because the clock that it waits for never advances.
     "jemalloc-bg-thread": "no",
 }
@@ -134,19 +136,16 @@ class DeterministicValkey:
         connection.close()
 
     def exchange(self, id: Hashable, data: bytes) -> Chunks:
-        """Send `data` on a connection and return everything that Valkey sends in response. Raises StuckError.
+        """Send whole commands and return everything that Valkey sends in response. Raises StuckError.
 
         The connection's own reply comes first. Publications follow in the order in which the subscribers subscribed.
         """
         connection = self._connections[id]
-        commands = connection.complete_commands(data)
-        if not commands:
-            return []
-        translated = self.scripts.translate(commands)
+        translated = self.scripts.translate(data)
         answer = connection.ask(translated)
         if len(translated) > _ONE_TURN_BYTES or len(answer) > _ONE_TURN_BYTES:
             self._control.ask(b"")  # one more turn of Valkey's loop flushes the publications
-        if b"INFO" in read_commands(commands).names:
+        if b"INFO" in read_commands(data).others:
             answer = self._deterministic_info(answer)
         received: Chunks = [(id, answer)] if answer else []
         if readable := dict(self._subscriber_poll.poll(0)):

@@ -92,29 +92,15 @@ def test_a_subscriber_can_ping_and_unsubscribe(valkey: DeterministicValkey) -> N
     assert valkey.exchange("b", b"PING\r\n") == [("b", b"+PONG\r\n")]
 
 
-def test_a_command_that_comes_in_pieces_is_done_when_it_is_whole(valkey: DeterministicValkey) -> None:
-    sent = call("SET", "key", "va\r\nlue") + call("GET", "key")
-    answers = b"+OK\r\n$7\r\nva\r\nlue\r\n"
-    for at in range(1, len(sent)):
-        received = valkey.exchange("a", sent[:at]) + valkey.exchange("a", sent[at:])
-        assert b"".join(data for _, data in received) == answers
-
-
-def test_half_a_command_is_forgotten_with_its_connection(valkey: DeterministicValkey) -> None:
-    assert valkey.exchange("a", call("SET", "key", "value")[:-4]) == []
-    valkey.close_connection("a")
-    assert valkey.exchange("b", call("GET", "key")) == [("b", b"$-1\r\n")]
-
-
 def test_info_names_the_given_identity(valkey: DeterministicValkey) -> None:
     valkey.identity = Identity("1" * 40, "2" * 40, "3" * 40)
     _, answer = valkey.exchange("a", call("GET", "none") + call("INFO") + call("INFO", "replication"))[0]
     reader = hiredis.Reader()
     reader.feed(answer)
     assert reader.gets() is None
-    complete_commands, replication = reader.gets(), reader.gets()
+    whole, replication = reader.gets(), reader.gets()
     assert not reader.has_data()
-    assert parse(complete_commands)[:4] == ("1" * 40, "2" * 40, "3" * 40, "master")
+    assert parse(whole)[:4] == ("1" * 40, "2" * 40, "3" * 40, "master")
     assert replication.endswith(b"master_replid2:%b\r\n" % (b"3" * 40)) or b"role:master" in replication
 
 
