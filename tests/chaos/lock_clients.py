@@ -11,6 +11,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
+from service.limits import LEASE_MS_MIN
 from tests.chaos.checkers.lease import lease_end_ms, token_of
 from tests.chaos.checkers.register import GUARDED, PLAIN
 from tests.chaos.history import LEFT, Event, Outcome
@@ -182,9 +183,10 @@ class Holder:
 
     async def keep(self, lease_ms: int) -> None:
         """Hold the lock until the lease expires, without releasing it. Sometimes renew it first."""
+        shorter_ms = max(lease_ms // 5, LEASE_MS_MIN)
         while self._holds and self._session.context.running and self._rng.random() < 0.3:
             await self._session.context.rest(self._left_s() * self._rng.choice((0.2, 0.8)))
-            await self._ask("renew", self._rng.choice(({}, {"ttl_ms": lease_ms // 5}, {"ttl_ms": lease_ms})))
+            await self._ask("renew", self._rng.choice(({}, {"ttl_ms": shorter_ms}, {"ttl_ms": lease_ms})))
         await self._session.context.rest(self._left_s())
 
     async def renew_for_ever(self) -> None:
@@ -212,7 +214,7 @@ async def _contender(context: RunContext, name: str) -> None:
         if grant.outcome == "ok":
             await Holder(session, grant).hold()
         else:
-            await session.pause(0.01, 0.05)
+            await context.pause(session.rng, 0.01, 0.05)
     session.client.close()
 
 
@@ -227,7 +229,7 @@ async def _multi_lock_client(context: RunContext, name: str) -> None:
         tokens = events[-1].values.pop("tokens", {})
         _record_multi_lock(context, events, chosen, tokens)
         if events[-1].outcome != "ok":
-            await session.pause(0.01, 0.1)
+            await context.pause(session.rng, 0.01, 0.1)
             continue
         await session.pause(0, 0.3)
         for operation in ("renew", "release") if session.rng.random() < 0.5 else ("release",):
@@ -286,6 +288,8 @@ async def _watchdog(context: RunContext, name: str) -> None:
         grant = await session.send("/lock/acquire", FORCED, body)
         if grant.outcome == "ok":
             await Holder(session, grant).renew_for_ever()
+        else:
+            await context.pause(session.rng, 0.01, 0.05)
     session.client.close()
 
 

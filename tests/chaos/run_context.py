@@ -25,7 +25,7 @@ class RunContext:
     answers_lost: float = 0.06
     """The share of lock replies that clients discard as lost."""
     pace: float = 1.0
-    """The factor by which queue and cache clients lengthen their pauses."""
+    """The factor by which clients lengthen their pauses between requests."""
     over: asyncio.Event = field(default_factory=asyncio.Event)
     """Set when the clients must stop."""
     published: asyncio.Event = field(default_factory=asyncio.Event)

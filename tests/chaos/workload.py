@@ -23,9 +23,12 @@ async def run_workload(
     context: RunContext, until: asyncio.Future[Any], clients: Sequence[ClientFunction] | None = None
 ) -> None:
     """Run the clients until `until` is done, then drain the topics. The default is all clients."""
-    await asyncio.gather(queue_clients.prepare(context), dead_letter_clients.prepare(context))
+    clients = CLIENTS if clients is None else clients
+    await queue_clients.prepare(context)
+    if not set(clients).isdisjoint(DEAD_LETTER_CLIENTS):
+        await dead_letter_clients.prepare(context)
     async with asyncio.TaskGroup() as group:
-        for number, client_function in enumerate(CLIENTS if clients is None else clients):
+        for number, client_function in enumerate(clients):
             group.create_task(client_function(context, f"c{number}"))
         await until
         context.over.set()

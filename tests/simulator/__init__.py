@@ -14,7 +14,7 @@ One run:
     run                     executes a plan and returns a RunResult
     faults, member_changes  the faults (add a new fault here)
     injection_points        holds a message in flight while a fault fires
-    clients/                the workloads (add a new client here)
+    clients/, pace          the workloads (add a new client here), and how often they send
     checkers, recovery      the checks of the history and of the final state (add a new rule here)
 
 Many runs:

@@ -30,7 +30,8 @@ from tests.simulator.world import MS
 
 WARM_UP_S = 0.3
 """The time before the first fault."""
-FAULTS_MIN, FAULTS_MAX = 2, 10
+FAULTS_MIN, FAULTS_MAX = 1, 8
+"""The number of random faults. With the worst-case fault and a membership change, a run has two to ten."""
 FAULT_KINDS_MAX = 4
 """The most kinds of fault in one run. Repeating a few kinds finds bugs that need a specific pair more often (swarm
 testing)."""
@@ -54,7 +55,7 @@ WORST_CASES: tuple[tuple[Scenario, FaultAction], ...] = (
 """Pairs of a way to take a lock and the fault that tests it hardest. The lease must hold through any of them."""
 TRIGGERED_SHARE = 0.8
 """The share of faults that wait for an injection point."""
-_STRIDES = tuple(prime**0.5 for prime in (2, 3, 5, 7, 11, 13, 17, 19, 23, 29))
+_STRIDES = tuple(prime**0.5 for prime in (2, 3, 5, 7, 11, 13, 17, 19))
 """One irrational stride for each fault of a run. Their multiples spread evenly modulo 1, so consecutive seeds choose
 different injection points."""
 LEASES_MS: dict[Scenario | None, tuple[int, ...]] = {
@@ -66,9 +67,8 @@ ANY_LEASE_MS = 1_000, 3_000, 600_000
 long time."""
 LOST_REPLY_SHARE = 0.3
 """The share of replies that lock and counter clients discard as if the network had lost them."""
-PACE = 2.5
-"""The factor by which clients pause longer. Simulated nodes answer at once, so clients would otherwise send more."""
-WORKLOADS_MIN, WORKLOADS_MAX = 1, 2
+TWO_WORKLOADS_SHARE = 0.25
+"""The share of runs with two workloads instead of one. Few workloads have names in common, so they seldom interact."""
 FAR_MS = 0, 0, 2, 15
 """The choices for one node's latency to Redis and the other nodes. At 50 ms the node could not reconnect: a new
 connection takes four round trips, which must fit into half of these runs' SIMPUL_ELECTION_MS."""
@@ -157,7 +157,7 @@ class Plan(NamedTuple):
     def client_options(self) -> dict[str, Any]:
         """The keyword arguments for the clients' RunContext."""
         leases = {"job_ms": self.lease_ms, "watchdog_ms": self.lease_ms}
-        return {"lossless": not self.loses_data, "answers_lost": LOST_REPLY_SHARE, "pace": PACE, **leases}
+        return {"lossless": not self.loses_data, "answers_lost": LOST_REPLY_SHARE, **leases}
 
 
 def plan(spec: Spec) -> Plan:
@@ -166,7 +166,7 @@ def plan(spec: Spec) -> Plan:
     # The worst-case fault comes either first, on a healthy cluster, or last.
     comes_first = loses_data and rng.random() < 0.5
     schedule = _random_faults(rng, spec.seed, WARM_UP_S + QUIET_S * comes_first, loses_data=loses_data)
-    workloads = [ALWAYS_ON, *rng.sample(WORKLOADS, rng.randint(WORKLOADS_MIN, WORKLOADS_MAX))]
+    workloads = [ALWAYS_ON, *rng.sample(WORKLOADS, 2 if rng.random() < TWO_WORKLOADS_SHARE else 1)]
     at_s = WARM_UP_S if comes_first else schedule[-1].at_s + _gap_s(rng)
     scenario: Scenario | None = None
     if loses_data:

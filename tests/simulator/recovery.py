@@ -23,7 +23,8 @@ DEADLOCK = "deadlock"
 DEADLOCK_S_MAX = 0.5
 """The time in which a deadlock must be ended. Nodes report a wait after 50 ms."""
 _PAUSE_S = 0.2
-_POLL_S = 0.25
+_FIRST_LOOK_S = 0.01
+"""The time before the first look for leaks. It doubles until nothing is left."""
 _TTL_MS = 200
 
 _CALLS: tuple[tuple[str, dict[str, Any]], ...] = (
@@ -113,11 +114,13 @@ async def _until_done(client: Client, node: int, path: str, body: dict[str, Any]
 
 async def find_leaks(cluster: Cluster, *, lossless: bool, lease_ms: int) -> list[str]:
     """Return what is still leaked after waiting up to CLEANUP_S. `lease_ms` is the run's longest lease."""
-    for _ in range(int(CLEANUP_S / _POLL_S)):
-        if not _leaks(cluster, lossless, lease_ms):
-            break
-        await asyncio.sleep(_POLL_S)
-    return _leaks(cluster, lossless, lease_ms)
+    waited_s = 0.0
+    while True:
+        pause_s = min(max(waited_s, _FIRST_LOOK_S), CLEANUP_S - waited_s)
+        await asyncio.sleep(pause_s)
+        waited_s += pause_s
+        if not (found := _leaks(cluster, lossless, lease_ms)) or waited_s >= CLEANUP_S:
+            return found
 
 
 def _leaks(cluster: Cluster, lossless: bool, lease_ms: int) -> list[str]:

@@ -14,6 +14,7 @@ from tests.simulator.cluster import Cluster
 from tests.simulator.faults import VICTIM
 from tests.simulator.injection_points import HELD_US
 from tests.simulator.node import PORT
+from tests.simulator.pace import Pace
 from tests.simulator.plan import Plan, ScheduledFault, Spec, plan
 from tests.simulator.recovery import find_leaks, probe_recovery
 from tests.simulator.story import format_story
@@ -112,10 +113,11 @@ async def _run_clients(
 async def _run_nemesis(
     cluster: Cluster, context: RunContext, planned: Plan, triggered: list[tuple[str, str, str]]
 ) -> None:
+    pace = Pace(context)
     async with asyncio.TaskGroup() as group:
         group.create_task(planned.conditions.begin(cluster))
         for scheduled in planned.schedule:
-            group.create_task(_inject(cluster, context.recorder, scheduled, triggered))
+            group.create_task(_inject(cluster, context.recorder, pace, scheduled, triggered))
         await asyncio.sleep(planned.ends_at_s)
     await asyncio.gather(probe_recovery(context), _stop_clients(context))
 
@@ -126,9 +128,10 @@ async def _stop_clients(context: RunContext) -> None:
 
 
 async def _inject(
-    cluster: Cluster, recorder: Recorder, scheduled: ScheduledFault, triggered: list[tuple[str, str, str]]
+    cluster: Cluster, recorder: Recorder, pace: Pace, scheduled: ScheduledFault, triggered: list[tuple[str, str, str]]
 ) -> None:
     await asyncio.sleep(scheduled.at_s)
+    pace.hurry()
     fault, point = scheduled.fault, None
     if scheduled.trigger:
         point = await cluster.network.injection_points.next(cluster.clients.loop, scheduled.trigger)
@@ -137,7 +140,9 @@ async def _inject(
     VICTIM.set(point.node if point else scheduled.victim)
     cluster.world.note("fault", fault.name, f"strikes, before a node hears of it: {point}" if point else "strikes")
     began_ms = recorder.now_ms()
+    pace.hurry()
     await fault.run(cluster, scheduled.rng)
+    pace.hurry()
     # Held data can make the leader step down. The next leader may raise the generation again.
     generations = max(fault.generations, 1 if point else 0)
     details = {"loses": fault.loses_data, "generations": generations, "giving_back_ms": GIVING_BACK_MS}

@@ -23,13 +23,15 @@ async def _lease_holder(context: RunContext, name: str) -> None:
             "timeout": session.rng.choice((0.3, 2, 2)),
         }
         grant = await session.send("/lock/acquire", RESOURCE, body)
-        if grant.outcome == "ok" and session.rng.random() < 0.3:
+        if grant.outcome == "ok" and not context.running:
+            await Holder(session, grant).release()  # a lease that begins after the last fault is not worth the wait
+        elif grant.outcome == "ok" and session.rng.random() < 0.3:
             await session.pause(0, 0.1)
             await Holder(session, grant).release()
         elif grant.outcome == "ok":
             await Holder(session, grant).keep(lease_ms)
         else:
-            await session.pause(0.01, 0.05)
+            await context.pause(session.rng, 0.01, 0.05)
     body = {"resource": RESOURCE, "mode": "exclusive", "owner": name, "ttl_ms": 300, "timeout": FINAL_WAIT_S}
     grant = await session.client.ask(random_node(session.rng), "/lock/acquire", RESOURCE, body, GRANT_FIELDS)
     if grant.outcome == "ok":
@@ -37,4 +39,4 @@ async def _lease_holder(context: RunContext, name: str) -> None:
     session.client.close()
 
 
-LEASE_HOLDERS = (_lease_holder,) * 3
+LEASE_HOLDERS = (_lease_holder,) * 2

@@ -132,7 +132,7 @@ async def _updates_under_a_lock(context: RunContext, name: str) -> None:
 
     while context.running:
         await _maybe_cancel(program, update(rng.choice(EXCLUSIVE)))
-        await asyncio.sleep(rng.uniform(0.01, 0.1))
+        await context.pause(rng, 0.01, 0.05)
     await program.sp.close()
 
 
@@ -163,7 +163,7 @@ async def _takes_locks_of_all_kinds(context: RunContext, name: str) -> None:
 
     while context.running:
         await _maybe_cancel(program, rng.choice((several, nested, upgraded))())
-        await asyncio.sleep(rng.uniform(0.01, 0.1))
+        await context.pause(rng, 0.01, 0.05)
     await program.sp.close()
 
 
@@ -193,7 +193,7 @@ async def _takes_permits_and_enters_again(context: RunContext, name: str) -> Non
 
     while context.running:
         await _maybe_cancel(program, seated() if rng.random() < 0.5 else entered())
-        await asyncio.sleep(rng.uniform(0.05, 0.2))
+        await context.pause(rng, 0.02, 0.08)
     await sp.close()
 
 
@@ -242,7 +242,7 @@ async def _works_through_a_topic(context: RunContext, name: str) -> None:
         else:
             program.record("job_sent", topic.name, began_ms, data=number)
             sent.add(number)
-        await asyncio.sleep(rng.uniform(0.02, 0.1))
+        await context.pause(rng, 0.01, 0.06)
     with suppress(TimeoutError):
         async with asyncio.timeout(DRAIN_S_MAX if context.lossless else 0.0):
             while not sent <= done:
@@ -278,7 +278,7 @@ async def _calls_a_cached_function(context: RunContext, name: str) -> None:
             value = await price(rng.randrange(3))
             program.record("cached", PRICES, began_ms, value=value, is_new=value in computed)
             computed.discard(value)
-        await asyncio.sleep(rng.uniform(0.01, 0.1))
+        await context.pause(rng, 0.01, 0.05)
     await sp.close()
 
 

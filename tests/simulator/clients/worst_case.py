@@ -31,8 +31,8 @@ renewed after the fault: The holder does the same, and the renewal is longer tha
 released by force: An operator releases the lock during the fault, and the holder is not told.
 """
 RESOURCE = "survivor"
-FINAL_WAIT_S = 3
-"""The timeout of the rival's final acquire."""
+FINAL_WAIT_S = 2
+"""The timeout of the rival's final acquire. A quarantine that covers only the usual leases has ended by then."""
 LOWERED_WITHIN_S = 0.3
 """A node announces shorter leases within this time after its last long lease ends."""
 RETRY_FOR_S = 4
