@@ -57,6 +57,8 @@ class PartitionKeys(NamedTuple):
     fence: str
     """"none" if there is no fence."""
     quarantine_left_ms: int
+    next_token: int
+    """The counter of fencing tokens; 0 if it is missing."""
 
 
 async def read_partitions(primaries: Primaries, link: Link) -> dict[int, PartitionKeys]:
@@ -70,15 +72,15 @@ async def read_partitions(primaries: Primaries, link: Link) -> dict[int, Partiti
     now_ms = int(clock[0]) * 1000 + int(clock[1]) // 1000
     fences, counters = values[0::2], values[1::2]
     return {
-        p.number: PartitionKeys(_text(fence) or "none", _quarantine_ends_at(_text(counter)) - now_ms)
+        p.number: _partition_keys(_text(fence), _text(counter), now_ms)
         for p, fence, counter in zip(wanted, fences, counters, strict=True)
     }
 
 
-def _quarantine_ends_at(counted: str) -> int:
-    """When the quarantine ends; 0 if there is none (see lua/lib/tokens)."""
-    ends_at, _, counter = counted.partition(" ")
-    return int(ends_at) if counter else 0
+def _partition_keys(fence: str, counted: str, now_ms: int) -> PartitionKeys:
+    """In a quarantine, its end stands before the counter (see lua/lib/tokens)."""
+    ends_at, _, counter = counted.rpartition(" ")
+    return PartitionKeys(fence or "none", int(ends_at or 0) - now_ms, int(counter) if counter.isdigit() else 0)
 
 
 def partitions(found: dict[int, PartitionKeys], fence: Fence) -> PartitionsView:

@@ -48,14 +48,16 @@ class _Look(NamedTuple):
     refusal: SimpulError | None
     partitions: int
     keys: dict[int, PartitionKeys]
+    lost_counters: tuple[int, ...] = ()
+    """The partitions whose counter of fencing tokens is missing or went back. They grant no locks."""
 
 
 async def check(primaries: Primaries, authority: Authority) -> NodeHealth:
     """Ask Redis now, without changing anything there."""
     looks, shown = await _look(primaries, authority)
-    if shown.astray and await authority.fence.refused(None):
-        # A call that meets another fence asks the leader to check Redis, and is then sent again. This does the same, so
-        # repaired partitions count as working.
+    if (shown.astray or any(one.lost_counters for one in looks)) and await authority.fence.refused(None):
+        # A call that meets another fence or a lost counter asks the leader to check Redis, and is then sent again. This
+        # does the same, so repaired partitions count as working.
         looks, shown = await _look(primaries, authority)
     refusals = [(one.refusal, one.partitions) for one in looks if one.refusal is not None and one.partitions]
     if shown.astray:
@@ -64,7 +66,7 @@ async def check(primaries: Primaries, authority: Authority) -> NodeHealth:
     store, concerned = max(refusals, key=lambda refusal: refusal[1], default=(None, 0))
     full = [link.memory.refusal for link in primaries.table if link.memory.refusal is not None]
     storing, concerned_of_storing = (store, concerned) if store or not full else (full[0], len(full))
-    locks = store or _refusal_of_locks(authority, shown)
+    locks = store or _refusal_of_locks(authority, looks, shown)
     return NodeHealth(store, concerned, locks, storing, concerned_of_storing, shown)
 
 
@@ -80,6 +82,8 @@ async def _look_at(link: Link, primaries: Primaries, authority: Authority) -> _L
     refusal: SimpulError | None = None
     if not link.is_up:
         return _Look(link.refusal, len(partitions), keys)
+    # These are noted before Redis is read, because a token that is given out in between is higher than the counter.
+    floors = {p.number: authority.fence.tokens.floor(p, authority.fence.generation) for p in partitions}
     try:
         async with asyncio.timeout(REDIS_ANSWERS_S):
             keys = await inspection.read_partitions(primaries, link)
@@ -91,12 +95,15 @@ async def _look_at(link: Link, primaries: Primaries, authority: Authority) -> _L
         refusal = error
     except TimeoutError:
         refusal = OutcomeUnknown(reason=f"Redis did not answer within {REDIS_ANSWERS_S:g} s")
-    return _Look(refusal, len(partitions), keys)
+    lost_counters = tuple(number for number, found in keys.items() if found.next_token <= floors.get(number, 0))
+    return _Look(refusal, len(partitions), keys, lost_counters)
 
 
-def _refusal_of_locks(authority: Authority, shown: PartitionsView) -> SimpulError | None:
+def _refusal_of_locks(authority: Authority, looks: list[_Look], shown: PartitionsView) -> SimpulError | None:
     try:
         authority.delegation.check()
     except NoDelegation as error:
         return error
+    if lost := [number for one in looks for number in one.lost_counters]:
+        return authority.fence.refusal or FenceMissing(partition=min(lost))
     return LocksHeldBack(left_ms=shown.quarantine_left_ms) if shown.quarantine_left_ms > 0 else None

@@ -17,7 +17,6 @@ from typing import Any, NamedTuple
 from service.decisions.node.leases import PLAIN, HoldDetails
 from service.error_registry import OutcomeUnknown
 from service.errors import SimpulError
-from service.keys import COUNTER_BITS
 from service.limits import CLOCK_DRIFT_MAX
 from service.lock.context import LockContext
 from service.lock.lock_keys import Group, LockKeys, keys_of_others, tokens_of
@@ -98,9 +97,7 @@ async def call_and_record_leases(
     for _ in range(ROUNDS_MAX):
         generation, sent_at = scripts.generation, steady_s()
         if has_new_token:
-            # Redis numbers the tokens of a generation from this value on.
-            first_token = generation << COUNTER_BITS
-            arguments["highest_token"] = max(first_token, context.tokens.highest(partition))
+            arguments["highest_token"] = context.tokens.floor(partition, generation)
         keys = keys_of_others(locks)
         reply: Reply = await scripts.call(script, locks[0], request, keys=keys, owner=owner, **arguments)
         if not reply.is_ok:

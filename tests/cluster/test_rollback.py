@@ -111,3 +111,27 @@ def test_a_node_that_connects_again_grants_nothing_by_old_data(cluster: TimedClu
 def answered(node: TimedNode) -> dict[str, Any] | None:
     answer = acquire(node, "r", "bob")
     return None if answer.get("code", "").startswith("store_") else answer
+
+
+@pytest.mark.parametrize("damage", ["DECR", "DEL"])
+@on_virtual_time
+def test_the_status_says_that_locks_are_refused_while_no_leader_repairs_a_counter(
+    cluster: TimedCluster, damage: str
+) -> None:
+    _, node, _ = cluster.cast()
+    acquire(node, "r", "alice", ttl_ms=100)
+    node.cut_from_other_nodes()
+    cluster.redis.command(damage, Keys("simpul").partition_of(b"r").tokens)
+    assert acquire(node, "r", "bob")["code"] == "fence_missing"
+    ready = node.get("/readyz").json
+    assert (ready["locks"].get("code"), ready["queues"]["ok"]) == ("fence_missing", True)
+
+
+@on_virtual_time
+def test_a_look_at_the_status_has_a_counter_repaired_as_an_acquire_would(cluster: TimedCluster) -> None:
+    _, node, _ = cluster.cast()
+    acquire(node, "r", "alice", ttl_ms=100)
+    cluster.pass_time(0.2)
+    cluster.redis.command("DECRBY", Keys("simpul").partition_of(b"r").tokens, b"1000")
+    assert node.get("/readyz").json["locks"].get("code") != "fence_missing"
+    assert generation(node) == 2

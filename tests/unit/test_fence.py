@@ -287,7 +287,7 @@ class TestCondition:
 
     async def test_only_locks_need_a_delegation_and_everything_needs_writes(self, node: Node) -> None:
         assert await self.refusals(node) == [None, None]
-        node.redis.put("tokens", f"{2**50} {1 << COUNTER_BITS}", 7)  # the end of a quarantine, and the counter
+        node.redis.put("tokens", f"{2**50} {(1 << COUNTER_BITS) + 1}", 7)  # the end of a quarantine, and the counter
         assert await self.refusals(node) == [None, "locks_held_back"]
         await asyncio.sleep(11)
         assert await self.refusals(node) == [None, "no_delegation"]

@@ -20,6 +20,10 @@ class HighestTokens:
         """The highest known token of a partition; 0 if none is known."""
         return self._numbers[partition.number]
 
+    def floor(self, partition: Partition, generation: int) -> int:
+        """The number that the counter of a partition must exceed. A generation counts from a number of its own."""
+        return max(generation << COUNTER_BITS, self.highest(partition))
+
     def note(self, partition: Partition, token: int) -> None:
         """Note a token that Redis has given out."""
         self._numbers[partition.number] = max(self._numbers[partition.number], token)
