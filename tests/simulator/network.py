@@ -9,7 +9,7 @@ from __future__ import annotations
 import asyncio
 import select
 from collections.abc import Callable
-from typing import TYPE_CHECKING, Any, Protocol
+from typing import TYPE_CHECKING, Any, Protocol, cast
 
 from tests.simulator.injection_points import InjectionPoints
 from tests.simulator.pipe import Pipe, Receiver, Route, Segment
@@ -161,6 +161,11 @@ class Network:
 
     def forget(self, transport: Transport) -> None:
         self._transports.pop(transport.number, None)
+
+    def half_open(self, machine: Machine, port: int) -> int:
+        """Count the connections to a port whose other end died with its machine. Only a timeout can end them."""
+        accepted = (one for one in self._transports.values() if one._addresses[0] == (machine.host, port))
+        return sum(cast("Transport", one.out.receiver).loop.is_dead and not one.back.has_ended for one in accepted)
 
     def state_of(self, number: int) -> int:
         transport = self._transports.get(number)

@@ -70,6 +70,11 @@ class Pipe:
         self._last: Segment | None = None
         self._held: deque[Segment] = deque()
 
+    @property
+    def has_ended(self) -> bool:
+        """Whether the sender has sent an EOF or a reset."""
+        return self._last is not None and bool(self._last.end)
+
     def send(self, data: bytes, end: str = "", scripts: tuple[str, ...] = ()) -> None:
         now_us, last = self._world.now_us, self._last
         self.unread_bytes += len(data)

@@ -11,6 +11,7 @@ from tests.chaos.run_context import RunContext, random_node
 from tests.chaos.world import SETTINGS
 from tests.simulator.clients.status_probes import PROBE_REQUESTS, STATUS_PAGES, healthy_pages
 from tests.simulator.cluster import Cluster
+from tests.simulator.node import PORT
 
 RECOVERY_S_MAX = 8.0
 """The time allowed for recovery after the last fault. The slowest case is a node that was silent when Redis lost its
@@ -133,7 +134,7 @@ def _leaks(cluster: Cluster, lossless: bool, lease_ms: int) -> list[str]:
         context = node.context
         counted = {
             "requests": context.traffic.in_flight,
-            "connections": context.traffic.connections,
+            "connections": context.traffic.connections - cluster.network.half_open(node.machine, PORT),
             "waits for locks": context.waiting.parked,
             "waits for messages": context.waiting_consumers.parked,
             "waits for values": context.caches.filler.parked,

@@ -125,6 +125,15 @@ def test_a_process_that_ends_is_noticed_unless_its_machine_has_no_power(pair: Pa
         assert pair.run(wait()) == b""
 
 
+@pytest.mark.parametrize("power_loss", [False, True])
+def test_only_a_power_loss_leaves_a_connection_half_open(pair: Pair, power_loss: bool) -> None:
+    pair.hold_reading()
+    pair.run(pair.connect())
+    assert pair.network.half_open(pair.server, PORT) == 0
+    pair.client.end_process(power_loss=power_loss)
+    assert pair.network.half_open(pair.server, PORT) == power_loss
+
+
 def test_nobody_answers_where_nobody_listens(pair: Pair) -> None:
     with pytest.raises(ConnectionRefusedError):
         pair.run(asyncio.open_connection(pair.server.host, PORT))
