@@ -106,6 +106,25 @@ def test_a_lost_hold_is_restored_for_as_long_as_a_silent_node_may_have_promised(
     assert renew(leader, hold, ttl_ms=1_000)["ttl_ms"] == 20_000
 
 
+@pytest.mark.parametrize("is_removed", [False, True])
+@on_virtual_time
+def test_a_longer_lease_that_only_a_missing_node_knows_still_keeps_others_out(
+    cluster: TimedCluster, *, is_removed: bool
+) -> None:
+    leader, missing, other = cluster.cast()
+    hold = acquire(leader, "r", "alice", ttl_ms=5_000)
+    promised_s = cluster.now_s + 20
+    assert renew(missing, hold, ttl_ms=20_000)["ttl_ms"] == 20_000
+    if is_removed:
+        assert leader.post("/cluster/remove-node", {"url": missing.url}).status == 200
+    else:
+        missing.node.crash()
+    lose(cluster)
+    assert renew(leader, hold, ttl_ms=1_000)["ttl_ms"] == 5_000
+    cluster.pass_time(promised_s - cluster.now_s)
+    assert acquire(other, "r", "bob")["code"] == "lock_quarantine"
+
+
 @on_virtual_time
 def test_a_reentrant_hold_is_not_ended_by_a_count_that_a_restarted_node_has_forgotten(cluster: TimedCluster) -> None:
     leader, other, _ = cluster.cast()

@@ -329,3 +329,19 @@ async def two_primaries_take_writes(cluster: Cluster, rng: Random) -> None:
     cluster.redis = cluster.network.listeners[cluster.redis_address] = new
     for node in cluster.nodes:
         cluster.network.break_connections(node.name, old.machine.name)
+
+
+SILENCING_FAULTS = frozenset(
+    action.__name__
+    for action in (
+        node_crashes,
+        node_restarts,
+        node_hangs,
+        node_is_suspended,
+        routes_are_cut,
+        connections_break,
+        a_route_is_slow,
+        a_host_of_a_node_and_redis_fails,
+    )
+)
+"""The faults that can keep a node from answering the question of another node."""
