@@ -4,9 +4,10 @@ A workload is a group of clients that contend with each other. Each run has ALWA
 """
 
 from tests.chaos import lock_clients, queue_clients
+from tests.chaos.cache_clients import CACHE_CLIENTS
 from tests.chaos.counter_clients import COUNTER_CLIENTS
 from tests.chaos.dead_letter_clients import DEAD_LETTER_CLIENTS
-from tests.chaos.workload import CACHE_CLIENTS, ClientFunction
+from tests.chaos.workload import ClientFunction
 from tests.simulator.clients import programs
 from tests.simulator.clients.lease_holders import LEASE_HOLDERS
 from tests.simulator.clients.status_probes import STATUS_PROBES
