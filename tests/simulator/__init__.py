@@ -12,7 +12,8 @@ The simulated world:
 One run:
     plan                    draws the faults and the clients from the seed
     run                     executes a plan and returns a RunResult
-    faults, member_changes  the faults (add a new fault here)
+    faults                  the faults (add a new fault here)
+    operator_changes        changes of members, settings and scripts (releases) during the faults
     injection_points        holds a message in flight while a fault fires
     clients/, pace          the workloads (add a new client here), and how often they send
     checkers, recovery      the checks of the history and of the final state (add a new rule here)

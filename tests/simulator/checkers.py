@@ -12,7 +12,7 @@ from tests.chaos.checkers.lease import lease_end_ms
 from tests.chaos.history import NEMESIS, Event, Violation, by_target, conflict, losses, select
 from tests.simulator.cluster import NODES
 from tests.simulator.faults import SILENCING_FAULTS, UNNOTICED_S, redis_goes_back_in_time
-from tests.simulator.member_changes import MEMBER_CHANGES, REMOVING_FAULTS
+from tests.simulator.operator_changes import OPERATOR_CHANGES, REMOVING_FAULTS
 from tests.simulator.recovery import DEADLOCK, RECOVERY_S_MAX
 
 RESTART = "restart"
@@ -26,7 +26,7 @@ SLACK = 1.05
 """The factor by which Redis may keep a lease longer than its holder was told."""
 ROUNDED_MS = 3
 """The time by which a node's record of a lease may fall short, because several steps round it down."""
-_SILENCING_FAULTS = SILENCING_FAULTS | {fault.name for fault in MEMBER_CHANGES}
+_SILENCING_FAULTS = SILENCING_FAULTS | {fault.name for fault in OPERATOR_CHANGES}
 
 
 def check_history(history: Sequence[Event]) -> list[Violation]:

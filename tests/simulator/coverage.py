@@ -8,13 +8,13 @@ from rich.table import Table
 
 from service.store.bundle import shipped
 from tests.simulator.faults import FAULTS
-from tests.simulator.member_changes import MEMBER_CHANGES
+from tests.simulator.operator_changes import OPERATOR_CHANGES
 from tests.simulator.run import RunResult
 
 PointType = tuple[str, str]
 """The kind of an injection point and its script. See injection_points.py."""
 
-LETTERS = dict(zip((fault.name for fault in (*FAULTS, *MEMBER_CHANGES)), ascii_letters, strict=False))
+LETTERS = dict(zip((fault.name for fault in (*FAULTS, *OPERATOR_CHANGES)), ascii_letters, strict=False))
 
 
 class Coverage:

@@ -9,19 +9,26 @@ import sys
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from functools import cache
 from random import Random
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any
 
+import msgspec
 import redis.utils
 import uvicorn.server
 
+from service import assembly
 from service.api import OPERATIONS
+from service.decisions import member
 from service.decisions.leader import membership
 from service.decisions.node import fence_scripts, reporter
+from service.decisions.replicated.commands import CLUSTER_SETTINGS
+from service.decisions.replicated.rules import settings
 from service.http.operation_endpoint import checks_of
 from service.queue.schedule_times import zone_of
+from service.raft.config import Config as RaftConfig
 from service.runtime import background, system_calls
 from service.store import bundle, redis_error_texts, scripts
 from service.store.script_call import commands_of
@@ -33,10 +40,15 @@ if TYPE_CHECKING:
 PARTITIONS = 4
 """The number of partitions of a simulated cluster. Two nodes own one each, and one node owns two. Nodes check every
 partition after a data loss, so with 64 partitions these checks would be most of a run."""
+TRAILING_ENTRIES = 1
+"""The entries that a node keeps behind a snapshot. With so few, a node that missed some decisions gets the snapshot."""
+SNAPSHOT_ENTRIES_MIN = 2
+"""The least value of the setting `snapshot_entries`. A run has fewer decisions than the real minimum."""
 
 
 class _Current:
     machine: Machine
+    scripts: bundle.ScriptSet
 
 
 _current = _Current()
@@ -50,6 +62,11 @@ def current_machine() -> str:
 def switch_to(machine: Machine) -> None:
     """Make `machine` the one that answers system calls from now on."""
     _current.machine = machine
+
+
+def install(scripts: bundle.ScriptSet) -> None:
+    """Give these scripts to the next node that starts."""
+    _current.scripts = scripts
 
 
 class _MachineRandom(Random):
@@ -88,7 +105,13 @@ class _Poll:
         return [(number, events) for number, events in self._asked if network.state_of(number) & events]
 
 
+def _raft_config(*arguments: Any) -> RaftConfig:
+    return replace(_real_raft_config(*arguments), trailing_entries=TRAILING_ENTRIES)
+
+
+_real_raft_config = member.raft_config_of
 _commands_of = cache(commands_of)
+_unpack = cache(bundle.unpack)
 
 
 _pack = bundle.pack
@@ -111,9 +134,15 @@ def warm_caches() -> None:
     zone_of("UTC")
 
 
+def warm_packed(script_set: bundle.ScriptSet) -> None:
+    """Pack and unpack a script set before the first fork."""
+    _unpack(_pack_once(script_set))
+
+
 @contextmanager
 def simulated() -> Iterator[None]:
     """Apply the patches until the block ends."""
+    snapshot_entries = msgspec.structs.replace(CLUSTER_SETTINGS["snapshot_entries"], least=SNAPSHOT_ENTRIES_MIN)
     patches: dict[Any, dict[str, Any]] = {
         system_calls: {
             "clock_s": _clock_s,
@@ -125,7 +154,7 @@ def simulated() -> Iterator[None]:
         # The real phase is drawn at import. Simulated machines already differ by their clocks.
         background: {"phase_s": 0.0},
         # These results are the same for all nodes. Computing them costs a tenth of a second at each start of a node.
-        bundle: {"unpack": cache(bundle.unpack), "pack": _pack_once},
+        bundle: {"unpack": _unpack, "pack": _pack_once},
         scripts: {"commands_of": _commands_of},
         fence_scripts: {"commands_of": _commands_of},
         redis.utils: {"get_lib_version": cache(redis.utils.get_lib_version)},
@@ -133,6 +162,9 @@ def simulated() -> Iterator[None]:
         reporter: {"REPORTS_PER_DELEGATION": 4},
         # A learner may replace a missing member after one second, in line with the other shortened timeouts.
         membership: {"GONE_S": 1.0},
+        assembly: {"shipped": lambda: _current.scripts},
+        member: {"raft_config_of": _raft_config},
+        settings: {"CLUSTER_SETTINGS": {**CLUSTER_SETTINGS, "snapshot_entries": snapshot_entries}},
         # Uvicorn reads the time for the Date header.
         uvicorn.server: {"time": SimpleNamespace(time=lambda: _current.machine.clocks.read(time.CLOCK_REALTIME))},
         # This process-wide record suppresses repeated log lines, so each cluster needs an empty one.

@@ -115,6 +115,16 @@ async def node_is_suspended(cluster: Cluster, rng: Random) -> None:
         node.machine.resume()
 
 
+@_fault(generations=1)
+async def disk_stalls(cluster: Cluster, rng: Random) -> None:
+    """Make a node's disk slow, or let it finish no write for a while. The node goes on answering meanwhile."""
+    if node := _pick_running_node(cluster, rng):
+        disk = node.machine.disk
+        disk.slow_us, disk.hung = rng.randrange(200_000), rng.random() < 0.5
+        await _random_duration(rng)
+        disk.slow_us, disk.hung = 0, False
+
+
 @_fault()
 async def node_clock_is_set(cluster: Cluster, rng: Random) -> None:
     """Step a node's wall clock by an hour. Nothing in the service may depend on that clock."""
@@ -193,6 +203,12 @@ async def restart_redis_with(cluster: Cluster, rng: Random, restart: Callable[[]
 @_fault(generations=1)
 async def redis_restarts(cluster: Cluster, rng: Random) -> None:
     await restart_redis_with(cluster, rng, cluster.redis.valkey.restart)
+
+
+@_fault()
+async def redis_forgets_its_scripts(cluster: Cluster, rng: Random) -> None:
+    """Run SCRIPT FLUSH. Connections stay open, so nodes notice it only at their next calls."""
+    cluster.redis.valkey.scripts.forget()
 
 
 @_fault()

@@ -9,6 +9,7 @@ from typing import Any, cast
 from service import config
 from service.assembly import NodeContext, assemble
 from service.node import Server
+from service.store import bundle
 from tests.simulator import fake_system
 from tests.simulator.disk import opener
 from tests.simulator.loop import Loop
@@ -47,6 +48,8 @@ class Node:
         self.context: NodeContext
         self.on_restart: Callable[[], object] = bool
         """A callback for each restart. The new process knows only what is on the disk."""
+        self.scripts = bundle.shipped()
+        """The scripts of the installed release. A change takes effect at the next start."""
         self._server: Server | None = None
         """The HTTP server. It is None until the process can handle signals."""
         self._folder = folder / machine.name
@@ -69,6 +72,7 @@ class Node:
         machine = self.machine
         self._server = None
         fake_system.switch_to(machine)
+        fake_system.install(self.scripts)
         self.context = assemble(self._config, opener(machine.disk, machine.loop))
         self.context.member.end_process = self._crash_and_restart
         machine.start(self._serve(Socket(0, self._config.peer_socket)), "node")

@@ -14,6 +14,7 @@ from tests.chaos.workload import ClientFunction
 from tests.simulator.clients import ALWAYS_ON, WORKLOADS
 from tests.simulator.clients.worst_case import Scenario, worst_case_clients
 from tests.simulator.cluster import NODES, Cluster
+from tests.simulator.fake_system import SNAPSHOT_ENTRIES_MIN
 from tests.simulator.faults import (
     FAULTS,
     Fault,
@@ -25,13 +26,13 @@ from tests.simulator.faults import (
     redis_is_flushed,
 )
 from tests.simulator.injection_points import GRANTS, HANDED_OVER, Trigger
-from tests.simulator.member_changes import MEMBER_CHANGES
+from tests.simulator.operator_changes import OPERATOR_CHANGES, change_setting
 from tests.simulator.world import MS
 
 WARM_UP_S = 0.3
 """The time before the first fault."""
 FAULTS_MIN, FAULTS_MAX = 1, 8
-"""The number of random faults. With the worst-case fault and a membership change, a run has two to ten."""
+"""The number of random faults. With the worst-case fault and an operator's change, a run has two to ten."""
 FAULT_KINDS_MAX = 4
 """The most kinds of fault in one run. Repeating a few kinds finds bugs that need a specific pair more often (swarm
 testing)."""
@@ -39,8 +40,10 @@ GAP_S_MAX = 0.5
 """The longest gap between the starts of two faults."""
 QUIET_S = 0.3
 """The fault-free time after the worst-case fault, when that fault comes first."""
-MEMBER_CHANGE_SHARE = 0.25
-"""The share of runs that have a membership change."""
+OPERATOR_CHANGE_SHARE = 0.25
+"""The share of runs in which an operator changes the cluster."""
+SNAPSHOT_SHARE = 0.25
+"""The share of runs in which nodes compact their logs after every few decisions."""
 DATA_LOSS_SHARE = 0.6
 """The share of runs in which Redis may lose acknowledged writes."""
 WORST_CASES: tuple[tuple[Scenario, FaultAction], ...] = (
@@ -120,7 +123,7 @@ class ScheduledFault(NamedTuple):
 
 
 class Conditions(NamedTuple):
-    """The clock drift and the latency that apply for the whole run."""
+    """The clock drift, the latency and the settings that apply for the whole run."""
 
     client_rate: float
     """The rate of the clients' clock."""
@@ -128,9 +131,12 @@ class Conditions(NamedTuple):
     far_node: int
     far_ms: int
     """The latency between `far_node` and both Redis and the other nodes."""
+    has_snapshots: bool
 
     async def begin(self, cluster: Cluster) -> None:
-        """Apply Redis's drift and the latency after the clients have finished their setup."""
+        """Apply the settings at once, and the drift and the latency after the clients have finished their setup."""
+        if self.has_snapshots:
+            await change_setting(cluster, Random(0), "snapshot_entries", SNAPSHOT_ENTRIES_MIN)
         await asyncio.sleep(WARM_UP_S * 0.9)
         cluster.redis.machine.clocks.run_at(self.redis_rate)
         far = cluster.nodes[self.far_node].name
@@ -176,7 +182,7 @@ def plan(spec: Spec) -> Plan:
         workloads.append(worst_case_clients(scenario, worst.victim, at_s))
     else:
         schedule.append(_late_grant(spec.seed, len(schedule), at_s))
-    schedule += _member_changes(spec.seed, len(schedule), max(scheduled.at_s for scheduled in schedule))
+    schedule += _operator_changes(spec.seed, len(schedule), max(scheduled.at_s for scheduled in schedule))
     drawn = [one for workload in workloads for one in workload]
     clients = (one if spec.clients is None or at in spec.clients else _disabled_client for at, one in enumerate(drawn))
     lease_ms = rng.choice(LEASES_MS.get(scenario, ANY_LEASE_MS))
@@ -226,12 +232,12 @@ def _late_grant(seed: int, number: int, at_s: float) -> ScheduledFault:
     return ScheduledFault(number, fault, at_s, Trigger(fault.name, 0.0, rng, HANDED_OVER), rng)
 
 
-def _member_changes(seed: int, number: int, latest_s: float) -> list[ScheduledFault]:
-    """Schedule one membership change among the other faults, in some runs."""
+def _operator_changes(seed: int, number: int, latest_s: float) -> list[ScheduledFault]:
+    """Schedule one change by an operator among the other faults, in some runs."""
     rng = Random(f"{seed}:members")
-    if rng.random() >= MEMBER_CHANGE_SHARE:
+    if rng.random() >= OPERATOR_CHANGE_SHARE:
         return []
-    fault, at_s = rng.choice(MEMBER_CHANGES), rng.uniform(WARM_UP_S, latest_s)
+    fault, at_s = rng.choice(OPERATOR_CHANGES), rng.uniform(WARM_UP_S, latest_s)
     trigger = Trigger(fault.name, seed * _STRIDES[0] % 1, rng) if rng.random() < TRIGGERED_SHARE else None
     return [ScheduledFault(number, fault, at_s, trigger, rng)]
 
@@ -239,7 +245,7 @@ def _member_changes(seed: int, number: int, latest_s: float) -> list[ScheduledFa
 def _conditions(rng: Random) -> Conditions:
     """Draw the conditions. The clients and Redis drift in opposite directions, which is the worst case for leases."""
     drift = rng.choice((0, -CLOCK_DRIFT_MAX, CLOCK_DRIFT_MAX))
-    return Conditions(1 + drift, 1 - drift, rng.randrange(3), rng.choice(FAR_MS))
+    return Conditions(1 + drift, 1 - drift, rng.randrange(3), rng.choice(FAR_MS), rng.random() < SNAPSHOT_SHARE)
 
 
 async def _disabled_client(_context: RunContext, _name: str) -> None:

@@ -11,6 +11,7 @@ from tests.simulator.network import Network
 from tests.simulator.pipe import Pipe, Segment
 from tests.simulator.redis.commands import read_commands
 from tests.simulator.redis.server import DeterministicValkey
+from tests.simulator.releases import newer_scripts
 from tests.simulator.transport import Transport
 from tests.simulator.world import World
 
@@ -131,4 +132,4 @@ def _names_of(hashes: tuple[bytes, ...]) -> tuple[str, ...]:
 @cache
 def _names() -> dict[bytes, str]:
     """Return the names of the scripts by their SHA."""
-    return {script.sha.encode(): script.name for script in shipped().scripts.values()}
+    return {script.sha.encode(): script.name for one in (shipped(), newer_scripts()) for script in one.scripts.values()}

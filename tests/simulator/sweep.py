@@ -14,8 +14,9 @@ from multiprocessing.queues import SimpleQueue
 from multiprocessing.sharedctypes import Synchronized
 from typing import Generic, NamedTuple, TypeVar
 
+from service.store import bundle
 from tests.chaos.world import SETTINGS
-from tests.simulator import fake_system
+from tests.simulator import fake_system, releases
 from tests.simulator.checkpoint import Checkpoint
 from tests.simulator.cluster import Cluster, simulated_cluster
 from tests.simulator.forks import ForkFailed, end_with_parent, in_fork
@@ -86,6 +87,8 @@ def results(
     blocks = [block for _, group in groupby(tasks, key=checkpoint_of) for block in _chunks(list(group), size)]
     work = _Work(blocks, run, checkpoint_of, setup)
     fake_system.warm_caches()
+    fake_system.warm_packed(bundle.shipped())
+    fake_system.warm_packed(releases.newer_scripts())
     taken = _fork.Value("i", 0)
     finished: ResultQueue[Result] = _fork.SimpleQueue()
     cores = sorted(os.sched_getaffinity(0))

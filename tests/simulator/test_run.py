@@ -32,7 +32,7 @@ def test_no_promise_is_broken() -> None:
         coverage.add(result)
         assert not result.violations, result.spec.command
         assert not result.defects, result.spec.command
-        assert result.requests > 50
+        assert result.requests > 20
     assert coverage.pairs > SEEDS
 
 

@@ -1,14 +1,17 @@
-"""Membership changes that an operator makes with `simpul members` while other faults are active.
+"""Changes that an operator makes while other faults are active: to the members, the settings and the scripts.
 
-Each change ends with all three nodes voting again. Changes run one at a time, because an operator would not give up a
-second host while replacing the first.
+Each change ends with all three nodes voting and the usual settings. Changes run one at a time, because an operator
+would not give up a second host while replacing the first.
 """
 
 import asyncio
 from random import Random
+from typing import Any
 
+from tests.chaos.world import DELEGATION_MS
+from tests.simulator import releases
 from tests.simulator.cluster import Cluster
-from tests.simulator.faults import VICTIM, Fault
+from tests.simulator.faults import VICTIM, Fault, node_restarts
 from tests.simulator.http import Http
 from tests.simulator.node import PORT, Node
 
@@ -23,20 +26,33 @@ def _pick_node(cluster: Cluster, rng: Random) -> Node:
     return next((node for node in cluster.nodes if node.name == VICTIM.get()), None) or rng.choice(cluster.nodes)
 
 
-async def _request_change(cluster: Cluster, rng: Random, change: str, node: Node, **fields: str) -> None:
-    """Ask random nodes until the change is made. A node may be down, or an election may be in progress."""
+async def _request(cluster: Cluster, rng: Random, path: str, body: dict[str, Any], *, or_else: str = "") -> None:
+    """Ask random nodes until the request succeeds or is refused with the code `or_else`.
+
+    A node may be down, or an election may be in progress.
+    """
     while True:
         http = Http(rng.choice(cluster.nodes).url)
         try:
-            answer = await http.post(f"/cluster/{change}-node", {"url": node.url, **fields}, TIMEOUT_S)
+            answer = await http.post(path, body, TIMEOUT_S)
         except (OSError, EOFError, TimeoutError):
             pass
         else:
-            if answer.status == 200 or (change == "remove" and answer.json["code"] == "member_unknown"):
+            assert answer.status != 422, answer.body
+            if answer.status == 200 or answer.json["code"] == or_else:
                 return
         finally:
             http.close()
         await asyncio.sleep(RETRY_S)
+
+
+async def _request_change(cluster: Cluster, rng: Random, change: str, node: Node, **fields: str) -> None:
+    or_else = "member_unknown" if change == "remove" else ""
+    await _request(cluster, rng, f"/cluster/{change}-node", {"url": node.url, **fields}, or_else=or_else)
+
+
+async def change_setting(cluster: Cluster, rng: Random, name: str, value: int) -> None:
+    await _request(cluster, rng, "/cluster/settings", {"name": name, "value": value})
 
 
 async def _random_downtime(rng: Random) -> None:
@@ -95,13 +111,37 @@ async def a_node_moves_and_comes_back(cluster: Cluster, rng: Random) -> None:
             await _random_downtime(rng)
 
 
-MEMBER_CHANGES = tuple(
+async def the_delegation_is_longer_for_a_while(cluster: Cluster, rng: Random) -> None:
+    """Double the delegation and set it back. A node that misses the second change keeps the longer one."""
+    async with cluster.operator:
+        await change_setting(cluster, rng, "delegation_ms", 2 * DELEGATION_MS)
+        await _random_downtime(rng)
+        await change_setting(cluster, rng, "delegation_ms", DELEGATION_MS)
+
+
+async def scripts_are_rolled_out(cluster: Cluster, rng: Random) -> None:
+    """Upgrade one node to a release with other scripts, activate them, and sometimes roll them back."""
+    async with cluster.operator:
+        node = _pick_node(cluster, rng)
+        node.scripts = releases.newer_scripts()
+        VICTIM.set(node.name)
+        await node_restarts(cluster, rng)
+        for step in ("stage", "activate"):
+            await _request(cluster, rng, f"/scripts/{step}", {"version": node.scripts.version})
+        if rng.random() < 0.5:
+            await _random_downtime(rng)
+            await _request(cluster, rng, "/scripts/rollback", {"request_id": "the-only-rollback"})
+
+
+OPERATOR_CHANGES = tuple(
     Fault(run, loses_data=False, generations=1)
     for run in (
         a_node_has_no_vote_for_a_while,
         a_node_moves_and_comes_back,
         a_host_is_replaced,
         a_node_is_removed_and_joins_again,
+        the_delegation_is_longer_for_a_while,
+        scripts_are_rolled_out,
     )
 )
 REMOVING_FAULTS = frozenset(run.__name__ for run in (a_host_is_replaced, a_node_is_removed_and_joins_again))

@@ -1,0 +1,26 @@
+"""The scripts of another release, for runs in which an operator rolls them out."""
+
+from dataclasses import replace
+from functools import cache
+
+from service.store import bundle
+from service.store.bundle import ScriptSet
+
+CHANGED = ("lock.acquire", "lock.wait", "lock.renew", "queue.publish", "queue.consume", "cache.put")
+"""The scripts that differ. They get another comment, and thus another hash."""
+
+
+def newer_scripts() -> ScriptSet:
+    return _newer_than(bundle.shipped().version)
+
+
+@cache
+def _newer_than(_version: str) -> ScriptSet:
+    """The version is the key of the cache, because a known bug may replace the shipped scripts."""
+    shipped = bundle.shipped()
+    sources = {name: f"-- another release\n{shipped.scripts[name].source}" for name in CHANGED}
+    changed = {
+        name: replace(shipped.scripts[name], source=source, sha=bundle._sha_of(source))
+        for name, source in sources.items()
+    }
+    return bundle._set_of(shipped.scripts | changed, shipped.layout, shipped.reads)
