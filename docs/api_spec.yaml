@@ -12365,7 +12365,7 @@ components:
       - version
     KeyCreated:
       type: object
-      description: The key is created, and every node accepts it from now on.
+      description: The key is created, and every node that could be reached accepts it from now on.
       properties:
         key_id:
           type: string

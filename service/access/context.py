@@ -29,13 +29,17 @@ class AccessContext:
         return self.authority.member.machine.state
 
     async def decide(self, command: Command, request_id: str | None, by: str) -> dict[str, Any]:
-        """Have the cluster decide on a command. `by` is the id of the caller's key. Raises NodeOutdated, and what a
-        decision raises."""
+        """Have the cluster decide on a command, and wait until the nodes that answer have applied it.
+
+        `by` is the id of the caller's key. Raises NodeOutdated, and what a decision raises.
+        """
         if not self.state.access_index:
             # Only needed before the first such decision. After it, every node is known to understand them, even one
             # that is unreachable.
             await self._check_versions()
-        return await self.authority.member.decisions.propose(command, request_id, by=by)
+        decided = await self.authority.member.decisions.propose(command, request_id, by=by)
+        await self.authority.catch_up.others()
+        return decided
 
     async def _check_versions(self) -> None:
         """Check that all nodes understand decisions about keys. Raises NodeOutdated."""

@@ -30,7 +30,7 @@ class CreateKeyRequest(msgspec.Struct, forbid_unknown_fields=True):
 
 
 class KeyCreated(msgspec.Struct):
-    """The key is created, and every node accepts it from now on."""
+    """The key is created, and every node that could be reached accepts it from now on."""
 
     key_id: str
     """Id of the key. Clients send `simpul_<key_id>_<secret>`."""

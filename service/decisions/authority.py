@@ -16,8 +16,9 @@ from service.decisions.leader.node_status import NodeStatuses
 from service.decisions.leader.reconciler import Reconciler
 from service.decisions.leader.rollout import Rollout
 from service.decisions.member import Member
-from service.decisions.node import ended_leases, lease_proof, removal, reports, script_sources
+from service.decisions.node import catch_up, ended_leases, lease_proof, removal, reports, script_sources
 from service.decisions.node.announcement import LeaseAnnouncement
+from service.decisions.node.catch_up import CatchUp
 from service.decisions.node.delegation import Delegation
 from service.decisions.node.earlier_leases import EarlierLeases
 from service.decisions.node.ended_leases import EndedLeases
@@ -69,6 +70,7 @@ class Authority:
         self.script_sources = ScriptSources(shipped, machine, decisions, member.network)
         self.lease_proof = LeaseProof(self.leases, member.network, member.departed)
         self.ended_leases = EndedLeases(self.leases, member.network)
+        self.catch_up = CatchUp(decisions, member.network)
         self.removal = RemovalWatch(member, self._on_removal)
         self._config = config
         self._keys = keys
@@ -134,6 +136,7 @@ class Authority:
             **self._leaders_answers(),
             lease_proof.PATH: self.lease_proof.answer,
             ended_leases.PATH: self.ended_leases.answer,
+            catch_up.PATH: self.catch_up.answer,
             removal.PATH: self.removal.answer,
             script_sources.PATH: self.script_sources.answer,
             JOIN_PATH: self._admit_newcomer,

@@ -20,7 +20,8 @@ class Answer(NamedTuple):
 class Http:
     """One keep-alive connection to the node at `url`. It sends one request at a time."""
 
-    def __init__(self, url: str) -> None:
+    def __init__(self, url: str, key: str = "") -> None:
+        self._authorization = f"authorization: Bearer {key}\r\n" if key else ""
         self._address = urlsplit(url)
         self._streams: tuple[asyncio.StreamReader, asyncio.StreamWriter] | None = None
 
@@ -44,8 +45,8 @@ class Http:
     async def _exchange(self, method: str, path: str, body: bytes) -> Answer:
         assert self._streams is not None
         reader, writer = self._streams
-        head = f"{method} {path} HTTP/1.1\r\nhost: {self._address.netloc}\r\ncontent-length: {len(body)}\r\n\r\n"
-        writer.write(head.encode() + body)
+        head = f"{method} {path} HTTP/1.1\r\nhost: {self._address.netloc}\r\n{self._authorization}"
+        writer.write(f"{head}content-length: {len(body)}\r\n\r\n".encode() + body)
         lines = (await reader.readuntil(b"\r\n\r\n")).decode().lower().split("\r\n")
         headers = dict(line.split(": ", 1) for line in lines[1:] if line)
         answer = Answer(int(lines[0].split()[1]), headers, await reader.readexactly(int(headers["content-length"])))

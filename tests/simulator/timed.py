@@ -52,8 +52,8 @@ class TimedNode:
     def get(self, path: str) -> Answer:
         return self._answer(self._begin("GET", path))
 
-    def post(self, path: str, body: Any) -> Answer:
-        return self._answer(self.begin_post(path, body))
+    def post(self, path: str, body: Any, *, key: str = "") -> Answer:
+        return self._answer(self._begin("POST", path, body, key))
 
     def begin_post(self, path: str, body: Any) -> asyncio.Task[Answer]:
         """Start a request without waiting for its answer. `TimedCluster.result` waits for it."""
@@ -70,6 +70,9 @@ class TimedNode:
         redis = self._cluster.redis.machine.name
         self._cluster.network.slow_us[redis, self.node.name] = delay_ms * MS
 
+    def hears_late(self, other: "TimedNode", delay_ms: int) -> None:
+        self._cluster.network.slow_us[other.node.name, self.node.name] = delay_ms * MS
+
     def cut_from_redis(self) -> None:
         """Hold everything that the node sends to Redis."""
         self._cluster.network.cut(self.node.name, self._cluster.redis.machine.name)
@@ -84,9 +87,9 @@ class TimedNode:
                 self._cluster.network.cut(self.node.name, other.name)
                 self._cluster.network.cut(other.name, self.node.name)
 
-    def _begin(self, method: str, path: str, body: Any = None) -> asyncio.Task[Answer]:
+    def _begin(self, method: str, path: str, body: Any = None, key: str = "") -> asyncio.Task[Answer]:
         async def ask() -> Answer:
-            http = Http(self.url)
+            http = Http(self.url, key)
             try:
                 return await (http.get(path) if method == "GET" else http.post(path, body))
             finally:

@@ -23,7 +23,7 @@ async def _lease_holder(context: RunContext, name: str) -> None:
             "timeout": session.rng.choice((0.3, 2, 2)),
         }
         grant = await session.send("/lock/acquire", RESOURCE, body)
-        if grant.outcome == "ok" and not context.running:
+        if grant.outcome == "ok" and context.over.is_set():
             await Holder(session, grant).release()  # a lease that begins after the last fault is not worth the wait
         elif grant.outcome == "ok" and session.rng.random() < 0.3:
             await session.pause(0, 0.1)
