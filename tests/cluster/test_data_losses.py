@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from service.keys import Keys
-from tests.simulator.http import Answer
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
+from tests.support import Answer
 
 HOUR_S = 3_600
 

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from tests.simulator.http import Answer
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
+from tests.support import Answer
 
 
 def acquire(node: TimedNode, resource: str, **more: Any) -> dict[str, Any]:

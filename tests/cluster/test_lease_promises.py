@@ -8,8 +8,8 @@ from typing import Any, NamedTuple
 import pytest
 
 from service.keys import Keys
-from tests.simulator.http import Answer
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
+from tests.support import Answer
 
 DELAY_MS = 250
 """Of what one node hears from Redis: longer than it takes to raise the generation."""

@@ -67,6 +67,11 @@ class Disk:
         """Replace the disk with an empty one."""
         self.__init__(self.world, self.injection_points, self.name)  # type: ignore[misc]
 
+    def copy_from(self, other: Disk) -> None:
+        """Replace the contents with those of another disk."""
+        self._identity, self._hard_state, self._snapshot = other._identity, other._hard_state, other._snapshot
+        self._entries, self._peers = dict(other._entries), dict(other._peers)
+
     def _write(self, job: Job) -> None:
         if isinstance(job, Register):
             self._peers[job.node] = job.disk

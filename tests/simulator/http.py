@@ -2,26 +2,20 @@
 
 import asyncio
 import json
-from typing import Any, NamedTuple
+from typing import Any
 from urllib.parse import urlsplit
 
-
-class Answer(NamedTuple):
-    status: int
-    headers: dict[str, str]
-    """The header names are in lower case."""
-    body: bytes
-
-    @property
-    def json(self) -> Any:
-        return json.loads(self.body)
+from tests.support import Answer
 
 
 class Http:
-    """One keep-alive connection to the node at `url`. It sends one request at a time."""
+    """One keep-alive connection to the node at `url`. It sends one request at a time.
 
-    def __init__(self, url: str, key: str = "") -> None:
-        self._authorization = f"authorization: Bearer {key}\r\n" if key else ""
+    Each request carries `headers`. The header names of an answer are in lower case.
+    """
+
+    def __init__(self, url: str, headers: dict[str, str] | None = None) -> None:
+        self._headers = "".join(f"{name}: {value}\r\n" for name, value in (headers or {}).items())
         self._address = urlsplit(url)
         self._streams: tuple[asyncio.StreamReader, asyncio.StreamWriter] | None = None
 
@@ -45,8 +39,8 @@ class Http:
     async def _exchange(self, method: str, path: str, body: bytes) -> Answer:
         assert self._streams is not None
         reader, writer = self._streams
-        head = f"{method} {path} HTTP/1.1\r\nhost: {self._address.netloc}\r\n{self._authorization}"
-        writer.write(f"{head}content-length: {len(body)}\r\n\r\n".encode() + body)
+        head = f"{method} {path} HTTP/1.1\r\nhost: {self._address.netloc}\r\ncontent-length: {len(body)}\r\n"
+        writer.write(f"{head}{self._headers}\r\n".encode() + body)
         lines = (await reader.readuntil(b"\r\n\r\n")).decode().lower().split("\r\n")
         headers = dict(line.split(": ", 1) for line in lines[1:] if line)
         answer = Answer(int(lines[0].split()[1]), headers, await reader.readexactly(int(headers["content-length"])))

@@ -114,15 +114,18 @@ class Node:
         self.machine.disk.wipe()
         shutil.rmtree(self._folder, ignore_errors=True)
         self._folder.mkdir(parents=True)
-        self._settings |= {"PEERS": "", "SIMPUL_JOIN": join}
-        self._config = config.load(self._settings)
+        self.configure(PEERS="", SIMPUL_JOIN=join)
 
     def move_to(self, port: int) -> None:
         """Change the node's port from its next start on. It keeps its disk."""
         self.machine.world.note("fault", self.name, f"moves to port {port}")
         before, self.url = self.url, f"http://{self.machine.host}:{port}"
         peers = self._settings["PEERS"].replace(before, self.url)
-        self._settings |= {"HTTP_PORT": str(port), "SELF_URL": self.url, "PEERS": peers}
+        self.configure(HTTP_PORT=str(port), SELF_URL=self.url, PEERS=peers)
+
+    def configure(self, **env: str) -> None:
+        """Change environment variables from the next start on."""
+        self._settings |= env
         self._config = config.load(self._settings)
 
     def restart(self) -> None:

@@ -7,7 +7,7 @@ from functools import cache
 
 from service.store.bundle import shipped
 from tests.simulator.machine import Machine
-from tests.simulator.network import Network
+from tests.simulator.network import Acceptor, Network
 from tests.simulator.pipe import Pipe, Segment
 from tests.simulator.redis.commands import read_commands
 from tests.simulator.redis.server import DeterministicValkey
@@ -88,7 +88,7 @@ class RedisServer:
 class SharedAddress:
     """A listener that routes the machines in `names` to `other`, and all other machines to `server`."""
 
-    def __init__(self, server: RedisServer, other: RedisServer, names: Collection[str]) -> None:
+    def __init__(self, server: Acceptor, other: Acceptor, names: Collection[str]) -> None:
         self._server, self._other, self._names = server, other, names
 
     def accept(self, client: Transport) -> None:

@@ -7,7 +7,8 @@
         cluster.pass_time(60)
         assert two.post("/lock/acquire", {"resource": "r", "owner": "bob", "timeout": 2}).json["granted"]
 
-Each test runs in a fork of a checkpoint, so it gets freshly booted nodes.
+Each test runs in a fork of a checkpoint, so it gets freshly booted nodes. A test that needs other nodes than these
+three calls `found_anew` and `add`.
 """
 
 import asyncio
@@ -15,7 +16,8 @@ import atexit
 import inspect
 import signal
 import sys
-from collections.abc import Callable, Coroutine
+from collections.abc import Callable, Coroutine, Iterator
+from contextlib import contextmanager
 from functools import cache, wraps
 from multiprocessing import get_context
 from multiprocessing.connection import Connection
@@ -24,17 +26,23 @@ from typing import Any, Concatenate, ParamSpec, TypeVar
 
 import pytest
 
+from service.decisions.node import reporter
+from service.decisions.node.reporter import REPORTS_PER_DELEGATION
+from service.store.bundle import ScriptSet
 from tests import support
 from tests.simulator.checkpoint import Checkpoint
 from tests.simulator.cluster import Cluster, simulated_cluster
 from tests.simulator.forks import ForkFailed, end_with_parent
-from tests.simulator.http import Answer, Http
+from tests.simulator.http import Http
 from tests.simulator.injection_points import Trigger
-from tests.simulator.node import PORT, Node
+from tests.simulator.machine import Machine
+from tests.simulator.node import Node
 from tests.simulator.redis import determinism
 from tests.simulator.redis.server import DeterministicValkey
+from tests.simulator.redis_server import RedisServer, SharedAddress
+from tests.simulator.transport import Transport
 from tests.simulator.world import MS, S
-from tests.support import DEADLINE_S
+from tests.support import DEADLINE_S, Answer, HttpNode
 
 _Parameters = ParamSpec("_Parameters")
 _Value = TypeVar("_Value")
@@ -42,22 +50,75 @@ _fork = get_context("fork")
 POLL_S = 0.02
 
 
-class TimedNode:
+class _ResettingListener:
+    """A listener in front of Redis that resets each new connection."""
+
+    def __init__(self, server: RedisServer) -> None:
+        self._server = server
+
+    def accept(self, client: Transport) -> None:
+        self._server.accept(client)
+        self._server.close(client.number)
+        client.back.send(b"", "reset")
+
+
+class TimedNode(HttpNode):
     def __init__(self, cluster: Cluster, node: Node) -> None:
+        self.name = node.name
         self.url = node.url
-        self.address = node.machine.host, PORT
+        self.address = node.machine.host, int(node.url.rpartition(":")[2])
         self.node = node
         self._cluster = cluster
 
     def get(self, path: str) -> Answer:
         return self._answer(self._begin("GET", path))
 
-    def post(self, path: str, body: Any, *, key: str = "") -> Answer:
-        return self._answer(self._begin("POST", path, body, key))
+    def post(self, path: str, body: Any, *, key: str = "", **headers: str) -> Answer:
+        if key:
+            headers["authorization"] = f"Bearer {key}"
+        named = {name.replace("_", "-"): value for name, value in headers.items()}
+        return self._answer(self._begin("POST", path, body, named))
 
     def begin_post(self, path: str, body: Any) -> asyncio.Task[Answer]:
         """Start a request without waiting for its answer. `TimedCluster.result` waits for it."""
         return self._begin("POST", path, body)
+
+    def start(self, *, ready: bool = True) -> None:
+        """Start a new process. Wait until it is ready, or only until it answers."""
+        self.node.restart()
+        self.wait_for("/readyz" if ready else "/livez")
+
+    def wait_for(self, path: str) -> None:
+        """Advance time until GET `path` answers 200."""
+
+        def is_ok() -> bool:
+            try:
+                return self.get(path).status == 200
+            except OSError:
+                return False
+
+        TimedCluster(self._cluster).wait_until(is_ok, f"{path} of {self.name}")
+
+    def stop(self) -> None:
+        """Stop the node gracefully, and wait for the end of its process."""
+        self.node.stop()
+        self._cluster.run_until(lambda: not self.node.is_running, f"{self.name} to stop", DEADLINE_S)
+
+    def upgrade(self, scripts: ScriptSet) -> None:
+        """Restart the node as a release that ships `scripts`."""
+        self.stop()
+        self.node.scripts = scripts
+        self.start()
+
+    def moved(self) -> "TimedNode":
+        """Give the stopped node the next port, and return it under its new URL. This object keeps the old URL."""
+        self.node.move_to(self.address[1] + 1)
+        return TimedNode(self._cluster, self.node)
+
+    def logged(self, words: str) -> int:
+        """Return how many log lines of this node contain `words`."""
+        events = self._cluster.world.trace.events
+        return sum(event.kind == "log" and event.who == self.name and words in str(event.what) for event in events)
 
     def hang(self) -> None:
         """Pause the node's process until `go_on`."""
@@ -80,6 +141,13 @@ class TimedNode:
     def reaches_redis_again(self) -> None:
         self._cluster.network.mend(self.node.name, self._cluster.redis.machine.name)
 
+    def is_led_to(self, server: RedisServer | None) -> None:
+        """Route this node's connections to Redis to `server`. With None, they are reset at once."""
+        cluster = self._cluster
+        listener = server or _ResettingListener(cluster.redis)
+        cluster.network.listeners[cluster.redis_address] = SharedAddress(cluster.redis, listener, [self.name])
+        cluster.network.break_connections(self.name, cluster.redis.machine.name)
+
     def cut_from_other_nodes(self) -> None:
         """Partition the node from the other nodes in both directions."""
         for other in self._cluster.nodes:
@@ -87,9 +155,11 @@ class TimedNode:
                 self._cluster.network.cut(self.node.name, other.name)
                 self._cluster.network.cut(other.name, self.node.name)
 
-    def _begin(self, method: str, path: str, body: Any = None, key: str = "") -> asyncio.Task[Answer]:
+    def _begin(
+        self, method: str, path: str, body: Any = None, headers: dict[str, str] | None = None
+    ) -> asyncio.Task[Answer]:
         async def ask() -> Answer:
-            http = Http(self.url, key)
+            http = Http(self.url, headers)
             try:
                 return await (http.get(path) if method == "GET" else http.post(path, body))
             finally:
@@ -113,6 +183,55 @@ class TimedCluster:
         leader = self.wait_until(lambda: self._cluster.leader, "a leader")
         first, *others = sorted(self.nodes, key=lambda one: one.node is not leader)
         return first, others[0], others[1]
+
+    def found_anew(self, *, keeps_redis: bool = False, scripts: ScriptSet | None = None, **env: str) -> TimedNode:
+        """Replace all nodes with a new cluster of one node, and return that node.
+
+        With `keeps_redis`, the node finds the data of the former cluster and does not become ready.
+        With `scripts`, it is a release that ships them.
+        """
+        for one in self.nodes:
+            one.node.crash()
+        self.nodes.clear()
+        self._cluster.nodes.clear()
+        if not keeps_redis:
+            self.restart_redis(b"")
+        founder = self.new_node(**env)
+        founder.node.scripts = scripts or founder.node.scripts
+        founder.start(ready=not keeps_redis)
+        return founder
+
+    def add(self, join: TimedNode, **env: str) -> TimedNode:
+        """Start one more node, which joins through `join`. Wait until it is ready."""
+        node = self.new_node(SIMPUL_JOIN=join.url, **env)
+        node.start()
+        return node
+
+    def new_node(self, **env: str) -> TimedNode:
+        """Return a node on a new machine. It has not started yet."""
+        cluster = self._cluster
+        host = f"10.0.3.{len(cluster.network.machines)}"
+        machine = Machine(cluster.world, cluster.network, f"n{len(self.nodes) + 1}", host)
+        machine.end_process()
+        (cluster.folder / machine.name).mkdir(exist_ok=True)
+        cluster.nodes.append(Node(machine, [], cluster.redis.url, cluster.folder, **env))
+        self.nodes.append(TimedNode(cluster, cluster.nodes[-1]))
+        return self.nodes[-1]
+
+    @property
+    def redis_server(self) -> RedisServer:
+        return self._cluster.redis
+
+    @contextmanager
+    def another_redis(self) -> Iterator[RedisServer]:
+        """Run a second, empty Redis at another address."""
+        valkey = DeterministicValkey()
+        valkey.identity = self.redis.identity.restarted()
+        try:
+            valkey.start()
+            yield RedisServer(self._cluster.world, self._cluster.network, valkey, 2)
+        finally:
+            valkey.stop()
 
     @property
     def now_s(self) -> float:
@@ -195,6 +314,14 @@ class TimedCluster:
     def _cut(self, connections: list[Any]) -> None:
         for number in connections:
             self._cluster.redis.sessions.pop(number).back.send(b"", "reset")
+
+
+@contextmanager
+def real_report_rate() -> Iterator[None]:
+    """Let nodes report as often as in production. The simulator lowers that rate to save events."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(reporter, "REPORTS_PER_DELEGATION", REPORTS_PER_DELEGATION)
+        yield
 
 
 Test = Callable[Concatenate[TimedCluster, _Parameters], None]
