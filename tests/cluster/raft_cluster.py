@@ -12,15 +12,14 @@ from service.raft.channel import Answer as Reply
 from service.raft.connection import Connection
 from service.raft.network import Network
 from service.raft.wire import PARCEL_BYTES_MAX
-from tests.support import DEADLINE_S, START_MOST_S, Answer, NodeProcess, wait_until
+from tests.support import DEADLINE_S, START_MOST_S, Answer, HttpNode, NodeProcess, wait_until
 
 SETTING = "outcomes_kept"
 """A decision to make: harmless, and shown by GET /cluster."""
-EXTENDED_S = 30.0
 _DELEGATION_LEFT = re.compile(rb"^simpul_delegation_left_seconds ([0-9.]+)$", re.MULTILINE)
 
 
-def state(node: NodeProcess) -> dict[str, Any]:
+def state(node: HttpNode) -> dict[str, Any]:
     """GET /raft/state; empty while the node does not answer."""
     try:
         answer: dict[str, Any] = node.get("/raft/state").json
@@ -56,16 +55,6 @@ def joined(nodes: Iterable[NodeProcess]) -> NodeProcess:
     return leader
 
 
-def lead(nodes: Iterable[NodeProcess], node: NodeProcess) -> None:
-    """Make `node` the leader: whoever else leads is restarted, and hands over as it stops. Of two followers with equal
-    logs the one with the greater URL gets it, so `node` has to be that one."""
-    leader = joined(nodes)
-    if leader is not node:
-        leader.stop()
-        leader.start()
-    assert joined(nodes) is node
-
-
 def secret_of(node: NodeProcess) -> str:
     """What the nodes of a test share without having been told."""
     return Path(node.env["XDG_STATE_HOME"], "simpul", "cluster-secret").read_text().strip()
@@ -89,17 +78,17 @@ def others(nodes: Iterable[NodeProcess], *without: NodeProcess) -> list[NodeProc
     return [node for node in nodes if node not in without]
 
 
-def decide(node: NodeProcess, value: int, **fields: Any) -> Answer:
+def decide(node: HttpNode, value: int, **fields: Any) -> Answer:
     """Ask for a decision through `node`, whoever leads."""
     return node.post("/cluster/settings", {"name": SETTING, "value": value, **fields})
 
 
-def decided(node: NodeProcess) -> dict[str, Any]:
+def decided(node: HttpNode) -> dict[str, Any]:
     answer: dict[str, Any] = node.get("/cluster").json
     return answer
 
 
-def shows(node: NodeProcess, value: int) -> bool:
+def shows(node: HttpNode, value: int) -> bool:
     return bool(decided(node)["settings"][SETTING] == value)
 
 
@@ -144,20 +133,7 @@ def raft_file(folder: Path, node: NodeProcess) -> Path:
     return found
 
 
-def delegation_left_s(node: NodeProcess) -> float:
+def delegation_left_s(node: HttpNode) -> float:
     found = _DELEGATION_LEFT.search(node.get("/metrics").body)
     assert found
     return float(found[1])
-
-
-def wait_for_extensions(node: NodeProcess, times: int) -> None:
-    """Of its delegation: what is left of it falls but for them."""
-    left_s, seen = delegation_left_s(node), 0
-
-    def look() -> bool:
-        nonlocal left_s, seen
-        before_s, left_s = left_s, delegation_left_s(node)
-        seen += left_s > before_s
-        return seen >= times
-
-    wait_until(look, f"the delegation to be extended {times} times", EXTENDED_S)

@@ -6,7 +6,8 @@ from time import perf_counter, sleep
 
 import redis
 
-from tests.cluster.raft_cluster import delegation_left_s, joined, wait_for_extensions
+from tests.cluster.raft_cluster import delegation_left_s, joined
+from tests.simulator.timed import TimedCluster, on_virtual_time, real_report_rate
 from tests.support import NodeProcess, RedisServer, cluster, wait_until
 
 _REQUESTS = re.compile(rb"^simpul_raft_requests(?:_received)?_total\{.*\} ([0-9.]+)$", re.MULTILINE)
@@ -44,8 +45,18 @@ def test_an_idle_leader_sends_heartbeats_and_answers_reports_and_redis_is_asked_
     assert commands <= 3 * 5 * (took_s + 1) + 2
 
 
-def test_reports_are_confirmed_in_time_where_heartbeats_are_slow(tmp_path: Path, server: RedisServer) -> None:
-    slow = {"SIMPUL_HEARTBEAT_MS": "2500", "SIMPUL_ELECTION_MS": "15000"}
-    with cluster(tmp_path, server.url, nodes=1, **slow) as (node,):
-        # The first report brings news, which never waits; those after it do not.
-        wait_for_extensions(node, 3)
+@on_virtual_time
+@real_report_rate()
+def test_reports_are_confirmed_in_time_where_heartbeats_are_slow(cluster: TimedCluster) -> None:
+    node = cluster.found_anew(SIMPUL_HEARTBEAT_MS="2500", SIMPUL_ELECTION_MS="15000")
+    left_s, extensions = delegation_left_s(node), 0
+
+    def is_extended_three_times() -> bool:
+        """The first report brings news, which never waits; those after it do not."""
+        nonlocal left_s, extensions
+        cluster.pass_time(0.2)  # reading the metrics is expensive
+        before_s, left_s = left_s, delegation_left_s(node)
+        extensions += left_s > before_s
+        return extensions >= 3
+
+    cluster.wait_until(is_extended_three_times, "an extension of the delegation every second", 4)

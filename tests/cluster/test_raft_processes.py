@@ -1,8 +1,9 @@
-"""Raft on real processes: killed, stopped, stalled, wiped, damaged and lied to."""
+"""Raft on real processes: killed, stopped, damaged and lied to.
 
-import json
+Faults that need neither SQLite nor the end of a process are in test_raft_faults.py.
+"""
+
 import resource
-import shutil
 import sys
 import time
 from collections.abc import Iterator
@@ -20,21 +21,17 @@ from tests.cluster.raft_cluster import (
     ended,
     joined,
     kill,
-    lead,
     leader_of,
     others,
-    pause,
     raft_file,
-    resume,
     say,
     start_in_vain,
     state,
     wait_for_value,
 )
 from tests.raft.slow_disk_node import HANGS_WHILE
-from tests.support import NodeProcess, RedisServer, cluster, redis_server, wait_until
+from tests.support import NodeProcess, cluster, redis_server, wait_until
 
-STALL_S = 0.5
 BRISK = {"SIMPUL_HEARTBEAT_MS": "75", "SIMPUL_ELECTION_MS": "500"}
 """Half the default times, where a test does not speak of them."""
 
@@ -131,52 +128,7 @@ def test_a_known_node_with_another_disk_is_refused(lasting: list[NodeProcess]) -
     assert state(one)["term"] < 99
 
 
-# Stalls
-
-
-@pytest.mark.parametrize("role", ["leader", "follower"])
-def test_a_stall_of_half_a_second_causes_no_election(lasting: list[NodeProcess], role: str) -> None:
-    leader = leader_of(lasting)
-    term = state(leader)["term"]
-    stalled = leader if role == "leader" else others(lasting, leader)[0]
-    for value in (900, 901, 902):
-        pause(stalled)
-        time.sleep(STALL_S)  # the stall itself
-        resume(stalled)
-        assert decide(stalled, value).status == 200
-        wait_for_value(lasting, value)
-    assert [state(node)["term"] for node in lasting] == [term] * 3
-    assert leader_of(lasting) is leader
-
-
 # Losing nodes
-
-
-def test_after_kill_9_of_the_leader_another_one_decides(nodes: list[NodeProcess]) -> None:
-    leader = leader_of(nodes)
-    assert decide(nodes[0], 111).status == 200
-    kill(leader)
-    rest = others(nodes, leader)
-    assert decide(rest[0], 222).status == 200
-    wait_for_value(rest, 222)
-    leader.start()
-    wait_for_value(nodes, 222)
-    assert leader_of(nodes) is not leader
-
-
-def test_a_majority_that_is_gone_is_said_to_be(nodes: list[NodeProcess]) -> None:
-    leader = leader_of(nodes)
-    last = others(nodes, leader)[0]
-    gone = others(nodes, last)
-    for node in gone:
-        kill(node)
-    wait_until(lambda: state(last)["leader"] is None, "it to miss the leader")
-    refusal = decide(last, 444)
-    assert (refusal.status, refusal.json["code"]) == (503, "not_committed")
-    assert last.post("/lock/acquire", {"resource": "r", "owner": "o"}).json["granted"] is True
-    for node in gone:
-        node.start()
-    assert decide(last, 555).status == 200
 
 
 def disks(cluster: dict[str, Any]) -> dict[str, tuple[str, str]]:
@@ -234,27 +186,6 @@ def test_a_single_node_decides_at_once(tmp_path: Path, redis_url: str) -> None:
 # Disks
 
 
-def test_a_wiped_disk_is_refused_until_the_cluster_declares_the_old_one_lost(
-    tmp_path: Path, nodes: list[NodeProcess]
-) -> None:
-    decide(nodes[0], 1234)
-    wiped = others(nodes, leader_of(nodes))[0]
-    rest = others(nodes, wiped)
-    wiped.stop()
-    shutil.rmtree(tmp_path / wiped.name)
-    log_before = len(wiped.log.read_text())
-    wiped.start(ready=False)
-    wait_until(lambda: "A lost disk" in wiped.log.read_text()[log_before:], "it to be told")
-    assert state(wiped)["leader"] is None
-    assert wiped.get("/readyz").status == 503
-    lost = decided(rest[0])["nodes"][wiped.url]["disk"]
-    # Not before the leader has missed the node for a while.
-    body = {"url": wiped.url, "lost": lost}
-    wait_until(lambda: rest[0].post("/cluster/replace-disk", body).status == 200, "the disk to count as lost")
-    wait_for_value([wiped], 1234)
-    wait_until(lambda: decided(rest[0])["nodes"][wiped.url]["disk"] not in ("", lost), "its new disk to be known")
-
-
 def test_damage_is_named_and_the_node_does_not_start(tmp_path: Path, nodes: list[NodeProcess]) -> None:
     damaged = nodes[0]
     file = raft_file(tmp_path, damaged)
@@ -304,25 +235,6 @@ def _on_hanging_disk(node: NodeProcess, hangs: Path, disk_hung_ms: int) -> None:
     node.start()
 
 
-def test_a_leader_whose_disk_hangs_steps_down_and_returns_when_it_answers(
-    tmp_path: Path, nodes: list[NodeProcess]
-) -> None:
-    hangs = tmp_path / "hangs"
-    node = max(others(nodes, leader_of(nodes)), key=lambda other: other.url)
-    _on_hanging_disk(node, hangs, 60_000)
-    rest = others(nodes, node)
-    lead(nodes, node)
-    hangs.touch()
-    assert decide(rest[0], 3456).status == 200, "the others decide under a new leader"
-    assert leader_of(rest) is not node
-    assert "its own storage has not answered" in json.dumps(state(node)["history"])
-    assert node.post("/lock/acquire", {"resource": "r", "owner": "o"}).json["granted"] is True
-    hangs.unlink()
-    wait_for_value(nodes, 3456)
-    assert node.process
-    assert node.process.poll() is None
-
-
 def test_a_node_whose_disk_hangs_for_good_ends_and_says_so(tmp_path: Path, nodes: list[NodeProcess]) -> None:
     hangs = tmp_path / "hangs"
     node = others(nodes, leader_of(nodes))[0]
@@ -331,20 +243,3 @@ def test_a_node_whose_disk_hangs_for_good_ends_and_says_so(tmp_path: Path, nodes
     assert decide(others(nodes, node)[0], 4567).status == 200
     assert ended(node) == 1
     assert "the disk has not answered a write for" in node.log.read_text().splitlines()[-1]
-
-
-# Secrets
-
-
-def test_a_node_with_another_secret_is_not_heard(tmp_path: Path, server: RedisServer) -> None:
-    shared = "one-word-of-the-cluster"
-    with cluster(tmp_path, server.url, SIMPUL_CLUSTER_SECRET=shared) as nodes:
-        joined(nodes)
-        stranger = others(nodes, leader_of(nodes))[0]
-        stranger.stop()
-        stranger.env.update({"SIMPUL_CLUSTER_SECRET": "another-word-altogether"})
-        stranger.start()
-        wait_until(lambda: "its SIMPUL_CLUSTER_SECRET is another one" in stranger.log.read_text(), "it to be told")
-        assert decide(others(nodes, stranger)[0], 321).status == 200
-        assert state(stranger)["leader"] is None
-        assert shared not in json.dumps([node.log.read_text() for node in nodes])

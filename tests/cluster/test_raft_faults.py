@@ -1,0 +1,100 @@
+"""Raft on virtual time: nodes that stall, crash, lose their disks or have another secret."""
+
+import json
+
+import pytest
+
+from tests.cluster.raft_cluster import decide, decided, shows, state
+from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
+
+STALL_S = 0.5
+
+
+def wait_for_value(cluster: TimedCluster, nodes: list[TimedNode], value: int) -> None:
+    cluster.wait_until(lambda: all(shows(node, value) for node in nodes), f"the nodes to show {value}")
+
+
+@pytest.mark.parametrize("role", ["leader", "follower"])
+@on_virtual_time
+def test_a_stall_of_half_a_second_causes_no_election(cluster: TimedCluster, role: str) -> None:
+    leader, follower, _ = cluster.cast()
+    term = state(leader)["term"]
+    stalled = leader if role == "leader" else follower
+    for value in (900, 901, 902):
+        stalled.hang()
+        cluster.pass_time(STALL_S)
+        stalled.go_on()
+        assert decide(stalled, value).status == 200
+        wait_for_value(cluster, cluster.nodes, value)
+    assert [state(node)["term"] for node in cluster.nodes] == [term] * 3
+    assert {state(node)["leader"] for node in cluster.nodes} == {leader.url}
+
+
+@on_virtual_time
+def test_after_a_crash_of_the_leader_another_one_decides(cluster: TimedCluster) -> None:
+    leader, *rest = cluster.cast()
+    assert decide(cluster.nodes[0], 111).status == 200
+    leader.node.crash()
+    assert decide(rest[0], 222).status == 200
+    wait_for_value(cluster, rest, 222)
+    leader.start()
+    wait_for_value(cluster, cluster.nodes, 222)
+    assert {state(node)["leader"] for node in cluster.nodes} in [{node.url} for node in rest]
+
+
+@on_virtual_time
+def test_a_majority_that_is_gone_is_said_to_be(cluster: TimedCluster) -> None:
+    leader, follower, last = cluster.cast()
+    for node in (leader, follower):
+        node.node.crash()
+    cluster.wait_until(lambda: state(last)["leader"] is None, "it to miss the leader")
+    refusal = decide(last, 444)
+    assert (refusal.status, refusal.json["code"]) == (503, "not_committed")
+    assert last.post("/lock/acquire", {"resource": "r", "owner": "o"}).json["granted"] is True
+    for node in (leader, follower):
+        node.start()
+    assert decide(last, 555).status == 200
+
+
+@on_virtual_time
+def test_a_wiped_disk_is_refused_until_the_cluster_declares_the_old_one_lost(cluster: TimedCluster) -> None:
+    leader, wiped, _ = cluster.cast()
+    decide(leader, 1234)
+    wiped.stop()
+    wiped.node.machine.disk.wipe()
+    wiped.start(ready=False)
+    cluster.wait_until(lambda: wiped.logged("A lost disk"), "it to be told")
+    assert state(wiped)["leader"] is None
+    assert wiped.get("/readyz").status == 503
+    lost = decided(leader)["nodes"][wiped.url]["disk"]
+    # Not before the leader has missed the node for a while.
+    body = {"url": wiped.url, "lost": lost}
+    cluster.wait_until(lambda: leader.post("/cluster/replace-disk", body).status == 200, "the disk to count as lost")
+    wait_for_value(cluster, [wiped], 1234)
+    cluster.wait_until(lambda: decided(leader)["nodes"][wiped.url]["disk"] not in ("", lost), "its new disk")
+
+
+@on_virtual_time
+def test_a_leader_whose_disk_hangs_steps_down_and_returns_when_it_answers(cluster: TimedCluster) -> None:
+    node, *rest = cluster.cast()
+    process = node.node.machine.loop
+    node.node.machine.disk.hung = True
+    assert decide(rest[0], 3456).status == 200, "the others decide under a new leader"
+    assert {state(other)["leader"] for other in rest} in [{other.url} for other in rest]
+    assert "its own storage has not answered" in json.dumps(state(node)["history"])
+    assert node.post("/lock/acquire", {"resource": "r", "owner": "o"}).json["granted"] is True
+    node.node.machine.disk.hung = False
+    wait_for_value(cluster, cluster.nodes, 3456)
+    assert not process.is_dead
+
+
+@on_virtual_time
+def test_a_node_with_another_secret_is_not_heard(cluster: TimedCluster) -> None:
+    leader, stranger, _ = cluster.cast()
+    stranger.stop()
+    stranger.node.configure(SIMPUL_CLUSTER_SECRET="another-word-altogether")
+    stranger.start()
+    cluster.wait_until(lambda: stranger.logged("its SIMPUL_CLUSTER_SECRET is another one"), "it to be told")
+    assert decide(leader, 321).status == 200
+    assert state(stranger)["leader"] is None
+    assert not cluster.logged(leader.node.context.config.cluster_secret)
