@@ -1,7 +1,6 @@
 """Nodes join a cluster that runs, get votes, and leave it."""
 
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
@@ -9,7 +8,8 @@ from typing import Any
 import pytest
 
 from tests.cluster.raft_cluster import decided, kill
-from tests.support import START_MOST_S, Answer, NodeProcess, RedisServer, cluster, redis_server, wait_until
+from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
+from tests.support import START_MOST_S, Answer, HttpNode, NodeProcess, RedisServer, redis_server, wait_until
 
 
 @pytest.fixture
@@ -41,14 +41,6 @@ class Cluster:
         node.spawn()
         return node
 
-    def replace(self, old: NodeProcess, join: NodeProcess) -> NodeProcess:
-        """Another host at the address of one that is gone."""
-        name = f"{old.name}x"
-        env = {"NODE_ID": name, "HTTP_PORT": str(old.port), "SIMPUL_JOIN": join.url, "METRICS_PORT": "0"}
-        node = NodeProcess(self.folder, self.redis_url, **env)
-        self.nodes.append(node)
-        return node.start()
-
     def stop(self) -> None:
         for node in self.nodes:
             if node.process is not None and node.process.poll() is None:
@@ -64,28 +56,40 @@ def growing(folder: Path, redis_url: str) -> Iterator[Cluster]:
         cluster.stop()
 
 
-def listed(node: NodeProcess) -> dict[str, Any]:
+def listed(node: HttpNode) -> dict[str, Any]:
     return {one["name"]: one for one in node.get("/nodes").json["nodes"]}
 
 
-def change(by: NodeProcess, what: str, node: NodeProcess, **fields: str) -> Answer:
+def votes(node: HttpNode) -> dict[str, bool]:
+    return {name: one["votes"] for name, one in listed(node).items()}
+
+
+def replace_host(node: TimedNode, join: TimedNode) -> None:
+    """Kill the node, and start one with another name and an empty disk at its address."""
+    node.node.crash()
+    node.node.move_to_new_host(join.url)
+    node.node.configure(NODE_ID=f"{node.name}x")
+    node.start()
+
+
+def change(by: HttpNode, what: str, node: HttpNode, **fields: str) -> Answer:
     return by.post(f"/cluster/{what}-node", {"url": node.url, **fields})
 
 
-def lock(node: NodeProcess, name: str) -> Answer:
+def lock(node: HttpNode, name: str) -> Answer:
     return node.post("/lock/acquire", {"resource": name, "owner": "me", "ttl_ms": 500})
 
 
-def test_a_learner_serves_all_of_the_api(tmp_path: Path, redis: RedisServer) -> None:
-    with growing(tmp_path, redis.url) as cluster:
-        first = cluster.add()
-        second = cluster.add(first)
-        assert {name: one["votes"] for name, one in listed(second).items()} == {"n1": True, "n2": False}
-        assert lock(second, "a").status == 200
-        assert second.post("/queue/publish", {"topic": "t", "data": 1}).status == 200
-        assert second.post("/queue/consume", {"topic": "t", "consumer": "c"}).status == 200
-        assert second.post("/cluster/settings", {"name": "outcomes_kept", "value": 500}).status == 200
-        wait_until(lambda: 0 < len(first.get("/cluster").json["nodes"][second.url]["partitions"]) < 64, "partitions")
+@on_virtual_time
+def test_a_learner_serves_all_of_the_api(cluster: TimedCluster) -> None:
+    first = cluster.found_anew()
+    second = cluster.add(first)
+    assert votes(second) == {"n1": True, "n2": False}
+    assert lock(second, "a").status == 200
+    assert second.post("/queue/publish", {"topic": "t", "data": 1}).status == 200
+    assert second.post("/queue/consume", {"topic": "t", "consumer": "c"}).status == 200
+    assert second.post("/cluster/settings", {"name": "outcomes_kept", "value": 500}).status == 200
+    cluster.wait_until(lambda: all(one["partitions"] for one in decided(first)["nodes"].values()), "shared partitions")
 
 
 def test_a_node_that_joined_comes_back_as_it_was(tmp_path: Path, redis: RedisServer) -> None:
@@ -103,136 +107,128 @@ def test_a_node_that_joined_comes_back_as_it_was(tmp_path: Path, redis: RedisSer
         assert lock(first, "b").status == 200
 
 
-def test_a_host_that_is_gone_is_replaced_at_its_address(tmp_path: Path, redis: RedisServer) -> None:
-    with cluster(tmp_path, redis.url) as nodes, growing(tmp_path, redis.url) as more:
-        gone, *others = nodes
-        wait_until(lambda: all(one["is_heard"] for one in listed(others[0]).values()), "all nodes")
-        refusal = change(others[0], "remove", NodeProcess(tmp_path, redis.url))
-        assert (refusal.status, refusal.json["code"]) == (409, "member_unknown")
-        kill(gone)
-        joining = more.replace(gone, others[0])
-        for _ in ("replaced", "the same request again"):
-            answer = change(others[0], "promote", joining, in_place_of=gone.url)
-            assert answer.status == 200, answer.body
-            assert {name: one["votes"] for name, one in listed(others[0]).items()} == {
-                "n1x": True,
-                "n2": True,
-                "n3": True,
-            }
-        kill(others[0])
-        wait_until(lambda: listed(joining)["n3"]["is_heard"], "a majority with the new node")
-        refusal = change(joining, "remove", joining)
-        assert (refusal.status, refusal.json["code"]) == (409, "quorum_at_risk"), refusal.body
+@on_virtual_time
+def test_a_host_that_is_gone_is_replaced_at_its_address(cluster: TimedCluster) -> None:
+    gone, second, _ = cluster.nodes
+    cluster.wait_until(lambda: all(one["is_heard"] for one in listed(second).values()), "all nodes")
+    refusal = change(second, "remove", cluster.new_node())
+    assert (refusal.status, refusal.json["code"]) == (409, "member_unknown")
+    replace_host(gone, second)
+    for _attempt in ("replaced", "the same request again"):
+        answer = change(second, "promote", gone, in_place_of=gone.url)
+        assert answer.status == 200, answer.body
+        assert votes(second) == {"n1x": True, "n2": True, "n3": True}
+    second.node.crash()
+    cluster.wait_until(lambda: listed(gone)["n3"]["is_heard"], "a majority with the new node")
+    refusal = change(gone, "remove", gone)
+    assert (refusal.status, refusal.json["code"]) == (409, "quorum_at_risk"), refusal.body
 
 
-def test_a_node_with_the_url_of_a_running_learner_does_not_join(tmp_path: Path, redis: RedisServer) -> None:
-    with growing(tmp_path, redis.url) as cluster:
-        first = cluster.add()
-        second = cluster.add(first)
-        third = cluster.spawn(first, SELF_URL=second.url)
-        wait_until(lambda: "SELF_URL of its own" in third.log.read_text(), "the refusal", START_MOST_S)
-        assert set(listed(first)) == {"n1", "n2"}
-        assert lock(second, "a").status == 200
+@on_virtual_time
+def test_a_node_with_the_url_of_a_running_learner_does_not_join(cluster: TimedCluster) -> None:
+    first = cluster.found_anew()
+    second = cluster.add(first)
+    third = cluster.new_node(SIMPUL_JOIN=first.url, SELF_URL=second.url)
+    third.start(ready=False)
+    cluster.wait_until(lambda: third.logged("SELF_URL of its own"), "the refusal", START_MOST_S)
+    assert set(listed(first)) == {"n1", "n2"}
+    assert lock(second, "a").status == 200
 
 
-def test_a_node_with_the_name_of_another_logs_a_warning(tmp_path: Path, redis: RedisServer) -> None:
-    with growing(tmp_path, redis.url) as cluster:
-        first = cluster.add()
-        second = cluster.add(first, NODE_ID="n1", SIMPUL_DATA=str(tmp_path / "second"))
-        wait_until(lambda: f"the node at {first.url} is called n1, too" in second.log.read_text(), "the warning")
+@on_virtual_time
+def test_a_node_with_the_name_of_another_logs_a_warning(cluster: TimedCluster) -> None:
+    first = cluster.nodes[0]
+    namesake = cluster.add(first, NODE_ID="n1")
+    cluster.wait_until(lambda: namesake.logged(f"the node at {first.url} is called n1, too"), "the warning")
 
 
-def test_a_learner_with_an_empty_folder_replaces_itself(tmp_path: Path, redis: RedisServer) -> None:
-    with growing(tmp_path, redis.url) as cluster:
-        first = cluster.add()
-        second = cluster.add(first)
-        kill(second)
-        again = cluster.replace(second, first)
-        assert lock(again, "a").status == 200
-        assert set(listed(first)) == {"n1", "n2x"}
+@on_virtual_time
+def test_a_learner_with_an_empty_folder_replaces_itself(cluster: TimedCluster) -> None:
+    first = cluster.found_anew()
+    second = cluster.add(first)
+    replace_host(second, first)
+    assert lock(second, "a").status == 200
+    assert set(listed(first)) == {"n1", "n2x"}
 
 
-def test_a_voter_that_loses_its_vote_is_a_member_all_the_time(tmp_path: Path, redis: RedisServer) -> None:
+@on_virtual_time
+def test_a_voter_that_loses_its_vote_is_a_member_all_the_time(cluster: TimedCluster) -> None:
     """So a demotion that is interrupted removes nobody."""
-    with cluster(tmp_path, redis.url) as nodes, ThreadPoolExecutor(1) as operator:
-        first, second, third = nodes
-        demotion = operator.submit(change, first, "demote", third)
-        while not demotion.done():
-            assert len(listed(second)) == 3
-        assert demotion.result().status == 200, demotion.result().body
-        assert {name: one["votes"] for name, one in listed(first).items()} == {"n1": True, "n2": True, "n3": False}
-        assert lock(third, "a").status == 200
+    first, second, third = cluster.nodes
+    demotion = first.begin_post("/cluster/demote-node", {"url": third.url})
+    while not demotion.done():
+        assert len(listed(second)) == 3
+    assert demotion.result().status == 200, demotion.result().body
+    assert votes(first) == {"n1": True, "n2": True, "n3": False}
+    assert lock(third, "a").status == 200
 
 
-def test_only_a_voter_that_is_gone_is_replaced(tmp_path: Path, redis: RedisServer) -> None:
-    with growing(tmp_path, redis.url) as cluster:
-        first = cluster.add()
-        second, third = cluster.add(first), cluster.add(first)
-        for what in ("remove", "demote"):
-            refusal = change(first, what, first)
-            assert refusal.json["code"] == "quorum_at_risk", "it is the only voter"
-        for in_place_of, code in (
-            (f"{first.url}9", "member_unknown"),
-            (first.url, "member_not_replaced"),
-            (third.url, "member_not_replaced"),
-        ):
-            refusal = change(first, "promote", second, in_place_of=in_place_of)
-            assert (refusal.status, refusal.json["code"]) == (409, code), refusal.body
-            assert {name: one["votes"] for name, one in listed(first).items()} == {"n1": True, "n2": False, "n3": False}
+@on_virtual_time
+def test_only_a_voter_that_is_gone_is_replaced(cluster: TimedCluster) -> None:
+    first = cluster.found_anew()
+    second, third = cluster.add(first), cluster.add(first)
+    for what in ("remove", "demote"):
+        refusal = change(first, what, first)
+        assert refusal.json["code"] == "quorum_at_risk", "it is the only voter"
+    for in_place_of, code in (
+        (f"http://{first.address[0]}:9", "member_unknown"),
+        (first.url, "member_not_replaced"),
+        (third.url, "member_not_replaced"),
+    ):
+        refusal = change(first, "promote", second, in_place_of=in_place_of)
+        assert (refusal.status, refusal.json["code"]) == (409, code), refusal.body
+        assert votes(first) == {"n1": True, "n2": False, "n3": False}
 
 
-def test_a_node_that_left_is_forgotten_once_its_leases_have_ended(tmp_path: Path, redis: RedisServer) -> None:
-    with growing(tmp_path, redis.url) as cluster:
-        first = cluster.add(SIMPUL_LEASE_COVER_MS="1000")
-        second = cluster.add(first, SIMPUL_LEASE_COVER_MS="1000")
-        first.post("/cluster/settings", {"name": "delegation_ms", "value": 1000})
-        wait_until(lambda: decided(first)["nodes"][second.url]["lease_cover_ms"] == 1000, "shorter leases")
-        assert lock(second, "a").status == 200
-        assert change(first, "remove", second).status == 200
-        ended = ("no_delegation", "node_removed")
-        wait_until(lambda: lock(second, "b").json.get("code") in ended, "the end of its delegation")
-        wait_until(lambda: "forgotten" in first.log.read_text(), "its leases to end")
+@on_virtual_time
+def test_a_node_that_left_is_forgotten_once_its_leases_have_ended(cluster: TimedCluster) -> None:
+    first = cluster.found_anew(SIMPUL_LEASE_COVER_MS="1000")
+    second = cluster.add(first, SIMPUL_LEASE_COVER_MS="1000")
+    first.post("/cluster/settings", {"name": "delegation_ms", "value": 1000})
+    cluster.wait_until(lambda: decided(first)["nodes"][second.url]["lease_cover_ms"] == 1000, "shorter leases")
+    assert lock(second, "a").status == 200
+    assert change(first, "remove", second).status == 200
+    ended = ("no_delegation", "node_removed")
+    cluster.wait_until(lambda: lock(second, "b").json.get("code") in ended, "the end of its delegation")
+    cluster.wait_until(lambda: first.logged("forgotten"), "its leases to end")
 
 
-def test_a_lock_of_a_removed_node_is_not_called_lost(tmp_path: Path, redis: RedisServer) -> None:
-    with growing(tmp_path, redis.url) as cluster:
-        first = cluster.add()
-        second = cluster.add(first)
-        hold = {"resource": "a", "owner": "me", "ttl_ms": 60_000}
-        token = second.post("/lock/acquire", hold).json["token"]
-        kill(second)
-        assert change(first, "remove", second).status == 200
-        with redis.client() as client:
-            client.flushall()
-        wait_until(lambda: first.get("/cluster").json["generation"] > 1, "a new generation")
-        answer = first.post("/lock/renew", {**hold, "token": token})
-        assert answer.json["code"] == "lease_unproven", answer.body
+@on_virtual_time
+def test_a_lock_of_a_removed_node_is_not_called_lost(cluster: TimedCluster) -> None:
+    first = cluster.found_anew()
+    second = cluster.add(first)
+    hold = {"resource": "a", "owner": "me", "ttl_ms": 60_000}
+    token = second.post("/lock/acquire", hold).json["token"]
+    second.node.crash()
+    assert change(first, "remove", second).status == 200
+    cluster.redis.go_back(b"")
+    cluster.wait_until(lambda: first.get("/cluster").json["generation"] > 1, "a new generation")
+    answer = first.post("/lock/renew", {**hold, "token": token})
+    assert answer.json["code"] == "lease_unproven", answer.body
 
 
-@pytest.mark.parametrize("votes", [False, True])
-def test_a_removed_node_that_still_runs_says_so_and_serves_nothing(
-    tmp_path: Path, redis: RedisServer, votes: bool
-) -> None:
-    with growing(tmp_path, redis.url) as cluster:
-        first = cluster.add()
-        second = cluster.add(first)
-        if votes:
-            wait_until(lambda: change(first, "promote", second).status == 200, "a vote")
-        assert second.post("/cache/put", {"key": "k", "value": 1}).status == 200
-        assert change(first, "remove", second).status == 200
-        wait_until(lambda: second.get("/readyz").json.get("code") == "node_removed", "the end of its readiness")
-        for path, body in (
-            ("/queue/publish", {"topic": "t", "data": 1}),
-            ("/cache/get", {"key": "k"}),
-            ("/cache/get", {"key": "k", "consistency": "local"}),
-            ("/lock/acquire", {"resource": "a", "owner": "me"}),
-        ):
-            answer = second.post(path, body)
-            assert (answer.status, answer.json["code"]) == (503, "node_removed"), (path, answer.body)
-        (wrong,) = second.get("/cluster").json["wrong"]
-        assert "SIMPUL_JOIN" in wrong["action"]
-        assert set(listed(second)) == {"n1"}
-        assert first.get("/readyz").status == 200
+@pytest.mark.parametrize("is_voter", [False, True])
+@on_virtual_time
+def test_a_removed_node_that_still_runs_says_so_and_serves_nothing(cluster: TimedCluster, *, is_voter: bool) -> None:
+    first = cluster.found_anew()
+    second = cluster.add(first)
+    if is_voter:
+        cluster.wait_until(lambda: change(first, "promote", second).status == 200, "a vote")
+    assert second.post("/cache/put", {"key": "k", "value": 1}).status == 200
+    assert change(first, "remove", second).status == 200
+    cluster.wait_until(lambda: second.get("/readyz").json.get("code") == "node_removed", "the end of its readiness")
+    for path, body in (
+        ("/queue/publish", {"topic": "t", "data": 1}),
+        ("/cache/get", {"key": "k"}),
+        ("/cache/get", {"key": "k", "consistency": "local"}),
+        ("/lock/acquire", {"resource": "a", "owner": "me"}),
+    ):
+        answer = second.post(path, body)
+        assert (answer.status, answer.json["code"]) == (503, "node_removed"), (path, answer.body)
+    (wrong,) = second.get("/cluster").json["wrong"]
+    assert "SIMPUL_JOIN" in wrong["action"]
+    assert set(listed(second)) == {"n1"}
+    assert first.get("/readyz").status == 200
 
 
 def test_from_one_voter_to_three_and_back(tmp_path: Path, redis: RedisServer) -> None:

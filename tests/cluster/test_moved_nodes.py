@@ -1,14 +1,25 @@
 """A node gets another address and keeps its folder, its vote and the locks that it granted."""
 
-import shutil
 from collections.abc import Iterator
+from functools import partial
 from pathlib import Path
 
 import pytest
 
 from tests.cluster.raft_cluster import kill
 from tests.cluster.test_members import change, growing, listed, lock
-from tests.support import START_MOST_S, Answer, NodeProcess, RedisServer, cluster, free_port, redis_server, wait_until
+from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
+from tests.support import (
+    START_MOST_S,
+    Answer,
+    HttpNode,
+    NodeProcess,
+    RedisServer,
+    cluster,
+    free_port,
+    redis_server,
+    wait_until,
+)
 
 
 @pytest.fixture
@@ -17,15 +28,15 @@ def redis(tmp_path: Path) -> Iterator[RedisServer]:
         yield server
 
 
-def elsewhere(node: NodeProcess, port: int = 0, **env: str) -> NodeProcess:
+def elsewhere(node: NodeProcess) -> NodeProcess:
     """The same node with its folder at another address, not started yet."""
-    port = port or free_port()
+    port = free_port()
     peers = node.env.get("PEERS", "").replace(node.url, f"http://127.0.0.1:{port}")
-    settings = {**node.env, "HTTP_PORT": str(port), "PEERS": peers, **env}
+    settings = {**node.env, "HTTP_PORT": str(port), "PEERS": peers}
     return NodeProcess(node.log.parent, node.env["REDIS_URL"], **settings)
 
 
-def move(by: NodeProcess, node: NodeProcess, to: str) -> Answer:
+def move(by: HttpNode, node: HttpNode, to: str) -> Answer:
     return change(by, "move", node, to=to)
 
 
@@ -54,68 +65,69 @@ def test_a_voter_moves_and_keeps_its_vote_and_its_locks(tmp_path: Path, redis: R
         assert set(listed(second)) == {"n1", "n2", "n3"}
 
 
-def test_a_wrong_address_is_corrected_by_one_more_command(tmp_path: Path, redis: RedisServer) -> None:
-    with growing(tmp_path, redis.url) as cluster:
-        first = cluster.add()
-        learner, other = cluster.add(first), cluster.add(first)
-        unused = f"http://127.0.0.1:{free_port()}"
-        for node, to, code in (
-            (learner, unused, "member_not_moved"),
-            (learner, other.url, "member_not_moved"),
-            (NodeProcess(tmp_path, redis.url), unused, "member_unknown"),
-            (NodeProcess(tmp_path, redis.url), other.url, "member_unknown"),
-        ):
-            refusal = move(first, node, to)
-            assert (refusal.status, refusal.json["code"]) == (409, code), refusal.body
-        learner.stop()
-        moved = elsewhere(learner)
-        cluster.nodes.append(moved)
-        assert move(first, learner, unused).status == 200
-        moved.start(ready=False)
-        learner.url = unused
-        for _ in ("corrected", "the same command again"):
-            answer = move(moved, learner, moved.url)
-            assert answer.status == 200, answer.body
-        moved.wait_for("/readyz")
-        _serves(moved)
-
-
-def test_the_only_voter_moves(tmp_path: Path, redis: RedisServer) -> None:
-    with growing(tmp_path, redis.url) as cluster:
-        first = cluster.add()
-        learner = cluster.add(first)
-        first.stop()
-        moved = elsewhere(first)
-        cluster.nodes.append(moved)
-        moved.start(ready=False)
-        answer = move(moved, first, moved.url)
+@on_virtual_time
+def test_a_wrong_address_is_corrected_by_one_more_command(cluster: TimedCluster) -> None:
+    first = cluster.found_anew()
+    learner, other = cluster.add(first), cluster.add(first)
+    unused, stranger = cluster.new_node(), cluster.new_node()
+    for node, to, code in (
+        (learner, unused, "member_not_moved"),
+        (learner, other, "member_not_moved"),
+        (stranger, unused, "member_unknown"),
+        (stranger, other, "member_unknown"),
+    ):
+        refusal = move(first, node, to.url)
+        assert (refusal.status, refusal.json["code"]) == (409, code), refusal.body
+    learner.stop()
+    moved = learner.moved()
+    assert move(first, learner, unused.url).status == 200
+    moved.start(ready=False)
+    for _ in ("corrected", "the same command again"):
+        answer = move(moved, unused, moved.url)
         assert answer.status == 200, answer.body
-        moved.wait_for("/readyz")
-        _serves(learner)
-        assert listed(learner)["n1"] == listed(moved)["n1"]
+    moved.wait_for("/readyz")
+    _grants(cluster, moved)
 
 
-def test_all_nodes_moved_while_none_ran(tmp_path: Path, redis: RedisServer) -> None:
-    with cluster(tmp_path, redis.url) as nodes, growing(tmp_path, redis.url) as later:
-        for node in nodes:
-            node.stop()
-        ports = [free_port() for _ in nodes]
-        peers = ",".join(f"http://127.0.0.1:{port}" for port in ports)
-        later.nodes = [elsewhere(node, port, PEERS=peers) for node, port in zip(nodes, ports, strict=True)]
-        for node in later.nodes:
-            node.start(ready=False)
-        for old, node in zip(nodes, later.nodes, strict=True):
-            wait_until(lambda old=old, node=node: _is_moved(move(node, old, node.url)), node.url)  # type: ignore[misc]
-        for node in later.nodes:
-            node.wait_for("/readyz")
-            _serves(node)
+@on_virtual_time
+def test_the_only_voter_moves(cluster: TimedCluster) -> None:
+    first = cluster.found_anew()
+    learner = cluster.add(first)
+    first.stop()
+    moved = first.moved()
+    moved.start(ready=False)
+    answer = move(moved, first, moved.url)
+    assert answer.status == 200, answer.body
+    moved.wait_for("/readyz")
+    _grants(cluster, learner)
+    assert listed(learner)["n1"] == listed(moved)["n1"]
+
+
+@on_virtual_time
+def test_all_nodes_moved_while_none_ran(cluster: TimedCluster) -> None:
+    for node in cluster.nodes:
+        node.stop()
+    moved = {old: old.moved() for old in cluster.nodes}
+    for node in moved.values():
+        node.node.configure(PEERS=",".join(one.url for one in moved.values()))
+        node.start(ready=False)
+    for old, node in moved.items():
+        cluster.wait_until(partial(_is_moved, old, node), node.url)
+    for node in moved.values():
+        node.wait_for("/readyz")
+        _grants(cluster, node)
 
 
 def _serves(node: NodeProcess) -> None:
     wait_until(lambda: lock(node, node.name).status == 200, f"a lock from {node.name}", START_MOST_S)
 
 
-def _is_moved(answer: Answer) -> bool:
+def _grants(cluster: TimedCluster, node: TimedNode) -> None:
+    cluster.wait_until(lambda: lock(node, node.name).status == 200, f"a lock from {node.name}")
+
+
+def _is_moved(old: TimedNode, new: TimedNode) -> bool:
+    answer = move(new, old, new.url)
     assert answer.status == 200 or answer.json["code"] in ("not_committed", "decision_unknown"), answer.body
     return answer.status == 200
 
@@ -133,16 +145,16 @@ def test_a_node_that_runs_gets_another_name_for_its_address(tmp_path: Path, redi
         _serves(second)
 
 
-def test_a_copy_of_a_node_takes_no_part(tmp_path: Path, redis: RedisServer) -> None:
-    with cluster(tmp_path, redis.url) as nodes:
-        *_, third = nodes
-        third.stop()
-        copied = elsewhere(third, SIMPUL_DATA=str(tmp_path / "copy"))
-        shutil.copytree(tmp_path / "n3", tmp_path / "copy")
-        third.start()
-        nodes.append(copied)
-        copied.start(ready=False)
-        refusal = move(copied, third, copied.url)
-        assert refusal.json["code"] == "member_not_moved", refusal.body
-        assert copied.get("/readyz").json["code"] == "node_moved"
-        _serves(third)
+@on_virtual_time
+def test_a_copy_of_a_node_takes_no_part(cluster: TimedCluster) -> None:
+    first, second, third = cluster.nodes
+    third.stop()
+    copied = cluster.new_node(NODE_ID=third.name)
+    copied.node.configure(PEERS=f"{first.url},{second.url},{copied.url}")
+    copied.node.machine.disk.copy_from(third.node.machine.disk)
+    third.start()
+    copied.start(ready=False)
+    refusal = move(copied, third, copied.url)
+    assert refusal.json["code"] == "member_not_moved", refusal.body
+    assert copied.get("/readyz").json["code"] == "node_moved"
+    _grants(cluster, third)
