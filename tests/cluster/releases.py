@@ -11,7 +11,7 @@ from typing import Any
 from service.store import bundle
 from service.store.bundle import ScriptSet
 from tests import forked_nodes
-from tests.support import DEADLINE_S, ROOT, Answer, NodeProcess
+from tests.support import DEADLINE_S, ROOT, Answer, HttpNode, NodeProcess
 
 Edits = Mapping[str, tuple[tuple[str, str], ...]]
 """By path in the tree: what stands there, and what stands there in the other release."""
@@ -32,11 +32,16 @@ STEP_OF_TWO: Edits = {
 """Its cache.put takes one argument more, and counts in twos."""
 
 
-def release(folder: Path, edits: Edits, *, without: tuple[str, ...] = ()) -> Path:
+def release(folder: Path, edits: Edits) -> Path:
     """A source tree to start nodes and commands from. Its compiled modules come along, but for those that differ."""
-    for part in ("service", "lua"):
-        # A module that Python compiles at this moment has such a name, and soon another one.
-        shutil.copytree(ROOT / part, folder / part, ignore=shutil.ignore_patterns("*.pyc.*"))
+    # A module that Python compiles at this moment has such a name, and soon another one.
+    shutil.copytree(ROOT / "service", folder / "service", ignore=shutil.ignore_patterns("*.pyc.*"))
+    return edited_scripts(folder, edits)
+
+
+def edited_scripts(folder: Path, edits: Edits, *, without: tuple[str, ...] = ()) -> Path:
+    """A source tree that has only the scripts. That is all that a simulated node needs of a release."""
+    shutil.copytree(ROOT / "lua", folder / "lua")
     for path in without:
         (folder / path).unlink()
     for path, changes in edits.items():
@@ -53,7 +58,7 @@ def scripts_of(sources: Path) -> ScriptSet:
     return bundle.build(sources / "lua")
 
 
-def stage(node: NodeProcess, script_set: ScriptSet) -> Answer:
+def stage(node: HttpNode, script_set: ScriptSet) -> Answer:
     """As /scripts/stage answers: some node has to be installed with the set."""
     return node.post("/scripts/stage", {"version": script_set.version})
 
@@ -65,15 +70,15 @@ def upgrade(node: NodeProcess, sources: Path) -> None:
     node.start()
 
 
-def activate(node: NodeProcess, script_set: ScriptSet) -> Answer:
+def activate(node: HttpNode, script_set: ScriptSet) -> Answer:
     return node.post("/scripts/activate", {"version": script_set.version})
 
 
-def active(node: NodeProcess) -> str:
+def active(node: HttpNode) -> str:
     return str(node.get("/scripts").json["version"])
 
 
-def sets(node: NodeProcess) -> dict[str, dict[str, Any]]:
+def sets(node: HttpNode) -> dict[str, dict[str, Any]]:
     return dict(node.get("/scripts").json["sets"])
 
 

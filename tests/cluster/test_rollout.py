@@ -1,18 +1,18 @@
-"""Script sets on real nodes of different releases: staged, activated, taken back, refused; clients never feel it."""
+"""Script sets on nodes of different releases: staged, activated, taken back, refused; clients never feel it."""
 
 import re
-import signal
 from itertools import pairwise
 from pathlib import Path
 
 import pytest
 
 from service.store.bundle import ScriptSet, shipped
-from tests.cluster.raft_cluster import decided, joined, others
+from tests.cluster.raft_cluster import decided
 from tests.cluster.releases import (
     STEP_OF_TWO,
     activate,
     active,
+    edited_scripts,
     release,
     scripts_of,
     sets,
@@ -21,7 +21,9 @@ from tests.cluster.releases import (
     upgrade,
 )
 from tests.cluster.upgrade_load import Load
-from tests.support import ROOT, NodeProcess, RedisServer, cluster, wait_until
+from tests.simulator.releases import newer_scripts
+from tests.simulator.timed import TimedCluster, on_virtual_time
+from tests.support import ROOT, HttpNode, RedisServer, cluster, wait_until
 
 
 @pytest.fixture(scope="module")
@@ -29,7 +31,7 @@ def newer(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return release(tmp_path_factory.mktemp("newer") / "simpul", STEP_OF_TWO)
 
 
-def step(*nodes: NodeProcess) -> int:
+def step(*nodes: HttpNode) -> int:
     """By how much the version of a key rises from one put to the next; the same through all the nodes."""
     versions = [node.post("/cache/put", {"key": "k", "value": 1}).json["version"] for node in (*nodes, nodes[0])]
     steps = {after - before for before, after in pairwise(versions)}
@@ -37,16 +39,15 @@ def step(*nodes: NodeProcess) -> int:
     return int(steps.pop())
 
 
-def not_loaded(node: NodeProcess, script_set: ScriptSet, because: str) -> str:
-    """Ask for an activation until the refusal says why: what the leader was not told yet is refused for that."""
+def not_loaded(node: HttpNode, script_set: ScriptSet, because: str) -> str:
+    """Ask for an activation, which must be refused. Return the reason if it contains `because`.
 
-    def reason() -> str:
-        refused = activate(node, script_set)
-        assert (refused.status, refused.json["code"]) == (409, "script_set_not_loaded")
-        said = str(refused.json["reason"])
-        return said if because in said else ""
-
-    return wait_until(reason, f"a refusal that speaks of {because}")
+    The leader gives another reason until the nodes have reported to it.
+    """
+    refused = activate(node, script_set)
+    assert (refused.status, refused.json["code"]) == (409, "script_set_not_loaded")
+    said = str(refused.json["reason"])
+    return said if because in said else ""
 
 
 def test_nodes_of_different_releases_run_the_same_scripts_through_a_roll_out(
@@ -93,62 +94,61 @@ def test_nodes_of_different_releases_run_the_same_scripts_through_a_roll_out(
         assert step(*nodes) == 1
 
 
-def test_a_rollback_under_the_id_of_another_request_is_refused(
-    tmp_path: Path, server: RedisServer, newer: Path
-) -> None:
-    version = scripts_of(newer).version
+@on_virtual_time
+def test_a_rollback_under_the_id_of_another_request_is_refused(cluster: TimedCluster) -> None:
+    node, version = cluster.nodes[0], newer_scripts().version
 
     def is_refused_under(request_id: str) -> bool:
         answer = node.post("/scripts/rollback", {"request_id": request_id})
         return (answer.status, answer.json["code"]) == (422, "request_id_reused")
 
-    with cluster(tmp_path, server.url, nodes=1) as (node,):
-        assert node.post("/cluster/settings", {"name": "lock_history", "value": 1, "request_id": "set"}).status == 200
-        assert is_refused_under("set")
-        upgrade(node, newer)
-        assert node.post("/scripts/stage", {"version": version, "request_id": "stage"}).status == 200
-        assert is_refused_under("stage")
-        request = {"version": version, "request_id": "activate"}
-        wait_until(lambda: node.post("/scripts/activate", request).status == 200, "a set that is loaded")
-        assert is_refused_under("activate")
-        assert active(node) == version
+    assert node.post("/cluster/settings", {"name": "lock_history", "value": 1, "request_id": "set"}).status == 200
+    assert is_refused_under("set")
+    node.upgrade(newer_scripts())
+    assert node.post("/scripts/stage", {"version": version, "request_id": "stage"}).status == 200
+    assert is_refused_under("stage")
+    request = {"version": version, "request_id": "activate"}
+    cluster.wait_until(lambda: node.post("/scripts/activate", request).status == 200, "a set that is loaded")
+    assert is_refused_under("activate")
+    assert active(node) == version
 
 
+@on_virtual_time
 def test_what_the_active_set_lacks_is_refused_by_name_until_it_is_activated(
-    tmp_path: Path, server: RedisServer
+    cluster: TimedCluster, tmp_path: Path
 ) -> None:
-    older = release(tmp_path / "older", {}, without=("lua/lock/inspect.lua", "lua/queue/reports.lua"))
-    with cluster(tmp_path, server.url, nodes=1, PYTHONPATH=str(older)) as (node,):
-        upgrade(node, ROOT)
-        for path, script in (("/lock/r", "lock.inspect"), ("/queues", "queue.reports")):
-            refused = node.get(path)
-            assert (refused.status, refused.json["code"]) == (503, "script_absent")
-            assert (refused.json["script"], refused.json["version"]) == (script, scripts_of(older).version)
-            assert (refused.json["retry"], refused.headers["retry-after"]) == ("later", "1")
-        assert node.post("/lock/acquire", {"resource": "r", "owner": "o", "timeout": 10}).status == 200
-        assert stage(node, shipped()).status == 200
-        wait_until(lambda: activate(node, shipped()).status == 200, "a set that is loaded")
-        assert node.get("/lock/r").json["holder_count"] == 1
-        assert node.get("/queues").json["topics"] == []
+    older = scripts_of(edited_scripts(tmp_path, {}, without=("lua/lock/inspect.lua", "lua/queue/reports.lua")))
+    node = cluster.found_anew(scripts=older)
+    node.upgrade(shipped())
+    for path, script in (("/lock/r", "lock.inspect"), ("/queues", "queue.reports")):
+        refused = node.get(path)
+        assert (refused.status, refused.json["code"]) == (503, "script_absent")
+        assert (refused.json["script"], refused.json["version"]) == (script, older.version)
+        assert (refused.json["retry"], refused.headers["retry-after"]) == ("later", "1")
+    assert node.post("/lock/acquire", {"resource": "r", "owner": "o", "timeout": 10}).status == 200
+    assert stage(node, shipped()).status == 200
+    cluster.wait_until(lambda: activate(node, shipped()).status == 200, "a set that is loaded")
+    assert node.get("/lock/r").json["holder_count"] == 1
+    assert node.get("/queues").json["topics"] == []
 
 
-def test_no_set_is_activated_that_a_live_node_has_not_loaded(tmp_path: Path, server: RedisServer, newer: Path) -> None:
-    wanted = scripts_of(newer)
-    with cluster(tmp_path, server.url) as nodes:
-        other = nodes[0]
-        upgrade(other, newer)
-        hung = others(nodes, other, joined(nodes))[0]
-        wait_until(lambda: decided(other)["nodes"][hung.url]["heard_ms"] is not None, "the leader to hear it")
-        # So long it counts as live, however slow this machine is.
-        assert other.post("/cluster/settings", {"name": "owner_silent_ms", "value": 600_000}).status == 200
-        hung.signal(signal.SIGSTOP)
-        assert stage(other, wanted).status == 200
-        wait_until(lambda: wanted.version in sets(other) and sets(other)[wanted.version]["loaded"] == "", "the set")
-        assert not_loaded(other, wanted, hung.name) == f"{hung.name}: it was not told of it yet"
-        assert active(other) == shipped().version
-        hung.signal(signal.SIGCONT)
-        wait_until(lambda: activate(other, wanted).status == 200, "all nodes to have it")
-        assert step(hung, other) == 2
+@on_virtual_time
+def test_no_set_is_activated_that_a_live_node_has_not_loaded(cluster: TimedCluster, tmp_path: Path) -> None:
+    wanted = scripts_of(edited_scripts(tmp_path, STEP_OF_TWO))
+    _, other, hung = cluster.cast()
+    other.upgrade(wanted)
+    cluster.wait_until(lambda: decided(other)["nodes"][hung.url]["heard_ms"] is not None, "the leader to hear it")
+    # So long it counts as live.
+    assert other.post("/cluster/settings", {"name": "owner_silent_ms", "value": 600_000}).status == 200
+    hung.hang()
+    assert stage(other, wanted).status == 200
+    cluster.wait_until(lambda: sets(other).get(wanted.version, {}).get("loaded") == "", "the set")
+    reason = cluster.wait_until(lambda: not_loaded(other, wanted, hung.name), "a refusal that names the node")
+    assert reason == f"{hung.name}: it was not told of it yet"
+    assert active(other) == shipped().version
+    hung.go_on()
+    cluster.wait_until(lambda: activate(other, wanted).status == 200, "all nodes to have it")
+    assert step(hung, other) == 2
 
 
 def test_a_set_that_redis_cannot_compile_never_activates(tmp_path: Path, server: RedisServer) -> None:
@@ -157,7 +157,7 @@ def test_a_set_that_redis_cannot_compile_never_activates(tmp_path: Path, server:
     with cluster(tmp_path, server.url, nodes=1) as (node,):
         upgrade(node, sources)
         assert stage(node, broken).status == 200
-        reason = not_loaded(node, broken, "cache.get")
+        reason = wait_until(lambda: not_loaded(node, broken, "cache.get"), "a refusal that names the script")
         assert reason == f"n1: cache.get at 127.0.0.1:{server.port}: it met an error that the log of this node shows"
         assert "compiling" in node.log.read_text()
         told = simpul(ROOT, "scripts", "activate", broken.version, "--url", node.url, "--wait", "0")
@@ -167,31 +167,34 @@ def test_a_set_that_redis_cannot_compile_never_activates(tmp_path: Path, server:
         assert step(node) == 1
 
 
-def test_a_set_that_cannot_read_the_data_is_refused_forwards_and_backwards(tmp_path: Path, server: RedisServer) -> None:
+@on_virtual_time
+def test_a_set_that_cannot_read_the_data_is_refused_forwards_and_backwards(
+    cluster: TimedCluster, tmp_path: Path
+) -> None:
     layout, ours = "lua/layout.toml", "writes = 3\nreads = [3]"
-    releases = [
-        release(tmp_path / reads, {layout: ((ours, f"writes = 4\nreads = [{reads}]"),)}) for reads in ("4", "3, 4")
-    ]
-    apart, bridge = map(scripts_of, releases)
-    with cluster(tmp_path, server.url, nodes=1) as (node,):
+    apart, bridge = (
+        scripts_of(edited_scripts(tmp_path / reads, {layout: ((ours, f"writes = 4\nreads = [{reads}]"),)}))
+        for reads in ("4", "3, 4")
+    )
+    node = cluster.found_anew()
 
-        def settled(version: str) -> bool:
-            assert version in sets(node)
-            answer = node.post("/scripts/activate", {"version": version})
-            return bool(answer.json.get("code") != "script_set_not_loaded")
+    def settled(version: str) -> bool:
+        assert version in sets(node)
+        answer = node.post("/scripts/activate", {"version": version})
+        return bool(answer.json.get("code") != "script_set_not_loaded")
 
-        for sources, script_set in zip(releases, (apart, bridge), strict=True):
-            upgrade(node, sources)
-            assert stage(node, script_set).status == 200
-        wait_until(lambda: settled(apart.version), "an answer about the layout")
-        refused = activate(node, apart)
-        assert (refused.status, refused.json["code"]) == (409, "script_set_strands_data")
-        assert active(node) == shipped().version
-        wait_until(lambda: settled(bridge.version), "the set that reads both")
-        assert active(node) == bridge.version
-        back = node.post("/scripts/rollback", {})
-        assert (back.status, back.json["code"]) == (409, "script_set_strands_data"), "the data has the new layout now"
-        assert active(node) == bridge.version
+    for script_set in (apart, bridge):
+        node.upgrade(script_set)
+        assert stage(node, script_set).status == 200
+    cluster.wait_until(lambda: settled(apart.version), "an answer about the layout")
+    refused = activate(node, apart)
+    assert (refused.status, refused.json["code"]) == (409, "script_set_strands_data")
+    assert active(node) == shipped().version
+    cluster.wait_until(lambda: settled(bridge.version), "the set that reads both")
+    assert active(node) == bridge.version
+    back = node.post("/scripts/rollback", {})
+    assert (back.status, back.json["code"]) == (409, "script_set_strands_data"), "the data has the new layout now"
+    assert active(node) == bridge.version
 
 
 def test_an_upgrade_of_all_nodes_and_a_roll_out_under_load_fail_no_request(
