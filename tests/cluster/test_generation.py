@@ -1,12 +1,11 @@
 """When Redis may have lost data, the generation rises, and tokens and versions with it."""
 
-from collections.abc import Iterator
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any
 
-import pytest
-
-from tests.support import NodeProcess, RedisServer, cluster, redis_server, wait_until
+from tests.cluster.lock_requests import acquire
+from tests.simulator.timed import TimedCluster, on_virtual_time
+from tests.support import HttpNode, NodeProcess, RedisServer, cluster, redis_server, wait_until
 
 
 def token(node: NodeProcess, resource: str = "r") -> int:
@@ -21,42 +20,31 @@ def token(node: NodeProcess, resource: str = "r") -> int:
     return int(found["token"])
 
 
-def generation(node: NodeProcess) -> int:
+def generation(node: HttpNode) -> int:
     return int(node.get("/raft/state").json["generation"])
 
 
-def fence(node: NodeProcess) -> bytes:
+def fence(node: HttpNode) -> bytes:
     return str(node.get("/scripts").json["fence"]).encode()
 
 
-class Trio(NamedTuple):
-    server: RedisServer
-    nodes: list[NodeProcess]
+@on_virtual_time
+def test_a_fence_of_scripts_that_nobody_decided_is_put_right_unseen(cluster: TimedCluster) -> None:
+    node = cluster.found_anew()
+    fences = cluster.redis.command("KEYS *fence")
+    for key in fences:
+        cluster.redis.command("SET", key, b"1.another-set")
+    assert node.post("/cache/put", {"key": "k", "value": 1}).status == 200
+    cluster.wait_until(lambda: {*cluster.redis.command("MGET", *fences)} == {fence(node)}, "the right fences")
+    assert generation(node) == 1, "another script set loses no data"
 
 
-@pytest.fixture(scope="module")
-def trio(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Trio]:
-    folder = tmp_path_factory.mktemp("trio")
-    with redis_server(folder / "redis") as server, cluster(folder, server.url) as nodes:
-        yield Trio(server, nodes)
-
-
-def test_a_fence_of_scripts_that_nobody_decided_is_put_right_unseen(tmp_path: Path, server: RedisServer) -> None:
-    with cluster(tmp_path, server.url, nodes=1) as (node,), server.client() as client:
-        fences = client.keys("*fence")
-        client.mset(dict.fromkeys(fences, b"1.another-set"))
-        assert node.post("/cache/put", {"key": "k", "value": 1}).status == 200
-        wait_until(lambda: {*client.mget(fences)} == {fence(node)}, "the fences to be put right")
-        assert generation(node) == 1, "another script set loses no data"
-
-
-def test_two_clusters_share_one_redis_without_meeting(tmp_path: Path, server: RedisServer) -> None:
-    with (
-        cluster(tmp_path / "a", server.url, nodes=1, CLUSTER_NAME="a") as (a,),
-        cluster(tmp_path / "b", server.url, nodes=1, CLUSTER_NAME="b") as (b,),
-    ):
-        a.post("/lock/acquire", {"resource": "r", "owner": "o"})
-        assert b.post("/lock/acquire", {"resource": "r", "owner": "o", "timeout": 0}).json["granted"] is True
+@on_virtual_time
+def test_two_clusters_share_one_redis_without_meeting(cluster: TimedCluster) -> None:
+    other = cluster.new_node(CLUSTER_NAME="other")
+    other.start()
+    for node, owner in ((cluster.nodes[0], "a"), (other, "b")):
+        assert node.post("/lock/acquire", {"resource": "r", "owner": owner, "timeout": 0}).json["granted"] is True
 
 
 def test_a_primary_that_followed_another_and_came_back_is_noticed_though_no_connection_was_lost(
@@ -92,19 +80,19 @@ def test_a_first_replica_is_no_loss(tmp_path: Path, server: RedisServer) -> None
         assert generation(node) == 1
 
 
-def test_a_node_with_a_wrong_redis_url_is_refused_and_takes_nobody_along(tmp_path: Path, trio: Trio) -> None:
-    """The last one here: a node is astray after it."""
-    astray, *rest = trio.nodes
+@on_virtual_time
+def test_a_node_with_a_wrong_redis_url_is_refused_and_takes_nobody_along(cluster: TimedCluster) -> None:
+    astray, *rest = cluster.nodes
     known = generation(astray)
-    with redis_server(tmp_path / "wrong") as wrong:
+    with cluster.another_redis() as wrong:
         astray.stop()
-        astray.env["REDIS_URL"] = wrong.url
+        astray.node.configure(REDIS_URL=wrong.url)
         astray.start(ready=False)
 
         def is_refused() -> bool:
             answer = astray.get("/readyz")
             return bool(answer.status == 503 and answer.json["code"] == "store_unblessed")
 
-        wait_until(is_refused, "the refusal")
-        assert all(token(node) for node in rest)
+        cluster.wait_until(is_refused, "the refusal")
+        cluster.wait_until(lambda: all(acquire(node, node.name, "o").get("granted") for node in rest), "grants")
         assert {generation(node) for node in rest} == {known}
