@@ -1,7 +1,6 @@
 """What a node says of itself is what its clients meet: GET /readyz, GET /cluster and `simpul status`."""
 
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -9,7 +8,7 @@ import pytest
 from tests.cluster.releases import simpul
 from tests.redis_servers import ask
 from tests.simulator.timed import TimedCluster, on_virtual_time
-from tests.support import ROOT, NodeProcess, RedisServer, cluster, redis_server, wait_until
+from tests.support import ROOT, HttpNode, NodeProcess, RedisServer, cluster, redis_server, wait_until
 
 FINE = "fine        locks, queues and caches work"
 
@@ -28,7 +27,7 @@ def node(tmp_path_factory: pytest.TempPathFactory, server: RedisServer) -> Itera
         yield one
 
 
-def parts(node: NodeProcess) -> dict[str, Any]:
+def parts(node: HttpNode) -> dict[str, Any]:
     """What GET /readyz says that locks, queues and caches are refused with; None where they work."""
     answer = node.get("/readyz")
     assert answer.status == 200, answer
@@ -100,16 +99,20 @@ def test_a_redis_that_answers_the_node_with_errors_is_told_as_such(node: NodePro
         ask(server, "ACL", "SETUSER", "app", "+@all")
 
 
-def test_a_node_that_hears_no_leader_says_so(tmp_path: Path, server: RedisServer) -> None:
-    with cluster(tmp_path, server.url, CLUSTER_NAME="leaderless") as (one, *others):
-        for node in others:
-            assert node.process
-            node.process.kill()
-            node.process.wait()
-        wait_until(lambda: "There is no leader" in summary(one), "the status to tell")
-        wait_until(lambda: parts(one)["locks"] == "no_delegation", "the end of the delegation")
-        assert parts(one)["queues"] is None
-        assert one.post("/queue/publish", {"topic": "t", "data": 1}).status == 200
+@on_virtual_time
+def test_a_node_that_hears_no_leader_says_so(cluster: TimedCluster) -> None:
+    one, *others = cluster.nodes
+    for node in others:
+        node.node.crash()
+
+    def first_fault() -> str:
+        """What `simpul status` begins with."""
+        return next((str(fault["detail"]) for fault in one.get("/cluster").json["wrong"]), "")
+
+    cluster.wait_until(lambda: "There is no leader" in first_fault(), "the status to tell")
+    cluster.wait_until(lambda: parts(one)["locks"] == "no_delegation", "the end of the delegation")
+    assert parts(one)["queues"] is None
+    assert one.post("/queue/publish", {"topic": "t", "data": 1}).status == 200
 
 
 @on_virtual_time

@@ -1,5 +1,6 @@
 """Consumers that wait on one node for what is published through another: woken at once, one for each message."""
 
+import asyncio
 import contextlib
 import http.client
 import json
@@ -7,12 +8,12 @@ import signal
 import socket
 import threading
 from collections.abc import Iterator
-from pathlib import Path
 from typing import Any
 
 import pytest
 
-from tests.support import DEADLINE_S, NodeProcess, RedisServer, cluster, redis_server, wait_until
+from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
+from tests.support import DEADLINE_S, Answer, HttpNode, NodeProcess, cluster, redis_server, wait_until
 
 WAIT_MS = 30_000
 """Longer than any test waits for anything: an answer within the deadline was caused by a wake-up."""
@@ -48,8 +49,12 @@ class Consumer(threading.Thread):
         return self.answer
 
 
+def consumers(node: HttpNode, topic: str) -> int:
+    return int(node.get(f"/queue/{topic}").json["consumers"])
+
+
 def waiting(node: NodeProcess, topic: str, count: int) -> None:
-    wait_until(lambda: node.get(f"/queue/{topic}").json["consumers"] == count, f"{count} consumers to wait")
+    wait_until(lambda: consumers(node, topic) == count, f"{count} consumers to wait")
 
 
 def park(nodes: list[NodeProcess], topic: str, count: int) -> list[Consumer]:
@@ -61,7 +66,16 @@ def park(nodes: list[NodeProcess], topic: str, count: int) -> list[Consumer]:
     return parked
 
 
-def publish(node: NodeProcess, topic: str, *data: Any, **more: Any) -> None:
+def park_on_virtual_time(
+    cluster: TimedCluster, node: TimedNode, topic: str, wait_ms: int = WAIT_MS
+) -> asyncio.Task[Answer]:
+    before = consumers(node, topic)
+    asked = node.begin_post("/queue/consume", {"topic": topic, "wait_ms": wait_ms})
+    cluster.wait_until(lambda: consumers(node, topic) == before + 1, "one more consumer to wait")
+    return asked
+
+
+def publish(node: HttpNode, topic: str, *data: Any, **more: Any) -> None:
     reply = node.post("/queue/publish", {"topic": topic, "messages": [{"data": one, **more} for one in data]})
     assert reply.status == 200, reply
 
@@ -162,29 +176,28 @@ def test_an_ack_may_wait_for_the_next_message(nodes: list[NodeProcess]) -> None:
     assert [one["message"]["data"] for one in answers[0]["next"]["messages"]] == ["b"]
 
 
-def test_a_node_that_dies_keeps_no_message_from_the_others(tmp_path: Path, server: RedisServer) -> None:
-    with cluster(tmp_path, server.url) as nodes:
-        on_dying = Consumer(nodes[2], "t")
-        waiting(nodes[0], "t", 1)
-        other = Consumer(nodes[0], "t")
-        waiting(nodes[0], "t", 2)
-        nodes[2].signal(9)
-        publish(nodes[1], "t", "x")
-        assert other.result()["message"]["data"] == "x"
-        on_dying.join(DEADLINE_S)
-        assert on_dying.answer is None
+@on_virtual_time
+def test_a_node_that_dies_keeps_no_message_from_the_others(cluster: TimedCluster) -> None:
+    one, two, dying = cluster.nodes
+    on_dying = park_on_virtual_time(cluster, dying, "t")
+    other = park_on_virtual_time(cluster, one, "t")
+    dying.node.crash()
+    publish(two, "t", "x")
+    cluster.wait_until(other.done, "the other consumer to be woken")
+    assert other.result().json["message"]["data"] == "x"
+    with pytest.raises((OSError, EOFError)):
+        cluster.result(on_dying)
 
 
-def test_a_wait_that_ends_while_redis_refuses_writes_keeps_no_message(tmp_path: Path, server: RedisServer) -> None:
-    with cluster(tmp_path, server.url) as nodes, server.client() as client:
-        Consumer(nodes[0], "{refused}:other")  # so the session of its node goes on
-        waiting(nodes[0], "{refused}:other", 1)
-        leaving = Consumer(nodes[0], "{refused}:t", wait_ms=500)
-        waiting(nodes[0], "{refused}:t", 1)
-        client.config_set("min-replicas-to-write", 1)
-        leaving.join(DEADLINE_S)
-        client.config_set("min-replicas-to-write", 0)
-        waiting(nodes[0], "{refused}:t", 0)
+@on_virtual_time
+def test_a_wait_that_ends_while_redis_refuses_writes_keeps_no_message(cluster: TimedCluster) -> None:
+    node = cluster.nodes[0]
+    park_on_virtual_time(cluster, node, "{refused}:other")  # so the session of its node goes on
+    leaving = park_on_virtual_time(cluster, node, "{refused}:t", wait_ms=500)
+    cluster.redis.refuse_writes("NOREPLICAS")
+    cluster.result(leaving)
+    cluster.redis.accept_writes()
+    cluster.wait_until(lambda: consumers(node, "{refused}:t") == 0, "the consumer to be removed")
 
 
 def test_one_publish_wakes_a_consumer_of_every_subscription_on_whatever_node(nodes: list[NodeProcess]) -> None:
