@@ -25,6 +25,8 @@ PLAIN, KEYED, RANKED = "t", "keyed", "ranked"
 TOPICS = (PLAIN, KEYED, RANKED)
 CLOCK, SCHEDULES, EVERY_MS = "clock", ("s0", "s1", "s2", "s3"), 1_000
 FANNED, SUBSCRIPTIONS = "news", ("mail", "audit")
+PASSING = "passing"
+"""A subscription that comes and goes."""
 READERS = ("reader-1", "reader-2")
 SUBSCRIBED = {FANNED: SUBSCRIPTIONS, LETTERS: READERS}
 VISIBILITY_MS = 300
@@ -38,6 +40,7 @@ SENDS_MAX = 3
 RETRIES_MAX, RETRY_S = 20, 0.05
 """How often, and after what pause, a temporarily refused request is retried."""
 DRAIN_IDLE_S = 8.0
+ACK_AND_TAKE_SHARE = 0.3
 DELIVERY_FIELDS = {name: name for name in ("id", "receipt", "attempt", "message", "messages")}
 STATES = ("ready", "delayed", "inflight", "waiting", "dead")
 
@@ -93,7 +96,7 @@ class QueueSession:
 
     async def take(self, *, leaves: Leaves | None = None, **body: Any) -> list[Event]:
         """Consume and return one event for each delivery. Pause briefly after a temporary refusal."""
-        body = {"consumer": self.client.name, "visibility_ms": VISIBILITY_MS, **body}
+        body = self._as_consumer(body)
         answer = await self.send("/queue/consume", body, DELIVERY_FIELDS, leaves=leaves)
         events = self._record(answer, body)
         if answer.values.get("retry") == "later":
@@ -134,6 +137,33 @@ class QueueSession:
             await self.ask("/queue/extend", {**body, "visibility_ms": 2 * VISIBILITY_MS}, **note)
             await asyncio.sleep(1.2 * VISIBILITY_MS / 1000)
         await self.acknowledge(taken)
+
+    async def settle_all(self, taken: list[Event], **how: Any) -> None:
+        """Settle each delivery. Sometimes the request that acks the last one also takes the next messages."""
+        while taken:
+            *first, last = taken
+            for one in first:
+                await self.settle(one)
+            if self.rng.random() >= ACK_AND_TAKE_SHARE:
+                await self.settle(last)
+                return
+            taken = await self._ack_and_take(last, how)
+
+    async def _ack_and_take(self, taken: Event, how: dict[str, Any]) -> list[Event]:
+        """Send an ack with `then`. Record a consume, and one ack from the first send to the last reply."""
+        own = {name: taken.values[name] for name in ("id", "data", "receipt")}
+        body = {"receipt": own["receipt"], "then": "consume", "max": 2, **self._as_consumer(how)}
+        answer = await self.send("/queue/ack", body, {"next": "next"}, operation="consume")
+        answer.values.update(answer.values.pop("next", {}))
+        # An unanswered attempt may have taken effect, unless a later attempt is known to have succeeded.
+        is_open = answer.outcome != "ok" and "asked_ms" in answer.values
+        outcome: Outcome = "unknown" if is_open else answer.outcome
+        ack = replace(answer, operation="ack", invoked_ms=answer.asked_ms, outcome=outcome, values=own)
+        self.client.recorder.add(ack)
+        return [event for event in self._record(answer, body) if "id" in event.values]
+
+    def _as_consumer(self, body: dict[str, Any]) -> dict[str, Any]:
+        return {"consumer": self.client.name, "visibility_ms": VISIBILITY_MS, **body}
 
     async def acknowledge(self, taken: Event) -> None:
         """Ack a delivery, and retry while the refusal is temporary."""
@@ -182,8 +212,7 @@ async def _plain(context: RunContext, name: str) -> None:
     session = QueueSession(*context.client(name), PLAIN)
     while context.running:
         await session.publish([{}])
-        for taken in await session.take():
-            await session.settle(taken)
+        await session.settle_all(await session.take())
         await context.pause(session.rng, 0.01, 0.04)
     session.client.close()
 
@@ -206,8 +235,8 @@ async def _waiting_consumer(context: RunContext, name: str) -> None:
     while context.running:
         wait_ms = session.rng.choice((0, 200, 600))
         leaves = partial(_next_publish, context, session.rng) if session.rng.random() < 0.5 else None
-        for taken in await session.take(max=session.rng.choice((1, 1, 3)), wait_ms=wait_ms, leaves=leaves):
-            await session.settle(taken)
+        taken = await session.take(max=session.rng.choice((1, 1, 3)), wait_ms=wait_ms, leaves=leaves)
+        await session.settle_all(taken, wait_ms=wait_ms)
         if not wait_ms:
             await context.pause(session.rng, 0.01, 0.04)
     session.client.close()
@@ -248,8 +277,7 @@ async def _subscriber(context: RunContext, name: str, subscription: str, wait_ms
     session = QueueSession(*context.client(name), FANNED, subscription)
     while context.running and context.lossless:
         waiting: dict[str, Any] = {"wait_ms": wait_ms} if wait_ms else {}
-        for taken in await session.take(max=session.rng.choice((1, 1, 3)), **waiting):
-            await session.settle(taken)
+        await session.settle_all(await session.take(max=session.rng.choice((1, 1, 3)), **waiting), **waiting)
         if not wait_ms:
             await context.pause(session.rng, 0.01, 0.04)
     session.client.close()
@@ -261,6 +289,25 @@ async def _mail(context: RunContext, name: str) -> None:
 
 async def _audit(context: RunContext, name: str) -> None:
     await _subscriber(context, name, SUBSCRIPTIONS[1], wait_ms=0)
+
+
+async def _passing_subscriber(context: RunContext, name: str) -> None:
+    """Subscribe, consume or purge, and unsubscribe, again and again. The other subscriptions must not notice.
+
+    Nothing is recorded, because this subscription gives its messages up.
+    """
+    client, rng = context.client(name)
+
+    async def ask(operation: str, **more: Any) -> Event:
+        body = {"topic": FANNED, "subscription": PASSING, **more}
+        return await client.exchange(random_node(rng), f"/queue/{operation}", FANNED, body)
+
+    while context.running and context.lossless:
+        await ask("subscribe")
+        await context.pause(rng, 0.03, 0.15)
+        await (ask("consume", max=2) if rng.random() < 0.5 else ask("purge", state="ready"))
+        await ask("unsubscribe", force=True)
+    client.close()
 
 
 async def _publisher_of_work(context: RunContext, name: str) -> None:
@@ -332,7 +379,13 @@ async def prepare(context: RunContext) -> None:
 
 PLAIN_AND_PRIORITY: tuple[QueueClient, ...] = (_plain, _plain, _ranked, _ranked)
 ORDERING_KEYS: tuple[QueueClient, ...] = (_publisher_of_keys, _waiting_consumer, _waiting_consumer)
-SUBSCRIPTIONS_AND_SCHEDULES: tuple[QueueClient, ...] = (_publisher_to_all, _mail, _audit, _tick_consumer)
+SUBSCRIPTIONS_AND_SCHEDULES: tuple[QueueClient, ...] = (
+    _publisher_to_all,
+    _mail,
+    _audit,
+    _passing_subscriber,
+    _tick_consumer,
+)
 ATOMIC_GROUPS: tuple[QueueClient, ...] = (_publisher_of_work, _worker, _slow_worker, _effects_consumer)
 QUEUE_CLIENTS = (*PLAIN_AND_PRIORITY, *ORDERING_KEYS, *SUBSCRIPTIONS_AND_SCHEDULES, *ATOMIC_GROUPS)
 
@@ -342,6 +395,8 @@ async def drain(context: RunContext) -> None:
     queues = [(topic, "") for topic in (*TOPICS, WORK)]
     if context.lossless:
         await _remove_schedules(QueueSession(*context.client("stop-the-clock"), CLOCK))
+        if published(context, [(FANNED, SUBSCRIPTIONS[0])]):
+            await _remove_subscription(_draining(context, FANNED, PASSING))
         queues += [(CLOCK, ""), *((FANNED, subscription) for subscription in SUBSCRIPTIONS)]
     await drain_all(context, published(context, queues))
     await drain_all(context, published(context, [(EFFECTS, "")]))
@@ -361,6 +416,15 @@ async def drain_all(context: RunContext, queues: list[tuple[str, str]]) -> None:
 async def _remove_schedules(session: QueueSession) -> None:
     for name in SCHEDULES:
         await session.send("/queue/unschedule", {"name": name}, {})
+    session.client.close()
+
+
+async def _remove_subscription(session: QueueSession) -> None:
+    for _ in range(RETRIES_MAX):
+        event = await session.send("/queue/unsubscribe", {"force": True}, {})
+        if event.outcome == "ok" or event.code == "subscription_unknown":
+            break
+        await asyncio.sleep(RETRY_S)
     session.client.close()
 
 

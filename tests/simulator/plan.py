@@ -42,8 +42,9 @@ QUIET_S = 0.3
 """The fault-free time after the worst-case fault, when that fault comes first."""
 OPERATOR_CHANGE_SHARE = 0.25
 """The share of runs in which an operator changes the cluster."""
-SNAPSHOT_SHARE = 0.25
-"""The share of runs in which nodes compact their logs after every few decisions."""
+UNUSUAL_SETTINGS = ("snapshot_entries", SNAPSHOT_ENTRIES_MIN, 0.25), ("lock_history", 1, 0.1)
+"""Settings of the cluster, each with its value and the share of runs that have it. They make nodes compact their logs
+all the time, and scripts record every event of a lock."""
 DATA_LOSS_SHARE = 0.6
 """The share of runs in which Redis may lose acknowledged writes."""
 WORST_CASES: tuple[tuple[Scenario, FaultAction], ...] = (
@@ -131,12 +132,13 @@ class Conditions(NamedTuple):
     far_node: int
     far_ms: int
     """The latency between `far_node` and both Redis and the other nodes."""
-    has_snapshots: bool
+    settings: dict[str, int]
+    """The settings of the cluster that differ from the usual ones."""
 
     async def begin(self, cluster: Cluster) -> None:
         """Apply the settings at once, and the drift and the latency after the clients have finished their setup."""
-        if self.has_snapshots:
-            await change_setting(cluster, Random(0), "snapshot_entries", SNAPSHOT_ENTRIES_MIN)
+        for name, value in self.settings.items():
+            await change_setting(cluster, Random(0), name, value)
         await asyncio.sleep(WARM_UP_S * 0.9)
         cluster.redis.machine.clocks.run_at(self.redis_rate)
         far = cluster.nodes[self.far_node].name
@@ -245,7 +247,9 @@ def _operator_changes(seed: int, number: int, latest_s: float) -> list[Scheduled
 def _conditions(rng: Random) -> Conditions:
     """Draw the conditions. The clients and Redis drift in opposite directions, which is the worst case for leases."""
     drift = rng.choice((0, -CLOCK_DRIFT_MAX, CLOCK_DRIFT_MAX))
-    return Conditions(1 + drift, 1 - drift, rng.randrange(3), rng.choice(FAR_MS), rng.random() < SNAPSHOT_SHARE)
+    far = rng.randrange(NODES), rng.choice(FAR_MS)
+    settings = {name: value for name, value, share in UNUSUAL_SETTINGS if rng.random() < share}
+    return Conditions(1 + drift, 1 - drift, *far, settings)
 
 
 async def _disabled_client(_context: RunContext, _name: str) -> None:

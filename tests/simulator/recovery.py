@@ -38,6 +38,8 @@ _HELD = ("lock:", "readers:", "reader_holds:")
 """The prefixes of keys that exist only while a lock is held."""
 _WAITING = ("waiters:", "waiter_info:", "takers:")
 """The prefixes of keys that exist only while a client waits."""
+_PAYLOADS = "shared:"
+"""The prefix of keys that exist only while a subscription has messages. Every run drains its subscriptions."""
 
 
 async def probe_recovery(context: RunContext) -> None:
@@ -155,6 +157,8 @@ def _leaked_keys(cluster: Cluster, lossless: bool, lease_ms: int) -> Iterator[by
         elif kind.startswith(_WAITING):
             places = valkey.members(name)
             may_stay = not lossless or not any(place.startswith(one) for place in places for one in live_sessions)
+        elif kind.startswith(_PAYLOADS):
+            may_stay = False
         else:
             continue
         if not (may_stay and valkey.expires(name)):

@@ -8,6 +8,8 @@ from tests.chaos.run_context import RunContext, random_node
 
 RESOURCE = "kept"
 LEASES_MS = 100, 300, 1_000
+LIMITED_SHARE = 0.2
+"""The share of holds with `max_hold_ms`. It is so short that it cuts most renewals."""
 FINAL_WAIT_S = 1.1 * max(LEASES_MS) / 1_000
 """The timeout of each client's final acquire. It is long enough for every earlier lease to expire."""
 
@@ -22,6 +24,8 @@ async def _lease_holder(context: RunContext, name: str) -> None:
             "ttl_ms": lease_ms,
             "timeout": session.rng.choice((0.3, 2, 2)),
         }
+        if session.rng.random() < LIMITED_SHARE:
+            body["max_hold_ms"] = lease_ms * 5 // 4
         grant = await session.send("/lock/acquire", RESOURCE, body)
         if grant.outcome == "ok" and context.over.is_set():
             await Holder(session, grant).release()  # a lease that begins after the last fault is not worth the wait
