@@ -45,6 +45,16 @@ async def headers(node: DirectNode, topic: str = GRAVE) -> Any:
     return letter["message"].get("headers")
 
 
+async def outlast_claim(node: DirectNode, claim_ms: int) -> None:
+    """Wait by the clock of Redis. A peek shows claimed letters like all others."""
+    ends_ms = (await node.ask("/queue/peek", topic="t"))["now_ms"] + claim_ms
+
+    async def has_ended() -> bool:
+        return bool((await node.ask("/queue/peek", topic="t"))["now_ms"] > ends_ms)
+
+    await eventually(has_ended, "the claim to end")
+
+
 def fails(error: type[StoreLoading] | type[OutcomeUnknown]) -> Callable[[], None]:
     def fail() -> None:
         raise error(reason="the connection was lost")
@@ -143,12 +153,7 @@ async def test_no_redrive_takes_a_letter_whose_move_to_the_dead_letter_topic_was
     with pytest.raises(OutcomeUnknown):
         await send(node)
     del node.scripts.after["queue.move_in"]
-    ends_ms = (await node.ask("/queue/peek", topic="t"))["now_ms"] + 100
-
-    async def has_ended() -> bool:
-        return bool((await node.ask("/queue/peek", topic="t"))["now_ms"] > ends_ms)
-
-    await eventually(has_ended, "the claim to end")
+    await outlast_claim(node, 100)
     assert await node.ask("/queue/redrive", topic="t", **to) == {"redriven": 0, "left": 1}
     await send(node)
     assert (await found(node, "t", "dead"), await found(node, GRAVE)) == ([], ["a"])
@@ -165,7 +170,8 @@ async def test_a_move_that_stopped_in_the_middle_is_completed_by_the_next(
         with pytest.raises(OutcomeUnknown):
             await send(node)
     node.scripts.after.clear()
-    await eventually(lambda: found(node, "t", "dead"), "the claim to end")
+    await outlast_claim(node, 1)
+    assert await found(node, "t", "dead") == ["a"]
     await send(node)
     assert (await found(node, GRAVE), await found(node, "t", "dead")) == (["a"], [])
 
