@@ -7,6 +7,9 @@ from pathlib import Path
 import pytest
 from hypothesis import HealthCheck, settings
 
+from service.decisions.node import fence_scripts
+from service.store import scripts
+from tests.script_replies import kept_commands_of
 from tests.support import EXTREMES, FLAVOURS, RedisServer, redis_server, require, server_binaries
 
 # How long an example takes says how busy the machine is, and nothing about what is claimed of it.
@@ -22,6 +25,15 @@ if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
 def anyio_backend() -> str:
     """What coroutines that are tests run on."""
     return "asyncio"
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _commands_are_generated_once() -> Iterator[None]:
+    """Each node generates the functions that call its scripts. The many nodes in this process share them."""
+    with pytest.MonkeyPatch.context() as patch:
+        for module in (scripts, fence_scripts):
+            patch.setattr(module, "commands_of", kept_commands_of)
+        yield
 
 
 @pytest.fixture(scope="session")

@@ -1,17 +1,28 @@
 """What scripts reply, held against their headers and read as callers read it."""
 
 from collections.abc import Sequence
+from functools import cache, lru_cache
 from typing import Any
 
 from service.store.bundle import LuaScript, shipped
 from service.store.lua_header import Value, values_of
-from service.store.script_reply import Reply, readers_of
+from service.store.script_call import Commands, commands_of
+from service.store.script_reply import Reply
+
+_values_of = cache(values_of)
+_commands_of = lru_cache(maxsize=512)(commands_of)  # `make mutants` builds thousands of scripts
+
+
+def kept_commands_of(own: LuaScript, active: LuaScript) -> Commands:
+    """`commands_of` with a memory: to generate the functions of a script takes longer than ten calls of it."""
+    made = _commands_of(own, active)
+    return made._replace(readers=dict(made.readers))  # callers remove some
 
 
 def read_reply(script_name: str, reply: list[Any]) -> Reply:
     """What `Scripts.call` returns when Redis replies this."""
     script = shipped().scripts[script_name]
-    return readers_of(script, script)[reply[0]](reply)
+    return _commands_of(script, script).readers[reply[0]](reply)
 
 
 def check_reply(script: LuaScript, reply: list[Any]) -> None:
@@ -19,7 +30,7 @@ def check_reply(script: LuaScript, reply: list[Any]) -> None:
     code, *sent = reply
     declared = next((one for one in script.replies if one.code.encode() == code), None)
     assert declared, f"{script.name} replies {code}, which its header does not declare"
-    values = values_of(declared.values)
+    values = _values_of(declared.values)
     try:
         _check(values, sent)
     except (AssertionError, ValueError) as error:

@@ -182,6 +182,7 @@ class RedisServer:
         self.folder = folder
         self._options = options
         self._kept: dict[str, redis.Redis] = {}
+        self._connections: dict[str, Any] = {}
         self.process: subprocess.Popen[bytes] | None = None
 
     def start(self, *options: str, wait: bool = True) -> "RedisServer":
@@ -208,6 +209,12 @@ class RedisServer:
         if user not in self._kept:
             self._kept[user] = self.client(username=user, password="-")
         return self._kept[user]
+
+    def kept_connection(self, user: str) -> Any:
+        """One connection of a kept client. A call on it costs half as much as a call of the client."""
+        if user not in self._connections:
+            self._connections[user] = self.kept_client(user).connection_pool.get_connection()
+        return self._connections[user]
 
     def pause(self) -> None:
         """Hang: the process keeps its sockets and answers nothing."""

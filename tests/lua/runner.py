@@ -10,6 +10,7 @@ from contextlib import contextmanager
 from functools import partial
 from typing import Any, NamedTuple
 
+import hiredis
 import msgspec
 import redis
 
@@ -22,8 +23,8 @@ from service.queue.records import message_of
 from service.queue.topics import QUEUE_KEYS
 from service.store import bundle
 from service.store.bundle import LuaScript
-from service.store.script_call import ClusterValues, Commands, commands_of
-from tests.script_replies import check_reply, read_reply
+from service.store.script_call import ClusterValues
+from tests.script_replies import check_reply, kept_commands_of, read_reply
 from tests.support import DEADLINE_S, RedisServer
 
 COUNTER_BITS = 36
@@ -291,11 +292,14 @@ def deliveries_of(fields: list[Any]) -> list[Delivered]:
     ]
 
 
+_KEYS = Keys("test")
+
+
 class _Cluster(ClusterValues):
     """With channels that tests name shortly."""
 
     def __init__(self, channel: bytes = CHANNEL.encode()) -> None:
-        super().__init__(Keys("test"), KEEP_MS)
+        super().__init__(_KEYS, KEEP_MS)
         self.channel, self.wake_channel = channel, WAKE_CHANNEL.encode()
 
 
@@ -319,27 +323,36 @@ class Runner:
 
     def __init__(self, server: RedisServer) -> None:
         self.scripts = bundle.shipped().scripts
-        self.partition = Keys("test").partitions[7]
+        self.partition = _KEYS.partitions[7]
         self.fence = f"{GENERATION}.set1"
         self.keep_ms = KEEP_MS
         # Any: the declared types of redis-py do not know that this client answers in bytes.
         self.redis: Any = server.kept_client()
-        self._caller: Any = server.kept_client("caller")
+        self._server = server
         self.comes_at_once = True
         """Whether the nodes of those whose turn it is come for their locks before the next call."""
-        self._commands: dict[str, Commands] = {}
         self._waits: dict[bytes, tuple[str, list[str], dict[str, Any]]] = {}
         """How each waiter asked for its locks last."""
         self.channels = "allchannels"
         """What the caller may publish to, in the words of ACL SETUSER."""
-        self._allow(())
+        self.redis.execute_command(*self._allowing(()))  # type: ignore[no-untyped-call]
         self.install(GENERATION)
 
-    def _allow(self, keys: Iterable[bytes]) -> None:
+    def _allowing(self, keys: Iterable[bytes]) -> tuple[Any, ...]:
+        """The command that lets the caller touch these keys and no others."""
         patterns = [b"~" + key for key in keys]
-        self.redis.execute_command(
-            "ACL", "SETUSER", "caller", "on", "nopass", "allcommands", self.channels, "resetkeys", *patterns
-        )
+        return "ACL", "SETUSER", "caller", "on", "nopass", "allcommands", self.channels, "resetkeys", *patterns
+
+    def _as_caller(self, keys: list[bytes], *command: Any) -> Any:
+        """Run a command that may touch only these keys. The rights and the command share one round trip."""
+        connection = self._server.kept_connection("caller")
+        connection.send_packed_command([hiredis.pack_command(self._allowing(keys)) + hiredis.pack_command(command)])
+        try:
+            connection.read_response()
+        except redis.ResponseError:
+            connection.disconnect()  # or the next call would get the reply to this command
+            raise
+        return connection.read_response()
 
     def keys_of(self, name: str, request_id: str) -> Mapping[str, bytes]:
         """Every key a script may declare, by its name in the header."""
@@ -362,9 +375,7 @@ class Runner:
         `items` are the groups of a batch; `more_keys` are further names for a script that takes many.
         """
         script = self.scripts[script_name]
-        commands = self._commands.get(script_name) or self._commands.setdefault(
-            script_name, commands_of(script, script)
-        )
+        commands = kept_commands_of(script, script)
         repeated = [key.name for key in script.keys if key.repeats]
         names = more_keys if any(key.startswith("other_") for key in repeated) else [name, *more_keys]
         keys = [self.keys_of(one, request_id)[key.removeprefix("other_")] for one in names for key in repeated]
@@ -409,8 +420,7 @@ class Runner:
         self._waits = waits
 
     def evalsha(self, script: LuaScript, keys: list[bytes], argv: list[Any]) -> list[Any]:
-        self._allow(keys)
-        call = partial(self._caller.execute_command, "EVALSHA", script.sha, len(keys), *keys, *argv)
+        call = partial(self._as_caller, keys, "EVALSHA", script.sha, len(keys), *keys, *argv)
         try:
             try:
                 reply: list[Any] = call()

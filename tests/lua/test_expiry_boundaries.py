@@ -5,6 +5,7 @@ An exclusive lease is the expiry of its key, so its last millisecond is Redis's 
 """
 
 import hashlib
+from collections.abc import Iterable
 from dataclasses import replace
 from functools import cache
 from typing import Any
@@ -28,8 +29,8 @@ class Clocked(Runner):
     def evalsha(self, script: LuaScript, keys: list[bytes], argv: list[Any]) -> list[Any]:
         return super().evalsha(_clocked(script), keys, argv)
 
-    def _allow(self, keys: object) -> None:
-        super()._allow([*keys, b"clock"])  # type: ignore[misc]
+    def _allowing(self, keys: Iterable[bytes]) -> tuple[Any, ...]:
+        return super()._allowing([*keys, b"clock"])
 
     def at(self, after_ms: int) -> None:
         self.redis.set("clock", START_MS + after_ms)
