@@ -79,21 +79,38 @@ def _starter() -> socket.socket:
     return ours
 
 
-def run(env: Mapping[str, str], *words: str, timeout_s: float) -> subprocess.CompletedProcess[str]:
-    """Run PROGRAM with these words to its end."""
-    with tempfile.TemporaryFile("w+") as output, tempfile.TemporaryFile("w+") as errors:
-        code = start(env, output, errors, words).wait(timeout_s)
+def run(env: Mapping[str, str], *words: str, timeout_s: float, said: str = "") -> subprocess.CompletedProcess[str]:
+    """Run PROGRAM with these words to its end. It reads `said` from its standard input."""
+    with (
+        tempfile.TemporaryFile("w+") as given,
+        tempfile.TemporaryFile("w+") as output,
+        tempfile.TemporaryFile("w+") as errors,
+    ):
+        given.write(said)
+        given.seek(0)
+        process = start(env, output, errors, words, given)
+        try:
+            code = process.wait(timeout_s)
+        finally:
+            process.kill()
         output.seek(0)
         errors.seek(0)
         return subprocess.CompletedProcess(words, code, output.read(), errors.read())
 
 
-def start(env: Mapping[str, str], output: IO[Any], errors: IO[Any], words: Sequence[str] = COMMAND[-1:]) -> ForkedNode:
-    """Run PROGRAM with this environment."""
+def start(
+    env: Mapping[str, str],
+    output: IO[Any],
+    errors: IO[Any],
+    words: Sequence[str] = COMMAND[-1:],
+    given: IO[Any] | None = None,
+) -> ForkedNode:
+    """Run PROGRAM with this environment. `given` is its standard input."""
     ending, told = os.pipe()
+    inputs = [given.fileno()] if given else []
     with _one_at_a_time:
         request = json.dumps([dict(env), words]).encode()
-        socket.send_fds(_starter(), [request], [output.fileno(), errors.fileno(), told])
+        socket.send_fds(_starter(), [request], [told, output.fileno(), errors.fileno(), *inputs])
         os.close(told)
         return ForkedNode(int(_starter().recv(16)), ending)
 
@@ -112,33 +129,32 @@ def _serve(requests: socket.socket) -> None:
 
     signal.signal(signal.SIGCHLD, reap)
     while True:
-        request, descriptors, _, _ = socket.recv_fds(requests, _REQUEST_BYTES_MAX, 3)
+        request, descriptors, _, _ = socket.recv_fds(requests, _REQUEST_BYTES_MAX, 4)
         if not request:
             requests.close()
             sys.exit()
-        output, errors, told = descriptors
+        told, *streams = descriptors
         signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGCHLD])
         pid = os.fork()
         if pid == 0:
             env, words = json.loads(request)
-            _become(env, words, output, errors, [requests.detach(), told, *endings.values()])
+            _become(env, words, streams, [requests.detach(), told, *endings.values()])
             return
         endings[pid] = told
-        os.close(output)
-        os.close(errors)
+        for stream in streams:
+            os.close(stream)
         signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGCHLD])
         requests.send(str(pid).encode())
 
 
-def _become(env: dict[str, str], words: list[str], output: int, errors: int, not_ours: list[int]) -> None:
+def _become(env: dict[str, str], words: list[str], streams: list[int], not_ours: list[int]) -> None:
     signal.signal(signal.SIGCHLD, signal.SIG_DFL)
     signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGCHLD])
     for descriptor in not_ours:
         os.close(descriptor)
-    os.dup2(output, 1)
-    os.dup2(errors, 2)
-    os.close(output)
-    os.close(errors)
+    for stream, standard in zip(streams, (1, 2, 0), strict=False):
+        os.dup2(stream, standard)
+        os.close(stream)
     os.environ.clear()
     os.environ.update(env)
     sys.argv[1:] = words
@@ -148,6 +164,7 @@ def _become(env: dict[str, str], words: list[str], output: int, errors: int, not
 def main() -> None:
     """First all that is the same in every fork."""
     import click
+    import simpul.blocking  # noqa: F401 - for the commands of the client
 
     from service import cli, node  # noqa: F401 - so that each fork has it
     from service.api import OPERATIONS

@@ -17,6 +17,7 @@ from simpul import Deadlock, LockHeld, LockLost, NoAnswer, Simpul, SimpulError
 from simpul.cli.lock import exit_code_for
 from simpul.errors import FieldInvalid, StoreUnavailable
 
+from tests import forked_nodes
 from tests.support import wait_until
 
 Name = Callable[[], str]
@@ -31,7 +32,8 @@ def _url(urls: list[str], monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def run(*words: str, said: str = "") -> subprocess.CompletedProcess[str]:
-    return subprocess.run([PROGRAM, *words], input=said, capture_output=True, text=True, timeout=60, check=False)
+    """In a fork. Tests of what depends on the process start PROGRAM."""
+    return forked_nodes.run(os.environ, *words, said=said, timeout_s=60)
 
 
 @contextmanager
@@ -280,7 +282,7 @@ def test_without_an_address_the_cluster_of_this_folder_is_asked(
     monkeypatch.chdir(tmp_path)
     (tmp_path / ".simpul").mkdir()
     (tmp_path / ".simpul" / "node-url").write_text(urls[0])
-    assert run("queue", "publish", name(), "1").returncode == 0
+    assert subprocess.run([PROGRAM, "queue", "publish", name(), "1"], timeout=60, check=False).returncode == 0
 
 
 def test_values_are_stored_read_and_removed(name: Name) -> None:
