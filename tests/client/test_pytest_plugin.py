@@ -99,7 +99,9 @@ def shop_error():
 
 
 @pytest.fixture
-def suite(pytester: pytest.Pytester) -> pytest.Pytester:
+def suite(pytester: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> pytest.Pytester:
+    # These plugins take longer to load than the tests take to run.
+    monkeypatch.setenv("PYTEST_ADDOPTS", "-p no:schemathesis -p no:hypothesispytest")
     pytester.makepyfile(shop=SHOP, test_shop=TESTS)
     return pytester
 
@@ -331,7 +333,7 @@ def _processes_of(folder: str) -> list[str]:
 def test_tests_that_do_not_use_it_do_not_pay_for_it(suite: pytest.Pytester) -> None:
     test = "import sys\ndef test_other():\n    assert not {'aiohttp', 'msgspec', 'simpul.api_types'} & set(sys.modules)"
     suite.makepyfile(test_other=test)
-    suite.runpytest_subprocess("test_other.py", "-p", "no:schemathesis").assert_outcomes(passed=1)
+    suite.runpytest_subprocess("test_other.py").assert_outcomes(passed=1)
 
 
 def test_without_the_service_the_message_says_how_to_install_it(

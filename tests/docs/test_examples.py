@@ -110,6 +110,7 @@ def _environment(folder: Path) -> dict[str, str]:
         "LC_ALL": "C.UTF-8",
         "TERM": "dumb",
         "PYTHONUNBUFFERED": "1",
+        "PYTEST_ADDOPTS": "-p no:schemathesis -p no:hypothesispytest",  # they take seconds to load
     }
 
 
