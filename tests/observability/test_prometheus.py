@@ -6,6 +6,7 @@ import re
 import shutil
 import signal
 import subprocess
+import sys
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from functools import partial
@@ -16,8 +17,18 @@ from urllib.parse import quote
 import pytest
 import yaml
 
-from service.lock.blocked_locks import SHOWN_FROM_S
-from tests.support import ROOT, Answer, NodeProcess, RedisServer, call, cluster, free_port, free_ports, wait_until
+from tests.support import (
+    ROOT,
+    Answer,
+    NodeProcess,
+    RedisServer,
+    call,
+    founders,
+    free_port,
+    free_ports,
+    running,
+    wait_until,
+)
 
 FOLDER = ROOT / "docker/observability"
 RULES = yaml.safe_load((FOLDER / "alerts.yml").read_text())
@@ -25,6 +36,12 @@ ALERTS = [rule for group in RULES["groups"] for rule in group["rules"]]
 PANELS = json.loads((FOLDER / "dashboard.json").read_text())["panels"]
 QUERIES = [target["expr"] for panel in PANELS for target in panel.get("targets", ())]
 SOON_S = 60.0
+IMPATIENT_NODE = (
+    *(sys.executable, "-P", "-W", "error", "-c"),
+    "from service import cli; from service.lock import blocked_locks; blocked_locks.SHOWN_FROM_S = 2; cli.main()",
+    "node",
+)
+"""A node that shows a blocked lock after two seconds. tests/lock/test_operators.py checks the real time."""
 
 
 class Prometheus(NamedTuple):
@@ -54,16 +71,17 @@ def impatient(rules: str) -> str:
 
 
 @pytest.fixture
-def watched(tmp_path: Path, server: RedisServer) -> Iterator[Watched]:
+def watched(request: pytest.FixtureRequest, tmp_path: Path, server: RedisServer) -> Iterator[Watched]:
+    """Its parameter is the command of the nodes."""
     program = shutil.which("prometheus")
     if program is None:
         pytest.skip("no prometheus on this machine (Debian: apt-get install prometheus)")
     port, ports = free_port(), free_ports(3)
-    with cluster(tmp_path, server.url) as nodes:
-        for node, metrics_port in zip(nodes, ports, strict=True):
-            node.env["METRICS_PORT"] = str(metrics_port)
-            node.stop()
-            node.start()
+    nodes = founders(tmp_path, server.url)
+    for node, metrics_port in zip(nodes, ports, strict=True):
+        node.env["METRICS_PORT"] = str(metrics_port)
+        node.command = getattr(request, "param", node.command)
+    with running(nodes):
         targets = [f"127.0.0.1:{one}" for one in ports]
         settings = {
             "global": {"scrape_interval": "1s", "scrape_timeout": "1s", "evaluation_interval": "500ms"},
@@ -145,7 +163,7 @@ def test_alerts_are_raised_when_a_cluster_is_harmed_and_not_before(watched: Watc
     raised("SimpulNodeDown", "SimpulNoLeader")
 
 
-@pytest.mark.timeout(240)
+@pytest.mark.parametrize("watched", [IMPATIENT_NODE], ids=["impatient"], indirect=True)
 def test_alerts_are_raised_by_a_worker_and_by_a_holder_that_hang(watched: Watched) -> None:
     """Their programs go on to extend the delivery, and to renew the lock."""
     (first, second, _), prometheus = watched
@@ -161,7 +179,7 @@ def test_alerts_are_raised_by_a_worker_and_by_a_holder_that_hang(watched: Watche
     wait_until(lambda: firing() == {"SimpulDeliveryLasts"}, "the alert of the delivery alone", SOON_S)
     waiting = http.client.HTTPConnection(second.url.removeprefix("http://"))
     waiting.request("POST", "/lock/acquire", '{"resource":"report","owner":"bob","timeout":300}')
-    wait_until(lambda: "SimpulLockBlocked" in firing(), "the alert of the lock", SHOWN_FROM_S + SOON_S)
+    wait_until(lambda: "SimpulLockBlocked" in firing(), "the alert of the lock", SOON_S)
     assert prometheus.finds('ALERTS{alertname="SimpulLockBlocked",lock="report"}')
     waiting.close()
 
