@@ -167,14 +167,18 @@ def test_every_error_code_shown_exists() -> None:
             assert max(code) in BY_CODE, f"{one.name}: {max(code)}"
 
 
+@pytest.fixture(scope="module")
+def known() -> set[str]:
+    return {*_known_words(), *OTHER_WORDS}
+
+
 @pytest.mark.parametrize("one", PAGES, ids=lambda one: one.name)
-def test_every_name_in_backticks_exists(one: Page) -> None:
+def test_every_name_in_backticks_exists(one: Page, known: set[str]) -> None:
     """Fields, codes, metrics and settings are spelled as they are: a reader will copy them."""
     texts = [re.sub(r"[\w/]+[./][\w./]+", "", text) for text in re.findall(r"`([^`\n]+)`", one.prose)]  # files, modules
     quoted = {word for text in texts for word in re.findall(r"[A-Za-z_]+", text)}
     lower = {word for word in quoted if re.fullmatch(r"[a-z]+(_[a-z]+)+", word)}
     upper = {word for word in quoted if re.fullmatch(r"[A-Z]+(_[A-Z]+)+", word)}
-    known = {*_known_words(), *OTHER_WORDS}
     assert not lower - known
     assert not upper - known - {word.upper() for word in BY_CODE} - set(LIMITS) - {one.env for one in SETTINGS}
 

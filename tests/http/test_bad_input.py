@@ -30,7 +30,7 @@ def quiet(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[NodeProces
 
 def _keys(client: redis.Redis) -> set[Any]:
     """Without the marks that all topics of a partition are listed: a node sets them when it counts messages."""
-    return {key for key in client.scan_iter("*") if not key.endswith(b":listed")}
+    return {key for key in client.scan_iter("*", count=10_000) if not key.endswith(b":listed")}
 
 
 def refused(quiet: tuple[NodeProcess, RedisServer], path: str, body: Any, **headers: str) -> Any:

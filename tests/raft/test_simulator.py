@@ -47,13 +47,13 @@ class AckBeforeFsync(Raft):
 
 def test_every_invariant_holds_under_every_seed() -> None:
     for seed in range(SEEDS):
-        outcome = simulate(Spec(seed, members_of(seed), spares_of(seed)))
+        outcome = simulate(Spec(seed, members_of(seed), spares_of(seed)), is_traced=False)
         assert outcome.violation is None, f"{outcome.violation}\nreplay: {outcome.spec.command()}"
 
 
 def test_the_seeds_do_real_work() -> None:
     """A run that commits nothing would hold every invariant."""
-    outcomes = [simulate(Spec(seed, 3)) for seed in range(20)]
+    outcomes = [simulate(Spec(seed, 3), is_traced=False) for seed in range(20)]
     assert min(outcome.committed for outcome in outcomes) > 5
     assert sum(outcome.committed for outcome in outcomes) > 1000
     assert sum(outcome.reads for outcome in outcomes) > 200
@@ -61,7 +61,7 @@ def test_the_seeds_do_real_work() -> None:
 
 
 def test_members_come_and_go_in_runs_with_spare_nodes() -> None:
-    clusters = [Cluster(Spec(seed, 3, 2)) for seed in range(6)]
+    clusters = [Cluster(Spec(seed, 3, 2), is_traced=False) for seed in range(6)]
     for cluster in clusters:
         cluster.run()
     assert sum(cluster.membership.done for cluster in clusters) > 30
@@ -70,7 +70,7 @@ def test_members_come_and_go_in_runs_with_spare_nodes() -> None:
 
 def test_two_leaders_that_change_the_members_are_told_apart_only_by_a_commit_in_the_new_term() -> None:
     """Ongaro, raft-dev, 2015."""
-    outcomes = (simulate(Spec(seed, 5, 2), raft=ChangesBeforeOwnCommit) for seed in range(15))
+    outcomes = (simulate(Spec(seed, 5, 2), raft=ChangesBeforeOwnCommit, is_traced=False) for seed in range(15))
     assert any(outcome.violation for outcome in outcomes)
 
 
@@ -105,14 +105,14 @@ def test_a_trace_does_not_depend_on_the_hash_seed_of_the_process() -> None:
 def test_a_crash_after_any_single_step_breaks_nothing() -> None:
     """From the first election through the first hundred commands, then in a heap of stragglers."""
     for step in range(1, 700, 19):
-        outcome = simulate(Spec(1, 3, keep=(), chaos_us=1200 * MS, crash_step=step))
+        outcome = simulate(Spec(1, 3, keep=(), chaos_us=1200 * MS, crash_step=step), is_traced=False)
         assert outcome.violation is None, f"{outcome.violation}\nreplay: {outcome.spec.command()}"
 
 
 @pytest.mark.parametrize("fault", ["heal", "deaf leader", "mute leader", "lost link", "full omission"])
 def test_a_cluster_serves_and_stays_calm_under_a_permanent_fault(fault: str) -> None:
     for seed in range(2):
-        cluster = Cluster(Spec(seed, 5, keep=()))
+        cluster = Cluster(Spec(seed, 5, keep=()), is_traced=False)
         cluster.ending = fault
         cluster.run()
         assert cluster.workload.acknowledged
