@@ -20,7 +20,7 @@ run: $(VENV)/.run  ## Start Redis and three nodes on 8001-8003 and follow their 
 	@$(BIN)/simpul up $(ARGS)
 
 test: $(VENV)/.test  ## Run the tests; ARGS="tests/lua -k fence" chooses some
-	@$(BIN)/python -m pytest -q -n 4 --dist loadfile $(ARGS)
+	@$(BIN)/python -m pytest -q -n 4 --dist loadfile --no-loadscope-reorder $(ARGS)
 
 SERVERS := redis-6.2 redis-8 valkey-9
 servers: $(SERVERS:%=build/servers/%)  ## Install the oldest and the newest Redis and Valkey for the tests; needs micromamba
@@ -30,7 +30,9 @@ build/servers/%:
 	@micromamba create -y -q -p $@ --override-channels -c conda-forge $(subst -,-server=,$*) > build/servers.log 2>&1 \
 	|| { cat build/servers.log; rm -rf $@; exit 1; }
 
-check: lint types imports lua test  ## What CI runs: lint, types, imports, lua, test
+# Mypy uses one core, so it runs beside the tests. Everything is installed before, because two pips would collide.
+check: lint imports lua $(VENV)/.load  ## What CI runs: lint, imports, lua, then types beside test
+	@$(MAKE) --no-print-directory -j 2 types test
 
 lint: $(VENV)/.test  ## ruff
 	@echo "lint"; $(BIN)/ruff check --quiet --output-format concise .

@@ -10,6 +10,7 @@ from hypothesis import HealthCheck, settings
 
 from service.decisions.node import fence_scripts
 from service.store import scripts
+from tests.file_order import rank_of
 from tests.script_replies import kept_commands_of
 from tests.support import EXTREMES, FLAVOURS, RedisServer, redis_server, require, server_binaries
 
@@ -31,6 +32,12 @@ def pytest_collection() -> Generator[None, object, object]:
     finally:
         gc.freeze()
         gc.enable()
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    if hasattr(config, "workerinput"):  # a worker of xdist
+        items.sort(key=lambda item: rank_of(item.path))
 
 
 @pytest.fixture(scope="session")

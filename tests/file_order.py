@@ -1,0 +1,27 @@
+"""The order in which the workers of `make test` take the test files."""
+
+from pathlib import Path
+
+_LONG = (
+    "docs/test_examples",
+    "cluster/test_members",
+    "observability/test_prometheus",
+    "cluster/test_raft_processes",
+    "measuring/test_programs",
+    "console/test_console",
+    "cluster/test_up",
+    "raft/test_simulator",
+    "mutation/test_sample",
+)
+"""These come first, so that no worker is busy with one of them when the others have finished."""
+_LAST = ("client", "http/test_turns", "http/test_limits", "http", "unit", "lua")
+"""The nodes of `client` and `http` run until the worker ends, and use the processor while they are idle. So they start
+late. The short files of `unit` and `lua` let all workers finish together."""
+
+
+def rank_of(file: Path) -> int:
+    """Files of a lower rank start earlier."""
+    name = f"{file.parent.name}/{file.stem}"
+    if name in _LONG:
+        return _LONG.index(name) - len(_LONG)
+    return next((1 + _LAST.index(one) for one in (name, file.parent.name) if one in _LAST), 0)
