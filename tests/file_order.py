@@ -4,12 +4,11 @@ from pathlib import Path
 
 _LONG = (
     "docs/test_examples",
-    "cluster/test_members",
     "observability/test_prometheus",
-    "cluster/test_raft_processes",
     "measuring/test_programs",
     "console/test_console",
     "cluster/test_up",
+    "cluster/test_raft_processes",
     "raft/test_simulator",
     "mutation/test_sample",
 )
