@@ -81,7 +81,7 @@ class LockSession:
     def ttl_ms(self) -> int:
         return self.rng.randint(*TTL_MS)
 
-    async def pause(self, least_s: float, most_s: float) -> None:
+    async def sleep(self, least_s: float, most_s: float) -> None:
         await asyncio.sleep(self.rng.uniform(least_s, most_s))
 
 
@@ -193,7 +193,7 @@ class Holder:
         """Keep renewing like a watchdog that ignores its replies, even for a while after the hold has ended."""
         refusals = 0
         while self._session.context.running and refusals < REFUSALS_IGNORED:
-            await self._session.pause(0.05, 0.15)
+            await self._session.sleep(0.05, 0.15)
             refusals += not await self._ask("renew", {})
 
 
@@ -231,7 +231,7 @@ async def _multi_lock_client(context: RunContext, name: str) -> None:
         if events[-1].outcome != "ok":
             await context.pause(session.rng, 0.01, 0.1)
             continue
-        await session.pause(0, 0.3)
+        await session.sleep(0, 0.3)
         for operation in ("renew", "release") if session.rng.random() < 0.5 else ("release",):
             body = {"resources": chosen, "tokens": tokens}
             body |= {"ttl_ms": session.ttl_ms()} if operation == "renew" else {}
@@ -262,7 +262,7 @@ async def _worker(context: RunContext, name: str, *, resource: str) -> None:
         if grant.outcome == "ok":
             await Holder(session, grant).work(context.job_ms)
         else:
-            await session.pause(0.05, 0.1)
+            await session.sleep(0.05, 0.1)
     session.client.close()
 
 
@@ -274,9 +274,9 @@ async def _visitor(context: RunContext, name: str) -> None:
         body = {"resource": resource, "mode": "exclusive", "ttl_ms": session.ttl_ms(), "timeout": 1}
         grant = await session.send("/lock/acquire", resource, body)
         if grant.outcome == "ok":
-            await session.pause(0, 0.1)
+            await session.sleep(0, 0.1)
             await Holder(session, grant).release()
-        await session.pause(0.05, 0.3)
+        await session.sleep(0.05, 0.3)
     session.client.close()
 
 
@@ -297,7 +297,7 @@ async def _operator(context: RunContext, name: str) -> None:
     """Force-release the watchdogs' lock at intervals."""
     session = LockSession(context, name)
     while context.running:
-        await session.pause(0.2, 0.6)
+        await session.sleep(0.2, 0.6)
         await force_release(session, FORCED)
     session.client.close()
 
@@ -338,7 +338,7 @@ async def _enter_in_order(session: LockSession, owner: str) -> None:
         if entered.outcome != "ok":
             break
         token, depth = int(entered.values["token"]), depth + 1
-        await session.pause(0, 0.05)
+        await session.sleep(0, 0.05)
     for _ in range(depth if rng.random() < 0.9 else 0):
         body = {"resource": REENTRANT, "owner": owner, "token": token}
         left = await client.ask(random_node(rng), "/lock/release", REENTRANT, body, ENTRY_FIELDS, operation="leave")
@@ -362,7 +362,7 @@ class _BusyOwner:
             await self._enter(self._beside, leaves=partial(asyncio.sleep, 0.02))
             if (await self._enter(self._session)).values.get("holds", 0) > 1:
                 await self._leave(self._session)
-            await self._session.pause(0, 0.1)
+            await self._session.sleep(0, 0.1)
         for _ in range(rng.randint(1, 6)):
             leaves = rng.random() < self._depth / 3
             # No renewal may follow the last release: see "What can still go wrong" in docs/explanation/safety.md.
@@ -371,14 +371,14 @@ class _BusyOwner:
             await asyncio.gather(self._soon(self._leave if leaves else self._enter, self._session), other(self._beside))
             if not self._depth or not self._session.context.running:
                 break
-            await self._session.pause(0, rng.choice((0.005, 0.3)))
+            await self._session.sleep(0, rng.choice((0.005, 0.3)))
         for _ in range(ENTRIES_MAX):
             if self._depth:
                 await self._leave(self._session)
                 await self._session.context.rest(self._rng.uniform(0, 0.1) if self._depth else 0)
 
     async def _soon(self, step: Callable[[LockSession], Awaitable[object]], session: LockSession) -> None:
-        await session.pause(0, self._rng.choice((0.002, 0.03)))
+        await session.sleep(0, self._rng.choice((0.002, 0.03)))
         await step(session)
 
     async def _send(self, session: LockSession, path: str, operation: str, body: dict[str, Any], **note: Any) -> Event:
@@ -433,10 +433,10 @@ async def _semaphore_client(context: RunContext, name: str) -> None:
                 await context.rest(left_s * session.rng.choice((0.2, 0.5, 0.98)))
                 renewal = {**own, "ttl_ms": session.ttl_ms()}
                 lease = await session.send("/lock/renew", SEMAPHORE, renewal, operation="prolong")
-            await session.pause(0, 0.2)
+            await session.sleep(0, 0.2)
             if session.rng.random() < 0.9:
                 await session.send("/lock/release", SEMAPHORE, own, {}, operation="give")
-        await session.pause(0.01, 0.05 if taken.outcome == "ok" else 0.2)
+        await session.sleep(0.01, 0.05 if taken.outcome == "ok" else 0.2)
     session.client.close()
 
 

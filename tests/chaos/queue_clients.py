@@ -25,7 +25,7 @@ PLAIN, KEYED, RANKED = "t", "keyed", "ranked"
 TOPICS = (PLAIN, KEYED, RANKED)
 CLOCK, SCHEDULES, EVERY_MS = "clock", ("s0", "s1", "s2", "s3"), 1_000
 FANNED, SUBSCRIPTIONS = "news", ("mail", "audit")
-PASSING = "passing"
+TEMPORARY = "temporary"
 """A subscription that comes and goes."""
 READERS = ("reader-1", "reader-2")
 SUBSCRIBED = {FANNED: SUBSCRIPTIONS, LETTERS: READERS}
@@ -291,7 +291,7 @@ async def _audit(context: RunContext, name: str) -> None:
     await _subscriber(context, name, SUBSCRIPTIONS[1], wait_ms=0)
 
 
-async def _passing_subscriber(context: RunContext, name: str) -> None:
+async def _temporary_subscriber(context: RunContext, name: str) -> None:
     """Subscribe, consume or purge, and unsubscribe, again and again. The other subscriptions must not notice.
 
     Nothing is recorded, because this subscription gives its messages up.
@@ -299,7 +299,7 @@ async def _passing_subscriber(context: RunContext, name: str) -> None:
     client, rng = context.client(name)
 
     async def ask(operation: str, **more: Any) -> Event:
-        body = {"topic": FANNED, "subscription": PASSING, **more}
+        body = {"topic": FANNED, "subscription": TEMPORARY, **more}
         return await client.exchange(random_node(rng), f"/queue/{operation}", FANNED, body)
 
     while context.running and context.lossless:
@@ -383,7 +383,7 @@ SUBSCRIPTIONS_AND_SCHEDULES: tuple[QueueClient, ...] = (
     _publisher_to_all,
     _mail,
     _audit,
-    _passing_subscriber,
+    _temporary_subscriber,
     _tick_consumer,
 )
 ATOMIC_GROUPS: tuple[QueueClient, ...] = (_publisher_of_work, _worker, _slow_worker, _effects_consumer)
@@ -396,7 +396,7 @@ async def drain(context: RunContext) -> None:
     if context.lossless:
         await _remove_schedules(QueueSession(*context.client("stop-the-clock"), CLOCK))
         if published(context, [(FANNED, SUBSCRIPTIONS[0])]):
-            await _remove_subscription(_draining(context, FANNED, PASSING))
+            await _remove_subscription(_draining(context, FANNED, TEMPORARY))
         queues += [(CLOCK, ""), *((FANNED, subscription) for subscription in SUBSCRIPTIONS)]
     await drain_all(context, published(context, queues))
     await drain_all(context, published(context, [(EFFECTS, "")]))

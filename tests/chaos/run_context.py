@@ -24,8 +24,8 @@ class RunContext:
     """The lease of clients that renew forever."""
     answers_lost: float = 0.06
     """The share of lock replies that clients discard as lost."""
-    pace: float = 1.0
-    """The factor by which clients lengthen their pauses between requests."""
+    pause_factor: float = 1.0
+    """The factor by which `pause` is longer than asked."""
     over: asyncio.Event = field(default_factory=asyncio.Event)
     """Set when the clients must stop."""
     published: asyncio.Event = field(default_factory=asyncio.Event)
@@ -46,7 +46,7 @@ class RunContext:
                 await self.over.wait()
 
     async def pause(self, rng: random.Random, least_s: float, most_s: float) -> None:
-        await asyncio.sleep(self.pace * rng.uniform(least_s, most_s))
+        await asyncio.sleep(self.pause_factor * rng.uniform(least_s, most_s))
 
     def client(self, name: str) -> tuple[Client, random.Random]:
         return Client(name, self.recorder, self.nodes), random.Random(f"{self.seed}-{name}")

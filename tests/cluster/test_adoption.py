@@ -31,7 +31,7 @@ def test_only_clusters_whose_data_redis_holds_are_adopted_and_their_leases_are_w
     first = former.get("/cluster").json["cluster_id"]
     cluster.stop_nodes()
     give_to(cluster, "second", only_half=True)
-    node = cluster.found_anew(keeps_redis=True)
+    node = cluster.replace_with_one_node(keeps_redis=True)
     for expected in (first, "second"):
         cluster.wait_until(partial(is_refused_for, node, expected), f"a refusal that names {expected}")
         for number in range(ADOPTED_MAX + 1):
@@ -57,7 +57,7 @@ def test_leases_of_a_former_cluster_are_waited_for_whatever_is_lost_meanwhile(cl
     cluster.stop_nodes()
     cluster.redis.go_back(b"")
     give_to(cluster, "former")
-    node = cluster.found_anew(keeps_redis=True)
+    node = cluster.replace_with_one_node(keeps_redis=True)
     cluster.wait_until(partial(is_refused_for, node, "former"), "the refusal")
     adopt_and_lose(cluster, node, "former")
     assert held_back_ms(cluster) > 500_000, "Redis was lost before the data was taken over"

@@ -9,22 +9,22 @@ def serves(node: TimedNode) -> bool:
 
 @on_virtual_time
 def test_a_leader_without_redis_gives_leadership_to_a_node_that_has_it(cluster: TimedCluster) -> None:
-    blind, *others = cluster.cast()
-    blind.is_led_to(None)
+    blind, *others = cluster.leader_and_followers()
+    blind.route_redis_to(None)
     cluster.restart_redis(b"")
     cluster.wait_until(lambda: all(map(serves, others)), "the others to serve again")
-    assert cluster.cast()[0] is not blind
-    blind.is_led_to(cluster.redis_server)
+    assert cluster.leader_and_followers()[0] is not blind
+    blind.route_redis_to(cluster.redis_server)
     cluster.wait_until(lambda: serves(blind), "the blind one to serve")
 
 
 @on_virtual_time
 def test_a_leader_that_is_led_to_another_redis_takes_nobody_along(cluster: TimedCluster) -> None:
-    astray, *others = cluster.cast()
+    astray, *others = cluster.leader_and_followers()
     assert serves(others[0])
     with cluster.another_redis() as wrong:
-        astray.is_led_to(wrong)
-        cluster.wait_until(lambda: cluster.cast()[0] is not astray, "another leader")
+        astray.route_redis_to(wrong)
+        cluster.wait_until(lambda: cluster.leader_and_followers()[0] is not astray, "another leader")
         for node in others:
             assert node.post("/cache/get", {"key": "k", "consistency": "strong"}).json["value"] == "kept"
         assert others[0].get("/cluster").json["generation"] == 1

@@ -202,7 +202,7 @@ def test_waits_are_reported_once_and_cost_nothing_while_they_last(cluster: Timed
 
 @on_virtual_time
 def test_a_circle_that_forms_while_the_leader_dies_is_found_by_the_next(cluster: TimedCluster) -> None:
-    leader, one, two = cluster.cast()
+    leader, one, two = cluster.leader_and_followers()
     acquire(one, "1", "a")
     acquire(two, "2", "b")
     first = Waiting(cluster, one, "2", "a")

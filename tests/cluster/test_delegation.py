@@ -17,7 +17,7 @@ def acquire(node: TimedNode, resource: str, **more: Any) -> dict[str, Any]:
 @pytest.mark.parametrize("is_leader", [True, False], ids=["leader", "follower"])
 @on_virtual_time
 def test_a_node_alone_grants_and_renews_nothing_and_serves_the_rest(cluster: TimedCluster, *, is_leader: bool) -> None:
-    alone, *rest = cluster.cast() if is_leader else reversed(cluster.cast())
+    alone, *rest = cluster.leader_and_followers() if is_leader else reversed(cluster.leader_and_followers())
     held = acquire(alone, "r")["token"]
     for node in rest:
         node.hang()
@@ -68,7 +68,7 @@ def test_a_long_renewal_is_announced_too(cluster: TimedCluster) -> None:
 @on_virtual_time
 def test_a_refusal_that_says_later_has_changed_nothing(cluster: TimedCluster) -> None:
     """The node loses its right to grant locks while Redis carries out what it was asked for."""
-    leader, alone, other = cluster.cast()
+    leader, alone, other = cluster.leader_and_followers()
     body = {
         operation: {"resource": operation, "owner": "alice", "token": acquire(leader, operation, mode=mode)["token"]}
         for operation, mode in (("renew", "exclusive"), ("upgrade", "shared"), ("downgrade", "exclusive"))

@@ -96,7 +96,7 @@ def renewal(node: TimedNode, token: int) -> Any:
 
 @on_virtual_time
 def test_a_hold_ended_by_force_is_lost_for_a_reason_and_goes_to_the_next(cluster: TimedCluster) -> None:
-    leader, follower, third = cluster.cast()
+    leader, follower, third = cluster.leader_and_followers()
     token = acquire(leader, "stuck", "a", ttl_ms=60_000)["token"]
     waiting = Waiting(cluster, leader, "stuck", "b")
     with watching(cluster, third, lock="stuck") as stream:

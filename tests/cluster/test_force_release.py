@@ -162,7 +162,7 @@ def test_a_lost_hold_that_is_ended_in_the_quarantine_is_not_taken_up_by_a_node_t
     cluster: TimedCluster,
 ) -> None:
     """The node is cut off from the others, and may grant locks until its delegation ends."""
-    leader, node, _ = cluster.cast()
+    leader, node, _ = cluster.leader_and_followers()
     hold = acquire(node, "lost", "alice")
     generation = int(leader.get("/cluster").json["generation"])
     cluster.redis.go_back(b"")

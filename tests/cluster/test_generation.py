@@ -30,7 +30,7 @@ def fence(node: HttpNode) -> bytes:
 
 @on_virtual_time
 def test_a_fence_of_scripts_that_nobody_decided_is_put_right_unseen(cluster: TimedCluster) -> None:
-    node = cluster.found_anew()
+    node = cluster.replace_with_one_node()
     fences = cluster.redis.command("KEYS *fence")
     for key in fences:
         cluster.redis.command("SET", key, b"1.another-set")

@@ -16,7 +16,7 @@ REPORTS = 3
 
 @on_virtual_time
 def test_a_key_that_no_node_could_read_in_the_log_does_not_come_there(cluster: TimedCluster) -> None:
-    leader = cluster.cast()[0]
+    leader = cluster.leader_and_followers()[0]
     setting = {"name": "snapshot_entries", "value": 4096}
     refused = leader.post("/cluster/settings", setting, Idempotency_Key="k" * KEY_CHARACTERS)
     assert (refused.status, refused.json["field"]) == (422, "request_id")
@@ -46,7 +46,7 @@ def configure(node: TimedNode, **settings: int) -> None:
 def test_a_running_node_keeps_its_disk_and_its_partitions_whatever_is_set(
     cluster: TimedCluster, delegation_ms: int, owner_silent_ms: int
 ) -> None:
-    leader = cluster.cast()[0]
+    leader = cluster.leader_and_followers()[0]
     cluster.wait_until(lambda: all(owners(leader).values()), "partitions for every node")
     before = owners(leader)
     configure(leader, delegation_ms=delegation_ms, owner_silent_ms=owner_silent_ms)
@@ -69,13 +69,13 @@ def test_the_disk_of_a_node_that_was_silent_for_a_moment_is_not_declared_lost(
     cluster: TimedCluster, place: int
 ) -> None:
     """Also by a leader that has never heard it."""
-    nodes = cluster.cast()
+    nodes = cluster.leader_and_followers()
     cluster.wait_until(lambda: all(owners(nodes[0]).values()), "partitions for every node")
     configure(nodes[0], delegation_ms=DELEGATION.default, owner_silent_ms=SILENT.least)
     silent = nodes[place]
     silent.hang()
-    cluster.wait_until(lambda: cluster.cast()[0] is not silent, "a leader among the others")
-    leader = cluster.cast()[0]
+    cluster.wait_until(lambda: cluster.leader_and_followers()[0] is not silent, "a leader among the others")
+    leader = cluster.leader_and_followers()[0]
     assert declare_lost(leader, silent) == (409, "disk_in_use")
     cluster.wait_until(lambda: not owners(leader)[silent.url], "its partitions to be given to others")
     assert declare_lost(leader, silent) == (409, "disk_in_use")
@@ -85,7 +85,7 @@ def test_the_disk_of_a_node_that_was_silent_for_a_moment_is_not_declared_lost(
 
 @on_virtual_time
 def test_what_a_leader_that_hangs_was_asked_to_decide_may_be_decided_later(cluster: TimedCluster) -> None:
-    leader, one, two = cluster.cast()
+    leader, one, two = cluster.leader_and_followers()
     body = {"url": two.url, "lost": decided(one)["nodes"][two.url]["disk"]}
     leader.hang()
     assert one.post("/cluster/replace-disk", body).json["retry"] == "same-id"
@@ -95,6 +95,6 @@ def test_what_a_leader_that_hangs_was_asked_to_decide_may_be_decided_later(clust
 
 def wait_for_one_leader(cluster: TimedCluster) -> None:
     def is_followed() -> bool:
-        return {state(node)["leader"] for node in cluster.nodes} == {cluster.cast()[0].url}
+        return {state(node)["leader"] for node in cluster.nodes} == {cluster.leader_and_followers()[0].url}
 
     cluster.wait_until(is_followed, "a leader that all nodes follow")

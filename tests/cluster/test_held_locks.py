@@ -10,7 +10,7 @@ from tests.simulator.timed import TimedCluster, on_virtual_time
 
 @on_virtual_time
 def test_every_node_knows_since_when_a_lock_is_held_and_who_waits_for_it(cluster: TimedCluster) -> None:
-    leader, follower, other = cluster.cast()
+    leader, follower, other = cluster.leader_and_followers()
     assert follower.post("/lock/acquire", {"resource": "r", "owner": "alice", "ttl_ms": 600_000}).status == 200
     cluster.pass_time(65)
     other.begin_post("/lock/acquire", {"resource": "r", "owner": "bob", "timeout": 100})
@@ -29,7 +29,7 @@ def test_every_node_knows_since_when_a_lock_is_held_and_who_waits_for_it(cluster
 
 @on_virtual_time
 def test_the_lock_that_is_blocked_longest_is_told_however_many_others_are_waited_for(cluster: TimedCluster) -> None:
-    leader, follower, other = cluster.cast()
+    leader, follower, other = cluster.leader_and_followers()
     for name in ("old", "older"):
         follower.post("/lock/acquire", {"resource": name, "owner": "alice", "ttl_ms": 600_000})
     cluster.pass_time(65)

@@ -48,7 +48,7 @@ def test_an_idle_leader_sends_heartbeats_and_answers_reports_and_redis_is_asked_
 @on_virtual_time
 @real_report_rate()
 def test_reports_are_confirmed_in_time_where_heartbeats_are_slow(cluster: TimedCluster) -> None:
-    node = cluster.found_anew(SIMPUL_HEARTBEAT_MS="2500", SIMPUL_ELECTION_MS="15000")
+    node = cluster.replace_with_one_node(SIMPUL_HEARTBEAT_MS="2500", SIMPUL_ELECTION_MS="15000")
     left_s, extensions = delegation_left_s(node), 0
 
     def is_extended_three_times() -> bool:

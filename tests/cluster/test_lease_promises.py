@@ -70,7 +70,7 @@ def forget_everything(cluster: TimedCluster) -> None:
 @on_virtual_time
 def test_a_client_that_waited_counts_from_when_its_lease_began(cluster: TimedCluster) -> None:
     """Its node hears late that the lock was given to it, and the client still later."""
-    one, two, _ = cluster.cast()
+    one, two, _ = cluster.leader_and_followers()
     ask(cluster, one, "acquire", "waited", "first").told()
     waiting = ask(cluster, two, "acquire", "waited", "alice", timeout=10, ttl_ms=900)
     cluster.wait_until(lambda: one.get("/lock/waited").json["waiters"], "alice to wait")
@@ -83,7 +83,7 @@ def test_a_client_that_waited_counts_from_when_its_lease_began(cluster: TimedClu
 
 @on_virtual_time
 def test_a_renewal_is_reckoned_with_though_another_node_hangs_and_redis_forgets_it(cluster: TimedCluster) -> None:
-    one, two, three = cluster.cast()
+    one, two, three = cluster.leader_and_followers()
     grant = ask(cluster, one, "acquire", "hanging", "alice", ttl_ms=2_400).told().answer
     cluster.wait_until(lambda: lease_left_ms(one, "hanging") < 600, "most of the lease to pass")
     three.hang()
@@ -100,7 +100,7 @@ def test_a_renewal_is_reckoned_with_though_another_node_hangs_and_redis_forgets_
 @on_virtual_time
 def test_a_renewal_that_a_new_generation_overtakes_is_made_under_that_one(cluster: TimedCluster) -> None:
     """Its node has already said how long its leases run, and this one was not among them."""
-    one, two, _ = cluster.cast()
+    one, two, _ = cluster.leader_and_followers()
     grant = ask(cluster, one, "acquire", "overtaken", "alice", ttl_ms=1_500).told().answer
     cluster.wait_until(lambda: lease_left_ms(one, "overtaken") < 700, "half of the lease to pass")
     two.hears_redis_late_by(DELAY_MS)
@@ -115,7 +115,7 @@ def test_a_renewal_that_a_new_generation_overtakes_is_made_under_that_one(cluste
 @pytest.mark.parametrize("holds", [0, 2])
 @on_virtual_time
 def test_a_holder_whose_node_hangs_is_not_told_that_its_lost_lock_is_lost(cluster: TimedCluster, holds: int) -> None:
-    one, two, three = cluster.cast()
+    one, two, three = cluster.leader_and_followers()
     hold = {"resource": "unproven", "owner": "alice"}
     for _ in range(holds or 1):
         grant = three.post("/lock/acquire", {**hold, "reentrant": bool(holds), "ttl_ms": 8_000}).json
@@ -151,7 +151,7 @@ def test_a_repeated_release_leaves_the_next_hold_of_the_owner(cluster: TimedClus
 @on_virtual_time
 def test_a_renewal_that_outlasts_the_quarantine_finds_the_hold_that_redis_has(cluster: TimedCluster) -> None:
     """One node hangs, so that asking for proof takes half a second, in which the quarantine ends."""
-    one, two, three = cluster.cast()
+    one, two, three = cluster.leader_and_followers()
     hold = ask(cluster, one, "acquire", "outlasting", "alice", ttl_ms=5_000).told().answer
     partition = Keys("simpul").partition_of(b"outlasting")
     cluster.redis.command("DEL", partition.fence)

@@ -82,7 +82,7 @@ def lock(node: HttpNode, name: str) -> Answer:
 
 @on_virtual_time
 def test_a_learner_serves_all_of_the_api(cluster: TimedCluster) -> None:
-    first = cluster.found_anew()
+    first = cluster.replace_with_one_node()
     second = cluster.add(first)
     assert votes(second) == {"n1": True, "n2": False}
     assert lock(second, "a").status == 200
@@ -126,7 +126,7 @@ def test_a_host_that_is_gone_is_replaced_at_its_address(cluster: TimedCluster) -
 
 @on_virtual_time
 def test_a_node_with_the_url_of_a_running_learner_does_not_join(cluster: TimedCluster) -> None:
-    first = cluster.found_anew()
+    first = cluster.replace_with_one_node()
     second = cluster.add(first)
     third = cluster.new_node(SIMPUL_JOIN=first.url, SELF_URL=second.url)
     third.start(ready=False)
@@ -144,7 +144,7 @@ def test_a_node_with_the_name_of_another_logs_a_warning(cluster: TimedCluster) -
 
 @on_virtual_time
 def test_a_learner_with_an_empty_folder_replaces_itself(cluster: TimedCluster) -> None:
-    first = cluster.found_anew()
+    first = cluster.replace_with_one_node()
     second = cluster.add(first)
     replace_host(second, first)
     assert lock(second, "a").status == 200
@@ -165,7 +165,7 @@ def test_a_voter_that_loses_its_vote_is_a_member_all_the_time(cluster: TimedClus
 
 @on_virtual_time
 def test_only_a_voter_that_is_gone_is_replaced(cluster: TimedCluster) -> None:
-    first = cluster.found_anew()
+    first = cluster.replace_with_one_node()
     second, third = cluster.add(first), cluster.add(first)
     for what in ("remove", "demote"):
         refusal = change(first, what, first)
@@ -182,7 +182,7 @@ def test_only_a_voter_that_is_gone_is_replaced(cluster: TimedCluster) -> None:
 
 @on_virtual_time
 def test_a_node_that_left_is_forgotten_once_its_leases_have_ended(cluster: TimedCluster) -> None:
-    first = cluster.found_anew(SIMPUL_LEASE_COVER_MS="1000")
+    first = cluster.replace_with_one_node(SIMPUL_LEASE_COVER_MS="1000")
     second = cluster.add(first, SIMPUL_LEASE_COVER_MS="1000")
     first.post("/cluster/settings", {"name": "delegation_ms", "value": 1000})
     cluster.wait_until(lambda: decided(first)["nodes"][second.url]["lease_cover_ms"] == 1000, "shorter leases")
@@ -195,7 +195,7 @@ def test_a_node_that_left_is_forgotten_once_its_leases_have_ended(cluster: Timed
 
 @on_virtual_time
 def test_a_lock_of_a_removed_node_is_not_called_lost(cluster: TimedCluster) -> None:
-    first = cluster.found_anew()
+    first = cluster.replace_with_one_node()
     second = cluster.add(first)
     hold = {"resource": "a", "owner": "me", "ttl_ms": 60_000}
     token = second.post("/lock/acquire", hold).json["token"]
@@ -210,7 +210,7 @@ def test_a_lock_of_a_removed_node_is_not_called_lost(cluster: TimedCluster) -> N
 @pytest.mark.parametrize("is_voter", [False, True])
 @on_virtual_time
 def test_a_removed_node_that_still_runs_says_so_and_serves_nothing(cluster: TimedCluster, *, is_voter: bool) -> None:
-    first = cluster.found_anew()
+    first = cluster.replace_with_one_node()
     second = cluster.add(first)
     if is_voter:
         cluster.wait_until(lambda: change(first, "promote", second).status == 200, "a vote")

@@ -6,7 +6,7 @@ from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 @on_virtual_time
 def test_a_host_is_not_replaced_before_the_new_one_has_joined(cluster: TimedCluster) -> None:
-    leader, gone, _ = cluster.cast()
+    leader, gone, _ = cluster.leader_and_followers()
     gone.node.crash(power_loss=True)
     cluster.pass_time(2)
     asked = {"url": gone.url, "in_place_of": gone.url}
@@ -23,7 +23,7 @@ def test_a_host_is_not_replaced_before_the_new_one_has_joined(cluster: TimedClus
 
 @on_virtual_time
 def test_a_lost_voter_is_shown_while_another_node_waits_at_its_address(cluster: TimedCluster) -> None:
-    leader, lost, _ = cluster.cast()
+    leader, lost, _ = cluster.leader_and_followers()
     disk = leader.get("/cluster").json["nodes"][lost.url]["disk"]
     lost.node.crash(power_loss=True)
     cluster.pass_time(12)
@@ -49,7 +49,7 @@ def test_a_lost_voter_is_shown_while_another_node_waits_at_its_address(cluster: 
 @on_virtual_time
 def test_a_learner_that_is_silent_for_a_day_is_removed_and_costs_nothing(cluster: TimedCluster) -> None:
     """docs/explanation/safety.md, What a silent node costs."""
-    leader, other, silent = cluster.cast()
+    leader, other, silent = cluster.leader_and_followers()
     assert leader.post("/cluster/demote-node", {"url": silent.url}).status == 200
     cluster.wait_until(lambda: _partitions(leader, silent), "duties")
     assert silent.post("/lock/acquire", {"resource": "a", "owner": "me", "ttl_ms": 60_000}).status == 200

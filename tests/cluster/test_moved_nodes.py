@@ -67,7 +67,7 @@ def test_a_voter_moves_and_keeps_its_vote_and_its_locks(tmp_path: Path, redis: R
 
 @on_virtual_time
 def test_a_wrong_address_is_corrected_by_one_more_command(cluster: TimedCluster) -> None:
-    first = cluster.found_anew()
+    first = cluster.replace_with_one_node()
     learner, other = cluster.add(first), cluster.add(first)
     unused, stranger = cluster.new_node(), cluster.new_node()
     for node, to, code in (
@@ -79,7 +79,7 @@ def test_a_wrong_address_is_corrected_by_one_more_command(cluster: TimedCluster)
         refusal = move(first, node, to.url)
         assert (refusal.status, refusal.json["code"]) == (409, code), refusal.body
     learner.stop()
-    moved = learner.moved()
+    moved = learner.move_to_next_port()
     assert move(first, learner, unused.url).status == 200
     moved.start(ready=False)
     for _ in ("corrected", "the same command again"):
@@ -91,10 +91,10 @@ def test_a_wrong_address_is_corrected_by_one_more_command(cluster: TimedCluster)
 
 @on_virtual_time
 def test_the_only_voter_moves(cluster: TimedCluster) -> None:
-    first = cluster.found_anew()
+    first = cluster.replace_with_one_node()
     learner = cluster.add(first)
     first.stop()
-    moved = first.moved()
+    moved = first.move_to_next_port()
     moved.start(ready=False)
     answer = move(moved, first, moved.url)
     assert answer.status == 200, answer.body
@@ -107,7 +107,7 @@ def test_the_only_voter_moves(cluster: TimedCluster) -> None:
 def test_all_nodes_moved_while_none_ran(cluster: TimedCluster) -> None:
     for node in cluster.nodes:
         node.stop()
-    moved = {old: old.moved() for old in cluster.nodes}
+    moved = {old: old.move_to_next_port() for old in cluster.nodes}
     for node in moved.values():
         node.node.configure(PEERS=",".join(one.url for one in moved.values()))
         node.start(ready=False)

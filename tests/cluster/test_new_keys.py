@@ -19,7 +19,7 @@ def status_with(key: Credential, node: TimedNode) -> int:
 
 @on_virtual_time
 def test_a_node_that_lags_accepts_a_new_key_and_refuses_a_revoked_one_at_once(cluster: TimedCluster) -> None:
-    leader, lagging, _ = cluster.cast()
+    leader, lagging, _ = cluster.leader_and_followers()
     lagging.hears_late(leader, LAG_MS)
     key = create_key(leader)
     assert status_with(key, lagging) == 200
@@ -29,7 +29,7 @@ def test_a_node_that_lags_accepts_a_new_key_and_refuses_a_revoked_one_at_once(cl
 
 @on_virtual_time
 def test_a_node_that_hangs_delays_a_new_key_by_less_than_a_second(cluster: TimedCluster) -> None:
-    leader, hanging, other = cluster.cast()
+    leader, hanging, other = cluster.leader_and_followers()
     hanging.hang()
     began_s = cluster.now_s
     assert status_with(create_key(leader), other) == 200

@@ -29,7 +29,7 @@ def test_all_partitions_are_shared_out_and_every_node_shows_the_same_map(cluster
 
 @on_virtual_time
 def test_a_silent_node_loses_its_partitions_and_nobody_elses_move(cluster: TimedCluster) -> None:
-    leader, silent, other = cluster.cast()
+    leader, silent, other = cluster.leader_and_followers()
     before = wait_for_owners(cluster, leader, cluster.nodes)
     silent.hang()
     after = wait_for_owners(cluster, leader, [leader, other])
@@ -40,7 +40,7 @@ def test_a_silent_node_loses_its_partitions_and_nobody_elses_move(cluster: Timed
 
 @on_virtual_time
 def test_a_node_that_lost_redis_loses_its_partitions_until_it_is_back(cluster: TimedCluster) -> None:
-    leader, alone, other = cluster.cast()
+    leader, alone, other = cluster.leader_and_followers()
     before = wait_for_owners(cluster, leader, cluster.nodes)
     alone.cut_from_redis()
     after = wait_for_owners(cluster, leader, [leader, other])

@@ -97,7 +97,7 @@ def test_a_reentrant_hold_that_redis_lost_is_released_as_often_as_it_was_taken(c
 
 @on_virtual_time
 def test_a_lost_hold_is_restored_for_as_long_as_a_silent_node_may_have_promised(cluster: TimedCluster) -> None:
-    leader, other, _ = cluster.cast()
+    leader, other, _ = cluster.leader_and_followers()
     hold = acquire(leader, "renewed elsewhere", "alice", ttl_ms=20_000)
     cluster.pass_time(10)
     assert renew(other, hold)["ttl_ms"] == 20_000
@@ -111,7 +111,7 @@ def test_a_lost_hold_is_restored_for_as_long_as_a_silent_node_may_have_promised(
 def test_a_longer_lease_that_only_a_missing_node_knows_still_keeps_others_out(
     cluster: TimedCluster, *, is_removed: bool
 ) -> None:
-    leader, missing, other = cluster.cast()
+    leader, missing, other = cluster.leader_and_followers()
     hold = acquire(leader, "r", "alice", ttl_ms=5_000)
     promised_s = cluster.now_s + 20
     assert renew(missing, hold, ttl_ms=20_000)["ttl_ms"] == 20_000
@@ -127,7 +127,7 @@ def test_a_longer_lease_that_only_a_missing_node_knows_still_keeps_others_out(
 
 @on_virtual_time
 def test_a_reentrant_hold_is_not_ended_by_a_count_that_a_restarted_node_has_forgotten(cluster: TimedCluster) -> None:
-    leader, other, _ = cluster.cast()
+    leader, other, _ = cluster.leader_and_followers()
     hold = acquire(leader, "entered twice", "alice", reentrant=True, ttl_ms=60_000)
     assert acquire(other, "entered twice", "alice", reentrant=True, ttl_ms=60_000)["holds"] == 2
     other.node.crash()
@@ -143,7 +143,7 @@ def test_a_reentrant_hold_is_not_ended_by_a_count_that_a_restarted_node_has_forg
 @on_virtual_time
 def test_a_node_does_not_restore_as_a_plain_hold_what_became_reentrant_elsewhere(cluster: TimedCluster) -> None:
     """The first of two releases would end it."""
-    leader, other, _ = cluster.cast()
+    leader, other, _ = cluster.leader_and_followers()
     hold = acquire(leader, "taken twice", "alice", ttl_ms=60_000)
     assert acquire(other, "taken twice", "alice", reentrant=True, ttl_ms=60_000)["holds"] == 2
     other.hang()

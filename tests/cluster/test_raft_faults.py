@@ -17,7 +17,7 @@ def wait_for_value(cluster: TimedCluster, nodes: list[TimedNode], value: int) ->
 @pytest.mark.parametrize("role", ["leader", "follower"])
 @on_virtual_time
 def test_a_stall_of_half_a_second_causes_no_election(cluster: TimedCluster, role: str) -> None:
-    leader, follower, _ = cluster.cast()
+    leader, follower, _ = cluster.leader_and_followers()
     term = state(leader)["term"]
     stalled = leader if role == "leader" else follower
     for value in (900, 901, 902):
@@ -32,7 +32,7 @@ def test_a_stall_of_half_a_second_causes_no_election(cluster: TimedCluster, role
 
 @on_virtual_time
 def test_after_a_crash_of_the_leader_another_one_decides(cluster: TimedCluster) -> None:
-    leader, *rest = cluster.cast()
+    leader, *rest = cluster.leader_and_followers()
     assert decide(cluster.nodes[0], 111).status == 200
     leader.node.crash()
     assert decide(rest[0], 222).status == 200
@@ -44,7 +44,7 @@ def test_after_a_crash_of_the_leader_another_one_decides(cluster: TimedCluster) 
 
 @on_virtual_time
 def test_a_majority_that_is_gone_is_said_to_be(cluster: TimedCluster) -> None:
-    leader, follower, last = cluster.cast()
+    leader, follower, last = cluster.leader_and_followers()
     for node in (leader, follower):
         node.node.crash()
     cluster.wait_until(lambda: state(last)["leader"] is None, "it to miss the leader")
@@ -58,7 +58,7 @@ def test_a_majority_that_is_gone_is_said_to_be(cluster: TimedCluster) -> None:
 
 @on_virtual_time
 def test_a_wiped_disk_is_refused_until_the_cluster_declares_the_old_one_lost(cluster: TimedCluster) -> None:
-    leader, wiped, _ = cluster.cast()
+    leader, wiped, _ = cluster.leader_and_followers()
     decide(leader, 1234)
     wiped.stop()
     wiped.node.machine.disk.wipe()
@@ -76,7 +76,7 @@ def test_a_wiped_disk_is_refused_until_the_cluster_declares_the_old_one_lost(clu
 
 @on_virtual_time
 def test_a_leader_whose_disk_hangs_steps_down_and_returns_when_it_answers(cluster: TimedCluster) -> None:
-    node, *rest = cluster.cast()
+    node, *rest = cluster.leader_and_followers()
     process = node.node.machine.loop
     node.node.machine.disk.hung = True
     assert decide(rest[0], 3456).status == 200, "the others decide under a new leader"
@@ -90,7 +90,7 @@ def test_a_leader_whose_disk_hangs_steps_down_and_returns_when_it_answers(cluste
 
 @on_virtual_time
 def test_a_node_with_another_secret_is_not_heard(cluster: TimedCluster) -> None:
-    leader, stranger, _ = cluster.cast()
+    leader, stranger, _ = cluster.leader_and_followers()
     stranger.stop()
     stranger.node.configure(SIMPUL_CLUSTER_SECRET="another-word-altogether")
     stranger.start()

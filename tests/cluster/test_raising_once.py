@@ -24,7 +24,7 @@ def test_a_lost_answer_to_the_leader_costs_no_generation_and_hides_no_loss(
     def lose() -> None:
         cluster.redis.go_back(b"")
 
-    leader = cluster.cast()[0]
+    leader = cluster.leader_and_followers()[0]
     lost = cluster.lose_answer(INSTALL, leader, lose if is_lost_again else lambda: None)
     lose()
     cluster.wait_until(lambda: all(map(serves, cluster.nodes)) and lost.done(), "the nodes to serve again")

@@ -118,7 +118,7 @@ def answered(node: TimedNode) -> dict[str, Any] | None:
 def test_the_status_says_that_locks_are_refused_while_no_leader_repairs_a_counter(
     cluster: TimedCluster, damage: str
 ) -> None:
-    _, node, _ = cluster.cast()
+    _, node, _ = cluster.leader_and_followers()
     acquire(node, "r", "alice", ttl_ms=100)
     node.cut_from_other_nodes()
     cluster.redis.command(damage, Keys("simpul").partition_of(b"r").tokens)
@@ -129,7 +129,7 @@ def test_the_status_says_that_locks_are_refused_while_no_leader_repairs_a_counte
 
 @on_virtual_time
 def test_a_look_at_the_status_has_a_counter_repaired_as_an_acquire_would(cluster: TimedCluster) -> None:
-    _, node, _ = cluster.cast()
+    _, node, _ = cluster.leader_and_followers()
     acquire(node, "r", "alice", ttl_ms=100)
     cluster.pass_time(0.2)
     cluster.redis.command("DECRBY", Keys("simpul").partition_of(b"r").tokens, b"1000")

@@ -118,7 +118,7 @@ def test_what_the_active_set_lacks_is_refused_by_name_until_it_is_activated(
     cluster: TimedCluster, tmp_path: Path
 ) -> None:
     older = scripts_of(edited_scripts(tmp_path, {}, without=("lua/lock/inspect.lua", "lua/queue/reports.lua")))
-    node = cluster.found_anew(scripts=older)
+    node = cluster.replace_with_one_node(scripts=older)
     node.upgrade(shipped())
     for path, script in (("/lock/r", "lock.inspect"), ("/queues", "queue.reports")):
         refused = node.get(path)
@@ -135,7 +135,7 @@ def test_what_the_active_set_lacks_is_refused_by_name_until_it_is_activated(
 @on_virtual_time
 def test_no_set_is_activated_that_a_live_node_has_not_loaded(cluster: TimedCluster, tmp_path: Path) -> None:
     wanted = scripts_of(edited_scripts(tmp_path, STEP_OF_TWO))
-    _, other, hung = cluster.cast()
+    _, other, hung = cluster.leader_and_followers()
     other.upgrade(wanted)
     cluster.wait_until(lambda: decided(other)["nodes"][hung.url]["heard_ms"] is not None, "the leader to hear it")
     # So long it counts as live.
@@ -176,7 +176,7 @@ def test_a_set_that_cannot_read_the_data_is_refused_forwards_and_backwards(
         scripts_of(edited_scripts(tmp_path / reads, {layout: ((ours, f"writes = 4\nreads = [{reads}]"),)}))
         for reads in ("4", "3, 4")
     )
-    node = cluster.found_anew()
+    node = cluster.replace_with_one_node()
 
     def settled(version: str) -> bool:
         assert version in sets(node)

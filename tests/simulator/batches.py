@@ -69,6 +69,12 @@ def next_batch(revision: str, earlier: Sequence[Batch]) -> Batch:
     return Batch(revision, _PYTHON, first, first - 1, 0, 0, 0, 0)
 
 
+def totals(batches: Sequence[Batch]) -> str:
+    runs, failures = sum(one.runs for one in batches), sum(one.failures for one in batches)
+    faults, requests = sum(one.faults for one in batches), sum(one.requests for one in batches)
+    return f"{runs - failures:,} clean runs and {failures:,} failed ones; {faults:,} faults, {requests:,} requests"
+
+
 def _print_failures(results: Iterable[RunResult]) -> Iterator[RunResult]:
     for result in results:
         if result.failure:
@@ -93,13 +99,18 @@ def _output(command: Sequence[str]) -> str:
 def main(arguments: Sequence[str]) -> int:
     """Return exit status 1 if a run failed."""
     parser = argparse.ArgumentParser(prog="python -m tests.simulator.batches", description=__doc__)
-    parser.add_argument("--seeds", type=int, default=1_000, help="how many to run, rounded up to hundreds")
+    parser.add_argument(
+        "--seeds", type=int, default=1_000, help="how many to run, rounded up to hundreds; 0 only adds up the table"
+    )
     parser.add_argument("--jobs", type=int, default=os.cpu_count() or 1, help="how many at a time")
     options = parser.parse_args(arguments)
     if skip_reason := determinism.skip_reason():
         print(skip_reason)
         return 2
     earlier = read()
+    if not options.seeds:
+        print(totals(earlier))
+        return 0
     batch = next_batch(_revision(), earlier)
     count = ceil(options.seeds / SEEDS_PER_CHECKPOINT) * SEEDS_PER_CHECKPOINT
     specs = [Spec(batch.first_seed + number) for number in range(count)]
@@ -109,7 +120,7 @@ def main(arguments: Sequence[str]) -> int:
         if batch.runs % SEEDS_PER_CHECKPOINT == 0:  # an interrupted command loses only its last runs
             write([*earlier, batch])
     batches = read()
-    print(f"{batches[-1].runs:,} runs, {sum(one.runs for one in batches):,} in all; see {TABLE.relative_to(ROOT)}")
+    print(totals(batches))
     return 1 if batches[-1].failures else 0
 
 

@@ -11,8 +11,8 @@ from tests.chaos.checkers.holds import OPERATIONS, holds
 from tests.chaos.checkers.lease import lease_end_ms
 from tests.chaos.history import NEMESIS, Event, Violation, by_target, conflict, losses, select
 from tests.simulator.cluster import NODES
-from tests.simulator.faults import SILENCING_FAULTS, UNNOTICED_S, redis_goes_back_in_time
-from tests.simulator.operator_changes import OPERATOR_CHANGES, REMOVING_FAULTS
+from tests.simulator.faults import UNNOTICED_S, redis_goes_back_in_time
+from tests.simulator.operator_changes import REMOVING_FAULTS
 from tests.simulator.recovery import DEADLOCK, RECOVERY_S_MAX
 
 RESTART = "restart"
@@ -26,7 +26,6 @@ SLACK = 1.05
 """The factor by which Redis may keep a lease longer than its holder was told."""
 ROUNDED_MS = 3
 """The time by which a node's record of a lease may fall short, because several steps round it down."""
-_SILENCING_FAULTS = SILENCING_FAULTS | {fault.name for fault in OPERATOR_CHANGES}
 
 
 def check_history(history: Sequence[Event]) -> list[Violation]:
@@ -38,7 +37,7 @@ def check_history(history: Sequence[Event]) -> list[Violation]:
         *invalidated_results_stay_gone(history),
     ]
     return [
-        *(one for one in about_data if not (_may_go_unnoticed(one, history) or _may_be_unheard(one, history))),
+        *(one for one in about_data if not (_may_go_unnoticed(one, history) or _misses_a_node(one, history))),
         *every_node_recovers(history),
         *deadlocks_are_ended(history),
         *status_matches_refusals(history),
@@ -61,7 +60,7 @@ def _may_go_unnoticed(found: Violation, history: Sequence[Event]) -> bool:
     return False
 
 
-def _may_be_unheard(found: Violation, history: Sequence[Event]) -> bool:
+def _misses_a_node(found: Violation, history: Sequence[Event]) -> bool:
     """Return whether a renewal after a data loss may have missed the node that knew a longer lease.
 
     The longer lease still holds, and `two holders` checks that. See
@@ -72,7 +71,7 @@ def _may_be_unheard(found: Violation, history: Sequence[Event]) -> bool:
     longer, shorter = found.events
     faults = [fault for fault in select(history, NEMESIS) if fault.invoked_ms < shorter.completed_ms]
     between = [fault for fault in faults if fault.completed_ms > longer.invoked_ms]
-    return bool(losses(between)) and any(fault.target in _SILENCING_FAULTS for fault in between)
+    return bool(losses(between)) and any(fault.values.get("silences") for fault in between)
 
 
 def every_job_is_done(history: Sequence[Event]) -> list[Violation]:

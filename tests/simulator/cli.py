@@ -7,11 +7,12 @@ import sys
 import time
 from collections import Counter
 from collections.abc import Iterable, Sequence
+from itertools import count, islice
 
 from rich.console import Console
 from rich.progress import BarColumn, MofNCompleteColumn, Progress, TextColumn, TimeRemainingColumn
 
-from tests.simulator.coverage import Coverage
+from tests.simulator.coverage import LETTERS, Coverage
 from tests.simulator.plan import Spec, plan
 from tests.simulator.redis import determinism
 from tests.simulator.run import RunResult
@@ -29,6 +30,7 @@ def parse(arguments: Sequence[str]) -> argparse.Namespace:
     parser.add_argument("--jobs", type=int, default=os.cpu_count() or 1, help="how many at a time, default: one a core")
     parser.add_argument("--all", action="store_true", help="continue after a failure, and count the failures")
     parser.add_argument("--coverage", action="store_true", help="show which faults fired at which injection points")
+    parser.add_argument("--with-fault", choices=LETTERS, metavar="NAME", help="skip the seeds that lack this fault")
     parser.add_argument("--seed", type=int, help="run only this seed")
     parser.add_argument(
         "--faults", type=_numbers, help="keep only the faults with these numbers, separated by commas, or `none`"
@@ -60,9 +62,15 @@ def main(arguments: Sequence[str]) -> int:
     return _sweep(console, options)
 
 
+def _specs(first: int, seeds: int, fault: str | None) -> list[Spec]:
+    specs = map(Spec, count(first))
+    suitable = (spec for spec in specs if not fault or fault in {one.fault.name for one in plan(spec).schedule})
+    return [*islice(suitable, seeds)]
+
+
 def _sweep(console: Console, options: argparse.Namespace) -> int:
     columns = (TextColumn("{task.description}"), BarColumn(), MofNCompleteColumn(), TextColumn("{task.fields[rate]}"))
-    specs = [Spec(seed) for seed in range(options.first, options.first + options.seeds)]
+    specs = _specs(options.first, options.seeds, options.with_fault)
     coverage, requests, faults, failed = Coverage(), 0, Counter[str](), Counter[str]()
     began_s, first = time.monotonic(), None
     with Progress(*columns, TimeRemainingColumn(), console=console) as progress:
@@ -105,7 +113,9 @@ def _explain(console: Console, failing: RunResult, jobs: int) -> int:
 
 
 def _show(console: Console, result: RunResult, lines: int) -> int:
-    for scheduled in plan(result.spec).schedule:
+    planned = plan(result.spec)
+    console.print(f"conditions: {planned.conditions}", markup=False)
+    for scheduled in planned.schedule:
         console.print(f"fault {scheduled}", markup=False)
     for line in result.story[-lines:]:
         console.print(line, markup=False)

@@ -43,7 +43,7 @@ partition after a data loss, so with 64 partitions these checks would be most of
 TRAILING_ENTRIES = 1
 """The entries that a node keeps behind a snapshot. With so few, a node that missed some decisions gets the snapshot."""
 SNAPSHOT_ENTRIES_MIN = 2
-"""The least value of the setting `snapshot_entries`. A run has fewer decisions than the real minimum."""
+"""The least value of the setting `snapshot_entries`. It is lowered, because runs have so few decisions."""
 
 
 class _Current:
@@ -64,8 +64,7 @@ def switch_to(machine: Machine) -> None:
     _current.machine = machine
 
 
-def install(scripts: bundle.ScriptSet) -> None:
-    """Give these scripts to the next node that starts."""
+def set_scripts_of_next_node(scripts: bundle.ScriptSet) -> None:
     _current.scripts = scripts
 
 

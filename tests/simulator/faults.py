@@ -1,9 +1,12 @@
 """The faults of simulated runs. Each fault is a coroutine that returns when the fault is over.
 
 Faults can overlap, so each must accept any state. For example, a node that is already down is not crashed again.
+Redis refuses writes in one way at a time, so another fault may end a refusal early.
 
 Adding, reordering or renaming a fault changes what a seed does: plans draw from FAULTS by position, and the names are
 hashed and traced. A test must therefore not rely on the plan of a fixed seed.
+
+`python -m tests.simulator --with-fault NAME --seeds 20` tries a new fault.
 """
 
 import asyncio
@@ -38,6 +41,8 @@ class Fault(NamedTuple):
     This is the fault's allowance in the checker of wasted generations, tests/chaos/checkers/generations.py. A run fails
     if the generation rises by more than the sum of its faults' allowances.
     """
+    silences: bool = False
+    """Whether the fault can keep a node from telling another node about its leases."""
 
     @property
     def name(self) -> str:
@@ -47,9 +52,11 @@ class Fault(NamedTuple):
 FAULTS: list[Fault] = []
 
 
-def _fault(*, loses_data: bool = False, generations: int = 0) -> Callable[[FaultAction], FaultAction]:
+def _fault(
+    *, loses_data: bool = False, generations: int = 0, silences: bool = False
+) -> Callable[[FaultAction], FaultAction]:
     def add(run: FaultAction) -> FaultAction:
-        FAULTS.append(Fault(run, loses_data, max(generations, loses_data)))
+        FAULTS.append(Fault(run, loses_data, max(generations, loses_data), silences))
         return run
 
     return add
@@ -61,7 +68,13 @@ def fault_of(action: FaultAction) -> Fault:
 
 def _pick_running_node(cluster: Cluster, rng: Random) -> Node | None:
     """Return the fault's victim if it is running. Otherwise pick a running node, preferring the leader."""
-    running = [node for node in cluster.nodes if node.is_running]
+    node = _choose(cluster, rng, [node for node in cluster.nodes if node.is_running])
+    if node is not None:
+        cluster.world.note("fault", node.name, "is the victim")
+    return node
+
+
+def _choose(cluster: Cluster, rng: Random, running: list[Node]) -> Node | None:
     if targeted := [node for node in running if node.name == VICTIM.get()]:
         return targeted[0]
     if cluster.leader and rng.random() < 0.5:
@@ -77,7 +90,7 @@ async def _random_duration(rng: Random) -> None:
 # -- nodes
 
 
-@_fault(generations=1)
+@_fault(generations=1, silences=True)
 async def node_crashes(cluster: Cluster, rng: Random) -> None:
     """Kill a node's process or cut its power, and restart it later."""
     if node := _pick_running_node(cluster, rng):
@@ -86,7 +99,7 @@ async def node_crashes(cluster: Cluster, rng: Random) -> None:
         node.restart()
 
 
-@_fault(generations=1)
+@_fault(generations=1, silences=True)
 async def node_restarts(cluster: Cluster, rng: Random) -> None:
     """Stop a node gracefully, so that it hands over its work, and restart it later."""
     if node := _pick_running_node(cluster, rng):
@@ -98,7 +111,7 @@ async def node_restarts(cluster: Cluster, rng: Random) -> None:
         node.restart()
 
 
-@_fault(generations=1)
+@_fault(generations=1, silences=True)
 async def node_hangs(cluster: Cluster, rng: Random) -> None:
     if node := _pick_running_node(cluster, rng):
         node.machine.pause()
@@ -106,7 +119,7 @@ async def node_hangs(cluster: Cluster, rng: Random) -> None:
         node.machine.resume()
 
 
-@_fault(generations=1)
+@_fault(generations=1, silences=True)
 async def node_is_suspended(cluster: Cluster, rng: Random) -> None:
     """Suspend a node's machine. Unlike in a hang, the clock of its event loop stops too."""
     if node := _pick_running_node(cluster, rng):
@@ -141,7 +154,7 @@ async def node_clock_drifts(cluster: Cluster, rng: Random) -> None:
 # -- network
 
 
-@_fault(generations=1)
+@_fault(generations=1, silences=True)
 async def routes_are_cut(cluster: Cluster, rng: Random) -> None:
     """Partition random routes among the nodes and Redis, in one direction or in both."""
     machines = [*(node.name for node in cluster.nodes), cluster.redis.machine.name]
@@ -166,7 +179,7 @@ async def answers_are_late(cluster: Cluster, rng: Random) -> None:
         cluster.network.mend(redis, node.name)
 
 
-@_fault(generations=1)
+@_fault(generations=1, silences=True)
 async def connections_break(cluster: Cluster, rng: Random) -> None:
     """Reset one node's connections to Redis, to another node or to the clients. Data in flight is lost."""
     if node := _pick_running_node(cluster, rng):
@@ -175,7 +188,7 @@ async def connections_break(cluster: Cluster, rng: Random) -> None:
         cluster.network.break_connections(node.name, other)
 
 
-@_fault(generations=1)
+@_fault(generations=1, silences=True)
 async def a_route_is_slow(cluster: Cluster, rng: Random) -> None:
     machines = [*(node.name for node in cluster.nodes), cluster.redis.machine.name]
     source, target = rng.sample(machines, 2)
@@ -299,13 +312,17 @@ async def _wait_for_stable_leader(cluster: Cluster, least_s: float) -> None:
 
 @_fault(loses_data=True)
 async def redis_goes_back_in_time(cluster: Cluster, rng: Random) -> None:
-    """Roll Redis back, as restoring a snapshot of its machine would. Connections stay open."""
+    """Roll Redis back, as restoring a snapshot of its machine would. Connections stay open.
+
+    The snapshot is taken when the fault begins, and restored when it ends.
+    """
     copy = await _snapshot_then_wait(cluster, UNNOTICED_S + rng.uniform(0.1, 0.3))
     await _wait_for_stable_leader(cluster, UNNOTICED_S + 0.1)
+    cluster.world.note("fault", cluster.redis.machine.name, "has its old data now")
     cluster.redis.valkey.go_back(copy)
 
 
-@_fault(loses_data=True, generations=2)
+@_fault(loses_data=True, generations=2, silences=True)
 async def a_host_of_a_node_and_redis_fails(cluster: Cluster, rng: Random) -> None:
     """Crash a node and Redis together. A slightly lagging replica takes over, or an empty server does."""
     copy = cluster.redis.valkey.copy() if rng.random() < 0.3 else b""
@@ -345,19 +362,3 @@ async def two_primaries_take_writes(cluster: Cluster, rng: Random) -> None:
     cluster.redis = cluster.network.listeners[cluster.redis_address] = new
     for node in cluster.nodes:
         cluster.network.break_connections(node.name, old.machine.name)
-
-
-SILENCING_FAULTS = frozenset(
-    action.__name__
-    for action in (
-        node_crashes,
-        node_restarts,
-        node_hangs,
-        node_is_suspended,
-        routes_are_cut,
-        connections_break,
-        a_route_is_slow,
-        a_host_of_a_node_and_redis_fails,
-    )
-)
-"""The faults that can keep a node from answering the question of another node."""

@@ -29,6 +29,13 @@ PROMISE_WEIGHT = 4
 HANDED_OVER = frozenset({("answer", "lock.wait")})
 GRANTS = HANDED_OVER | {("answer", "lock.acquire")}
 _PROMISES = GRANTS | {("answer", f"lock.{name}") for name in ("renew", "reattach", "upgrade", "downgrade")}
+_DESCRIPTIONS = {
+    "answer": "an answer of Redis to {node}",
+    "call": "a call of {node} to Redis",
+    "word": "a message of another node to {node}",
+    "reply": "a reply to a client",
+    "write": "the notice that {node} has written its log",
+}
 
 
 class InjectionPoint(NamedTuple):
@@ -42,7 +49,7 @@ class InjectionPoint(NamedTuple):
     """The name of the script or of the written command. It is empty if there is none."""
 
     def __str__(self) -> str:
-        return " ".join(filter(None, (self.kind, self.about, "at", self.node)))
+        return _DESCRIPTIONS[self.kind].format(node=self.node) + (f" ({self.about})" if self.about else "")
 
 
 class Trigger(NamedTuple):

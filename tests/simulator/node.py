@@ -72,7 +72,7 @@ class Node:
         machine = self.machine
         self._server = None
         fake_system.switch_to(machine)
-        fake_system.install(self.scripts)
+        fake_system.set_scripts_of_next_node(self.scripts)
         self.context = assemble(self._config, opener(machine.disk, machine.loop))
         self.context.member.end_process = self._crash_and_restart
         machine.start(self._serve(Socket(0, self._config.peer_socket)), "node")

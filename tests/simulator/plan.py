@@ -34,17 +34,17 @@ WARM_UP_S = 0.3
 FAULTS_MIN, FAULTS_MAX = 1, 8
 """The number of random faults. With the worst-case fault and an operator's change, a run has two to ten."""
 FAULT_KINDS_MAX = 4
-"""The most kinds of fault in one run. Repeating a few kinds finds bugs that need a specific pair more often (swarm
-testing)."""
+"""The most kinds among the random faults. Repeating a few kinds finds bugs that need a specific pair more often
+(swarm testing)."""
 GAP_S_MAX = 0.5
 """The longest gap between the starts of two faults."""
 QUIET_S = 0.3
 """The fault-free time after the worst-case fault, when that fault comes first."""
 OPERATOR_CHANGE_SHARE = 0.25
 """The share of runs in which an operator changes the cluster."""
-UNUSUAL_SETTINGS = ("snapshot_entries", SNAPSHOT_ENTRIES_MIN, 0.25), ("lock_history", 1, 0.1)
-"""Settings of the cluster, each with its value and the share of runs that have it. They make nodes compact their logs
-all the time, and scripts record every event of a lock."""
+SETTING_SHARES = {("snapshot_entries", SNAPSHOT_ENTRIES_MIN): 0.25, ("lock_history", 1): 0.1}
+"""The share of runs that have each of these settings. They make nodes compact their logs all the time, and make scripts
+record every event of a lock."""
 DATA_LOSS_SHARE = 0.6
 """The share of runs in which Redis may lose acknowledged writes."""
 WORST_CASES: tuple[tuple[Scenario, FaultAction], ...] = (
@@ -134,6 +134,11 @@ class Conditions(NamedTuple):
     """The latency between `far_node` and both Redis and the other nodes."""
     settings: dict[str, int]
     """The settings of the cluster that differ from the usual ones."""
+
+    def __str__(self) -> str:
+        clocks = f"the clients' clock runs at {self.client_rate:g} and that of Redis at {self.redis_rate:g}"
+        far = [f"n{self.far_node + 1} is {self.far_ms} ms away"] if self.far_ms else []
+        return "; ".join((clocks, *far, *(f"{name} is {value}" for name, value in self.settings.items())))
 
     async def begin(self, cluster: Cluster) -> None:
         """Apply the settings at once, and the drift and the latency after the clients have finished their setup."""
@@ -248,7 +253,7 @@ def _conditions(rng: Random) -> Conditions:
     """Draw the conditions. The clients and Redis drift in opposite directions, which is the worst case for leases."""
     drift = rng.choice((0, -CLOCK_DRIFT_MAX, CLOCK_DRIFT_MAX))
     far = rng.randrange(NODES), rng.choice(FAR_MS)
-    settings = {name: value for name, value, share in UNUSUAL_SETTINGS if rng.random() < share}
+    settings = dict(setting for setting, share in SETTING_SHARES.items() if rng.random() < share)
     return Conditions(1 + drift, 1 - drift, *far, settings)
 
 

@@ -25,7 +25,7 @@ DEADLOCK_S_MAX = 0.5
 """The time in which a deadlock must be ended. Nodes report a wait after 50 ms."""
 _PAUSE_S = 0.2
 _FIRST_LOOK_S = 0.01
-"""The time before the first look for leaks. It doubles until nothing is left."""
+"""The time before the first look for leaks. The wait doubles until no leak is left or CLEANUP_S is over."""
 _TTL_MS = 200
 
 _CALLS: tuple[tuple[str, dict[str, Any]], ...] = (

@@ -11,6 +11,7 @@ CHANGED = ("lock.acquire", "lock.wait", "lock.renew", "queue.publish", "queue.co
 
 
 def newer_scripts() -> ScriptSet:
+    """Return the shipped scripts, with those in CHANGED altered."""
     return _newer_than(bundle.shipped().version)
 
 

@@ -138,7 +138,8 @@ async def _inject(
     if point:
         triggered.append((fault.name, point.kind, point.about))
     VICTIM.set(point.node if point else scheduled.victim)
-    cluster.world.note("fault", fault.name, f"strikes, before a node hears of it: {point}" if point else "strikes")
+    name = f"fault {scheduled.number} {fault.name}"
+    cluster.world.note("fault", name, f"begins while this is held: {point}" if point else "begins")
     began_ms = recorder.now_ms()
     pace.hurry()
     await fault.run(cluster, scheduled.rng)
@@ -146,6 +147,7 @@ async def _inject(
     # Held data can make the leader step down. The next leader may raise the generation again.
     generations = max(fault.generations, 1 if point else 0)
     details = {"loses": fault.loses_data, "generations": generations, "giving_back_ms": GIVING_BACK_MS}
+    details["silences"] = fault.silences
     details["held_ms"] = max(HELD_US) // MS if point else 0
     recorder.fault(fault.name, began_ms, **details)
-    cluster.world.note("fault", fault.name, "is over")
+    cluster.world.note("fault", name, "is over")

@@ -1,6 +1,7 @@
 """The readable timeline of a run: its faults, the nodes' logs, and the clients' requests."""
 
 from collections.abc import Sequence
+from operator import itemgetter
 
 from tests.chaos.history import NEMESIS, Event, Violation
 from tests.simulator.trace import Trace
@@ -28,11 +29,13 @@ def format_story(
         is_related = event.target in targets and event.client in clients
         if event in shown or (event.operation != NEMESIS and (is_whole or is_related)):
             lines.append((event.completed_ms / 1000, _describe(event) + "   <--" * (event in shown)))
-    return tuple(f"{at_s:8.3f} s  {what}" for at_s, what in sorted(lines))
+    return tuple(f"{at_s:8.3f} s  {what}" for at_s, what in sorted(lines, key=itemgetter(0)))
 
 
 def _describe(event: Event) -> str:
-    values = " ".join(f"{name}={value}" for name, value in event.values.items())
+    values = " ".join(f"{name}={value}" for name, value in event.values.items() if name != "asked_ms")
     through = f" through {event.node}" if event.node else ""
     asked = f", asked at {event.invoked_ms / 1000:.3f} s"
-    return f"{event.client}: {event.operation} {event.target}{through}{asked}: {event.outcome} {event.code} {values}"
+    if "asked_ms" in event.values:
+        asked += f", first at {event.asked_ms / 1000:.3f} s"
+    return f"{event.client}: {event.operation} {event.target!r}{through}{asked}: {event.outcome} {event.code} {values}"

@@ -4,7 +4,7 @@ from functools import reduce
 from itertools import pairwise
 from pathlib import Path
 
-from tests.simulator.batches import Batch, next_batch, read, write
+from tests.simulator.batches import Batch, next_batch, read, totals, write
 from tests.simulator.plan import Spec
 from tests.simulator.run import RunResult
 from tests.simulator.sweep import in_seed_order
@@ -26,3 +26,4 @@ def test_a_batch_begins_where_the_last_one_ended_and_adds_up(tmp_path: Path) -> 
     table = tmp_path / "table.csv"
     write([before, added], table)
     assert read(table) == [before, added]
+    assert totals([before, added]) == "101 clean runs and 1 failed ones; 504 faults, 20,500 requests"

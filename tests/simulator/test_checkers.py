@@ -116,7 +116,7 @@ def test_a_shorter_lease_is_excused_only_by_a_loss_together_with_a_missing_node(
     granted = _event("acquire", "r", 0, 1, token=7, ttl_ms=1_000, mode="exclusive")
     renewed = _event("renew", "r", 200, 201, token=7, ttl_ms=300)
     loss = replace(LOSS, invoked_ms=50, completed_ms=51)
-    crash = Event("", NEMESIS, node_crashes.__name__, 100, 400, "ok")
+    crash = Event("", NEMESIS, node_crashes.__name__, 100, 400, "ok", values={"silences": True})
 
     def rules(*faults: Event) -> list[str]:
         return [found.rule for found in check_history([granted, renewed, *faults])]

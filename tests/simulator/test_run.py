@@ -57,4 +57,4 @@ def test_a_seed_repeats_a_run_byte_for_byte_with_all_its_faults_and_clients() ->
         check=True,
     )
     assert f"trace {result.digest}" in again.stdout
-    assert "acquire kept through" in again.stdout, "the story of a run that passes has its requests"
+    assert "acquire 'kept' through" in again.stdout, "the story of a run that passes has its requests"

@@ -18,10 +18,10 @@ async def _acquire(url: str, owner: str) -> Any:
 
 @on_virtual_time
 def test_locks_are_granted_again_after_a_crash_of_the_leader(cluster: TimedCluster) -> None:
-    first, other, _ = cluster.cast()
+    first, other, _ = cluster.leader_and_followers()
     granted = cluster.result(cluster.begin(_acquire(first.url, "alice")))
     first.node.crash()
     again = cluster.result(cluster.begin(_acquire(other.url, "bob")))
     assert again["token"] > granted["token"]
-    assert cluster.cast()[0] is not first
+    assert cluster.leader_and_followers()[0] is not first
     assert not [defect for one in cluster.nodes for defect in one.node.machine.defects]

@@ -8,7 +8,9 @@
         assert two.post("/lock/acquire", {"resource": "r", "owner": "bob", "timeout": 2}).json["granted"]
 
 Each test runs in a fork of a checkpoint, so it gets freshly booted nodes. A test that needs other nodes than these
-three calls `found_anew` and `add`.
+three calls `replace_with_one_node` and `add`.
+
+A test waits 30 virtual seconds for an answer. For a longer request, use `begin_post`, `pass_time` and `result`.
 """
 
 import asyncio
@@ -110,7 +112,7 @@ class TimedNode(HttpNode):
         self.node.scripts = scripts
         self.start()
 
-    def moved(self) -> "TimedNode":
+    def move_to_next_port(self) -> "TimedNode":
         """Give the stopped node the next port, and return it under its new URL. This object keeps the old URL."""
         self.node.move_to(self.address[1] + 1)
         return TimedNode(self._cluster, self.node)
@@ -141,7 +143,7 @@ class TimedNode(HttpNode):
     def reaches_redis_again(self) -> None:
         self._cluster.network.mend(self.node.name, self._cluster.redis.machine.name)
 
-    def is_led_to(self, server: RedisServer | None) -> None:
+    def route_redis_to(self, server: RedisServer | None) -> None:
         """Route this node's connections to Redis to `server`. With None, they are reset at once."""
         cluster = self._cluster
         listener = server or _ResettingListener(cluster.redis)
@@ -178,13 +180,14 @@ class TimedCluster:
         self.redis = cluster.redis.valkey
         self._cluster = cluster
 
-    def cast(self) -> tuple[TimedNode, TimedNode, TimedNode]:
-        """Return the leader and then the two followers."""
+    def leader_and_followers(self) -> tuple[TimedNode, TimedNode, TimedNode]:
         leader = self.wait_until(lambda: self._cluster.leader, "a leader")
         first, *others = sorted(self.nodes, key=lambda one: one.node is not leader)
         return first, others[0], others[1]
 
-    def found_anew(self, *, keeps_redis: bool = False, scripts: ScriptSet | None = None, **env: str) -> TimedNode:
+    def replace_with_one_node(
+        self, *, keeps_redis: bool = False, scripts: ScriptSet | None = None, **env: str
+    ) -> TimedNode:
         """Replace all nodes with a new cluster of one node, and return that node.
 
         With `keeps_redis`, the node finds the data of the former cluster and does not become ready.
@@ -272,7 +275,7 @@ class TimedCluster:
     def start_nodes(self) -> None:
         for one in self.nodes:
             one.node.restart()
-        self.wait_until(lambda: _serves(self._cluster), "three nodes that serve")
+        self.wait_until(lambda: _serves(self._cluster), "all nodes to serve")
 
     def lose_connections(self) -> None:
         """Reset the connections between all nodes and Redis."""
@@ -403,7 +406,7 @@ def _serve(requests: Connection) -> None:
 def begin(cluster: Cluster) -> None:
     """Start the cluster and wait until it serves."""
     cluster.start()
-    TimedCluster(cluster).wait_until(lambda: _serves(cluster), "three nodes that serve")
+    TimedCluster(cluster).wait_until(lambda: _serves(cluster), "all nodes to serve")
 
 
 def _serves(cluster: Cluster) -> bool:

@@ -30,7 +30,7 @@ async def _lease_holder(context: RunContext, name: str) -> None:
         if grant.outcome == "ok" and context.over.is_set():
             await Holder(session, grant).release()  # a lease that begins after the last fault is not worth the wait
         elif grant.outcome == "ok" and session.rng.random() < 0.3:
-            await session.pause(0, 0.1)
+            await session.sleep(0, 0.1)
             await Holder(session, grant).release()
         elif grant.outcome == "ok":
             await Holder(session, grant).keep(lease_ms)

@@ -33,7 +33,7 @@ async def _status_probe(context: RunContext, name: str) -> None:
                 break
             about = {"code": refused.code, "fine": healthy}
             client.recorder.instant(name, "status", f"n{node + 1} {kind}", "ok", **about)
-        await context.rest(context.pace * rng.uniform(0, 0.08))
+        await context.rest(context.pause_factor * rng.uniform(0, 0.08))
     client.close()
 
 

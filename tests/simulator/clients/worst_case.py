@@ -53,7 +53,7 @@ async def _holder(context: RunContext, name: str, *, scenario: Scenario, node: i
     holder = await _acquire(session, first_ms)
     if holder and scenario == "released and reacquired":
         await holder.release()
-        await session.pause(0, LOWERED_WITHIN_S)
+        await session.sleep(0, LOWERED_WITHIN_S)
         await _acquire(session, context.job_ms)
     elif holder and is_renewed:
         session.pinned_node = node
@@ -82,7 +82,7 @@ async def _forced_out(context: RunContext, name: str, *, fault_at_s: float) -> N
             await Holder(session, grant).renew()
         else:
             grant = await session.send("/lock/acquire", RESOURCE, body, asked_ms=grant.asked_ms)
-        await session.pause(0.1, 0.2)
+        await session.sleep(0.1, 0.2)
     session.client.close()
 
 
@@ -92,7 +92,7 @@ async def _rival(context: RunContext, name: str, *, fault_at_s: float) -> None:
     while context.running:
         if holder := await _acquire(session, lease_ms=100):
             await holder.release()
-        await session.pause(0.1, 0.2)
+        await session.sleep(0.1, 0.2)
     session.answers_lost = 0.0
     if holder := await _acquire(session, lease_ms=100, wait_s=FINAL_WAIT_S):
         await holder.release()
