@@ -55,17 +55,15 @@ local reply, outcome = { OK, codes }, { OK, codes }
 if #acked == 0 and ARGV.if_acked == "1" then
   return reply
 end
-local taken
 if is_plain then
-  taken = take_plainly(plain, asked, reply, outcome)
+  take_plainly(plain, asked, reply, outcome)
 else
   local queue = with_settings(KEYS.queue, packed_settings, now_ms)
   settle(queue, acked, known_of_acked)
   -- A consumer that was woken because of the freed capacity now has a message kept for it, too.
   due_at = process_if_due(queue, tonumber(redis.call("ZSCORE", queue.due, queue.ready) or nil))
-  taken = take(queue, asked, "", due_at, reply, outcome)
+  take(queue, asked, "", due_at, reply, outcome)
 end
-if #acked + taken > 0 then
-  keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, outcome)
-end
+-- The outcome is kept even if nothing has changed. The caller may wait for messages next, and a repeat must not take others.
+keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, outcome)
 return reply

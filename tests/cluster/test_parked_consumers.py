@@ -221,3 +221,19 @@ def test_one_publish_wakes_a_consumer_of_every_subscription_on_whatever_node(nod
         "b": (1, 1),
         "c": (1, 0),
     }
+
+
+@on_virtual_time
+def test_a_repeated_ack_with_then_gets_the_message_that_its_wait_took(cluster: TimedCluster) -> None:
+    node = cluster.nodes[0]
+    node.post("/queue/publish", {"topic": "t", "id": "m0", "data": 0})
+    late = node.post("/queue/consume", {"topic": "t"}).json["receipt"]
+    node.post("/queue/ack", {"topic": "t", "receipt": late})
+    body = {"topic": "t", "receipts": [late], "then": "consume", "wait_ms": 2_000, "request_id": "once"}
+    waiting = node.begin_post("/queue/ack", body)
+    cluster.pass_time(0.1)
+    node.post("/queue/publish", {"topic": "t", "id": "m1", "data": 1})
+    first = cluster.result(waiting).json
+    node.post("/queue/publish", {"topic": "t", "id": "m2", "data": 2})
+    again = node.post("/queue/ack", body).json
+    assert [one["id"] for one in again["next"]["messages"]] == [one["id"] for one in first["next"]["messages"]]
