@@ -316,3 +316,13 @@ def test_after_a_failover_to_a_lagging_replica_a_permit_that_was_released_since_
     assert renew(one, later)["renewed"]
     assert renew(two, kept)["renewed"]
     assert {holder["owner"] for holder in one.get("/lock/s").json["holders"]} == {"alice", "carol"}
+
+
+@on_virtual_time
+def test_a_hold_is_restored_for_the_longest_length_that_the_answering_nodes_know(cluster: TimedCluster) -> None:
+    one, two, _ = cluster.nodes
+    hold = acquire(one, "r", "alice", ttl_ms=10_000)
+    cluster.pass_time(8)
+    assert renew(two, hold, ttl_ms=3_000)["ttl_ms"] == 3_000
+    lose(cluster)
+    assert renew(two, hold)["ttl_ms"] == 10_000

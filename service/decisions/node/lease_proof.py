@@ -65,6 +65,14 @@ _question_decoder = msgspec.msgpack.Decoder(Question)
 _answer_decoder = msgspec.msgpack.Decoder(Answer)
 
 
+def _longest(found: Sequence[Lease]) -> Lease | None:
+    """The lease that ends last, with the longest length that any of them had."""
+    if not found:
+        return None
+    last = max(found, key=lambda lease: lease.left_ms)
+    return msgspec.structs.replace(last, ttl_ms=max(lease.ttl_ms for lease in found))
+
+
 class LeaseProof:
     def __init__(self, leases: Leases, network: Network, departed: Callable[[], Sequence[NodeId]]) -> None:
         """`departed`: nodes that left the cluster and whose leases may still run. They count as silent."""
@@ -79,7 +87,7 @@ class LeaseProof:
             return None
         heard = await self._ask_others(lock, owner, token)
         found = self._known(lock, owner, token, heard)
-        longest = max(found, key=lambda lease: lease.left_ms, default=None)
+        longest = _longest(found)
         holds = max((lease.holds for lease in found), default=0)
         if longest is not None and not holds:
             return longest
