@@ -38,7 +38,7 @@ class AccessContext:
             # that is unreachable.
             await self._check_versions()
         decided = await self.authority.member.decisions.propose(command, request_id, by=by)
-        await self.authority.catch_up.others()
+        await self.authority.catch_up.everywhere()
         return decided
 
     async def _check_versions(self) -> None:
