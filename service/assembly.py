@@ -285,6 +285,7 @@ def _access(ground: _Ground) -> AccessContext:
         is_open=config.is_open,
         leader=ground.authority.delegation,
     )
+    ground.authority.refusal_of_keys = keyring.refusal
     log = config.audit_log or str(Path(config.data_dir) / f"audit-{config.cluster_name}-{config.node_id}.jsonl")
     audit_log = AuditLog(config.node_id, log)
     return AccessContext(

@@ -70,6 +70,11 @@ class Keyring:
     def has_keys(self) -> bool:
         return bool(self._machine.state.access_keys)
 
+    def refusal(self) -> KeysUnconfirmed | None:
+        """The error that every client gets now, unless it has the root key. None if clients are served."""
+        silent_s = steady_s() - self._leader.heard_at_s
+        return KeysUnconfirmed(silent_s=round(silent_s)) if silent_s > SILENT_S_MAX and not self.is_open else None
+
     def _is_check_needed(self) -> bool:
         """Whether requests must be checked. If nobody needs a key and no keys exist, a request without headers passes
         at once."""

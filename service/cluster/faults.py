@@ -33,7 +33,10 @@ def faults_of(authority: Authority, found: NodeHealth, nodes: dict[str, ClusterN
         return [_refused(_ALL, authority.removal.refusal)]
     leaderless = _wrong_with_the_leader(authority, nodes)
     # Only the leader knows the state of the other nodes.
-    return [*leaderless, *_wrong_here(found), *([] if leaderless else _wrong_elsewhere(authority, found, nodes))]
+    elsewhere = [] if leaderless else _wrong_elsewhere(authority, found, nodes)
+    refusal_of_keys = authority.refusal_of_keys()
+    keys = [] if refusal_of_keys is None else [_refused(_ALL, refusal_of_keys)]
+    return [*keys, *leaderless, *_wrong_here(found), *elsewhere]
 
 
 def _wrong_here(found: NodeHealth) -> list[ClusterFault]:
@@ -43,6 +46,7 @@ def _wrong_here(found: NodeHealth) -> list[ClusterFault]:
     return [
         *([] if found.locks is None else [_refused(["locks"], found.locks)]),
         *([] if found.storing is None else [_refused(["queues", "caches"], found.storing, found.storing_partitions)]),
+        *([] if found.caches is None else [_refused(["caches"], found.caches)]),
     ]
 
 

@@ -4,6 +4,7 @@
 
 import asyncio
 import logging
+from collections.abc import Callable
 from pathlib import Path
 
 from service.config import Config
@@ -72,6 +73,8 @@ class Authority:
         self.ended_leases = EndedLeases(self.leases, member.network)
         self.catch_up = CatchUp(decisions, member.network)
         self.removal = RemovalWatch(member, self._on_removal)
+        self.refusal_of_keys: Callable[[], SimpulError | None] = lambda: None
+        """Returns the error with which this node refuses the keys of all clients now. The keyring provides it."""
         self._config = config
         self._keys = keys
 

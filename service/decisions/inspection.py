@@ -59,28 +59,31 @@ class PartitionKeys(NamedTuple):
     quarantine_left_ms: int
     next_token: int
     """The counter of fencing tokens; 0 if it is missing."""
+    last_version: int
+    """The counter of cache versions; 0 if it is missing."""
 
 
 async def read_partitions(primaries: Primaries, link: Link) -> dict[int, PartitionKeys]:
     """The data about one primary's partitions, by partition number. Raises the store's errors."""
     wanted = primaries.partitions_of(link)
-    keys = (key for p in wanted for key in (p.fence, p.tokens))
+    keys = (key for p in wanted for key in (p.fence, p.tokens, p.versions))
     clock, *values = await link.execute_all([("TIME",), *(("GET", key) for key in keys)])
     for reply in (clock, *values):
         if isinstance(reply, hiredis.ReplyError):
             raise typed_error(str(reply), link.address)
     now_ms = int(clock[0]) * 1000 + int(clock[1]) // 1000
-    fences, counters = values[0::2], values[1::2]
-    return {
-        p.number: _partition_keys(_text(fence), _text(counter), now_ms)
-        for p, fence, counter in zip(wanted, fences, counters, strict=True)
-    }
+    texts = [_text(value) for value in values]
+    return {p.number: _partition_keys(now_ms, *texts[3 * at : 3 * at + 3]) for at, p in enumerate(wanted)}
 
 
-def _partition_keys(fence: str, counted: str, now_ms: int) -> PartitionKeys:
-    """In a quarantine, its end stands before the counter (see lua/lib/tokens)."""
-    ends_at, _, counter = counted.rpartition(" ")
-    return PartitionKeys(fence or "none", int(ends_at or 0) - now_ms, int(counter) if counter.isdigit() else 0)
+def _partition_keys(now_ms: int, fence: str, tokens: str, versions: str) -> PartitionKeys:
+    """In a quarantine, its end stands before the counter of tokens (see lua/lib/tokens)."""
+    ends_at, _, counter = tokens.rpartition(" ")
+    return PartitionKeys(fence or "none", _number(ends_at) - now_ms, _number(counter), _number(versions))
+
+
+def _number(text: str) -> int:
+    return int(text) if text.isdecimal() else 0
 
 
 def partitions(found: dict[int, PartitionKeys], fence: Fence) -> PartitionsView:

@@ -11,12 +11,15 @@ from service.decisions.inspection import PartitionKeys, PartitionsView
 from service.decisions.node.fence_scripts import Refused
 from service.error_registry import FenceMissing, LocksHeldBack, NoDelegation, OutcomeUnknown
 from service.errors import SimpulError
-from service.keys import PARTITIONS
+from service.keys import COUNTER_BITS, PARTITIONS
 from service.store.link import Link
 from service.store.primaries import Primaries
 
 REDIS_ANSWERS_S = 0.5
 """How many seconds to wait for Redis."""
+REPAIR_S = 0.5
+"""How many seconds to wait for the repair of a lost counter. The other parts work meanwhile, so a probe must not time
+out."""
 
 
 class NodeHealth(NamedTuple):
@@ -32,6 +35,8 @@ class NodeHealth(NamedTuple):
     """For new messages, cache values and schedules: `store`, or a lack of memory in Redis."""
     storing_partitions: int
     """How many partitions this affects."""
+    caches: SimpulError | None
+    """A problem that affects only caches."""
     partitions: PartitionsView
 
     @property
@@ -48,16 +53,17 @@ class _Look(NamedTuple):
     refusal: SimpulError | None
     partitions: int
     keys: dict[int, PartitionKeys]
-    lost_counters: tuple[int, ...] = ()
+    lost_tokens: tuple[int, ...] = ()
     """The partitions whose counter of fencing tokens is missing or went back. They grant no locks."""
+    lost_versions: tuple[int, ...] = ()
+    """The partitions whose counter of cache versions is lost. They store no values."""
 
 
 async def check(primaries: Primaries, authority: Authority) -> NodeHealth:
     """Ask Redis now, without changing anything there."""
     looks, shown = await _look(primaries, authority)
-    if (shown.astray or any(one.lost_counters for one in looks)) and await authority.fence.refused(None):
-        # A call that meets another fence or a lost counter asks the leader to check Redis, and is then sent again. This
-        # does the same, so repaired partitions count as working.
+    has_loss = shown.astray or any(one.lost_tokens or one.lost_versions for one in looks)
+    if has_loss and await _is_repaired(authority, None if shown.astray else REPAIR_S):
         looks, shown = await _look(primaries, authority)
     refusals = [(one.refusal, one.partitions) for one in looks if one.refusal is not None and one.partitions]
     if shown.astray:
@@ -67,7 +73,20 @@ async def check(primaries: Primaries, authority: Authority) -> NodeHealth:
     full = [link.memory.refusal for link in primaries.table if link.memory.refusal is not None]
     storing, concerned_of_storing = (store, concerned) if store or not full else (full[0], len(full))
     locks = store or _refusal_of_locks(authority, looks, shown)
-    return NodeHealth(store, concerned, locks, storing, concerned_of_storing, shown)
+    caches = _refusal_for_lost(authority, [number for one in looks for number in one.lost_versions])
+    return NodeHealth(store, concerned, locks, storing, concerned_of_storing, caches, shown)
+
+
+async def _is_repaired(authority: Authority, within_s: float | None) -> bool:
+    """Ask the leader to check Redis, as a call does that meets another fence or a lost counter.
+
+    Such a call is sent again after the repair, so repaired partitions count as working.
+    """
+    try:
+        async with asyncio.timeout(within_s):
+            return await authority.fence.refused(None)
+    except TimeoutError:
+        return False
 
 
 async def _look(primaries: Primaries, authority: Authority) -> tuple[list[_Look], PartitionsView]:
@@ -83,7 +102,8 @@ async def _look_at(link: Link, primaries: Primaries, authority: Authority) -> _L
     if not link.is_up:
         return _Look(link.refusal, len(partitions), keys)
     # These are noted before Redis is read, because a token that is given out in between is higher than the counter.
-    floors = {p.number: authority.fence.tokens.floor(p, authority.fence.generation) for p in partitions}
+    generation = authority.fence.generation
+    floors = {p.number: authority.fence.tokens.floor(p, generation) for p in partitions}
     try:
         async with asyncio.timeout(REDIS_ANSWERS_S):
             keys = await inspection.read_partitions(primaries, link)
@@ -95,8 +115,10 @@ async def _look_at(link: Link, primaries: Primaries, authority: Authority) -> _L
         refusal = error
     except TimeoutError:
         refusal = OutcomeUnknown(reason=f"Redis did not answer within {REDIS_ANSWERS_S:g} s")
-    lost_counters = tuple(number for number, found in keys.items() if found.next_token <= floors.get(number, 0))
-    return _Look(refusal, len(partitions), keys, lost_counters)
+    first_version = generation << COUNTER_BITS
+    lost_tokens = tuple(number for number, found in keys.items() if found.next_token <= floors.get(number, 0))
+    lost_versions = tuple(number for number, found in keys.items() if found.last_version < first_version)
+    return _Look(refusal, len(partitions), keys, lost_tokens, lost_versions)
 
 
 def _refusal_of_locks(authority: Authority, looks: list[_Look], shown: PartitionsView) -> SimpulError | None:
@@ -104,6 +126,10 @@ def _refusal_of_locks(authority: Authority, looks: list[_Look], shown: Partition
         authority.delegation.check()
     except NoDelegation as error:
         return error
-    if lost := [number for one in looks for number in one.lost_counters]:
-        return authority.fence.refusal or FenceMissing(partition=min(lost))
+    if lost := _refusal_for_lost(authority, [number for one in looks for number in one.lost_tokens]):
+        return lost
     return LocksHeldBack(left_ms=shown.quarantine_left_ms) if shown.quarantine_left_ms > 0 else None
+
+
+def _refusal_for_lost(authority: Authority, partitions: list[int]) -> SimpulError | None:
+    return (authority.fence.refusal or FenceMissing(partition=min(partitions))) if partitions else None

@@ -8,7 +8,7 @@ from service.cluster.data_losses import DataLoss, recent_losses
 from service.cluster.faults import in_words
 from service.decisions import node_health
 from service.decisions.authority import Authority
-from service.error_registry import LocksHeldBack, NoDelegation, StoreUnavailable
+from service.error_registry import KeysUnconfirmed, LocksHeldBack, NoDelegation, StoreUnavailable
 from service.errors import SimpulError
 from service.read import read
 from service.scope import FOR_EVERYBODY
@@ -59,11 +59,13 @@ class Ready(msgspec.Struct, omit_defaults=True):
     "/readyz",
     name="getReadiness",
     needs=FOR_EVERYBODY,
-    errors=(NoDelegation, LocksHeldBack),
+    errors=(NoDelegation, LocksHeldBack, KeysUnconfirmed),
     example=Ready(True, "n1", "valkey 9.1.0 master 0f3c", ReadyPart(True), ReadyPart(True), ReadyPart(True)),
 )
 async def readyz(primaries: Primaries, authority: Authority, subscriber: Subscriber, request: ReadyRequest) -> Ready:
     """Check whether the node can serve requests. If so, send it traffic."""
+    if refusal_of_keys := authority.refusal_of_keys():
+        raise refusal_of_keys
     if not primaries.serves:
         raise primaries.refusal.with_traceback(None)
     if authority.delegation.is_awaited:
@@ -73,7 +75,7 @@ async def readyz(primaries: Primaries, authority: Authority, subscriber: Subscri
         raise found.store.with_traceback(None)
     if not subscriber.is_up:
         raise StoreUnavailable(address=primaries.address, reason="the subscription is not up yet")
-    parts = {"locks": found.locks, "queues": found.storing, "caches": found.storing}
+    parts = {"locks": found.locks, "queues": found.storing, "caches": found.storing or found.caches}
     refusal = parts.get(request.part)
     if refusal is not None:
         raise refusal

@@ -1,5 +1,8 @@
-"""A change of the keys is in force on every node that can be reached once it is answered."""
+"""Keys on three nodes: a change is in force once it is answered, and a node that is cut off stops trusting them."""
 
+import pytest
+
+from service.access import keyring
 from service.access.credential import Credential
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
@@ -34,3 +37,29 @@ def test_a_node_that_hangs_delays_a_new_key_by_less_than_a_second(cluster: Timed
     began_s = cluster.now_s
     assert status_with(create_key(leader), other) == 200
     assert cluster.now_s - began_s < 1
+
+
+@on_virtual_time
+def test_a_follower_with_a_slow_disk_applies_a_change_of_keys_before_it_answers(cluster: TimedCluster) -> None:
+    _, asked, _ = cluster.leader_and_followers()
+    asked.node.machine.disk.slow_us = 1_000 * LAG_MS
+    key = create_key(asked)
+    assert status_with(key, asked) == 200
+    assert asked.post("/access/revoke-key", {"key_id": key.key_id}).status == 200
+    assert status_with(key, asked) == 401
+
+
+@on_virtual_time
+def test_a_node_that_refuses_every_key_is_not_ready(cluster: TimedCluster) -> None:
+    leader, node, _ = cluster.leader_and_followers()
+    key = create_key(leader)
+    assert leader.post("/access/enforce-keys", {"enforce": True}).status == 200
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(keyring, "SILENT_S_MAX", 5.0)
+        node.cut_from_other_nodes()
+        assert node.get("/readyz").status == 200
+        cluster.pass_time(6)
+        assert node.post("/cache/get", {"key": "k"}, key=str(key)).json["code"] == "keys_unconfirmed"
+        assert node.get("/readyz").json.get("code") == "keys_unconfirmed"
+        root = Credential.root(node.node.context.member.config.cluster_secrets[0])
+        assert node.get("/cluster", key=str(root)).json["wrong"][0]["concerns"] == ["locks", "queues", "caches"]

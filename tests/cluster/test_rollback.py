@@ -135,3 +135,24 @@ def test_a_look_at_the_status_has_a_counter_repaired_as_an_acquire_would(cluster
     cluster.redis.command("DECRBY", Keys("simpul").partition_of(b"r").tokens, b"1000")
     assert node.get("/readyz").json["locks"].get("code") != "fence_missing"
     assert generation(node) == 2
+
+
+@on_virtual_time
+def test_the_status_says_that_a_lost_counter_of_versions_stops_caches(cluster: TimedCluster) -> None:
+    _, node, _ = cluster.leader_and_followers()
+    node.cut_from_other_nodes()
+    cluster.redis.command("DEL", *(partition.versions for partition in Keys("simpul").partitions))
+    assert node.post("/cache/put", {"key": "k", "value": 1}).json["code"] == "fence_missing"
+    ready = node.get("/readyz").json
+    assert (ready["caches"].get("code"), ready["queues"]["ok"]) == ("fence_missing", True)
+    assert ["caches"] in [wrong["concerns"] for wrong in node.get("/cluster").json["wrong"]]
+
+
+@on_virtual_time
+def test_a_lost_counter_does_not_make_the_status_slower_than_a_probe_allows(cluster: TimedCluster) -> None:
+    _, node, _ = cluster.leader_and_followers()
+    node.cut_from_other_nodes()
+    cluster.redis.command("DEL", Keys("simpul").partition_of(b"r").tokens)
+    began_s = cluster.now_s
+    assert node.get("/readyz").json["queues"]["ok"]
+    assert cluster.now_s - began_s < 1

@@ -72,8 +72,8 @@ class TimedNode(HttpNode):
         self.node = node
         self._cluster = cluster
 
-    def get(self, path: str) -> Answer:
-        return self._answer(self._begin("GET", path))
+    def get(self, path: str, *, key: str = "") -> Answer:
+        return self._answer(self._begin("GET", path, None, {"authorization": f"Bearer {key}"} if key else None))
 
     def post(self, path: str, body: Any, *, key: str = "", **headers: str) -> Answer:
         if key:
