@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from tests.chaos.checkers import violations
-from tests.chaos.checkers.holds import OPERATIONS, holds
+from tests.chaos.checkers.holds import LOST_CODES, OPERATIONS, holds, no_two_holders
 from tests.chaos.checkers.lease import lease_end_ms
 from tests.chaos.history import NEMESIS, Event, Violation, by_target, conflict, losses, select
 from tests.simulator.cluster import NODES
@@ -31,6 +31,7 @@ ROUNDED_MS = 3
 def check_history(history: Sequence[Event]) -> list[Violation]:
     about_data = [
         *violations(history),
+        *lost_leases_keep_others_out(history),
         *every_job_is_done(history),
         *deadlock_victims_hold_a_lock(history),
         *lost_locks_have_a_reason(history),
@@ -47,15 +48,19 @@ def check_history(history: Sequence[Event]) -> list[Violation]:
 def _may_go_unnoticed(found: Violation, history: Sequence[Event]) -> bool:
     """Return whether a rollback of Redis excuses the violation.
 
-    It does if the violation began close to the rollback, or if every node restarted in between. See
+    It does if the violation began close to the rollback, or if every node restarted in between. It also does if the
+    node of the first event restarted, and the violation ended before the rollback had to be noticed. See
     docs/explanation/safety.md#data-that-goes-back-in-time.
     """
-    began_ms = found.events[0].completed_ms if found.events else 0.0
+    if not found.events:
+        return False
+    first, last, unnoticed_ms = found.events[0], found.events[-1], 1_000 * UNNOTICED_S
     for fault in select(history, NEMESIS):
         if fault.target == redis_goes_back_in_time.__name__:
             reset_ms = fault.completed_ms
-            restarted = {one.target for one in select(history, RESTART) if began_ms < one.completed_ms < reset_ms}
-            if abs(began_ms - reset_ms) < 1_000 * UNNOTICED_S or len(restarted) == NODES:
+            restarted = _restarted(history, first.completed_ms, reset_ms)
+            is_forgotten = first.node in restarted and 0 < last.completed_ms - reset_ms < unnoticed_ms
+            if abs(first.completed_ms - reset_ms) < unnoticed_ms or len(restarted) == NODES or is_forgotten:
                 return True
     return False
 
@@ -63,15 +68,28 @@ def _may_go_unnoticed(found: Violation, history: Sequence[Event]) -> bool:
 def _misses_a_node(found: Violation, history: Sequence[Event]) -> bool:
     """Return whether a renewal after a data loss may have missed the node that knew a longer lease.
 
-    The longer lease still holds, and `two holders` checks that. See
+    The longer lease still holds, and `lost_leases_keep_others_out` checks that. See
     docs/explanation/safety.md#how-a-holder-keeps-a-lock-that-redis-lost.
     """
     if found.rule != "lease shortened":
         return False
     longer, shorter = found.events
     faults = [fault for fault in select(history, NEMESIS) if fault.invoked_ms < shorter.completed_ms]
-    between = [fault for fault in faults if fault.completed_ms > longer.invoked_ms]
-    return bool(losses(between)) and any(fault.values.get("silences") for fault in between)
+    lost = losses([fault for fault in faults if fault.completed_ms > longer.invoked_ms])
+    if not lost:
+        return False
+    is_silent = any(fault.values.get("silences") and fault.completed_ms > lost[0].invoked_ms for fault in faults)
+    return is_silent or longer.node in _restarted(history, longer.completed_ms, shorter.completed_ms)
+
+
+def _restarted(history: Sequence[Event], since_ms: float, until_ms: float) -> set[str]:
+    return {one.target for one in select(history, RESTART) if since_ms < one.completed_ms < until_ms}
+
+
+def lost_leases_keep_others_out(history: Sequence[Event]) -> list[Violation]:
+    """Check that nobody gets a lock while a lease runs whose holder was told that it is lost."""
+    untold = [event for event in history if event.outcome != "refused" or event.code not in LOST_CODES]
+    return no_two_holders(untold) if len(untold) < len(history) else []
 
 
 def every_job_is_done(history: Sequence[Event]) -> list[Violation]:

@@ -113,7 +113,7 @@ def test_a_rollback_does_not_excuse_a_status_that_is_too_good() -> None:
 
 
 def test_a_shorter_lease_is_excused_only_by_a_loss_together_with_a_missing_node() -> None:
-    granted = _event("acquire", "r", 0, 1, token=7, ttl_ms=1_000, mode="exclusive")
+    granted = replace(_event("acquire", "r", 0, 1, token=7, ttl_ms=1_000, mode="exclusive"), node="n1")
     renewed = _event("renew", "r", 200, 201, token=7, ttl_ms=300)
     loss = replace(LOSS, invoked_ms=50, completed_ms=51)
     crash = Event("", NEMESIS, node_crashes.__name__, 100, 400, "ok", values={"silences": True})
@@ -122,4 +122,25 @@ def test_a_shorter_lease_is_excused_only_by_a_loss_together_with_a_missing_node(
         return [found.rule for found in check_history([granted, renewed, *faults])]
 
     assert rules(loss) == rules(crash) == rules(loss, replace(crash, invoked_ms=300)) == ["lease shortened"]
+    assert rules(loss, replace(crash, invoked_ms=10, completed_ms=20)) == ["lease shortened"]
     assert not rules(loss, crash)
+    assert not rules(loss, _event("restart", "n1", 20, 20))
+
+
+def test_a_grant_just_after_a_rollback_is_excused_if_the_node_of_the_first_grant_restarted() -> None:
+    first, soon, late = (
+        replace(_event("acquire", "r", at, at + 1, token=7, ttl_ms=10, mode="exclusive"), node="n1")
+        for at in (0, 3_500, 4_500)
+    )
+    reset = Event("", NEMESIS, ROLLBACK, 100, 3_000, "ok", values={"loses": True, "generations": 1})
+    restart = _event("restart", "n1", 500, 500)
+    assert not check_history([first, restart, reset, soon])
+    assert check_history([first, restart, reset, late])
+    assert check_history([first, replace(restart, target="n2"), reset, soon])
+
+
+def test_a_lease_keeps_others_out_although_its_holder_was_told_that_it_is_lost() -> None:
+    held = _event("acquire", "r", 0, 10, token=1, ttl_ms=1_000, mode="shared")
+    lost = replace(_event("renew", "r", 500, 510, "refused", token=1), code="lock_lost")
+    rival = replace(_event("acquire", "r", 600, 610, token=2, ttl_ms=1_000, mode="exclusive"), client="rival")
+    assert [found.rule for found in check_history([held, LOSS, lost, rival])] == ["two holders"]
