@@ -10,7 +10,7 @@ from service.keys import PARTITIONS
 from service.queue import cached_list, own_topics
 from service.store.all_keys import how_many
 from tests.http.loop_node import LoopNode
-from tests.support import NewName
+from tests.support import NewName, wait_until
 
 
 @pytest.fixture
@@ -18,6 +18,7 @@ def prefix(loop_node: LoopNode, name: NewName) -> Iterator[str]:
     """Of three topics: `small` has the oldest message, `large` has most, `set` has a setting only."""
     prefix = f"{name()}/"
     publish(loop_node, f"{prefix}small", "a")
+    wait_until(lambda: listed(loop_node, f"prefix={prefix}")[f"{prefix}small"]["oldest_age_ms"], "a millisecond")
     publish(loop_node, f"{prefix}large", "a", "b", "c")
     loop_node.post("/queue/settings", {"topic": f"{prefix}set", "max_deliveries": 2})
     yield prefix
