@@ -11,7 +11,7 @@ from typing import Any
 
 from tests.simulator import fake_system
 from tests.simulator.machine import Machine
-from tests.simulator.network import Network
+from tests.simulator.network import Acceptor, Network
 from tests.simulator.node import Node, url_of
 from tests.simulator.redis.server import DeterministicValkey
 from tests.simulator.redis_server import PORT as REDIS_PORT
@@ -32,6 +32,8 @@ class Cluster:
         self.redis = RedisServer(self.world, self.network, valkey)
         self.redis_address = self.redis.machine.host, REDIS_PORT
         """The address that nodes connect to. It stays the same after a failover."""
+        self.redis_listener: Acceptor = self.redis
+        """What accepts connections at that address, whenever Redis is not down."""
         machines = [
             Machine(self.world, self.network, f"n{number}", f"10.0.0.{number}") for number in range(1, 1 + NODES)
         ]
@@ -40,6 +42,10 @@ class Cluster:
         self.operator = asyncio.Lock()
         """The lock that serializes membership changes."""
         self.clients = Machine(self.world, self.network, "clients", "10.0.2.1", "client")
+
+    def route_redis(self, listener: Acceptor) -> None:
+        """Send new connections to Redis to `listener`."""
+        self.redis_listener = self.network.listeners[self.redis_address] = listener
 
     def empty_folder(self) -> None:
         shutil.rmtree(self.folder, ignore_errors=True)

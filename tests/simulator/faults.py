@@ -208,9 +208,9 @@ async def restart_redis_with(cluster: Cluster, rng: Random, restart: Callable[[]
         session = server.sessions.pop(number)
         session.back.send(b"", "reset")
     address = cluster.redis_address
-    if listener := network.listeners.pop(address, None):
+    if network.listeners.pop(address, None):
         await asyncio.sleep(rng.choice((0.0, 0.05, 0.5)) * rng.random())
-        network.listeners.setdefault(address, listener)
+        network.listeners[address] = cluster.redis_listener
 
 
 @_fault(generations=1)
@@ -355,10 +355,11 @@ async def two_primaries_take_writes(cluster: Cluster, rng: Random) -> None:
         return  # another split brain is using the spare server
     new = old.promote_replica()
     moved = rng.sample([node.name for node in cluster.nodes], rng.choice((1, 2)))
-    cluster.network.listeners[cluster.redis_address] = SharedAddress(old, new, moved)
+    cluster.route_redis(SharedAddress(old, new, moved))
     for name in moved:
         cluster.network.break_connections(name, old.machine.name)
     await _random_duration(rng)
-    cluster.redis = cluster.network.listeners[cluster.redis_address] = new
+    cluster.redis = new
+    cluster.route_redis(new)
     for node in cluster.nodes:
         cluster.network.break_connections(node.name, old.machine.name)

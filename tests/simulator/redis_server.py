@@ -70,6 +70,7 @@ class RedisServer:
         promoted._old_primary = self
         promoted._set_time()
         spare.fail_over(self.valkey.copy())
+        spare.identity = spare.identity.on_another_host()
         spare.spare = self.valkey
         return promoted
 

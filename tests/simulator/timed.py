@@ -147,7 +147,7 @@ class TimedNode(HttpNode):
         """Route this node's connections to Redis to `server`. With None, they are reset at once."""
         cluster = self._cluster
         listener = server or _ResettingListener(cluster.redis)
-        cluster.network.listeners[cluster.redis_address] = SharedAddress(cluster.redis, listener, [self.name])
+        cluster.route_redis(SharedAddress(cluster.redis, listener, [self.name]))
         cluster.network.break_connections(self.name, cluster.redis.machine.name)
 
     def cut_from_other_nodes(self) -> None:

@@ -22,6 +22,10 @@ class Identity(NamedTuple):
         run_id = self.run_id if in_place else _next(self.run_id)
         return Identity(run_id, _next(self.replication_id), self.replication_id)
 
+    def on_another_host(self) -> Identity:
+        """Return ids that the original server never gets, however often it restarts or fails over."""
+        return self._replace(run_id=_next(f"{self.run_id}+"), replication_id=_next(f"{self.replication_id}+"))
+
 
 def _next(id: str) -> str:
     return sha1(id.encode(), usedforsecurity=False).hexdigest()
