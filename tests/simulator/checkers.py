@@ -20,8 +20,6 @@ RESTART = "restart"
 NEAR_STALE_MS = 1_000
 PROBES_MS = 1_000
 """Three status probes count as consecutive only if they fit into this time."""
-LONGEST_DELEGATION_S = 10
-"""The delegation that nodes start with, before a run shortens it. The cluster assumes this value for a removed node."""
 SLACK = 1.05
 """The factor by which Redis may keep a lease longer than its holder was told."""
 ROUNDED_MS = 3
@@ -178,12 +176,10 @@ def lost_locks_have_a_reason(history: Sequence[Event]) -> list[Violation]:
 
 def every_node_recovers(history: Sequence[Event]) -> list[Violation]:
     """Check that each node serves every kind of request soon after the last fault."""
-    left = any(fault.target in REMOVING_FAULTS for fault in select(history, NEMESIS))
-    most_s = RECOVERY_S_MAX + LONGEST_DELEGATION_S * left
     return [
-        conflict("does not serve again", f"{event.target} was not answered within {most_s:g} s", event)
+        conflict("does not serve again", f"{event.target} was not answered within {RECOVERY_S_MAX:g} s", event)
         for event in select(history, "serves")
-        if event.outcome != "ok" or event.completed_ms - event.values["since_ms"] > 1_000 * most_s
+        if event.outcome != "ok" or event.completed_ms - event.values["since_ms"] > 1_000 * RECOVERY_S_MAX
     ]
 
 

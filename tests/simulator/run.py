@@ -48,9 +48,16 @@ class RunResult(NamedTuple):
 
 
 def prepare(cluster: Cluster) -> None:
-    """Start the cluster and wait until every node is ready."""
+    """Start the cluster, and wait until every node is ready and the long delegations of its start have ended.
+
+    With those, no delegation would end during a run, and a quarantine would wait far longer than a silent node needs.
+    """
     cluster.start()
     cluster.run(_wait_until_ready(_run_context(cluster, Recorder(), lossless=True)))
+    machines = [node.context.member.machine for node in cluster.nodes]
+    cluster.run_until(
+        lambda: all(one.state.delegation_most_ms() == DELEGATION_MS for one in machines), "the short delegation"
+    )
 
 
 def simulate(cluster: Cluster, spec: Spec) -> RunResult:
