@@ -26,7 +26,7 @@ def end_with_parent(by: signal.Signals) -> None:
 def in_fork(work: Callable[[], Result]) -> Result:
     """Call `work` in a fork and return its result. Raises ForkFailed."""
     reading, writing = os.pipe()
-    child = os.fork()
+    child = _fork()
     if child == 0:
         end_with_parent(signal.SIGKILL)
         os.close(reading)
@@ -41,6 +41,15 @@ def in_fork(work: Callable[[], Result]) -> Result:
     if not is_done:
         raise ForkFailed(result)
     return result  # type: ignore[no-any-return]
+
+
+def _fork() -> int:
+    """Fork with SIGTERM held back. Python would ignore the SystemExit of a handler that runs inside a fork hook."""
+    blocked = signal.pthread_sigmask(signal.SIG_BLOCK, {signal.SIGTERM})
+    try:
+        return os.fork()
+    finally:
+        signal.pthread_sigmask(signal.SIG_SETMASK, blocked)
 
 
 def _work(work: Callable[[], object], writing: int) -> None:

@@ -2,6 +2,7 @@
 
 import os
 import signal
+import sys
 from multiprocessing import get_context
 
 from tests.simulator.forks import in_fork
@@ -22,3 +23,18 @@ def test_work_ends_when_the_process_that_waits_for_it_is_killed() -> None:
         waiting.kill()
         waiting.join()
         assert not pipe.read(1), "somebody can still write"
+
+
+def test_a_sigterm_during_the_fork_is_not_lost() -> None:
+    """Python ignores an exception that a signal handler raises inside a fork hook, such as that of `logging`."""
+
+    def is_ended() -> bool:
+        signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
+        os.register_at_fork(after_in_parent=lambda: signal.raise_signal(signal.SIGTERM))
+        try:
+            in_fork(bool)
+        except SystemExit:
+            return True
+        return False
+
+    assert in_fork(is_ended)
