@@ -14,7 +14,7 @@ _commands_of = lru_cache(maxsize=512)(commands_of)  # `make mutants` builds thou
 
 
 def kept_commands_of(own: LuaScript, active: LuaScript) -> Commands:
-    """`commands_of` with a memory: to generate the functions of a script takes longer than ten calls of it."""
+    """A cached `commands_of`. Generating the functions of a script takes longer than calling it."""
     made = _commands_of(own, active)
     return made._replace(readers=dict(made.readers))  # callers remove some
 

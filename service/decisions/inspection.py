@@ -77,7 +77,7 @@ async def read_partitions(primaries: Primaries, link: Link) -> dict[int, Partiti
 
 
 def _partition_keys(now_ms: int, fence: str, tokens: str, versions: str) -> PartitionKeys:
-    """In a quarantine, its end stands before the counter of tokens (see lua/lib/tokens)."""
+    """Parse the keys of a partition. In a quarantine, `tokens` is "<ends_at_ms> <counter>" (see lua/lib/tokens)."""
     ends_at, _, counter = tokens.rpartition(" ")
     return PartitionKeys(fence or "none", _number(ends_at) - now_ms, _number(counter), _number(versions))
 

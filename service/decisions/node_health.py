@@ -18,8 +18,7 @@ from service.store.primaries import Primaries
 REDIS_ANSWERS_S = 0.5
 """How many seconds to wait for Redis."""
 REPAIR_S = 0.5
-"""How many seconds to wait for the repair of a lost counter. The other parts work meanwhile, so a probe must not time
-out."""
+"""How many seconds to wait for the repair of a lost counter. A longer wait could make a readiness probe time out."""
 
 
 class NodeHealth(NamedTuple):
@@ -63,7 +62,7 @@ async def check(primaries: Primaries, authority: Authority) -> NodeHealth:
     """Ask Redis now, without changing anything there."""
     looks, shown = await _look(primaries, authority)
     has_loss = shown.astray or any(one.lost_tokens or one.lost_versions for one in looks)
-    if has_loss and await _is_repaired(authority, None if shown.astray else REPAIR_S):
+    if has_loss and await _ask_for_repair(authority, None if shown.astray else REPAIR_S):
         looks, shown = await _look(primaries, authority)
     refusals = [(one.refusal, one.partitions) for one in looks if one.refusal is not None and one.partitions]
     if shown.astray:
@@ -77,10 +76,10 @@ async def check(primaries: Primaries, authority: Authority) -> NodeHealth:
     return NodeHealth(store, concerned, locks, storing, concerned_of_storing, caches, shown)
 
 
-async def _is_repaired(authority: Authority, within_s: float | None) -> bool:
-    """Ask the leader to check Redis, as a call does that meets another fence or a lost counter.
+async def _ask_for_repair(authority: Authority, within_s: float | None) -> bool:
+    """Ask the leader to repair a wrong fence or a lost counter. Returns whether to look at Redis again.
 
-    Such a call is sent again after the repair, so repaired partitions count as working.
+    A refused request does the same and is then sent again. So a repaired partition counts as working.
     """
     try:
         async with asyncio.timeout(within_s):

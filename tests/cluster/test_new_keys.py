@@ -20,14 +20,18 @@ def status_with(key: Credential, node: TimedNode) -> int:
     return node.post("/cache/get", {"key": "k"}, key=str(key)).status
 
 
+def check_that_changes_apply_at_once(*, made_at: TimedNode, used_at: TimedNode) -> None:
+    key = create_key(made_at)
+    assert status_with(key, used_at) == 200
+    assert made_at.post("/access/revoke-key", {"key_id": key.key_id}).status == 200
+    assert status_with(key, used_at) == 401
+
+
 @on_virtual_time
 def test_a_node_that_lags_accepts_a_new_key_and_refuses_a_revoked_one_at_once(cluster: TimedCluster) -> None:
     leader, lagging, _ = cluster.leader_and_followers()
     lagging.hears_late(leader, LAG_MS)
-    key = create_key(leader)
-    assert status_with(key, lagging) == 200
-    assert leader.post("/access/revoke-key", {"key_id": key.key_id}).status == 200
-    assert status_with(key, lagging) == 401
+    check_that_changes_apply_at_once(made_at=leader, used_at=lagging)
 
 
 @on_virtual_time
@@ -43,10 +47,7 @@ def test_a_node_that_hangs_delays_a_new_key_by_less_than_a_second(cluster: Timed
 def test_a_follower_with_a_slow_disk_applies_a_change_of_keys_before_it_answers(cluster: TimedCluster) -> None:
     _, asked, _ = cluster.leader_and_followers()
     asked.node.machine.disk.slow_us = 1_000 * LAG_MS
-    key = create_key(asked)
-    assert status_with(key, asked) == 200
-    assert asked.post("/access/revoke-key", {"key_id": key.key_id}).status == 200
-    assert status_with(key, asked) == 401
+    check_that_changes_apply_at_once(made_at=asked, used_at=asked)
 
 
 @on_virtual_time

@@ -35,8 +35,9 @@ def check_history(history: Sequence[Event]) -> list[Violation]:
         *lost_locks_have_a_reason(history),
         *invalidated_results_stay_gone(history),
     ]
+    excuses = _may_go_unnoticed, _longer_lease_was_unreachable
     return [
-        *(one for one in about_data if not (_may_go_unnoticed(one, history) or _misses_a_node(one, history))),
+        *(one for one in about_data if not any(excuse(one, history) for excuse in excuses)),
         *every_node_recovers(history),
         *deadlocks_are_ended(history),
         *status_matches_refusals(history),
@@ -63,7 +64,7 @@ def _may_go_unnoticed(found: Violation, history: Sequence[Event]) -> bool:
     return False
 
 
-def _misses_a_node(found: Violation, history: Sequence[Event]) -> bool:
+def _longer_lease_was_unreachable(found: Violation, history: Sequence[Event]) -> bool:
     """Return whether a renewal after a data loss may have missed the node that knew a longer lease.
 
     The longer lease still holds, and `lost_leases_keep_others_out` checks that. See
@@ -85,9 +86,9 @@ def _restarted(history: Sequence[Event], since_ms: float, until_ms: float) -> se
 
 
 def lost_leases_keep_others_out(history: Sequence[Event]) -> list[Violation]:
-    """Check that nobody gets a lock while a lease runs whose holder was told that it is lost."""
-    untold = [event for event in history if event.outcome != "refused" or event.code not in LOST_CODES]
-    return no_two_holders(untold) if len(untold) < len(history) else []
+    """Check that a lease keeps other clients out until it ends, even after its holder got `lock_lost`."""
+    without_refusals = [event for event in history if event.outcome != "refused" or event.code not in LOST_CODES]
+    return no_two_holders(without_refusals) if len(without_refusals) < len(history) else []
 
 
 def every_job_is_done(history: Sequence[Event]) -> list[Violation]:

@@ -31,7 +31,7 @@ from service.queue.schedule_times import zone_of
 from service.raft.config import Config as RaftConfig
 from service.runtime import background, system_calls
 from service.store import bundle, redis_error_texts, scripts
-from service.store.script_call import commands_of
+from tests.script_replies import kept_commands_of
 
 if TYPE_CHECKING:
     from tests.simulator.machine import Machine
@@ -109,7 +109,6 @@ def _raft_config(*arguments: Any) -> RaftConfig:
 
 
 _real_raft_config = member.raft_config_of
-_commands_of = cache(commands_of)
 _unpack = cache(bundle.unpack)
 
 
@@ -127,7 +126,7 @@ def _pack_once(script_set: bundle.ScriptSet) -> bytes:
 def warm_caches() -> None:
     """Fill the service's caches before the first fork. Filling them in each fork would take longer than a boot."""
     for script in bundle.shipped().scripts.values():
-        _commands_of(script, script)
+        kept_commands_of(script, script)
     for operation in OPERATIONS:
         checks_of(operation.requests, operation.replies)
     zone_of("UTC")
@@ -154,8 +153,8 @@ def simulated() -> Iterator[None]:
         background: {"phase_s": 0.0},
         # These results are the same for all nodes. Computing them costs a tenth of a second at each start of a node.
         bundle: {"unpack": _unpack, "pack": _pack_once},
-        scripts: {"commands_of": _commands_of},
-        fence_scripts: {"commands_of": _commands_of},
+        scripts: {"commands_of": kept_commands_of},
+        fence_scripts: {"commands_of": kept_commands_of},
         redis.utils: {"get_lib_version": cache(redis.utils.get_lib_version)},
         # Runs use a delegation of one second. At the normal rate, a tenth of all events would be reports.
         reporter: {"REPORTS_PER_DELEGATION": 4},

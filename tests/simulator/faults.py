@@ -68,18 +68,15 @@ def fault_of(action: FaultAction) -> Fault:
 
 def _pick_running_node(cluster: Cluster, rng: Random) -> Node | None:
     """Return the fault's victim if it is running. Otherwise pick a running node, preferring the leader."""
-    node = _choose(cluster, rng, [node for node in cluster.nodes if node.is_running])
+    running = [node for node in cluster.nodes if node.is_running]
+    node = next((node for node in running if node.name == VICTIM.get()), None)
+    if node is None and cluster.leader and rng.random() < 0.5:
+        node = cluster.leader
+    if node is None and running:
+        node = rng.choice(running)
     if node is not None:
         cluster.world.note("fault", node.name, "is the victim")
     return node
-
-
-def _choose(cluster: Cluster, rng: Random, running: list[Node]) -> Node | None:
-    if targeted := [node for node in running if node.name == VICTIM.get()]:
-        return targeted[0]
-    if cluster.leader and rng.random() < 0.5:
-        return cluster.leader
-    return rng.choice(running) if running else None
 
 
 async def _random_duration(rng: Random) -> None:

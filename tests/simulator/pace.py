@@ -1,6 +1,6 @@
 """The pace of the clients. They are busy around the start and the end of each fault, and slow in between.
 
-Requests are most of the cost of a run, and a request that meets no change seldom finds a bug.
+Each request costs CPU time, so a run spends its requests where the cluster changes.
 """
 
 import asyncio

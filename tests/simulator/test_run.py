@@ -27,12 +27,14 @@ def test_many_seeds_begin_at_once() -> None:
 
 
 def test_no_promise_is_broken() -> None:
-    coverage = Coverage()
+    coverage, requests = Coverage(), 0
     for result in run_specs([Spec(seed) for seed in range(SEEDS)], jobs=2):
         coverage.add(result)
         assert not result.violations, result.spec.command
         assert not result.defects, result.spec.command
         assert result.requests > 20
+        requests += result.requests
+    assert requests > 100 * SEEDS
     assert coverage.pairs > SEEDS
 
 

@@ -1,7 +1,7 @@
-"""Has all nodes apply what was decided, for decisions on which a client relies at any node at once.
+"""Waits until all nodes have applied the latest decisions.
 
-A decision is made as soon as a majority has it on disk. The other nodes apply it later. A client that got a new key
-would otherwise be told by one of them that the key is unknown.
+A decision is made as soon as a majority has it on disk, and nodes apply it later. Without this wait, a node could
+refuse a key that a client has just created.
 """
 
 import asyncio
@@ -28,7 +28,7 @@ class CatchUp:
         await asyncio.gather(self._here(), *others)
 
     async def _here(self) -> None:
-        """A follower gets the outcome of its proposal from the leader, perhaps before it has applied the decision."""
+        """Wait for this node. A follower may get the outcome from the leader before it has applied the decision."""
         with suppress(NotCommitted):  # the decision is made all the same
             await self._decisions.confirm_read(DEADLINE_S)
 

@@ -21,7 +21,7 @@ class HighestTokens:
         return self._numbers[partition.number]
 
     def floor(self, partition: Partition, generation: int) -> int:
-        """The number that the counter of a partition must exceed. A generation counts from a number of its own."""
+        """The highest known token, or the first number of the generation. An intact counter is higher."""
         return max(generation << COUNTER_BITS, self.highest(partition))
 
     def note(self, partition: Partition, token: int) -> None:
