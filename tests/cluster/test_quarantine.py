@@ -140,6 +140,32 @@ def test_a_reentrant_hold_is_not_ended_by_a_count_that_a_restarted_node_has_forg
     assert leader.post("/lock/release", {**release, "all": True}).json["released"], "this needs no count"
 
 
+@pytest.mark.parametrize("late", ["call", "question"])
+@on_virtual_time
+def test_an_entry_still_counts_when_the_node_that_granted_it_no_longer_proves_the_lease(
+    cluster: TimedCluster, late: str
+) -> None:
+    """A node whose call reached Redis late knows an earlier end. A node that is asked late has seen the end."""
+    leader, first, second = cluster.leader_and_followers()
+    acquire(leader, "prolongs the quarantine", "carol", ttl_ms=10_000)
+    ends_s = cluster.now_s + 3
+    hold = acquire(first, "r", "alice", reentrant=True, ttl_ms=3_000)
+    if late == "call":
+        second.cut_from_redis()
+    again = {"resource": "r", "owner": "alice", "reentrant": True, "ttl_ms": 100, "timeout": 0}
+    entering = second.begin_post("/lock/acquire", again)
+    cluster.pass_time(0.4)
+    second.reaches_redis_again()
+    assert cluster.result(entering).json["holds"] == 2
+    lose(cluster)
+    assert acquire(leader, "r", "bob")["code"] == "lock_quarantine"
+    cluster.pass_time(ends_s - 0.1 - cluster.now_s)
+    if late == "question":
+        second.hears_late(leader, 150)
+    released = leader.post("/lock/release", {"resource": "r", "owner": "alice", "token": hold["token"]}).json
+    assert released == {"released": True, "holds": 1}
+
+
 @on_virtual_time
 def test_a_node_does_not_restore_as_a_plain_hold_what_became_reentrant_elsewhere(cluster: TimedCluster) -> None:
     """The first of two releases would end it."""

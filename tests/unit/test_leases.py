@@ -224,9 +224,9 @@ def test_a_late_answer_about_an_earlier_hold_leaves_the_newer_one() -> None:
 def test_a_node_may_have_forgotten_leases_until_those_of_its_earlier_process_end(clock: list[float]) -> None:
     made = Leases()
     made.earlier(101.0)
-    assert (made.has_restarted, made.has_forgotten) == (True, True)
+    assert made.has_forgotten
     clock[0] = 101.0
-    assert (made.has_restarted, made.has_forgotten) == (False, False)
+    assert not made.has_forgotten
 
 
 def test_a_grant_costs_the_same_however_many_leases_run(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -246,3 +246,17 @@ def test_a_grant_costs_the_same_however_many_leases_run(monkeypatch: pytest.Monk
         return min(took_s)
 
     assert cost_s(30_000) < 8 * cost_s(100)
+
+
+def test_the_count_of_a_reentrant_hold_is_told_for_a_second_after_its_lease(clock: list[float]) -> None:
+    """A restarted node admits for as long that it may have known one."""
+    made, restarted = Leases(), Leases()
+    made.granted(LOCK, OWNER, 7, "exclusive", 1_000, sent_at=100.0, details=HoldDetails(holds=2))
+    restarted.earlier(made.end_at())
+    clock[0] = 101.9
+    grant(made, sent_at=101.9, owner=b"removes ended leases")
+    assert (made.holds(LOCK, OWNER, 7), made.holds(LOCK, OWNER, 8), restarted.has_restarted) == (2, 0, True)
+    clock[0] = 102.0
+    assert (made.holds(LOCK, OWNER, 7), restarted.has_restarted) == (0, False)
+    grant(made, sent_at=102.0, owner=b"removes ended leases")
+    assert len(made) == 1

@@ -45,6 +45,8 @@ class Answer(msgspec.Struct, array_like=True, frozen=True):
     """Whether leases may run that the node granted and no longer knows. Nodes of older releases do not say."""
     knows_later: bool = True
     """Whether it granted a hold that may have taken the place of this one. Nodes of older releases do not say."""
+    holds: int = 0
+    """How often the hold was taken, even if `lease` is None. Nodes of older releases do not say."""
 
 
 class NodeSilent(Exception):
@@ -58,6 +60,7 @@ class _Heard(NamedTuple):
     has_restarted: bool = False
     has_forgotten: bool = True
     knows_later: bool = True
+    holds: int = 0
 
 
 _encoder = msgspec.msgpack.Encoder()
@@ -88,7 +91,8 @@ class LeaseProof:
         heard = await self._ask_others(lock, owner, token)
         found = self._known(lock, owner, token, heard)
         longest = _longest(found)
-        holds = max((lease.holds for lease in found), default=0)
+        counts = [*(lease.holds for lease in found), *(one.holds for one in heard)]
+        holds = max([self._leases.holds(lock, owner, token), *counts])
         if longest is not None and not holds:
             return longest
         # Each node remembers how often a re-entrant hold was taken at its own last request. A count that is too high
@@ -170,11 +174,14 @@ class LeaseProof:
             asked = _question_decoder.decode(body)
         except msgspec.DecodeError as error:
             raise RaftMessageInvalid(reason=f"it is no question about a lease: {error}") from None
+        leases, hold = self._leases, (asked.lock, asked.owner, asked.token)
         if asked.forget:
-            self._leases.forget(asked.lock, asked.owner, asked.token)
-        lease = self._leases.running(asked.lock, asked.owner, asked.token)
-        knows_later = not asked.mode or self._leases.knows_later(asked.lock, asked.token, asked.mode)
-        return _encoder.encode(Answer(lease, self._leases.has_restarted, self._leases.has_forgotten, knows_later))
+            leases.forget(*hold)
+        knows_later = not asked.mode or leases.knows_later(asked.lock, asked.token, asked.mode)
+        known = Answer(
+            leases.running(*hold), leases.has_restarted, leases.has_forgotten, knows_later, leases.holds(*hold)
+        )
+        return _encoder.encode(known)
 
     async def _ask(self, node: NodeId, body: bytes) -> _Heard:
         # This happens only once in a quarantine, for each owner that got its lock through another node.

@@ -15,6 +15,9 @@ may have a fast one."""
 LEASES_REMEMBERED_MAX = 100_000
 ANY_TOKEN = 0
 """No hold has this token."""
+COUNT_KEPT_S = 1.0
+"""How long after the end of its lease a node still tells how often a re-entrant hold was taken. Another node may prove
+the same lease with a lower count: its record can end later, or it was asked earlier."""
 _SWEPT_AT_ONCE = 4
 """How many leases are checked for each new one. More than one, so that ended leases do not accumulate."""
 
@@ -114,10 +117,11 @@ class Leases:
         for _ in range(_SWEPT_AT_ONCE):
             oldest = next(iter(running))
             lease = running[oldest]
-            if lease.ended_at > now and len(running) <= LEASES_REMEMBERED_MAX // 2:
+            is_needed = lease.ended_at + (COUNT_KEPT_S if lease.details.holds else 0) > now
+            if is_needed and len(running) <= LEASES_REMEMBERED_MAX // 2:
                 return
             del running[oldest]
-            if lease.ended_at > now:
+            if is_needed:
                 if len(running) >= LEASES_REMEMBERED_MAX and lease.ttl_ms > LEASE_MS_SHORT:
                     self._forget(lease.ended_at)
                 else:
@@ -154,8 +158,8 @@ class Leases:
 
     @property
     def has_restarted(self) -> bool:
-        """Whether leases may still run that an earlier process of this node granted, and that it does not know."""
-        return self._earlier_end_at > steady_s()
+        """Whether an earlier process of this node may have known a count that `holds` would still tell."""
+        return bool(self._earlier_end_at) and self._earlier_end_at + COUNT_KEPT_S > steady_s()
 
     @property
     def has_forgotten(self) -> bool:
@@ -176,6 +180,13 @@ class Leases:
             gone_ms = int((steady_s() - found.asked_at) * 1000) + 1
             details = details._replace(hold_left_ms=max(1, details.hold_left_ms - gone_ms))
         return Lease(found.token, found.mode, found.ttl_ms, left_ms, *details)
+
+    def holds(self, lock: bytes, owner: bytes, token: int) -> int:
+        """How often the re-entrant hold with this token was taken at this node's last request; 0 if it knows none."""
+        found = self._running.get((lock, owner))
+        if found is None or found.token != token or found.ended_at + COUNT_KEPT_S <= steady_s():
+            return 0
+        return found.details.holds
 
     def knows_later(self, lock: bytes, token: int, mode: str) -> bool:
         """Whether this node granted a later hold that may have taken the place of the one with this token and mode.
