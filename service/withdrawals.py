@@ -39,22 +39,36 @@ class Withdrawals:
         self._is_waiting = is_waiting
         self._pending: dict[Partition, deque[_Pending]] = {}
         self._task: asyncio.Task[None] | None = None
+        self._is_stopped = False
 
     async def stop(self) -> None:
+        self._is_stopped = True
         await background.stop(self._task)
 
     async def run(self, partition: Partition, waiter: bytes, withdraw: Withdraw) -> bool:
         """Withdraw a request. Returns False if Redis did not answer; then the withdrawal is repeated once a second
         until it does. It pauses while a repeat of the request waits on this node, because the repeat has the same
-        place."""
-        if await _is_done(withdraw):
-            return True
-        if sum(map(len, self._pending.values())) < PENDING_MAX:
-            self._pending.setdefault(partition, deque()).append(_Pending(waiter, withdraw))
-            if self._task is None:
-                log.info("Redis did not answer when a request left its place or gave something back: trying again")
-                self._task = background.finite(self._repeat(), "withdrawing what requests have left in Redis")
+        place.
+
+        It is also repeated if this call is cancelled, as happens when the client leaves meanwhile.
+        """
+        try:
+            if await _is_done(withdraw):
+                return True
+        except asyncio.CancelledError:
+            self._repeat_later(partition, _Pending(waiter, withdraw))
+            raise
+        if self._task is None:
+            log.info("Redis did not answer when a request left its place or gave something back: trying again")
+        self._repeat_later(partition, _Pending(waiter, withdraw))
         return False
+
+    def _repeat_later(self, partition: Partition, withdrawal: _Pending) -> None:
+        if self._is_stopped or sum(map(len, self._pending.values())) >= PENDING_MAX:
+            return
+        self._pending.setdefault(partition, deque()).append(withdrawal)
+        if self._task is None:
+            self._task = background.finite(self._repeat(), "withdrawing what requests have left in Redis")
 
     async def _repeat(self) -> None:
         while self._pending:

@@ -86,6 +86,21 @@ def test_a_wait_that_ends_while_redis_refuses_writes_keeps_nobody_out(cluster: T
 
 
 @on_virtual_time
+def test_a_client_that_leaves_while_its_place_is_withdrawn_keeps_nobody_out(cluster: TimedCluster) -> None:
+    one, two, _ = cluster.nodes
+    acquire(one, "r", "a", mode="shared")
+    token = acquire(one, "r", "b", mode="shared")["token"]
+    upgrade = Waiting(cluster, two, "r", "b", timeout=0.3, path="/lock/upgrade", token=token)
+    two.cut_from_redis()
+    cluster.pass_time(0.4)
+    upgrade.leave()
+    cluster.pass_time(0.1)
+    cluster.lose_connections()
+    two.reaches_redis_again()
+    cluster.wait_until(lambda: one.get("/lock/r").json.get("waiters") == [], "the upgrade to be withdrawn", 3)
+
+
+@on_virtual_time
 def test_an_upgrade_whose_hold_ends_while_it_waits_keeps_nobody_out(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
     acquire(one, "r", "a", mode="shared")
