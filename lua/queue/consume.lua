@@ -71,6 +71,13 @@ if ARGV.fingerprint ~= "" then
     return first_outcome
   end
   if first_outcome then
+    -- Another sending of the request got the messages, so this one does not wait any longer.
+    if consumer_id ~= "" then
+      if not KEYS.flow then
+        return { TOPIC_KEYS_WANTED, 0 }
+      end
+      settle_consumer(with_settings(KEYS.queue, packed_settings, asked.now_ms + 0), consumer_id, 0, false)
+    end
     local queue = { messages = KEYS.messages, inflight = KEYS.inflight, shared = KEYS.shared, now_ms = asked.now_ms }
     return deliver_again(queue, first_outcome, 2, KEYS.outcome, reply)
   end

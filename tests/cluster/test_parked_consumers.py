@@ -237,3 +237,17 @@ def test_a_repeated_ack_with_then_gets_the_message_that_its_wait_took(cluster: T
     node.post("/queue/publish", {"topic": "t", "id": "m2", "data": 2})
     again = node.post("/queue/ack", body).json
     assert [one["id"] for one in again["next"]["messages"]] == [one["id"] for one in first["next"]["messages"]]
+
+
+@on_virtual_time
+def test_a_repeat_that_gets_the_first_answer_leaves_the_wait_queue(cluster: TimedCluster) -> None:
+    """Its place would keep the next message from other consumers for a second."""
+    one, two, three = cluster.nodes
+    request = {"topic": "t", "wait_ms": 1_000, "request_id": "sent twice"}
+    first = one.begin_post("/queue/consume", request)
+    cluster.wait_until(lambda: consumers(three, "t") == 1, "the first sending to wait")
+    repeat = two.begin_post("/queue/consume", request)
+    cluster.wait_until(lambda: consumers(three, "t") == 2, "the repeat to wait")
+    publish(three, "t", "only")
+    assert cluster.result(first).json == cluster.result(repeat).json
+    assert consumers(three, "t") == 0
