@@ -33,6 +33,7 @@ from service.decisions.node.removal import RemovalWatch
 from service.decisions.node.reporter import Reporter
 from service.decisions.node.rollback import RollbackWatch
 from service.decisions.node.script_sources import ScriptSources
+from service.decisions.node.token_file import TokenFile
 from service.errors import SimpulError
 from service.keys import Keys, Partition
 from service.raft.listener import JOIN_PATH, Answering
@@ -60,12 +61,14 @@ class Authority:
         self.forced = ForcedReleases(machine, keys, self.leases)
         announcement = LeaseAnnouncement(member.id, machine, decisions)
         self.delegation = Delegation(announcement, self.leases, usual_ms=config.lease_cover_ms)
+        folder, name = Path(config.data_dir), f"{config.cluster_name}-{config.node_id}"
+        self._token_file = TokenFile(folder / f"tokens-{name}.json", machine, fence.tokens)
         self._earlier_leases = EarlierLeases(
             machine,
             decisions,
             announcement,
             self.leases,
-            note=Path(config.data_dir) / f"leases-{config.cluster_name}-{config.node_id}.json",
+            note=folder / f"leases-{name}.json",
             is_disk_new=member.is_first_life,
         )
         self.script_sources = ScriptSources(shipped, machine, decisions, member.network)
@@ -205,5 +208,6 @@ class Authority:
         await self.member.stop()
         self._leader.close()
         self._earlier_leases.leave_note()
+        self._token_file.write()
         if has_left:
             self.member.forget()

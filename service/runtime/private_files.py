@@ -4,13 +4,23 @@ import os
 import re
 from pathlib import Path
 
-_OURS = re.compile(r"(raft|leases|audit)-.*|nodes-\d+-from-\d+|redis|up\.lock|(redis|node)-url|redis-password")
+_OURS = re.compile(r"(raft|leases|tokens|audit)-.*|nodes-\d+-from-\d+|redis|up\.lock|(redis|node)-url|redis-password")
 """Files that nodes and `simpul up` create in their data folder."""
 
 
 def keep_new_files_private() -> None:
     """Make all new files of this process and its children private."""
     os.umask(0o077)
+
+
+def write_atomically(path: Path, data: bytes) -> None:
+    """Replace a file. After a crash it has either its old contents or all of `data`. Raises OSError."""
+    scratch = path.with_suffix(".new")
+    with scratch.open("wb") as file:
+        file.write(data)
+        file.flush()
+        os.fsync(file.fileno())
+    scratch.replace(path)
 
 
 def make_private(folder: Path) -> None:

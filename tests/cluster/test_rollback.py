@@ -33,6 +33,36 @@ def test_no_token_is_given_twice(cluster: TimedCluster) -> None:
     assert tokens[0] < tokens[1]
 
 
+@pytest.mark.parametrize("crashes", [False, True])
+@on_virtual_time
+def test_no_token_is_given_twice_if_the_data_goes_back_while_all_nodes_are_stopped(
+    cluster: TimedCluster, *, crashes: bool
+) -> None:
+    """What a node stored when it was stopped also serves after a later crash."""
+    node = cluster.nodes[0]
+    snapshot = cluster.redis.copy()
+    before = acquire(node, "r", "alice", ttl_ms=100)["token"]
+    cluster.stop_nodes()
+    if crashes:
+        cluster.start_nodes()
+        for one in cluster.nodes:
+            one.node.crash()
+    cluster.redis.go_back(snapshot)
+    cluster.start_nodes()
+    assert cluster.wait_until(lambda: acquire(node, "r", "bob").get("token"), "a grant", 90) > before
+
+
+@on_virtual_time
+def test_nodes_that_were_stopped_find_no_loss_where_there_is_none(cluster: TimedCluster) -> None:
+    node = cluster.nodes[0]
+    acquire(node, "r", "alice", ttl_ms=100)
+    cluster.stop_nodes()
+    cluster.start_nodes()
+    cluster.pass_time(3)
+    assert acquire(node, "r", "bob")["granted"]
+    assert generation(node) == 1
+
+
 def by_several_locks(_: TimedCluster, node: TimedNode) -> dict[str, Any]:
     body = {"resources": ["{z}s1", "{z}s2"], "owner": "bob", "ttl_ms": 1_000, "timeout": 10}
     answer: dict[str, Any] = node.post("/lock/acquire", body).json

@@ -13,6 +13,7 @@ import os
 from pathlib import Path
 
 from service.runtime.clock import COUNTS_FROM_BOOT
+from service.runtime.private_files import write_atomically
 
 log = logging.getLogger("simpul.decisions")
 
@@ -40,14 +41,8 @@ def read_and_delete(path: Path) -> float | None:
 
 def write(path: Path, ends_at: float) -> None:
     """Store that no lease runs after `ends_at`. Call this only when nothing more can be granted."""
-    note = {"boot": _boot(), "ends_at": ends_at}
-    scratch = path.with_suffix(".new")
     try:
-        with scratch.open("w", encoding="utf-8") as file:
-            json.dump(note, file)
-            file.flush()
-            os.fsync(file.fileno())
-        scratch.replace(path)
+        write_atomically(path, json.dumps({"boot": _boot(), "ends_at": ends_at}).encode())
     except OSError as error:
         log.warning("%s cannot be written (%s): the next start counts as one after a crash", path, error)
 
