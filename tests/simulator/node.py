@@ -46,8 +46,9 @@ class Node:
         self.name = machine.name
         self.url = url_of(machine)
         self.context: NodeContext
-        self.on_restart: Callable[[], object] = bool
-        """A callback for each restart. The new process knows only what is on the disk."""
+        self.on_restart: Callable[..., object] | None = None
+        """A callback for each restart, with the values that `RESTART` in checkers.py describes."""
+        self._was_killed = True
         self.scripts = bundle.shipped()
         """The scripts of the installed release. A change takes effect at the next start."""
         self._server: Server | None = None
@@ -88,6 +89,7 @@ class Node:
     def _ended(self, loop: Loop) -> None:
         if not loop.is_dead:
             self.machine.world.note("fault", self.name, "has stopped")
+            self._was_killed = False
             self.machine.end_process()
 
     def _crash_and_restart(self) -> None:
@@ -134,7 +136,10 @@ class Node:
             return
         self.machine.world.note("fault", self.name, "starts again")
         self.machine.begin_process()
-        self.on_restart()
+        if self.on_restart is not None:
+            member = self.context.member
+            self.on_restart(was_killed=self._was_killed, had_announced=member.id in member.machine.state.covers)
+        self._was_killed = True
         self.start()
 
     @property

@@ -151,8 +151,10 @@ async def _inject(
     pace.hurry()
     await fault.run(cluster, scheduled.rng)
     pace.hurry()
-    # Held data can make the leader step down. The next leader may raise the generation again.
-    generations = max(fault.generations, 1 if point else 0)
+    generations = max(fault.generations, 1 if point else 0)  # held data can make the leader step down
+    if point and point.kind == "write" and fault.generations:
+        # A leader whose log does not answer steps down before it has installed its fence. The next one raises again.
+        generations += 1
     details = {"loses": fault.loses_data, "generations": generations, "giving_back_ms": GIVING_BACK_MS}
     details["silences"] = fault.silences
     details["held_ms"] = max(HELD_US) // MS if point else 0

@@ -98,12 +98,22 @@ def test_a_status_that_says_fine_three_times_while_requests_are_refused_is_found
     assert not status_matches_refusals([look(1), look(2), look(5_000)])
 
 
-def test_a_rollback_may_go_unnoticed_if_every_node_restarted() -> None:
-    grants = [_event("acquire", "r", at, at + 1, token=7, ttl_ms=10, mode="exclusive") for at in (0, 4_000)]
+def test_a_rollback_may_go_unnoticed_only_if_every_node_was_killed() -> None:
+    grants = [_event("acquire", "r", at, at + 1, token=7, ttl_ms=10, mode="exclusive") for at in (0, 5_000)]
     reset = Event("", NEMESIS, ROLLBACK, 100, 3_000, "ok", values={"loses": True, "generations": 1})
-    restarts = [_event("restart", f"n{number}", 500, 500) for number in (1, 2, 3)]
-    assert "tokens rise" in {found.rule for found in check_history([*grants, reset, *restarts[:2]])}
-    assert "tokens rise" not in {found.rule for found in check_history([*grants, reset, *restarts])}
+    kills = [_event("restart", f"n{number}", at, at, was_killed=True) for number, at in enumerate((500, 600, 3_500))]
+    stop = replace(kills[2], values={"was_killed": False})
+    assert "tokens rise" in {found.rule for found in check_history([*grants, reset, *kills[:2], stop])}
+    assert "tokens rise" not in {found.rule for found in check_history([*grants, reset, *kills])}
+
+
+def test_a_late_recovery_is_excused_only_by_a_loss_and_a_node_that_was_killed_before_it_announced() -> None:
+    late = _event("serves", "n1 /lock/acquire", 9_000, 9_000, since_ms=100)
+    killed = _event("restart", "n2", 50, 50, was_killed=True, had_announced=False)
+    assert not check_history([LOSS, killed, late])
+    assert check_history([killed, late])
+    for values in ({"was_killed": False}, {"had_announced": True}):
+        assert check_history([LOSS, replace(killed, values={**killed.values, **values}), late])
 
 
 def test_a_rollback_does_not_excuse_a_status_that_is_too_good() -> None:
