@@ -46,11 +46,11 @@ class Withdrawals:
         await background.stop(self._task)
 
     async def run(self, partition: Partition, waiter: bytes, withdraw: Withdraw) -> bool:
-        """Withdraw a request. Returns False if Redis did not answer; then the withdrawal is repeated once a second
-        until it does. It pauses while a repeat of the request waits on this node, because the repeat has the same
-        place.
+        """Withdraw a request. Returns False if Redis did not answer.
 
-        It is also repeated if this call is cancelled, as happens when the client leaves meanwhile.
+        The withdrawal is then tried again once a second, also if this call is cancelled because the client leaves. It
+        pauses while the client's repeat of the request waits on this node, because both have the same place. It is
+        given up when the node stops, or beyond PENDING_MAX.
         """
         try:
             if await _is_done(withdraw):

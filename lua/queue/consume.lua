@@ -71,7 +71,7 @@ if ARGV.fingerprint ~= "" then
     return first_outcome
   end
   if first_outcome then
-    -- Another sending of the request got the messages, so this one does not wait any longer.
+    -- An earlier copy of this request got the messages. Leave the wait queue, and wake the next consumer.
     if consumer_id ~= "" then
       if not KEYS.flow then
         return { TOPIC_KEYS_WANTED, 0 }

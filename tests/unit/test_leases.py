@@ -248,15 +248,16 @@ def test_a_grant_costs_the_same_however_many_leases_run(monkeypatch: pytest.Monk
     assert cost_s(30_000) < 8 * cost_s(100)
 
 
-def test_the_count_of_a_reentrant_hold_is_told_for_a_second_after_its_lease(clock: list[float]) -> None:
+def test_the_count_of_a_reentrant_hold_is_kept_for_a_second_after_its_lease(clock: list[float]) -> None:
     """A restarted node admits for as long that it may have known one."""
     made, restarted = Leases(), Leases()
     made.granted(LOCK, OWNER, 7, "exclusive", 1_000, sent_at=100.0, details=HoldDetails(holds=2))
     restarted.earlier(made.end_at())
     clock[0] = 101.9
     grant(made, sent_at=101.9, owner=b"removes ended leases")
-    assert (made.holds(LOCK, OWNER, 7), made.holds(LOCK, OWNER, 8), restarted.has_restarted) == (2, 0, True)
+    assert (made.hold_count(LOCK, OWNER, 7), made.hold_count(LOCK, OWNER, 8)) == (2, 0)
+    assert restarted.may_have_lost_counts
     clock[0] = 102.0
-    assert (made.holds(LOCK, OWNER, 7), restarted.has_restarted) == (0, False)
+    assert (made.hold_count(LOCK, OWNER, 7), restarted.may_have_lost_counts) == (0, False)
     grant(made, sent_at=102.0, owner=b"removes ended leases")
     assert len(made) == 1

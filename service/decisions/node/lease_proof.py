@@ -39,14 +39,14 @@ class Answer(msgspec.Struct, array_like=True, frozen=True):
     """What a node knows of a hold."""
 
     lease: Lease | None
-    has_restarted: bool
-    """Whether the node may have known more before it was restarted."""
+    may_have_lost_counts: bool
+    """Whether a restart may have erased the count of a re-entrant hold."""
     has_forgotten: bool = True
     """Whether leases may run that the node granted and no longer knows. Nodes of older releases do not say."""
     knows_later: bool = True
     """Whether it granted a hold that may have taken the place of this one. Nodes of older releases do not say."""
-    holds: int = 0
-    """How often the hold was taken, even if `lease` is None. Nodes of older releases do not say."""
+    hold_count: int = 0
+    """The count at its last request, even if `lease` is None. Nodes of older releases give it only in `lease`."""
 
 
 class NodeSilent(Exception):
@@ -57,10 +57,10 @@ class _Heard(NamedTuple):
     is_answer: bool
     """False if the node did not answer."""
     lease: Lease | None = None
-    has_restarted: bool = False
+    may_have_lost_counts: bool = False
     has_forgotten: bool = True
     knows_later: bool = True
-    holds: int = 0
+    hold_count: int = 0
 
 
 _encoder = msgspec.msgpack.Encoder()
@@ -91,8 +91,8 @@ class LeaseProof:
         heard = await self._ask_others(lock, owner, token)
         found = self._known(lock, owner, token, heard)
         longest = _longest(found)
-        counts = [*(lease.holds for lease in found), *(one.holds for one in heard)]
-        holds = max([self._leases.holds(lock, owner, token), *counts])
+        counts = [*(lease.holds for lease in found), *(one.hold_count for one in heard)]
+        holds = max([self._leases.hold_count(lock, owner, token), *counts])
         if longest is not None and not holds:
             return longest
         # Each node remembers how often a re-entrant hold was taken at its own last request. A count that is too high
@@ -103,7 +103,7 @@ class LeaseProof:
             raise NodeSilent
         if longest is None:
             return None
-        if self._leases.has_restarted or any(one.has_restarted for one in heard):
+        if self._leases.may_have_lost_counts or any(one.may_have_lost_counts for one in heard):
             raise NodeSilent
         return msgspec.structs.replace(longest, holds=holds)
 
@@ -179,7 +179,11 @@ class LeaseProof:
             leases.forget(*hold)
         knows_later = not asked.mode or leases.knows_later(asked.lock, asked.token, asked.mode)
         known = Answer(
-            leases.running(*hold), leases.has_restarted, leases.has_forgotten, knows_later, leases.holds(*hold)
+            leases.running(*hold),
+            leases.may_have_lost_counts,
+            leases.has_forgotten,
+            knows_later,
+            leases.hold_count(*hold),
         )
         return _encoder.encode(known)
 

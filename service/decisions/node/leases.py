@@ -16,8 +16,8 @@ LEASES_REMEMBERED_MAX = 100_000
 ANY_TOKEN = 0
 """No hold has this token."""
 COUNT_KEPT_S = 1.0
-"""How long after the end of its lease a node still tells how often a re-entrant hold was taken. Another node may prove
-the same lease with a lower count: its record can end later, or it was asked earlier."""
+"""How long a node keeps the count of a re-entrant hold after its lease has ended. Another node may still report the
+lease as running, with a lower count."""
 _SWEPT_AT_ONCE = 4
 """How many leases are checked for each new one. More than one, so that ended leases do not accumulate."""
 
@@ -157,8 +157,8 @@ class Leases:
         self._forget(end_at)
 
     @property
-    def has_restarted(self) -> bool:
-        """Whether an earlier process of this node may have known a count that `holds` would still tell."""
+    def may_have_lost_counts(self) -> bool:
+        """Whether a restart may have erased the count of a re-entrant hold that still matters."""
         return bool(self._earlier_end_at) and self._earlier_end_at + COUNT_KEPT_S > steady_s()
 
     @property
@@ -181,8 +181,8 @@ class Leases:
             details = details._replace(hold_left_ms=max(1, details.hold_left_ms - gone_ms))
         return Lease(found.token, found.mode, found.ttl_ms, left_ms, *details)
 
-    def holds(self, lock: bytes, owner: bytes, token: int) -> int:
-        """How often the re-entrant hold with this token was taken at this node's last request; 0 if it knows none."""
+    def hold_count(self, lock: bytes, owner: bytes, token: int) -> int:
+        """The count of the re-entrant hold with this token at this node's last request; 0 if it knows none."""
         found = self._running.get((lock, owner))
         if found is None or found.token != token or found.ended_at + COUNT_KEPT_S <= steady_s():
             return 0

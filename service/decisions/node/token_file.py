@@ -24,8 +24,8 @@ class _Stored(msgspec.Struct, frozen=True):
     """In the order of partitions; 0 where none is known."""
 
     def __post_init__(self) -> None:
-        fit = [token for token in self.tokens if not token or token >> COUNTER_BITS == self.generation]
-        if not len(fit) == len(self.tokens) == PARTITIONS:
+        generations = {token >> COUNTER_BITS for token in self.tokens if token}
+        if len(self.tokens) != PARTITIONS or generations != {self.generation}:
             raise ValueError(f"it must have {PARTITIONS} tokens of its generation")
 
 
@@ -34,17 +34,17 @@ class TokenFile:
         self._path = path
         self._machine = machine
         self._tokens = tokens
-        self._unused = _read(path)
+        self._pending = _read(path)
         """The contents of the file, until the log has reached their generation."""
-        machine.on_change(self._use)
-        self._use()
+        machine.on_change(self._load_if_log_matches)
+        self._load_if_log_matches()
 
-    def _use(self) -> None:
-        """Adds the stored tokens once the log names their cluster and generation. If the log was deleted or restored
-        from a backup, they belong to another cluster or a later generation, and would make every grant fail."""
-        stored, state = self._unused, self._machine.state
+    def _load_if_log_matches(self) -> None:
+        """Loads the stored tokens once the log names their cluster and generation. The log may have been deleted or
+        restored from a backup. Tokens of another cluster or of a later generation would make every grant fail."""
+        stored, state = self._pending, self._machine.state
         if stored is not None and (stored.cluster_id, stored.generation) == (state.cluster_id, state.generation):
-            self._unused = None
+            self._pending = None
             self._tokens.learn(stored.tokens)
 
     def write(self) -> None:
