@@ -16,7 +16,8 @@ One run:
     operator_changes        changes of members, settings and scripts (releases) during the faults
     injection_points        holds a message in flight while a fault fires
     clients/, pace          the workloads (add a new client here), and how often they send
-    checkers, recovery      the checks of the history and of the final state (add a new rule here)
+    checkers                the checks of the history (add a new rule here)
+    recovery, leaks         the probes after the last fault, and the check of the final state
 
 Many runs:
     sweep                   runs seeds in parallel, each in a fork (forks) of a booted cluster (checkpoint)

@@ -12,14 +12,10 @@ from tests.chaos.checkers.lease import lease_end_ms
 from tests.chaos.history import NEMESIS, Event, Violation, by_target, conflict, losses, select
 from tests.simulator.cluster import NODES
 from tests.simulator.faults import UNNOTICED_S, redis_goes_back_in_time
+from tests.simulator.node import RESTART
 from tests.simulator.operator_changes import REMOVING_FAULTS
 from tests.simulator.recovery import DEADLOCK, RECOVERY_S_MAX
 
-RESTART = "restart"
-"""The operation of an event that records a node's restart. The event's target is the node.
-
-Its values describe the process that ended. `was_killed`: it stored nothing at its end. `had_announced`: the log had its
-announcement of the longest lease."""
 NEAR_STALE_MS = 1_000
 PROBES_MS = 1_000
 """Three status probes count as consecutive only if they fit into this time."""
@@ -41,7 +37,8 @@ def check_history(history: Sequence[Event]) -> list[Violation]:
     excuses = _may_go_unnoticed, _longer_lease_was_unreachable
     return [
         *(one for one in about_data if not any(excuse(one, history) for excuse in excuses)),
-        *(() if _waits_for_default_lease(history) else (*every_node_recovers(history), *deadlocks_are_ended(history))),
+        *every_node_recovers(history),
+        *deadlocks_are_ended(history),
         *status_matches_refusals(history),
     ]
 
@@ -49,24 +46,26 @@ def check_history(history: Sequence[Event]) -> list[Violation]:
 def _may_go_unnoticed(found: Violation, history: Sequence[Event]) -> bool:
     """Return whether a rollback of Redis excuses the violation.
 
-    It does if the violation began close to the rollback, or if every node was killed during it. It also does if the
-    node of the first event restarted, and the violation ended before the rollback had to be noticed. See
-    docs/explanation/safety.md#data-that-goes-back-in-time.
+    See docs/explanation/safety.md#data-that-goes-back-in-time.
     """
-    if not found.events:
+    rollbacks = [fault for fault in select(history, NEMESIS) if fault.target == redis_goes_back_in_time.__name__]
+    return bool(found.events) and any(_is_excused_by(fault.completed_ms, found, history) for fault in rollbacks)
+
+
+def _is_excused_by(rollback_ms: float, found: Violation, history: Sequence[Event]) -> bool:
+    first, ended_ms = found.events[0], max(event.completed_ms for event in found.events)
+    unnoticed_ms = 1_000 * UNNOTICED_S
+    if ended_ms <= rollback_ms:
         return False
-    first, last, unnoticed_ms = found.events[0], found.events[-1], 1_000 * UNNOTICED_S
+    ended_before_discovery = ended_ms < rollback_ms + unnoticed_ms
+    if first.asked_ms > rollback_ms:
+        return ended_before_discovery
     kills = [one for one in select(history, RESTART) if one.values.get("was_killed")]
-    are_all_killed = len(_restarted(kills, first.completed_ms, last.completed_ms)) == NODES
-    for fault in select(history, NEMESIS):
-        if fault.target == redis_goes_back_in_time.__name__:
-            reset_ms = fault.completed_ms
-            restarted = _restarted(history, first.completed_ms, reset_ms)
-            is_forgotten = first.node in restarted and 0 < last.completed_ms - reset_ms < unnoticed_ms
-            is_unknown = are_all_killed and first.completed_ms < reset_ms < last.completed_ms
-            if abs(first.completed_ms - reset_ms) < unnoticed_ms or is_unknown or is_forgotten:
-                return True
-    return False
+    was_in_last_second = first.completed_ms > rollback_ms - unnoticed_ms
+    all_nodes_forgot = len(_restarted(kills, first.completed_ms, ended_ms)) == NODES
+    # A node that restarts may not have told the others of its last tokens.
+    granting_node_restarted = first.node in _restarted(history, first.completed_ms, rollback_ms)
+    return was_in_last_second or all_nodes_forgot or (granting_node_restarted and ended_before_discovery)
 
 
 def _longer_lease_was_unreachable(found: Violation, history: Sequence[Event]) -> bool:
@@ -84,17 +83,6 @@ def _longer_lease_was_unreachable(found: Violation, history: Sequence[Event]) ->
         return False
     is_silent = any(fault.values.get("silences") and fault.completed_ms > lost[0].invoked_ms for fault in faults)
     return is_silent or longer.node in _restarted(history, longer.completed_ms, shorter.completed_ms)
-
-
-def _waits_for_default_lease(history: Sequence[Event]) -> bool:
-    """Return whether a quarantine may outlast the run, because a new node was killed before its first announcement.
-
-    Such a node counts with a lease of 60 s. See docs/explanation/safety.md#what-a-silent-node-costs.
-    """
-    restarts = [one.values for one in select(history, RESTART)]
-    return bool(losses(history)) and any(
-        one.get("was_killed") and not one.get("had_announced", True) for one in restarts
-    )
 
 
 def _restarted(history: Sequence[Event], since_ms: float, until_ms: float) -> set[str]:

@@ -21,6 +21,8 @@ from tests.simulator.sweep import run_specs
 
 STORY_LINES = 80
 """How many of the last lines of a failing run are printed. --story prints all of them."""
+COVERAGE_COLUMNS = 200
+"""The table of coverage may be this wide, because shortened names would look alike."""
 
 
 def parse(arguments: Sequence[str]) -> argparse.Namespace:
@@ -88,7 +90,8 @@ def _sweep(console: Console, options: argparse.Namespace) -> int:
             rate = 60 * done / (time.monotonic() - began_s)
             progress.update(task, advance=1, rate=f"{rate:,.0f} a minute")
     if options.coverage:
-        console.print(coverage.table(), *coverage.summary(), sep="\n")
+        Console(width=max(console.width, COVERAGE_COLUMNS)).print(coverage.table())
+        console.print(*coverage.summary(), sep="\n")
     if first is not None and not options.all:
         return _explain(console, first, options.jobs)
     took_s, used = time.monotonic() - began_s, resource.getrusage(resource.RUSAGE_CHILDREN)

@@ -45,6 +45,7 @@ class Coverage:
     def summary(self) -> Iterator[str]:
         """Yield the table's legend, the scripts that no run called, and the share of pairs covered."""
         yield ", ".join(f"{letter} {fault}" for fault, letter in LETTERS.items())
+        yield "call: to Redis; answer: from Redis; word: between nodes; reply: to a client; write: to the Raft log"
         called = {script for _, script in self._hits}
         yield f"never called: {', '.join(sorted(set(shipped().scripts) - called)) or 'no script'}"
         cells = len(self._hits) * len(LETTERS)

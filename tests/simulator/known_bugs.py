@@ -245,8 +245,11 @@ def main(arguments: Sequence[str]) -> int:
     parser.add_argument("--only", default="", help="inject only the bugs whose names contain this")
     options = parser.parse_args(arguments)
     specs = [Spec(seed) for seed in range(options.first, options.first + options.seeds)]
+    chosen = [one for one in KNOWN_BUGS if options.only in one.name]
+    if not chosen:
+        parser.error(f"no name contains {options.only!r}. The names: {'; '.join(one.name for one in KNOWN_BUGS)}")
     missed = 0
-    for one in (one for one in KNOWN_BUGS if options.only in one.name):
+    for one in chosen:
         began_s = time.monotonic()
         found = find(one, specs, options.jobs)
         missed += not found

@@ -27,6 +27,13 @@ def url_of(machine: Machine) -> str:
     return f"http://{machine.host}:{PORT}"
 
 
+RESTART = "restart"
+"""The operation of an event that records a node's restart. The event's target is the node.
+
+Its values describe the process that ended. `was_killed`: it stored nothing at its end. `had_announced`: the log had its
+announcement of the longest lease."""
+
+
 class _OrderedSet(dict[Any, None]):
     """A set with insertion order. Uvicorn iterates over sets at shutdown, and their order depends on addresses."""
 
@@ -47,8 +54,11 @@ class Node:
         self.url = url_of(machine)
         self.context: NodeContext
         self.on_restart: Callable[..., object] | None = None
-        """A callback for each restart, with the values that `RESTART` in checkers.py describes."""
-        self._was_killed = True
+        """A callback for each restart. It gets the values that `RESTART` describes."""
+        self._has_stopped = False
+        """Whether the last process ended gracefully."""
+        self._announced: set[str] = set()
+        """The disks with which this node has announced its longest lease. A new process may not know that yet."""
         self.scripts = bundle.shipped()
         """The scripts of the installed release. A change takes effect at the next start."""
         self._server: Server | None = None
@@ -89,7 +99,7 @@ class Node:
     def _ended(self, loop: Loop) -> None:
         if not loop.is_dead:
             self.machine.world.note("fault", self.name, "has stopped")
-            self._was_killed = False
+            self._has_stopped = True
             self.machine.end_process()
 
     def _crash_and_restart(self) -> None:
@@ -138,8 +148,10 @@ class Node:
         self.machine.begin_process()
         if self.on_restart is not None:
             member = self.context.member
-            self.on_restart(was_killed=self._was_killed, had_announced=member.id in member.machine.state.covers)
-        self._was_killed = True
+            if member.id in member.machine.state.covers:
+                self._announced.add(member.identity.disk)
+            self.on_restart(was_killed=not self._has_stopped, had_announced=member.identity.disk in self._announced)
+        self._has_stopped = False
         self.start()
 
     @property

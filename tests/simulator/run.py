@@ -9,14 +9,15 @@ from tests.chaos.recorder import Recorder
 from tests.chaos.run_context import RunContext
 from tests.chaos.workload import run_workload
 from tests.chaos.world import DELEGATION_MS
-from tests.simulator.checkers import RESTART, check_history
+from tests.simulator.checkers import check_history
 from tests.simulator.cluster import Cluster
 from tests.simulator.faults import VICTIM
 from tests.simulator.injection_points import HELD_US
-from tests.simulator.node import PORT
+from tests.simulator.leaks import find_leaks
+from tests.simulator.node import PORT, RESTART
 from tests.simulator.pace import Pace
 from tests.simulator.plan import Plan, ScheduledFault, Spec, plan
-from tests.simulator.recovery import find_leaks, probe_recovery
+from tests.simulator.recovery import probe_recovery
 from tests.simulator.story import format_story
 from tests.simulator.world import MS, Stuck
 
@@ -70,12 +71,12 @@ def simulate(cluster: Cluster, spec: Spec) -> RunResult:
         node.on_restart = partial(recorder.instant, node.name, RESTART, node.name, "ok")
     triggered: list[tuple[str, str, str]] = []
     try:
-        defects = cluster.run(_run_clients(cluster, recorder, planned, triggered), RUN_S_MAX)
+        leaks, defects = cluster.run(_run_clients(cluster, recorder, planned, triggered), RUN_S_MAX), []
     except Stuck as stuck:
-        defects = [str(stuck)]
+        leaks, defects = [], [str(stuck)]
     history, client_rate = recorder.history, planned.conditions.client_rate
     defects += [defect for machine in cluster.network.machines.values() for defect in machine.defects]
-    violations = check_history(history)
+    violations = [*check_history(history), *leaks]
     story: tuple[str, ...] = ()
     if violations or defects or spec.with_whole_story:
         story = format_story(cluster.world.trace, history, violations, client_rate, is_whole=spec.with_whole_story)
@@ -108,13 +109,13 @@ async def _wait_until_ready(context: RunContext) -> None:
 
 async def _run_clients(
     cluster: Cluster, recorder: Recorder, planned: Plan, triggered: list[tuple[str, str, str]]
-) -> list[str]:
+) -> list[Violation]:
     """Run the clients and the faults, and return the leaks that remain afterwards."""
     context = _run_context(cluster, recorder, planned.seed, **planned.client_options)
     await run_workload(
         context, asyncio.ensure_future(_run_nemesis(cluster, context, planned, triggered)), planned.clients
     )
-    return await find_leaks(cluster, lossless=not planned.loses_data, lease_ms=planned.lease_ms)
+    return await find_leaks(cluster, recorder.history, lossless=not planned.loses_data, lease_ms=planned.lease_ms)
 
 
 async def _run_nemesis(
@@ -153,7 +154,8 @@ async def _inject(
     pace.hurry()
     generations = max(fault.generations, 1 if point else 0)  # held data can make the leader step down
     if point and point.kind == "write" and fault.generations:
-        # A leader whose log does not answer steps down before it has installed its fence. The next one raises again.
+        # A leader whose log does not answer steps down before it has installed its fence. The next leader raises the
+        # generation again. See docs/explanation/safety.md#tokens-versions-and-the-generation.
         generations += 1
     details = {"loses": fault.loses_data, "generations": generations, "giving_back_ms": GIVING_BACK_MS}
     details["silences"] = fault.silences

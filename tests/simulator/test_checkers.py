@@ -3,6 +3,8 @@
 from dataclasses import replace
 from typing import Any
 
+import pytest
+
 from tests.chaos.history import NEMESIS, Event
 from tests.simulator.checkers import (
     check_history,
@@ -15,6 +17,7 @@ from tests.simulator.checkers import (
     status_matches_refusals,
 )
 from tests.simulator.faults import node_crashes, redis_goes_back_in_time
+from tests.simulator.recovery import may_quarantine_last
 
 ROLLBACK = redis_goes_back_in_time.__name__
 LOSS = Event("", NEMESIS, "flush", 0, 1, "ok", values={"loses": True})
@@ -98,7 +101,7 @@ def test_a_status_that_says_fine_three_times_while_requests_are_refused_is_found
     assert not status_matches_refusals([look(1), look(2), look(5_000)])
 
 
-def test_a_rollback_may_go_unnoticed_only_if_every_node_was_killed() -> None:
+def test_a_rollback_goes_unnoticed_if_every_node_was_killed_but_not_if_one_was_stopped() -> None:
     grants = [_event("acquire", "r", at, at + 1, token=7, ttl_ms=10, mode="exclusive") for at in (0, 5_000)]
     reset = Event("", NEMESIS, ROLLBACK, 100, 3_000, "ok", values={"loses": True, "generations": 1})
     kills = [_event("restart", f"n{number}", at, at, was_killed=True) for number, at in enumerate((500, 600, 3_500))]
@@ -107,13 +110,30 @@ def test_a_rollback_may_go_unnoticed_only_if_every_node_was_killed() -> None:
     assert "tokens rise" not in {found.rule for found in check_history([*grants, reset, *kills])}
 
 
-def test_a_late_recovery_is_excused_only_by_a_loss_and_a_node_that_was_killed_before_it_announced() -> None:
-    late = _event("serves", "n1 /lock/acquire", 9_000, 9_000, since_ms=100)
+@pytest.mark.parametrize(
+    ("times_ms", "is_excused"),
+    [
+        ((2_200, 60_000), True),
+        ((3_200, 3_500), True),
+        ((1_900, 3_500), False),
+        ((2_200, 2_400), False),
+        ((3_500, 60_000), False),
+    ],
+)
+def test_a_rollback_excuses_the_loss_of_its_last_second_and_the_second_until_its_discovery(
+    times_ms: tuple[int, int], *, is_excused: bool
+) -> None:
+    grants = [_event("acquire", "r", at, at + 1, token=7, ttl_ms=10, mode="exclusive") for at in times_ms]
+    reset = Event("", NEMESIS, ROLLBACK, 100, 3_000, "ok", values={"loses": True, "generations": 1})
+    assert bool(check_history([*grants, reset])) != is_excused
+
+
+def test_a_quarantine_may_outlast_a_run_if_a_node_was_killed_before_it_announced() -> None:
     killed = _event("restart", "n2", 50, 50, was_killed=True, had_announced=False)
-    assert not check_history([LOSS, killed, late])
-    assert check_history([killed, late])
+    assert may_quarantine_last([killed], lease_ms=1_000)
+    assert may_quarantine_last([], lease_ms=2_000)
     for values in ({"was_killed": False}, {"had_announced": True}):
-        assert check_history([LOSS, replace(killed, values={**killed.values, **values}), late])
+        assert not may_quarantine_last([replace(killed, values={**killed.values, **values})], lease_ms=1_000)
 
 
 def test_a_rollback_does_not_excuse_a_status_that_is_too_good() -> None:

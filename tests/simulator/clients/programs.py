@@ -75,7 +75,7 @@ class Program:
 
             async def watch() -> None:
                 while held.left:
-                    self.record("prolong", resource, now_ms(), ttl_ms=1000 * held.left, **own)
+                    self.record("prolong", resource, now_ms(), ttl_ms=1000 * held.left, source="held.left", **own)
                     await asyncio.sleep(POLL_S)
 
             self.record(entry, resource, asked_ms, ttl_ms=now_ms() - asked_ms + 1000 * held.left, **own, **about)
@@ -89,22 +89,28 @@ class Program:
     async def upgrade(self, held: Any) -> None:
         """Upgrade a shared hold to an exclusive one. Raises SimpulError."""
         asked_ms, (resource,), before = self.context.recorder.now_ms(), held.names, held.token
-        await held.upgrade(self.rng.choice((0.0, 0.3)))
+        try:
+            await held.upgrade(self.rng.choice((0.0, 0.3)))
+        except BaseException as error:
+            # Only for the story. The checkers know the hold from `_watch`.
+            self.record("attempt to upgrade", resource, asked_ms, "unknown", type(error).__name__, token=before)
+            raise
         left_ms = self.context.recorder.now_ms() - asked_ms + 1000 * held.left
         values = {"token": before, "new_token": held.token, "owner": self.name, "ttl_ms": left_ms}
         self.record("upgrade", resource, asked_ms, **values)
 
     async def _watch(self, held: Any) -> None:
+        """Record what the library says is left of the lease. These renewals are no requests."""
         while True:
             await asyncio.sleep(POLL_S)
-            self._record_lease("renew", self.context.recorder.now_ms(), held)
+            self._record_lease("renew", self.context.recorder.now_ms(), held, source="held.left")
 
-    def _record_lease(self, operation: str, since_ms: float, held: Any) -> None:
+    def _record_lease(self, operation: str, since_ms: float, held: Any, **more: Any) -> None:
         if held.left:
             left_ms = self.context.recorder.now_ms() - since_ms + 1000 * held.left
             for resource, token in held.tokens.items():
                 own = {"token": token, "owner": self.name, "mode": held.mode}
-                self.record(operation, resource, since_ms, ttl_ms=left_ms, **own)
+                self.record(operation, resource, since_ms, ttl_ms=left_ms, **own, **more)
 
     def _record_release(self, held: Any, ends_ms: float) -> None:
         """Record a release with an unknown outcome, because the library only logs a failed release."""

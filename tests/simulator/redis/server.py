@@ -271,12 +271,11 @@ class DeterministicValkey:
         return sorted(self.command("KEYS *"))
 
     def members(self, key: bytes) -> list[bytes]:
-        """Return the members of a sorted set, or the values of a hash."""
-        return list(
-            self.command("ZRANGE", key, b"0", b"-1")
-            if self.command("TYPE", key) == b"zset"
-            else self.command("HVALS", key)
-        )
+        """Return the members of a sorted set, the values of a hash, or a string."""
+        kind = self.command("TYPE", key)
+        if kind == b"string":
+            return [self.command("GET", key)]
+        return list(self.command("ZRANGE", key, b"0", b"-1") if kind == b"zset" else self.command("HVALS", key))
 
     def expires(self, key: bytes) -> bool:
         return bool(self.command("PTTL", key) != -1)
