@@ -29,6 +29,7 @@ from service.decisions.authority import Authority
 from service.decisions.member import Member, OpenDisk
 from service.decisions.metrics import decision_metrics
 from service.decisions.node.fence import Fence
+from service.decisions.node_health import ProbedHealth
 from service.duties import Duty, DutyScheduler
 from service.duties.quarantine import LiftQuarantine
 from service.duties.queues import TendQueues
@@ -83,6 +84,7 @@ class NodeContext:
 
     config: Config
     authority: Authority
+    health: ProbedHealth
     duties: DutyScheduler
     primaries: Primaries
     subscriber: Subscriber
@@ -194,6 +196,7 @@ def assemble(config: Config, open_disk: OpenDisk = Writer.open) -> NodeContext:
     context = NodeContext(
         config=config,
         authority=authority,
+        health=ProbedHealth(primaries, authority),
         duties=_duties(ground, on_due),
         primaries=primaries,
         subscriber=subscriber,

@@ -3,6 +3,7 @@ requests.
 """
 
 import asyncio
+from functools import partial
 from typing import NamedTuple
 
 from service.decisions import inspection
@@ -12,6 +13,7 @@ from service.decisions.node.fence_scripts import Refused
 from service.error_registry import FenceMissing, LocksHeldBack, NoDelegation, OutcomeUnknown
 from service.errors import SimpulError
 from service.keys import COUNTER_BITS, PARTITIONS
+from service.runtime.shared_call import SharedCall
 from service.store.link import Link
 from service.store.primaries import Primaries
 
@@ -19,6 +21,8 @@ REDIS_ANSWERS_S = 0.5
 """How many seconds to wait for Redis."""
 REPAIR_S = 0.5
 """How many seconds to wait for the repair of a lost counter. A longer wait could make a readiness probe time out."""
+PROBED_EVERY_S = 0.025
+"""The least time between two checks for readiness probes."""
 
 
 class NodeHealth(NamedTuple):
@@ -56,6 +60,16 @@ class _Look(NamedTuple):
     """The partitions whose counter of fencing tokens is missing or went back. They grant no locks."""
     lost_versions: tuple[int, ...] = ()
     """The partitions whose counter of cache versions is lost. They store no values."""
+
+
+class ProbedHealth:
+    """The check for readiness probes. Anybody may send them, so concurrent ones share one check."""
+
+    def __init__(self, primaries: Primaries, authority: Authority) -> None:
+        self._shared = SharedCall(partial(check, primaries, authority), PROBED_EVERY_S)
+
+    async def check(self) -> NodeHealth:
+        return await self._shared.result()
 
 
 async def check(primaries: Primaries, authority: Authority) -> NodeHealth:

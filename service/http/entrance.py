@@ -68,7 +68,7 @@ class Entrance:
 
     async def refused(self, client: HttpCaller, error: SimpulError) -> None:
         """Record a refusal. Returns when the client may be answered."""
-        if isinstance(error, REFUSED):
+        if self.needs_key and isinstance(error, REFUSED):
             self.note_refusal(client.access.key_id, client.address, error)
             if client.refusal is None:  # otherwise it has already waited for its turn
                 await self._access.refusals.next()

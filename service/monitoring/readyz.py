@@ -6,8 +6,8 @@ import msgspec
 
 from service.cluster.data_losses import DataLoss, recent_losses
 from service.cluster.faults import in_words
-from service.decisions import node_health
 from service.decisions.authority import Authority
+from service.decisions.node_health import ProbedHealth
 from service.error_registry import KeysUnconfirmed, LocksHeldBack, NoDelegation, StoreUnavailable
 from service.errors import SimpulError
 from service.read import read
@@ -62,7 +62,9 @@ class Ready(msgspec.Struct, omit_defaults=True):
     errors=(NoDelegation, LocksHeldBack, KeysUnconfirmed),
     example=Ready(True, "n1", "valkey 9.1.0 master 0f3c", ReadyPart(True), ReadyPart(True), ReadyPart(True)),
 )
-async def readyz(primaries: Primaries, authority: Authority, subscriber: Subscriber, request: ReadyRequest) -> Ready:
+async def readyz(
+    primaries: Primaries, authority: Authority, subscriber: Subscriber, health: ProbedHealth, request: ReadyRequest
+) -> Ready:
     """Check whether the node can serve requests. If so, send it traffic."""
     if refusal_of_keys := authority.refusal_of_keys():
         raise refusal_of_keys
@@ -70,7 +72,7 @@ async def readyz(primaries: Primaries, authority: Authority, subscriber: Subscri
         raise primaries.refusal.with_traceback(None)
     if authority.delegation.is_awaited:
         authority.delegation.check()
-    found = await node_health.check(primaries, authority)
+    found = await health.check()
     if found.store is not None and found.is_useless:
         raise found.store.with_traceback(None)
     if not subscriber.is_up:

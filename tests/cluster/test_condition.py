@@ -1,5 +1,7 @@
 """What a node says of itself is what its clients meet: GET /readyz, GET /cluster and `simpul status`."""
 
+import asyncio
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -7,6 +9,7 @@ import pytest
 
 from tests.cluster.releases import simpul
 from tests.redis_servers import ask
+from tests.simulator.http import Http
 from tests.simulator.timed import TimedCluster, on_virtual_time
 from tests.support import ROOT, HttpNode, NodeProcess, RedisServer, cluster, redis_server, wait_until
 
@@ -124,3 +127,25 @@ def test_a_redis_that_hangs_is_said_to_hang_from_its_first_moment(cluster: Timed
     assert (ready.status, ready.json["locks"]["detail"]) == (200, wrong["detail"])
     assert wrong["detail"] == "Redis or the network hangs: Redis did not answer within 0.5 s."
     assert wrong["page"].endswith("#redis-is-unreachable")
+
+
+@on_virtual_time
+def test_many_readiness_probes_share_few_inspections_of_redis(cluster: TimedCluster) -> None:
+    """Anybody may send them, and an inspection reads three keys of each partition."""
+    node = cluster.nodes[0]
+
+    async def probe_for_a_second() -> None:
+        http, loop = Http(node.url), asyncio.get_running_loop()
+        ends_s = loop.time() + 1
+        while loop.time() < ends_s:
+            assert (await http.get("/readyz")).status == 200
+        http.close()
+
+    def calls_of_time() -> int:
+        found = re.search(rb"cmdstat_time:calls=(\d+)", cluster.redis.command("INFO commandstats"))
+        return int(found[1]) if found else 0
+
+    before = calls_of_time()
+    for probing in [cluster.begin(probe_for_a_second()) for _ in range(5)]:
+        cluster.result(probing)
+    assert calls_of_time() - before < 100

@@ -63,4 +63,5 @@ def test_a_node_that_refuses_every_key_is_not_ready(cluster: TimedCluster) -> No
         assert node.post("/cache/get", {"key": "k"}, key=str(key)).json["code"] == "keys_unconfirmed"
         assert node.get("/readyz").json.get("code") == "keys_unconfirmed"
         root = Credential.root(node.node.context.member.config.cluster_secrets[0])
+        assert b"/readyz" not in node.get("/audit", key=str(root)).body, "a probe is no refused request"
         assert node.get("/cluster", key=str(root)).json["wrong"][0]["concerns"] == ["locks", "queues", "caches"]
