@@ -2,7 +2,7 @@
 
 from hashlib import blake2b
 from itertools import chain
-from typing import Annotated, Any, Literal
+from typing import Annotated, Literal
 
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
@@ -132,10 +132,12 @@ async def _ack_and_take(
     """Acknowledge and take in one step. If a wait is needed, it follows as a request of its own, so a repeat finds both
     outcomes."""
     identity = _identity(request)
-    if_acked: Any = b"" if request.receipts is not None else 1
-    reply = await queues.topics.call(
-        ACK_CONSUME, taking.topic, identity, items=[*chain(*named)], **taking.arguments, if_acked=if_acked
-    )
+    arguments = {**taking.arguments, "if_acked": b"" if request.receipts is not None else 1}
+    # An acknowledgement is accepted however full Redis is. So one that changes nothing must not take memory then.
+    has_room = not queues.scripts.is_nearly_full(taking.topic.partition)
+    if request.wait_ms and has_room and queues.scripts.accepts(ACK_CONSUME, "will_wait"):
+        arguments["will_wait"] = 1
+    reply = await queues.topics.call(ACK_CONSUME, taking.topic, identity, items=[*chain(*named)], **arguments)
     if not reply.is_ok:
         raise refusal(reply, request.topic, "", request.request_id)
     done = _counted(queues, taking.topic, _acked(request, named, reply.codes))

@@ -97,6 +97,11 @@ class Scripts:
         """Whether calls that need memory are refused there now."""
         return self._links[partition.number].memory.refusal is not None
 
+    def accepts(self, script: Script, argument: str) -> bool:
+        """Whether the active script has this argument. During an upgrade, it may be that of an earlier release."""
+        active = self._active.get(script.name)
+        return active is not None and any(one.name == argument for one in active.args)
+
     def take_long_leases(self, partition: Partition, locks: int, text_bytes: int) -> None:
         """Check the memory before locks are taken with a lease longer than LEASE_MS_SHORT. Raises LongLeaseRefused.
 

@@ -103,3 +103,16 @@ def test_while_one_client_takes_long_leases_without_end_others_take_short_ones(
         assert used(server) < 0.98
         assert lock(taken, LEASE_MS_SHORT).status == 200
         assert b'simpul_limits_met_total{limit="lease_memory"} 2.0' in node.get("/metrics").body
+
+
+def test_an_ack_that_changes_nothing_takes_memory_only_for_a_wait_and_if_there_is_room(
+    tmp_path: Path, any_server: RedisServer
+) -> None:
+    """Acknowledgements are accepted however full Redis is."""
+    body = {"topic": "empty", "receipts": ["1.1.1.a"], "then": "consume"}
+    with memory_of(any_server, 4 * MIB), cluster(tmp_path, any_server.url, nodes=1) as (node,):
+        node.ok("/queue/ack", **body, request_id="no wait")
+        node.ok("/queue/ack", **body, request_id="room", wait_ms=1)
+        fill(node)
+        node.ok("/queue/ack", **body, request_id="no room", wait_ms=1)
+        assert [key.rpartition(b":")[2] for key in ask(any_server, "KEYS", "*:outcome:*")] == [b"room"]

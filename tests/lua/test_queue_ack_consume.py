@@ -92,11 +92,13 @@ def test_a_repeat_of_an_ack_that_delivered_nothing_delivers_nothing(run: Runner)
 
 
 @each_way
-def test_a_repeat_takes_nothing_though_the_first_call_changed_nothing(run: Runner, way: str) -> None:
+def test_a_call_that_changed_nothing_is_judged_again_unless_its_caller_waits(run: Runner, way: str) -> None:
     begin(run, way, "a", "b")
+    assert then(run, "none", request_id="waits", will_wait=1) == (["already_acked"], [])
     assert then(run, "none", request_id="r1") == (["already_acked"], [])
     run.publish("none")
-    assert then(run, "none", request_id="r1") == (["already_acked"], [])
+    assert then(run, "none", request_id="waits", will_wait=1) == (["already_acked"], [])
+    assert then(run, "none", request_id="r1") == (["receipt_expired"], ["none"])
 
 
 def test_what_lapsed_comes_before_newer_messages(run: Runner) -> None:
