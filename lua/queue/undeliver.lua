@@ -3,19 +3,30 @@
 --   sent again in reply to a repeat of the request stay. A later repeat counts as a new request.
 -- KEYS: fence outcome queue
 -- ARGV:
+--   caller?: caller that did not receive the deliveries, hexadecimal; it counts once, however often this call is sent
 --   id+: id of a message
 --   delivery+: attempt and time of its delivery
 --   generation+: generation of its delivery
 -- Replies:
 --   OK undelivered: number of messages taken back
 -- Complexity: O(n log f) with n messages, at most 1000, and f in flight; examines 100 messages of each priority
--- Retry: safe
+-- Retry: safe without a fingerprint, or with the same caller
 --- @use limits, queue/lib/message, queue/lib/queue, queue/lib/receipt, queue/lib/waiting_consumers
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
 end
-local messages, now_ms, look_max = queue.messages, queue.now_ms, 100
+local messages, now_ms, look_max, callers_bytes_max = queue.messages, queue.now_ms, 100, 1000
+
+-- Whether the first delivery of this call is in the outcome. If not, the outcome belongs to a later repeat of the request.
+local function has_these_deliveries(outcome, from)
+  for at = from, #outcome, 2 do
+    if outcome[at] == ARGV[FIRST.id] then
+      return outcome[at + 1] == ARGV[FIRST.id + 1]
+    end
+  end
+  return false
+end
 
 -- Deletes the first outcome of the request, or removes one repeat from it. Returns whether these deliveries may be taken back.
 local function forget_outcome()
@@ -24,12 +35,16 @@ local function forget_outcome()
   -- The outcome ends with the id and delivery of each message. In that of queue.ack_consume, the codes of the acknowledged
   -- messages come first.
   local before = kept and kept[1] == ARGV.fingerprint and (type(kept[2][2]) == "table" and 2 or 1)
-  if not before or before == #kept[2] then
+  if not before or not has_these_deliveries(kept[2], before + 1) then
     return false
   end
-  local times_repeated = kept[3] or 0
+  local times_repeated, callers_gone = kept[3] or 0, kept[4] or ""
+  if ARGV.caller ~= "" and string.find(callers_gone, ARGV.caller, 1, true) then
+    return false
+  end
   if times_repeated > 0 then
-    kept[3] = times_repeated - 1
+    -- Only the last callers are remembered. A call is sent again within seconds.
+    kept[3], kept[4] = times_repeated - 1, string.sub(callers_gone, -callers_bytes_max) .. " " .. ARGV.caller
   else
     kept[2] = { unpack(kept[2], 1, before) }
   end

@@ -23,6 +23,7 @@ from service.queue.records import message_of
 from service.queue.topics import Topic
 from service.queue.undeliver import UNDELIVER
 from service.queue.waiting_consumers import SESSION_MS, WaitingConsumer
+from service.runtime import system_calls
 from service.scope import Need
 from service.store.congestion import Rank
 from service.store.script_call import Script
@@ -200,7 +201,9 @@ def take_back_if_unheard(
 async def _undeliver(queues: QueueContext, topic: Topic, identity: RequestIdentity, deliveries: list[Delivery]) -> None:
     if deliveries:
         items = [*chain(*receipt_format.parse_all("receipts", [delivery.receipt for delivery in deliveries]))]
-        undeliver = partial(queues.scripts.call, UNDELIVER, topic, identity, items=items)
+        is_named = identity.fingerprint and queues.scripts.accepts(UNDELIVER, "caller")
+        caller = system_calls.token() if is_named else b""
+        undeliver = partial(queues.scripts.call, UNDELIVER, topic, identity, items=items, caller=caller)
         await queues.waiting_consumers.withdrawals.run(topic.partition, b"", undeliver)
 
 

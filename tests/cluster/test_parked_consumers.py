@@ -251,3 +251,26 @@ def test_a_repeat_that_gets_the_first_answer_leaves_the_wait_queue(cluster: Time
     publish(three, "t", "only")
     assert cluster.result(first).json == cluster.result(repeat).json
     assert consumers(three, "t") == 0
+
+
+@pytest.mark.parametrize("repeats_after_s", [0.3, 0.6], ids=["before it is taken back", "afterwards"])
+@on_virtual_time
+def test_a_take_back_that_is_sent_twice_leaves_the_message_that_a_repeat_got(
+    cluster: TimedCluster, repeats_after_s: float
+) -> None:
+    one, two, three = cluster.nodes
+    publish(three, "t", "first", "second")
+    request = {"topic": "t", "visibility_ms": 60_000, "request_id": "x"}
+    one.hears_redis_late_by(300)  # its first call learns the keys of the topic, and its second takes the message
+    leaving, began_s = one.begin_post("/queue/consume", request), cluster.now_s
+    cluster.pass_time(0.1)
+    leaving.cancel()
+    two.get("/livez")
+    cluster.pass_time(repeats_after_s)
+    delivery = two.post("/queue/consume", request).json
+    assert delivery["message"]["data"] == "first"
+    cluster.pass_time(began_s + 0.75 - cluster.now_s)  # the answer to queue.undeliver is on its way
+    cluster.lose_connections()
+    one.hears_redis_late_by(0)
+    cluster.pass_time(4)
+    assert two.post("/queue/consume", request).json == delivery

@@ -59,9 +59,10 @@ def test_what_a_repeat_was_told_of_stays_with_it_unless_nobody_heard_that_either
     run.publish("a")
     (first,) = run.consume(request_id="r1")
     assert run.consume(request_id="r1") == [first]
-    assert run.undeliver(first.receipt, request_id="r1") == 0
+    for _ in range(2):  # the call is sent again if its answer is lost
+        assert run.undeliver(first.receipt, request_id="r1", caller="aaaa") == 0
     assert run.extend(first.receipt, ONE_SECOND) == "ok"
-    assert run.undeliver(first.receipt, request_id="r1") == 1
+    assert run.undeliver(first.receipt, request_id="r1", caller="bbbb") == 1
 
 
 def test_an_acknowledgement_stays_when_nobody_heard_of_the_next_message(run: Runner) -> None:
