@@ -8,8 +8,7 @@ the withdrawal is repeated.
 
 import asyncio
 import logging
-from collections import deque
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Hashable
 from typing import NamedTuple
 
 from service.errors import SimpulError
@@ -37,36 +36,45 @@ class Withdrawals:
     def __init__(self, is_waiting: Callable[[bytes], bool]) -> None:
         """`is_waiting`: whether a request with this waiter id waits on this node."""
         self._is_waiting = is_waiting
-        self._pending: dict[Partition, deque[_Pending]] = {}
+        self._pending: dict[Partition, dict[Hashable, _Pending]] = {}
+        """Withdrawals that do the same have the same key."""
         self._task: asyncio.Task[None] | None = None
-        self._is_stopped = False
+        self._is_stopped = self._has_dropped = False
 
     async def stop(self) -> None:
         self._is_stopped = True
         await background.stop(self._task)
 
-    async def run(self, partition: Partition, waiter: bytes, withdraw: Withdraw) -> bool:
+    async def run(self, partition: Partition, waiter: bytes, withdraw: Withdraw, *, only_places: bool = False) -> bool:
         """Withdraw a request. Returns False if Redis did not answer.
 
         The withdrawal is then tried again once a second, also if this call is cancelled because the client leaves. It
         pauses while the client's repeat of the request waits on this node, because both have the same place. It is
         given up when the node stops, or beyond PENDING_MAX.
+
+        `only_places`: it ends no grant. Then one is kept for each waiter, so that repeats cannot fill the list.
         """
+        key = waiter if only_places else withdraw
         try:
             if await _is_done(withdraw):
                 return True
         except asyncio.CancelledError:
-            self._repeat_later(partition, _Pending(waiter, withdraw))
+            self._repeat_later(partition, key, _Pending(waiter, withdraw))
             raise
         if self._task is None:
             log.info("Redis did not answer when a request left its place or gave something back: trying again")
-        self._repeat_later(partition, _Pending(waiter, withdraw))
+        self._repeat_later(partition, key, _Pending(waiter, withdraw))
         return False
 
-    def _repeat_later(self, partition: Partition, withdrawal: _Pending) -> None:
-        if self._is_stopped or sum(map(len, self._pending.values())) >= PENDING_MAX:
+    def _repeat_later(self, partition: Partition, key: Hashable, withdrawal: _Pending) -> None:
+        if self._is_stopped:
             return
-        self._pending.setdefault(partition, deque()).append(withdrawal)
+        if sum(map(len, self._pending.values())) >= PENDING_MAX:
+            if not self._has_dropped:
+                log.warning("%d withdrawals wait for Redis: further ones are not tried again", PENDING_MAX)
+            self._has_dropped = True
+            return
+        self._pending.setdefault(partition, {})[key] = withdrawal
         if self._task is None:
             self._task = background.finite(self._repeat(), "withdrawing what requests have left in Redis")
 
@@ -74,19 +82,19 @@ class Withdrawals:
         while self._pending:
             await asyncio.sleep(AGAIN_S)
             await asyncio.gather(*(self._repeat_in(partition) for partition in list(self._pending)))
-        self._task = None
+        self._task, self._has_dropped = None, False
 
     async def _repeat_in(self, partition: Partition) -> None:
         """Repeats withdrawals up to the first that fails. So while Redis is unavailable, each partition costs one call
         a second.
         """
         pending = self._pending[partition]
-        for _ in range(len(pending)):
-            one = pending.popleft()
+        for key in list(pending):
+            one = pending.pop(key)
             if self._is_waiting(one.waiter):
-                pending.append(one)
+                pending[key] = one
             elif not await _is_done(one.withdraw):
-                pending.append(one)
+                pending[key] = one
                 return
         if not pending:
             del self._pending[partition]

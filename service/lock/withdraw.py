@@ -67,5 +67,5 @@ async def leave_queues(context: LockContext, locks: Group, *, owner: bytes, wait
     async def leave() -> None:
         places.append((await withdraw(context, locks, NOT_REPEATED, owner=owner, waiter=waiter)).positions)
 
-    await context.waiting.withdrawals.run(locks[0].partition, waiter, leave)
+    await context.waiting.withdrawals.run(locks[0].partition, waiter, leave, only_places=True)
     return places[0] if places else ()
