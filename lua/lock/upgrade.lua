@@ -65,6 +65,11 @@ if not has_token(own, ARGV.token) then
 end
 if own.mode == "exclusive" and own.token ~= ARGV.token then
   -- It was upgraded by an earlier request whose answer its owner may not have heard.
+  if place then
+    forget_notice(lock, waiter)
+    leave_queue(lock, waiter, "upgrade")
+    forget_empty_queue(lock)
+  end
   own.expires_in_ms = lease_left(lock, own)
   return reply_of_holds({ own }, now_ms)
 end

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from service.lock.waiting import SESSION_MS
-from tests.cluster.lock_requests import Waiting, acquire, metric, release, wait_queue
+from tests.cluster.lock_requests import Waiting, acquire, left_behind, metric, release, wait_queue
 from tests.simulator.http import Http
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
@@ -250,3 +250,16 @@ def test_a_waiter_joins_again_if_no_answer_says_that_its_session_had_ended(clust
     cluster.wait_until(lambda: wait_queue(one, "r") == ["b"], "its place", 5)
     release(one, "r", "c")
     assert waiting.result()["granted"]
+
+
+@on_virtual_time
+def test_an_upgrade_that_another_request_has_done_leaves_the_queue(cluster: TimedCluster) -> None:
+    one, two, _ = cluster.nodes
+    token = acquire(one, "r", "alice", mode="shared")["token"]
+    acquire(one, "r", "bob", mode="shared")
+    waiting = Waiting(cluster, two, "r", "alice", path="/lock/upgrade", token=token)
+    two.hears_redis_late_by(100)
+    release(one, "r", "bob")
+    assert one.post("/lock/upgrade", {"resource": "r", "owner": "alice", "token": token}).json["upgraded"]
+    assert waiting.result()["upgraded"]
+    assert left_behind(cluster, ["waiters:r", "waiter_info:r"]) == []
