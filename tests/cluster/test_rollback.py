@@ -186,3 +186,18 @@ def test_a_lost_counter_does_not_make_the_status_slower_than_a_probe_allows(clus
     began_s = cluster.now_s
     assert node.get("/readyz").json["queues"]["ok"]
     assert cluster.now_s - began_s < 1
+
+
+@on_virtual_time
+def test_the_loss_of_a_renewal_just_before_all_nodes_stopped_is_noticed(cluster: TimedCluster) -> None:
+    one, two, _ = cluster.nodes
+    hold = acquire(one, "r", "alice", ttl_ms=10_000)
+    cluster.pass_time(5)
+    snapshot = cluster.redis.copy()
+    renew_for_a_minute(one, hold)
+    cluster.stop_nodes()
+    cluster.pass_time(10)
+    cluster.redis.go_back(snapshot)
+    cluster.start_nodes()
+    cluster.pass_time(3)
+    assert acquire(two, "r", "bob").get("code") == "lock_quarantine"

@@ -7,6 +7,7 @@ it does so. If a counter is too low, the leader raises the generation, as after 
 
 Renewals give out no tokens, but they can be lost as well. So once a second, a node that has used Redis raises a counter
 itself. Each node raises that of another partition, so that no node hides what another one should detect.
+A node that stops raises its counter once more, because it may have renewed a lease since the last time.
 """
 
 import asyncio
@@ -27,6 +28,8 @@ from service.store.scripts import Scripts
 
 RAISE_TOKEN_COUNTER = Script("lock.raise_token_counter")
 LOOK_EVERY_S = 1.0
+LAST_LOOK_S = 0.5
+"""How long a node that stops waits for Redis."""
 
 
 class RollbackWatch(background.Daemon, work="looking for old data"):
@@ -49,17 +52,26 @@ class RollbackWatch(background.Daemon, work="looking for old data"):
         self._place_of = place_of
         self._calls = 0
 
+    async def stop(self) -> None:
+        await super().stop()
+        with suppress(TimeoutError):
+            async with asyncio.timeout(LAST_LOOK_S):
+                await self._look_at_all(was_used=True)
+
     async def _run(self) -> None:
         while True:
             await asyncio.sleep(background.until_beat_s(LOOK_EVERY_S))
             calls = self._calls_made()
             was_used, self._calls = calls != self._calls, calls
-            for link in self._primaries.links:
-                partitions = self._primaries.partitions_of(link)
-                if link.is_up and partitions:
-                    # If the check fails now, it is repeated in a second.
-                    with suppress(SimpulError):
-                        await self._look(link, partitions[self._place_of() % len(partitions)], was_used=was_used)
+            await self._look_at_all(was_used=was_used)
+
+    async def _look_at_all(self, *, was_used: bool) -> None:
+        for link in self._primaries.links:
+            partitions = self._primaries.partitions_of(link)
+            if link.is_up and partitions:
+                # If the check fails now, it is repeated in a second.
+                with suppress(SimpulError):
+                    await self._look(link, partitions[self._place_of() % len(partitions)], was_used=was_used)
 
     async def _look(self, link: Link, partition: Partition, *, was_used: bool) -> None:
         if await self._tokens.find_rollback(link, (partition,), self._machine.state.generation):
