@@ -15,12 +15,13 @@
 --   ended?: token and owner of a hold whose lease no node knows, separated by a space. It is removed if a semaphore has too few
 --     free permits; empty = none
 --   entries=0: 1 = the request takes a re-entrant hold once more, and `more` counts that already
+--   caller?: caller that gets this entry and may give it back, hexadecimal; empty without an entry or a request id
 -- Replies:
 --   LOCK_LOST: the hold cannot be restored: the quarantine is over, a later hold or one with the same token excludes it, it has
 --     ended since it was restored, an operator ended it, there are 10000 holders, or there are too few free permits
 -- Complexity: O(log h) with h holders; compares at most 100 of them, and removes at most 100 ended leases, 1000 of a semaphore
 --- @use lib/clock, lib/counter_loss, lib/idempotency, lib/tokens, limits, lock/lib/events, lock/lib/grant, lock/lib/hold
---- @use lock/lib/lease
+--- @use lock/lib/lease, lock/lib/reply_recipients
 local installed = redis.call("GET", KEYS.fence)
 local refusal, first_outcome = begin_request(installed, ARGV.fence, KEYS.outcome, ARGV.fingerprint)
 if refusal then
@@ -35,6 +36,9 @@ if first_outcome then
     return { LOCK_LOST }
   end
   own.expires_in_ms = lease_left(lock, own)
+  if ARGV.entries == "1" then
+    record_caller(KEYS.outcome, ARGV.caller)
+  end
   return reply_of_holds({ own }, redis_now_ms())
 end
 local quarantine_left_ms = quarantine_left(redis.call("GET", lock.tokens)) or 0
@@ -145,4 +149,4 @@ if mode == "semaphore" then
   redis.call("PEXPIRE", KEYS.ended_holds, quarantine_left_ms)
 end
 record_event(KEYS.lock_events, "reattached", lock.hold, owner, token, mode, "ttl_ms", client_ms(taken_up.expires_in_ms))
-return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply_of_holds({ taken_up }, now_ms))
+return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply_of_holds({ taken_up }, now_ms), ARGV.caller)

@@ -180,7 +180,14 @@ class Acquisition:
     async def _enter_again(self, lock: LockKeys) -> Answer | None:
         permits, ttl_ms = int(self._detail.split(b" ", 2)[1]), self._request.ttl_ms
         return await enter_again(
-            self._context, lock, self._owner, self._mode, permits, identity=self._identity, ttl_ms=ttl_ms
+            self._context,
+            lock,
+            self._owner,
+            self._mode,
+            permits,
+            identity=self._identity,
+            ttl_ms=ttl_ms,
+            caller=self._caller_id,
         )
 
     async def _join_queues(self, locks: Group, wait_ms: int) -> Answer:

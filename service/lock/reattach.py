@@ -23,9 +23,10 @@ async def reattach(
     identity: RequestIdentity = NOT_REPEATED,
     ttl_ms: int | None = None,
     entries: int = 0,
+    caller: bytes = b"",
 ) -> Answer:
     """Restore the hold that `lease` proves. `ttl_ms` is the new length of its lease, if it is longer than any before.
-    `entries` is 1 to take a re-entrant hold once more.
+    `entries` is 1 to take a re-entrant hold once more. `caller` identifies the request that may give this entry back.
 
     After a rollback, Redis may still list holders of a semaphore that have ended. If too few permits are free, they are
     removed in turn. Raises NodeSilent, NoDelegation, LeaseNotCovered, OutcomeUnknown, or what the store raises.
@@ -48,6 +49,7 @@ async def reattach(
             more=b"%d %d %d %d" % details if any(details) else b"",
             ended=ended,
             entries=entries,
+            caller=caller if context.scripts.accepts(REATTACH, "caller") else b"",
         )
 
     answer = await restore()
@@ -76,6 +78,7 @@ async def enter_again(
     *,
     identity: RequestIdentity,
     ttl_ms: int,
+    caller: bytes,
 ) -> Answer | None:
     """Acquire a re-entrant hold once more during a quarantine. Returns None if its owner has none, if no node can prove
     its lease, or if another owner may have got the lock since.
@@ -92,7 +95,9 @@ async def enter_again(
         # Unlike a renewal, an acquire does not say that its owner still has the hold. It may have released it.
         if await context.lease_proof.may_be_replaced(lock.lock, owner, lease):
             return None
-        answer = await reattach(context, lock, owner, token, lease, identity=identity, ttl_ms=ttl_ms, entries=1)
+        answer = await reattach(
+            context, lock, owner, token, lease, identity=identity, ttl_ms=ttl_ms, entries=1, caller=caller
+        )
     except NodeSilent:
         return None
     return answer if answer.is_ok else None

@@ -182,11 +182,29 @@ async def _release(
     endings: list[Ending] = reply.endings or [Ending()] * len(locks)
     if reply.is_repeat:
         return endings  # the owner may have acquired the locks again since
-    note_endings(context, locks, owner, tokens, endings)
+    if whole or not _keep_higher_count(context, locks[0], owner, tokens[0], endings[0]):
+        note_endings(context, locks, owner, tokens, endings)
     for at, (lock, token) in enumerate(zip(locks, tokens, strict=True)):
         if endings[at].outcome == NOT_HELD and token is not None and token >> COUNTER_BITS < context.scripts.generation:
             endings[at] = await _release_lost_hold(context, lock, owner, token, identity, whole=whole)
     return endings
+
+
+def _keep_higher_count(context: LockContext, keys: LockKeys, owner: bytes, token: int | None, ending: Ending) -> bool:
+    """Note one release of a re-entrant hold whose count Redis may have lost. Returns False if Redis has lost nothing
+    that this node knows of.
+
+    A replica that lagged has a count that is too low. If this node took it over, a renewal would restore that count,
+    and the hold would end while its owner relies on it.
+    """
+    token = token or context.leases.owners_token(keys.lock, owner)
+    if token >> COUNTER_BITS >= context.scripts.generation or ending.outcome != OK:
+        return False
+    left = context.leases.hold_count(keys.lock, owner, token) - 1
+    if left <= max(ending.holds, 0):
+        return False
+    context.leases.released_once(keys.lock, owner, left)
+    return True
 
 
 async def _release_lost_hold(

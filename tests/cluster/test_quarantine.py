@@ -352,3 +352,78 @@ def test_a_hold_is_restored_for_the_longest_length_that_the_answering_nodes_know
     assert renew(two, hold, ttl_ms=3_000)["ttl_ms"] == 3_000
     lose(cluster)
     assert renew(two, hold)["ttl_ms"] == 10_000
+
+
+def fail_over(cluster: TimedCluster, data: bytes = b"") -> None:
+    cluster.fail_over(data)
+    for node in cluster.nodes:
+        cluster.wait_until(lambda: acquire(node, "probe", "probe").get("code") == "lock_quarantine", "the quarantine")  # noqa: B023
+
+
+def release_once(node: TimedNode, grant: dict[str, Any]) -> dict[str, Any]:
+    answer: dict[str, Any] = node.post(
+        "/lock/release", {key: grant[key] for key in ("resource", "owner", "token")}
+    ).json
+    return answer
+
+
+@on_virtual_time
+def test_an_upgraded_hold_is_not_restored_as_the_shared_one_that_it_was(cluster: TimedCluster) -> None:
+    one, two, three = cluster.nodes
+    shared = acquire(one, "r", "alice", mode="shared", ttl_ms=5_000)
+    upgraded = two.post("/lock/upgrade", {"resource": "r", "owner": "alice", "token": shared["token"]}).json
+    fail_over(cluster)
+    assert [renew(node, shared).get("code") for node in cluster.nodes] == ["lock_lost"] * 3
+    assert renew(three, upgraded, ttl_ms=30_000)["renewed"]
+    end_quarantine(cluster)
+    assert acquire(three, "r", "bob", mode="shared")["code"] == "lock_held"
+
+
+@on_virtual_time
+def test_late_news_that_a_hold_became_reentrant_erases_no_later_entry(cluster: TimedCluster) -> None:
+    one, _, three = cluster.leader_and_followers()
+    hold = acquire(one, "r", "alice", ttl_ms=8_000)
+    three.hang()
+    assert acquire(one, "r", "alice", reentrant=True, ttl_ms=8_000)["holds"] == 2
+    three.go_on()
+    cluster.pass_time(0.1)
+    assert acquire(three, "r", "alice", reentrant=True, ttl_ms=8_000)["holds"] == 3
+    cluster.pass_time(2)
+    fail_over(cluster)
+    assert release_once(one, hold)["holds"] == 2
+
+
+@pytest.mark.parametrize("in_replica", [1, 2])
+@on_virtual_time
+def test_a_release_does_not_make_a_node_take_over_the_lower_count_of_a_replica(
+    cluster: TimedCluster, in_replica: int
+) -> None:
+    node, replicas = cluster.nodes[0], []
+    for _ in range(3):
+        hold = acquire(node, "r", "alice", reentrant=True, ttl_ms=8_000)
+        replicas.append(cluster.redis.copy())
+    fail_over(cluster, replicas[in_replica - 1])
+    assert release_once(node, hold)["released"]
+    assert renew(node, hold, ttl_ms=30_000)["renewed"]
+    end_quarantine(cluster)
+    assert [release_once(node, hold)["holds"] for _ in range(2)] == [1, 0]
+
+
+@pytest.mark.parametrize("is_repeated", [False, True])
+@on_virtual_time
+def test_an_entry_in_a_quarantine_is_taken_back_unless_a_client_heard_of_it(
+    cluster: TimedCluster, *, is_repeated: bool
+) -> None:
+    one, two, _ = cluster.nodes
+    hold = acquire(one, "r", "alice", reentrant=True, ttl_ms=20_000)
+    fail_over(cluster)
+    two.hears_redis_late_by(200)
+    body = {"resource": "r", "owner": "alice", "reentrant": True, "timeout": 0, "request_id": "x"}
+    entering = two.begin_post("/lock/acquire", body)
+    cluster.wait_until(lambda: one.get("/lock/r").json["holders"], "the hold to be restored")
+    if is_repeated:
+        assert one.post("/lock/acquire", body).json["holds"] == 2
+    entering.cancel()
+    one.get("/livez")
+    cluster.pass_time(3)
+    assert release_once(one, hold)["holds"] == is_repeated

@@ -261,3 +261,12 @@ def test_the_count_of_a_reentrant_hold_is_kept_for_a_second_after_its_lease(cloc
     assert (made.hold_count(LOCK, OWNER, 7), restarted.may_have_lost_counts) == (0, False)
     grant(made, sent_at=102.0, owner=b"removes ended leases")
     assert len(made) == 1
+
+
+def test_an_answer_that_was_overtaken_does_not_lower_the_count_of_a_hold(clock: list[float]) -> None:
+    made = Leases()
+    for sent_at, holds in ((99.9, 3), (99.8, 2)):
+        made.granted(LOCK, OWNER, 7, "exclusive", 1_000, sent_at=sent_at, details=HoldDetails(holds=holds))
+    assert made.hold_count(LOCK, OWNER, 7) == 3
+    made.granted(LOCK, OWNER, 7, "exclusive", 1_000, sent_at=clock[0], details=HoldDetails(holds=1))
+    assert made.hold_count(LOCK, OWNER, 7) == 1

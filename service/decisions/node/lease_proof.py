@@ -47,6 +47,8 @@ class Answer(msgspec.Struct, array_like=True, frozen=True):
     """Whether it granted a hold that may have taken the place of this one. Nodes of older releases do not say."""
     hold_count: int = 0
     """The count at its last request, even if `lease` is None. Nodes of older releases give it only in `lease`."""
+    owners_token: int = 0
+    """The token of the owner's last hold that the node remembers. Nodes of older releases do not say."""
 
 
 class NodeSilent(Exception):
@@ -61,6 +63,7 @@ class _Heard(NamedTuple):
     has_forgotten: bool = True
     knows_later: bool = True
     hold_count: int = 0
+    owners_token: int = 0
 
 
 _encoder = msgspec.msgpack.Encoder()
@@ -89,6 +92,8 @@ class LeaseProof:
         if self._leases.is_doubtful(lock, token):
             return None
         heard = await self._ask_others(lock, owner, token)
+        if max([self._leases.owners_token(lock, owner), *(one.owners_token for one in heard)]) > token:
+            return None  # the hold with this token was upgraded or has ended, so its records are out of date
         found = self._known(lock, owner, token, heard)
         longest = _longest(found)
         counts = [*(lease.holds for lease in found), *(one.hold_count for one in heard)]
@@ -177,13 +182,13 @@ class LeaseProof:
         leases, hold = self._leases, (asked.lock, asked.owner, asked.token)
         if asked.forget:
             leases.forget(*hold)
-        knows_later = not asked.mode or leases.knows_later(asked.lock, asked.token, asked.mode)
         known = Answer(
-            leases.running(*hold),
-            leases.may_have_lost_counts,
-            leases.has_forgotten,
-            knows_later,
-            leases.hold_count(*hold),
+            lease=leases.running(*hold),
+            may_have_lost_counts=leases.may_have_lost_counts,
+            has_forgotten=leases.has_forgotten,
+            knows_later=not asked.mode or leases.knows_later(asked.lock, asked.token, asked.mode),
+            hold_count=leases.hold_count(*hold),
+            owners_token=leases.owners_token(asked.lock, asked.owner),
         )
         return _encoder.encode(known)
 

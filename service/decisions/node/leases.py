@@ -113,6 +113,8 @@ class Leases:
             # An answer never shortens a lease that an earlier answer has reported.
             runs_until, ended_at = max(runs_until, before.runs_until), max(ended_at, before.ended_at)
             length_ms = max(length_ms, before.ttl_ms)
+            if before.asked_at > sent_at and before.details.holds > details.holds:
+                details = details._replace(holds=before.details.holds)  # a later entry was recorded first
         running[lock, owner] = _Granted(token, mode, length_ms, runs_until, ended_at, sent_at, details)
         for _ in range(_SWEPT_AT_ONCE):
             oldest = next(iter(running))
@@ -144,10 +146,12 @@ class Leases:
             self._running[lock, owner] = found._replace(details=found.details._replace(holds=holds))
 
     def forget(self, lock: bytes, owner: bytes, token: int) -> None:
-        """Stop proving a hold that was changed through another node. Its end is still taken into account. A later grant
-        to the same owner stays valid, because the news about `token` may come late."""
+        """Stop proving a plain hold that became re-entrant through another node. Its end is still taken into account.
+
+        The news may come late. So a later grant to the same owner stays, and so does a record of a later entry.
+        """
         found = self._running.get((lock, owner))
-        if found is not None and found.token <= token:
+        if found is not None and (found.token < token or (found.token == token and not found.details.holds)):
             del self._running[lock, owner]
             self._forget(found.ended_at)
 
@@ -187,6 +191,11 @@ class Leases:
         if found is None or found.token != token or found.ended_at + COUNT_KEPT_S <= steady_s():
             return 0
         return found.details.holds
+
+    def owners_token(self, lock: bytes, owner: bytes) -> int:
+        """The token of the owner's last hold that this node remembers, whether it runs or not; 0 if there is none."""
+        found = self._running.get((lock, owner))
+        return found.token if found else 0
 
     def knows_later(self, lock: bytes, token: int, mode: str) -> bool:
         """Whether this node granted a later hold that may have taken the place of the one with this token and mode.
