@@ -1,5 +1,6 @@
 """What a client is told about messages, and what the node remembers of it."""
 
+import time
 from typing import Any
 
 import pytest
@@ -7,6 +8,7 @@ import pytest
 from service.caller import Caller
 from service.error_registry import OutcomeUnknown, StoreLoading
 from tests.direct_node import DirectNode
+from tests.support import wait_until
 
 NEVER = "1.1.1763890000123.never-was"
 
@@ -362,6 +364,8 @@ async def test_a_refusal_says_what_stands_in_the_way(
     await publish(node, 1, 2, key="k")
     await node.ask("/queue/settings", topic="t", max_length=2)
     receipt = (await node.ask("/queue/consume", topic="t"))["receipt"]
+    delivered_s = time.time()
+    wait_until(lambda: time.time() > delivered_s + 0.001, "the next millisecond")  # until then, 12 hours are allowed
     refused = await node.refusal(path, topic="t", **body, **({"receipt": receipt} if path == "/queue/extend" else {}))
     name, beginning = field
     assert (refused.code, str(refused.fields[name])[: len(str(beginning))]) == (code, str(beginning))
