@@ -9,7 +9,7 @@
 --   consumer: name of the consumer
 --   overrides?: 1 = visibility_ms applies even if the topic has its own visibility timeout, empty = the topic's applies
 --   if_acked?: 1 = deliver nothing if nothing was acknowledged, empty = deliver in any case
---   will_wait?: 1 = keep the outcome even if nothing has changed, because the caller waits for messages next
+--   keeps_only_changes?: 1 = keep no outcome if nothing was acknowledged or delivered, empty = keep it in any case
 --   id+: of a message to acknowledge
 --   delivery?+: attempt and time of its delivery, empty = the current one
 --   generation?+: generation of its delivery, empty = the current one
@@ -65,8 +65,8 @@ else
   due_at = process_if_due(queue, tonumber(redis.call("ZSCORE", queue.due, queue.ready) or nil))
   take(queue, asked, "", due_at, reply, outcome)
 end
--- The wait has an outcome of its own. A repeat must find that one, and take no other messages here.
-if #acked > 0 or #outcome > 2 or ARGV.will_wait == "1" then
+-- A caller that waits for messages next needs the outcome even if nothing has changed. Its repeat must take no other messages.
+if #acked > 0 or #outcome > 2 or ARGV.keeps_only_changes ~= "1" then
   keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, outcome)
 end
 return reply

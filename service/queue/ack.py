@@ -134,9 +134,8 @@ async def _ack_and_take(
     identity = _identity(request)
     arguments = {**taking.arguments, "if_acked": b"" if request.receipts is not None else 1}
     # An acknowledgement is accepted however full Redis is. So one that changes nothing must not take memory then.
-    has_room = not queues.scripts.is_nearly_full(taking.topic.partition)
-    if request.wait_ms and has_room and queues.scripts.accepts(ACK_CONSUME, "will_wait"):
-        arguments["will_wait"] = 1
+    if identity.fingerprint and (not request.wait_ms or queues.scripts.is_nearly_full(taking.topic.partition)):
+        arguments["keeps_only_changes"] = 1 if queues.scripts.accepts(ACK_CONSUME, "keeps_only_changes") else b""
     reply = await queues.topics.call(ACK_CONSUME, taking.topic, identity, items=[*chain(*named)], **arguments)
     if not reply.is_ok:
         raise refusal(reply, request.topic, "", request.request_id)

@@ -94,10 +94,10 @@ def test_a_repeat_of_an_ack_that_delivered_nothing_delivers_nothing(run: Runner)
 @each_way
 def test_a_call_that_changed_nothing_is_judged_again_unless_its_caller_waits(run: Runner, way: str) -> None:
     begin(run, way, "a", "b")
-    assert then(run, "none", request_id="waits", will_wait=1) == (["already_acked"], [])
-    assert then(run, "none", request_id="r1") == (["already_acked"], [])
+    assert then(run, "none", request_id="waits") == (["already_acked"], [])
+    assert then(run, "none", request_id="r1", keeps_only_changes=1) == (["already_acked"], [])
     run.publish("none")
-    assert then(run, "none", request_id="waits", will_wait=1) == (["already_acked"], [])
+    assert then(run, "none", request_id="waits") == (["already_acked"], [])
     assert then(run, "none", request_id="r1") == (["receipt_expired"], ["none"])
 
 
