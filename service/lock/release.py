@@ -182,7 +182,7 @@ async def _release(
     endings: list[Ending] = reply.endings or [Ending()] * len(locks)
     if reply.is_repeat:
         return endings  # the owner may have acquired the locks again since
-    if whole or not _keep_higher_count(context, locks[0], owner, tokens[0], endings[0]):
+    if whole or not _keep_higher_count(context, locks[0], owner, endings[0]):
         note_endings(context, locks, owner, tokens, endings)
     for at, (lock, token) in enumerate(zip(locks, tokens, strict=True)):
         if endings[at].outcome == NOT_HELD and token is not None and token >> COUNTER_BITS < context.scripts.generation:
@@ -190,18 +190,14 @@ async def _release(
     return endings
 
 
-def _keep_higher_count(context: LockContext, keys: LockKeys, owner: bytes, token: int | None, ending: Ending) -> bool:
-    """Note one release of a re-entrant hold whose count Redis may have lost. Returns False if Redis has lost nothing
-    that this node knows of.
+def _keep_higher_count(context: LockContext, keys: LockKeys, owner: bytes, ending: Ending) -> bool:
+    """Note one release in this node's own count if Redis has a lower one after a loss of data. Returns whether it has.
 
-    A replica that lagged has a count that is too low. If this node took it over, a renewal would restore that count,
-    and the hold would end while its owner relies on it.
+    The lower count may be that of a replica that lagged. If this node took it over, a renewal would restore it, and the
+    hold would end while its owner relies on it. A count that is too high only keeps the lock until its lease ends.
     """
-    token = token or context.leases.owners_token(keys.lock, owner)
-    if token >> COUNTER_BITS >= context.scripts.generation or ending.outcome != OK:
-        return False
-    left = context.leases.hold_count(keys.lock, owner, token) - 1
-    if left <= max(ending.holds, 0):
+    left = context.leases.count_before_generation(keys.lock, owner) - 1
+    if ending.outcome != OK or left <= max(ending.holds, 0):
         return False
     context.leases.released_once(keys.lock, owner, left)
     return True

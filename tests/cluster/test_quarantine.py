@@ -427,3 +427,31 @@ def test_an_entry_in_a_quarantine_is_taken_back_unless_a_client_heard_of_it(
     one.get("/livez")
     cluster.pass_time(3)
     assert release_once(one, hold)["holds"] == is_repeated
+
+
+@on_virtual_time
+def test_a_release_with_the_token_before_an_upgrade_keeps_the_higher_count_too(cluster: TimedCluster) -> None:
+    node = cluster.nodes[0]
+    shared = acquire(node, "r", "alice", mode="shared", reentrant=True, ttl_ms=8_000)
+    node.post("/lock/upgrade", {"resource": "r", "owner": "alice", "token": shared["token"]})
+    acquire(node, "r", "alice", reentrant=True, ttl_ms=8_000)
+    replica = cluster.redis.copy()
+    hold = acquire(node, "r", "alice", reentrant=True, ttl_ms=8_000)
+    fail_over(cluster, replica)
+    assert release_once(node, shared)["released"]
+    assert renew(node, hold, ttl_ms=30_000)["renewed"]
+    assert release_once(node, hold)["holds"] == 1
+
+
+@on_virtual_time
+def test_the_count_in_redis_is_trusted_again_after_the_quarantine(cluster: TimedCluster) -> None:
+    one, two, _ = cluster.nodes
+    hold = acquire(one, "r", "alice", reentrant=True, ttl_ms=2_000)
+    fail_over(cluster, cluster.redis.copy())
+    assert renew(one, hold, ttl_ms=30_000)["renewed"]
+    end_quarantine(cluster)
+    acquire(one, "r", "alice", reentrant=True, ttl_ms=3_600_000)
+    assert [release_once(node, hold)["holds"] for node in (two, one)] == [1, 0]
+    cluster.pass_time(NEWS_S)
+    lose(cluster)
+    assert acquire(one, "other", "bob", timeout=2)["granted"]

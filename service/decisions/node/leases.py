@@ -79,6 +79,7 @@ class Leases:
         """When all leases have ended that are no longer stored individually."""
         self._earlier_end_at = 0.0
         """When all leases have ended that an earlier process of this node granted."""
+        self._generation_began_at = 0.0
         self.is_doubtful: Callable[[bytes, int], bool] = lambda lock, token: False
         """Whether an operator may have ended the hold with this token. Then this node's record proves nothing."""
 
@@ -154,6 +155,17 @@ class Leases:
         if found is not None and (found.token < token or (found.token == token and not found.details.holds)):
             del self._running[lock, owner]
             self._forget(found.ended_at)
+
+    def begin_generation(self) -> None:
+        """Note that Redis may have lost what this node has recorded so far."""
+        self._generation_began_at = steady_s()
+
+    def count_before_generation(self, lock: bytes, owner: bytes) -> int:
+        """The count of the owner's re-entrant hold if this node recorded it in an earlier generation, else 0."""
+        found = self._running.get((lock, owner))
+        if found is None or found.asked_at >= self._generation_began_at:
+            return 0
+        return self.hold_count(lock, owner, found.token)
 
     def earlier(self, end_at: float) -> None:
         """Note that leases of an earlier process of this node run until `end_at`."""

@@ -84,6 +84,7 @@ class Reporter(background.Daemon, work="reports to the leader"):
 
     def _acknowledge(self) -> None:
         """Changes to the new generation. From here on, this node grants nothing under older ones."""
+        self._leases.begin_generation()
         self._old_leases_end_at = self._leases.end_at()
         self._due.set()
 
