@@ -149,3 +149,12 @@ def test_many_readiness_probes_share_few_inspections_of_redis(cluster: TimedClus
     for probing in [cluster.begin(probe_for_a_second()) for _ in range(5)]:
         cluster.result(probing)
     assert calls_of_time() - before < 100
+
+
+@on_virtual_time
+def test_a_probe_waits_for_a_slow_repair_of_the_fences_as_a_request_would(cluster: TimedCluster) -> None:
+    """Otherwise a load balancer would take all nodes out at once."""
+    for node in cluster.nodes:
+        node.node.machine.disk.slow_us = 550_000
+    cluster.redis.go_back(b"")
+    assert cluster.nodes[0].get("/readyz").status == 200

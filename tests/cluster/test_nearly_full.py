@@ -105,13 +105,12 @@ def test_while_one_client_takes_long_leases_without_end_others_take_short_ones(
         assert b'simpul_limits_met_total{limit="lease_memory"} 2.0' in node.get("/metrics").body
 
 
-def test_an_ack_that_changes_nothing_takes_memory_only_for_a_wait_and_if_there_is_room(
+def test_an_ack_that_changes_nothing_takes_no_memory_when_redis_is_nearly_full(
     tmp_path: Path, any_server: RedisServer
 ) -> None:
     """Acknowledgements are accepted however full Redis is."""
     body = {"topic": "empty", "receipts": ["1.1.1.a"], "then": "consume"}
     with memory_of(any_server, 4 * MIB), cluster(tmp_path, any_server.url, nodes=1) as (node,):
-        node.ok("/queue/ack", **body, request_id="no wait")
         node.ok("/queue/ack", **body, request_id="room", wait_ms=1)
         fill(node)
         node.ok("/queue/ack", **body, request_id="no room", wait_ms=1)

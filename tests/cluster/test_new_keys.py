@@ -43,11 +43,14 @@ def test_a_node_that_hangs_delays_a_new_key_by_less_than_a_second(cluster: Timed
     assert cluster.now_s - began_s < 1
 
 
+@pytest.mark.parametrize("is_asked", [True, False])
 @on_virtual_time
-def test_a_follower_with_a_slow_disk_applies_a_change_of_keys_before_it_answers(cluster: TimedCluster) -> None:
-    _, asked, _ = cluster.leader_and_followers()
-    asked.node.machine.disk.slow_us = 1_000 * LAG_MS
-    check_that_changes_apply_at_once(made_at=asked, used_at=asked)
+def test_a_follower_with_a_slow_disk_applies_a_change_of_keys_before_it_is_answered(
+    cluster: TimedCluster, *, is_asked: bool
+) -> None:
+    leader, slow, _ = cluster.leader_and_followers()
+    slow.node.machine.disk.slow_us = 1_000 * LAG_MS
+    check_that_changes_apply_at_once(made_at=slow if is_asked else leader, used_at=slow)
 
 
 @on_virtual_time

@@ -274,3 +274,10 @@ def test_a_take_back_that_is_sent_twice_leaves_the_message_that_a_repeat_got(
     one.hears_redis_late_by(0)
     cluster.pass_time(4)
     assert two.post("/queue/consume", request).json == delivery
+
+
+@on_virtual_time
+def test_an_ack_that_changes_nothing_and_does_not_wait_takes_no_memory(cluster: TimedCluster) -> None:
+    body = {"topic": "t", "receipts": ["1.1.1.a"], "then": "consume", "request_id": "x"}
+    assert cluster.nodes[0].post("/queue/ack", body).status == 200
+    assert [name for name in cluster.redis.names() if b":outcome:" in name] == []

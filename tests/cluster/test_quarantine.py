@@ -455,3 +455,12 @@ def test_the_count_in_redis_is_trusted_again_after_the_quarantine(cluster: Timed
     cluster.pass_time(NEWS_S)
     lose(cluster)
     assert acquire(one, "other", "bob", timeout=2)["granted"]
+
+
+@on_virtual_time
+def test_the_last_release_in_a_quarantine_ends_a_reentrant_hold_for_good(cluster: TimedCluster) -> None:
+    node = cluster.nodes[0]
+    hold = acquire(node, "r", "alice", reentrant=True, ttl_ms=8_000)
+    fail_over(cluster, cluster.redis.copy())
+    assert release_once(node, hold)["holds"] == 0
+    assert renew(node, hold)["code"] == "lock_lost"
