@@ -33,8 +33,10 @@ class _Pending(NamedTuple):
 
 
 class Withdrawals:
-    def __init__(self, is_waiting: Callable[[bytes], bool]) -> None:
-        """`is_waiting`: whether a request with this waiter id waits on this node."""
+    def __init__(self, is_waiting: Callable[[bytes], bool], on_postponed: Callable[[], None] = lambda: None) -> None:
+        """`is_waiting`: whether a request with this waiter id waits on this node. `on_postponed` is called whenever a
+        withdrawal has to be tried again."""
+        self._on_postponed = on_postponed
         self._is_waiting = is_waiting
         self._pending: dict[Partition, dict[Hashable, _Pending]] = {}
         """Withdrawals that do the same have the same key."""
@@ -69,6 +71,7 @@ class Withdrawals:
     def _repeat_later(self, partition: Partition, key: Hashable, withdrawal: _Pending) -> None:
         if self._is_stopped:
             return
+        self._on_postponed()
         if sum(map(len, self._pending.values())) >= PENDING_MAX:
             if not self._has_dropped:
                 log.warning("%d withdrawals wait for Redis: further ones are not tried again", PENDING_MAX)

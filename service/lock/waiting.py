@@ -125,7 +125,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         self._is_somebody_here = asyncio.Event()
         self.take_backs = TakeBacks()
         self._turns = SharedTurns(STEPS_PER_TURN)
-        self.withdrawals = Withdrawals(self._by_waiter.__contains__)
+        self.withdrawals = Withdrawals(self._by_waiter.__contains__, on_postponed=wait_reporter.report_ends_now)
         self._count = self._arrivals = 0
         self._is_closed = False
 

@@ -225,3 +225,17 @@ def test_a_victim_whose_message_was_lost_hears_of_it_when_its_node_attends(clust
     assert acquire(three, "1", "b", timeout=12)["code"] == "lock_deadlock"
     release(one, "2", "b")
     assert first.result()["granted"]
+
+
+@on_virtual_time
+def test_a_place_that_could_not_be_withdrawn_makes_no_deadlock_with_its_owners_next_wait(cluster: TimedCluster) -> None:
+    one, two, three = cluster.nodes
+    first, second = "{pair}:first", "{pair}:second"
+    acquire(one, first, "holder")
+    given_up = Waiting(cluster, two, first, "ann", timeout=0.3)
+    Waiting(cluster, one, second, "bob", resources=[first, second])
+    cluster.redis.refuse_writes("NOREPLICAS")
+    assert "code" in given_up.result()
+    cluster.redis.accept_writes()
+    assert wait_queue(one, first) == ["ann", "bob"]
+    assert acquire(three, second, "ann", timeout=0.5)["code"] == "lock_held"

@@ -18,7 +18,17 @@ from service.limits import LOCK_CYCLE_SHOWN_MAX
 from service.lock.deadlock import wait_reports
 from service.lock.deadlock.clients import with_clients, without_clients
 from service.lock.deadlock.cycles import find
-from service.lock.deadlock.graph import Hold, Reduction, Wait, WaitGraph, common, is_plain, latest_requests, without
+from service.lock.deadlock.graph import (
+    Hold,
+    Reduction,
+    Wait,
+    WaitGraph,
+    common,
+    is_plain,
+    latest_requests,
+    without,
+    without_given_up,
+)
 from service.lock.deadlock.needs import Step
 from service.lock.deadlock.reported_waits import ReportedWaits
 from service.lock.deadlock.wait_graph_reader import WaitGraphReader
@@ -148,7 +158,7 @@ class DeadlockDetector(background.Daemon, work="exploring waits"):
         """The graph without requests that were given up, and with owners of the same name separated by client."""
         if self.reported.have_clients:
             graph = with_clients(graph, names, self.reported.waits_of)
-        return latest_requests(graph)
+        return latest_requests(without_given_up(graph, self.reported.knows))
 
     def _choose(self, earlier: WaitGraph, later: WaitGraph) -> tuple[list[tuple[Step, ...]], bool]:
         """The cycles to break now, according to two readings, and whether no cycle is left after that. Runs in a

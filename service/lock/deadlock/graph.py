@@ -9,7 +9,7 @@ processes may use the same name. Missing information can therefore hide a deadlo
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from typing import NamedTuple
 
 SHARED, SEMAPHORE = "shared", "semaphore"
@@ -102,6 +102,22 @@ def latest_requests(graph: WaitGraph) -> WaitGraph:
         waits = (wait for wait in queue.waits if last[wait.owner] is wait)
         latest[lock] = queue._replace(holds=tuple(holds), waits=tuple(waits))
     return latest
+
+
+def without_given_up(graph: WaitGraph, is_reported: Callable[[bytes], bool]) -> WaitGraph:
+    """The graph without each wait that no node reports although a later wait of its owner is reported.
+
+    Such a wait is over, but its node could not yet withdraw it from Redis. `is_reported` takes the id of a waiter.
+    """
+    latest_us: defaultdict[bytes, int] = defaultdict(int)
+    unreported = []
+    for wait in (wait for queue in graph.values() for wait in queue.waits):
+        if is_reported(wait.waiter):
+            latest_us[wait.owner] = max(latest_us[wait.owner], wait.joined_us)
+        else:
+            unreported.append(wait)
+    given_up = {wait.waiter for wait in unreported if wait.joined_us < latest_us[wait.owner]}
+    return without(graph, given_up) if given_up else graph
 
 
 def common(earlier: WaitGraph, later: WaitGraph) -> WaitGraph:

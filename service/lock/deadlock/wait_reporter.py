@@ -76,6 +76,10 @@ class WaitReporter(background.Daemon, work="reporting waits"):
             self._ended.append(waiter)
             self._call_in("ends", ENDS_AFTER_S, self._due.set)
 
+    def report_ends_now(self) -> None:
+        """Call this if a wait that has ended keeps its places in Redis. The leader would take them for a real wait."""
+        self._due.set()
+
     def _end_grace(self) -> None:
         now = asyncio.get_running_loop().time()
         while self._in_grace and self._in_grace[0][0] <= now:
