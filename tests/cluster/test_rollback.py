@@ -201,3 +201,15 @@ def test_the_loss_of_a_renewal_just_before_all_nodes_stopped_is_noticed(cluster:
     cluster.start_nodes()
     cluster.pass_time(3)
     assert acquire(two, "r", "bob").get("code") == "lock_quarantine"
+
+
+@on_virtual_time
+def test_a_new_leader_learns_the_tokens_though_reports_to_the_dead_one_hang(cluster: TimedCluster) -> None:
+    leader, giver, other = cluster.leader_and_followers()
+    snapshot = cluster.redis.copy()
+    leader.node.crash(power_loss=True)
+    before = acquire(giver, "r", "alice", ttl_ms=100)["token"]
+    cluster.wait_until(lambda: giver.node.leads or other.node.leads, "another leader")
+    cluster.pass_time(1.1)
+    cluster.redis.go_back(snapshot)
+    assert acquire(other, "r", "bob").get("token") != before

@@ -49,7 +49,7 @@ class Node:
 
     def __init__(self, redis: FencedRedis, folder: Path, *, is_disk_new: bool = True) -> None:
         self.log, self.redis = Log().found(), redis
-        self.soft_state = SimpleNamespace(leader="http://n2")
+        self.soft_state = SimpleNamespace(leader="http://n2", term=1)
         self.applied = 0
         self.answer = Answer(10_000, 0, "", "")
         self.is_away = False

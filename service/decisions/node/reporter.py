@@ -126,7 +126,7 @@ class Reporter(background.Daemon, work="reports to the leader"):
                 self._old_leases_end_at = self._leases.end_at()
             sent_at = steady_s()
             told = encoder.encode(self._make_report(is_troubled=is_troubled))
-            answer = answer_decoder.decode(await self._leader.ask(PATH, told, DEADLINE_S))
+            answer = answer_decoder.decode(await self._send(told))
             if answer.applied > self._runner.applied:
                 await self._decisions.confirm_read(CATCH_UP_S)
         except (Unreachable, SimpulError, msgspec.DecodeError) as error:
@@ -136,6 +136,23 @@ class Reporter(background.Daemon, work="reports to the leader"):
         # Never longer than the time that the others take into account.
         self._delegation.extend(sent_at, min(answer.delegation_ms, self._machine.state.delegation_most_ms()))
         return answer
+
+    async def _send(self, report: bytes) -> bytes:
+        """Returns the leader's answer. Raises what `LeaderConnection.ask` raises.
+
+        If a new leader is elected meanwhile, it gets the report at once. A leader whose machine has died never answers.
+        """
+        while self._runner.soft_state.leader != self._me:
+            asking = asyncio.ensure_future(self._leader.ask(PATH, report, DEADLINE_S))
+            await background.first_of((asking, self._leader_after(self._runner.soft_state.term)))
+            if asking.done():
+                return asking.result()
+        return await self._leader.ask(PATH, report, DEADLINE_S)
+
+    async def _leader_after(self, term: int) -> None:
+        """Waits until the leader of a later term is known."""
+        while self._runner.soft_state.term == term or self._runner.soft_state.leader is None:
+            await self._runner.changed()
 
     def _make_report(self, *, is_troubled: bool) -> Report:
         left_ms = int((self._old_leases_end_at - steady_s()) * 1000) + 1
