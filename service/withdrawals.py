@@ -39,7 +39,7 @@ class Withdrawals:
         self._on_postponed = on_postponed
         self._is_waiting = is_waiting
         self._pending: dict[Partition, dict[Hashable, _Pending]] = {}
-        """Withdrawals that do the same have the same key."""
+        """The key is the waiter id if only places are given up, and otherwise the function that withdraws."""
         self._task: asyncio.Task[None] | None = None
         self._is_stopped = self._has_dropped = False
 
@@ -54,7 +54,8 @@ class Withdrawals:
         pauses while the client's repeat of the request waits on this node, because both have the same place. It is
         given up when the node stops, or beyond PENDING_MAX.
 
-        `only_places`: it ends no grant. Then one is kept for each waiter, so that repeats cannot fill the list.
+        `only_places` says that the withdrawal ends no grant. Only one such withdrawal is kept for each waiter, so that
+        repeats of a request cannot fill the list.
         """
         key = waiter if only_places else withdraw
         try:
@@ -74,7 +75,11 @@ class Withdrawals:
         self._on_postponed()
         if sum(map(len, self._pending.values())) >= PENDING_MAX:
             if not self._has_dropped:
-                log.warning("%d withdrawals wait for Redis: further ones are not tried again", PENDING_MAX)
+                log.warning(
+                    "%d withdrawals wait for Redis, and further ones are not tried again. Locks and messages of "
+                    "clients that left may stay blocked until their time ends. Check Redis with `simpul status`",
+                    PENDING_MAX,
+                )
             self._has_dropped = True
             return
         self._pending.setdefault(partition, {})[key] = withdrawal

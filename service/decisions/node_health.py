@@ -13,7 +13,7 @@ from service.decisions.node.fence_scripts import Refused
 from service.error_registry import FenceMissing, LocksHeldBack, NoDelegation, OutcomeUnknown
 from service.errors import SimpulError
 from service.keys import COUNTER_BITS, PARTITIONS
-from service.runtime.shared_call import SharedCall
+from service.runtime.throttled_call import ThrottledCall
 from service.store.link import Link
 from service.store.primaries import Primaries
 
@@ -66,10 +66,10 @@ class ProbedHealth:
     """The check for readiness probes. Anybody may send them, so concurrent ones share one check."""
 
     def __init__(self, primaries: Primaries, authority: Authority) -> None:
-        self._shared = SharedCall(partial(check, primaries, authority), PROBED_EVERY_S)
+        self._throttled = ThrottledCall(partial(check, primaries, authority), PROBED_EVERY_S)
 
     async def check(self) -> NodeHealth:
-        return await self._shared.result()
+        return await self._throttled.result()
 
 
 async def check(primaries: Primaries, authority: Authority) -> NodeHealth:

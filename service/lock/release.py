@@ -191,7 +191,8 @@ async def _release(
 
 
 def _keep_higher_count(context: LockContext, keys: LockKeys, owner: bytes, ending: Ending) -> bool:
-    """Note one release in this node's own count if Redis has a lower one after a loss of data. Returns whether it has.
+    """After a loss of data, lower this node's count by one if Redis answered a still lower count.
+    Returns whether it did.
 
     The lower count may be that of a replica that lagged. If this node took it over, a renewal would restore it, and the
     hold would end while its owner relies on it. A count that is too high only keeps the lock until its lease ends.

@@ -133,7 +133,8 @@ async def _ack_and_take(
     outcomes."""
     identity = _identity(request)
     arguments = {**taking.arguments, "if_acked": b"" if request.receipts is not None else 1}
-    # An acknowledgement is accepted however full Redis is. So one that changes nothing must not take memory then.
+    # An outcome without a change is needed only before a wait. It is left out even then if Redis is nearly full,
+    # because acknowledgements are never refused for lack of memory.
     if identity.fingerprint and (not request.wait_ms or queues.scripts.is_nearly_full(taking.topic.partition)):
         arguments["keeps_only_changes"] = 1 if queues.scripts.accepts(ACK_CONSUME, "keeps_only_changes") else b""
     reply = await queues.topics.call(ACK_CONSUME, taking.topic, identity, items=[*chain(*named)], **arguments)

@@ -201,8 +201,8 @@ def take_back_if_unheard(
 async def _undeliver(queues: QueueContext, topic: Topic, identity: RequestIdentity, deliveries: list[Delivery]) -> None:
     if deliveries:
         items = [*chain(*receipt_format.parse_all("receipts", [delivery.receipt for delivery in deliveries]))]
-        is_named = identity.fingerprint and queues.scripts.accepts(UNDELIVER, "caller")
-        caller = system_calls.token() if is_named else b""
+        needs_caller = identity.fingerprint and queues.scripts.accepts(UNDELIVER, "caller")
+        caller = system_calls.token() if needs_caller else b""
         undeliver = partial(queues.scripts.call, UNDELIVER, topic, identity, items=items, caller=caller)
         await queues.waiting_consumers.withdrawals.run(topic.partition, b"", undeliver)
 

@@ -28,6 +28,21 @@ def renew(node: TimedNode, grant: dict[str, Any], **more: Any) -> dict[str, Any]
     return answer
 
 
+def release_once(node: TimedNode, grant: dict[str, Any]) -> dict[str, Any]:
+    body = {"resource": grant["resource"], "owner": grant["owner"], "token": grant["token"]}
+    answer: dict[str, Any] = node.post("/lock/release", body).json
+    return answer
+
+
+def fail_over(cluster: TimedCluster, data: bytes = b"") -> None:
+    """Fail over to a replica that has `data`, and wait until every node refuses new locks."""
+    cluster.fail_over(data)
+    cluster.wait_until(
+        lambda: all(acquire(node, "probe", "probe").get("code") == "lock_quarantine" for node in cluster.nodes),
+        "the quarantine",
+    )
+
+
 def end_quarantine(cluster: TimedCluster) -> None:
     node = cluster.nodes[0]
     cluster.wait_until(
@@ -352,19 +367,6 @@ def test_a_hold_is_restored_for_the_longest_length_that_the_answering_nodes_know
     assert renew(two, hold, ttl_ms=3_000)["ttl_ms"] == 3_000
     lose(cluster)
     assert renew(two, hold)["ttl_ms"] == 10_000
-
-
-def fail_over(cluster: TimedCluster, data: bytes = b"") -> None:
-    cluster.fail_over(data)
-    for node in cluster.nodes:
-        cluster.wait_until(lambda: acquire(node, "probe", "probe").get("code") == "lock_quarantine", "the quarantine")  # noqa: B023
-
-
-def release_once(node: TimedNode, grant: dict[str, Any]) -> dict[str, Any]:
-    answer: dict[str, Any] = node.post(
-        "/lock/release", {key: grant[key] for key in ("resource", "owner", "token")}
-    ).json
-    return answer
 
 
 @on_virtual_time

@@ -105,9 +105,9 @@ def latest_requests(graph: WaitGraph) -> WaitGraph:
 
 
 def without_given_up(graph: WaitGraph, is_reported: Callable[[bytes], bool]) -> WaitGraph:
-    """The graph without each wait that no node reports although a later wait of its owner is reported.
+    """The graph without waits that are over, but that their nodes could not withdraw from Redis yet.
 
-    Such a wait is over, but its node could not yet withdraw it from Redis. `is_reported` takes the id of a waiter.
+    A wait counts as over if it is not reported, but a later wait of its owner is. `is_reported` takes a waiter id.
     """
     latest_us: defaultdict[bytes, int] = defaultdict(int)
     unreported = []

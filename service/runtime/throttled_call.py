@@ -1,4 +1,4 @@
-"""One call that all concurrent callers share, so that many requests cause little work."""
+"""A call with a rate limit. Concurrent callers share its result, so that many requests cause little work."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -9,7 +9,7 @@ from service.runtime.shielding import shielded
 Result = TypeVar("Result")
 
 
-class SharedCall(Generic[Result]):
+class ThrottledCall(Generic[Result]):
     def __init__(self, call: Callable[[], Awaitable[Result]], every_s: float) -> None:
         """Two calls begin at least `every_s` seconds apart."""
         self._call = call
