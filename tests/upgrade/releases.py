@@ -9,7 +9,7 @@ from pathlib import Path
 
 from tests.support import ROOT, NodeProcess
 
-LATEST = "9a45cce3"
+LATEST = "272d12dd"
 """The release from which the checkout must be reached node by node."""
 
 

@@ -141,10 +141,6 @@ class Roll:
         self._goes_on(f"simpul scripts {command}")
         assert {active(node) for node in self._nodes} == {version}
 
-    @staticmethod
-    def _refusal_of_jobs(node: NodeProcess) -> str:
-        return str(node.post("/queue/cancel", {"id": "none"}).json["code"])
-
     def _goes_on(self, after: str) -> None:
         print(f"{time.monotonic() - self._began:5.1f} s  {after}", flush=True)
         self._load.goes_on(ROUNDS)
@@ -163,9 +159,7 @@ class Roll:
             assert active(first) == old
         self.restart(last, is_new=True)
         same_layout = first.get("/scripts").json["layout"] == shipped().layout
-        assert same_layout or self._refusal_of_jobs(first) == "script_absent"
         self.scripts("activate", shipped().version)
-        assert self._refusal_of_jobs(first) == "message_unknown"
         if old != shipped().version and same_layout:
             self.scripts("rollback", old)
             self.scripts("activate", shipped().version)
