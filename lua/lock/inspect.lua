@@ -10,6 +10,18 @@
 -- Complexity: O(log h + log w) with h holders and w waiting requests
 -- Retry: read-only
 --- @use lib/clock, lib/tokens, limits, lock/lib/describe_holders, lock/lib/guard, lock/lib/wait_queue
+--- @use lib/fence
+local found = redis.call("MGET", KEYS.fence, KEYS.hold, KEYS.tokens)
+if found[1] ~= ARGV.fence then
+  return refuse_fence(found[1], ARGV.fence)
+end
+
+-- The fast path for a lock that is free or has a plain hold, and that nobody waits for. In a quarantine, the counter is no number.
+local token, holder = string.match(found[2] or "", "^x(%d+) %d+ 0 (.*)$")
+if (token or not found[2]) and tonumber(found[3] or nil) and redis.call("EXISTS", KEYS.waiters, KEYS.ended_holds) == 0 then
+  return token and { OK, "exclusive", 0, 1, 0, {}, 0, holder, token, redis.call("PTTL", KEYS.hold), "" } or { OK, "", 0, 0, 0, {}, 0 }
+end
+
 local lock, bytes_max, waiters = KEYS.wait_queue, tonumber(ARGV.bytes_max), {}
 local now_ms = redis_now_ms()
 local mode, limit, count, holders = describe_holders(lock, now_ms, bytes_max > 0 and bytes_max or math.huge)
@@ -21,6 +33,6 @@ for at = 1, #places, 2 do
   -- The place is the time at which the request joined, in microseconds.
   waiters[#waiters + 1] = math.max(0, math.floor(now_ms - places[at + 1] / 1000))
 end
-local forgotten_ms = quarantine_left(redis.call("GET", KEYS.tokens)) or 0
+local forgotten_ms = quarantine_left(found[3]) or 0
 forgotten_ms = math.max(forgotten_ms, (evicted_until(lock, now_ms) or 0) - now_ms)
 return { OK, mode, limit, count, redis.call("ZCARD", lock.waiters), waiters, forgotten_ms, unpack(holders) }
