@@ -98,7 +98,11 @@ if others > 0 then
     forget_notice(lock, waiter)
     keep_session(lock, session, session_ms, now_ms)
     if not place then
-      redis.call("ZADD", lock.waiters, first[2] and first[2] - 1 or next_place(lock), waiter)
+      if first[2] then
+        redis.call("ZADD", lock.waiters, first[2] - 1, waiter)
+      else
+        join_queue(lock, waiter)
+      end
     end
     write_waiter(lock, waiter, session, "upgrade", 0, not_told, ARGV.fingerprint, owner)
     keep_queue(lock, session_ms + ARGV.wait_ms)

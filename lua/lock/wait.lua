@@ -16,8 +16,9 @@
 --   caller?: caller that gets the grant and may give it back, hexadecimal; empty without a request id
 --   guard=0: 1 = Redis may evict keys, so the holds are guarded (see lock/lib/guard)
 -- Replies:
---   LOCK_HELD places[position left_ms]: the request waits in all queues. For each lock: its position, from 1, and when the hold
---     or turn that blocks it there ends; left_ms is 0 when it is its turn there, and it waits only for other locks
+--   LOCK_HELD places[position left_ms behind?:bytes]: the request waits in all queues. For each lock: its position, from 1; when
+--     the hold or turn that blocks it there ends, 0 = it is its turn there, and it waits only for other locks; the id of the
+--     request before it, if it has joined just now
 --   LOCK_WAITERS_FULL number: refused: 10000 requests already wait for the lock with this number
 --   LIMIT_MISMATCH limit: refused: the semaphore is held or waited for with this other limit
 --   LOCK_QUARANTINE left_ms: the locks were granted to this request, but Redis may have lost the end of that grant
@@ -25,12 +26,44 @@
 --   lock.release
 -- Retry: safe with the same waiter
 --- @use lib/clock, lib/idempotency, lib/tokens, limits, lock/lib/grant, lock/lib/hold, lock/lib/lease, lock/lib/multi_lock
---- @use lock/lib/turns, lock/lib/wait_queue
+--- @use lock/lib/plain_turns, lock/lib/turns, lock/lib/wait_queue
 local found = redis.call("MGET", KEYS.fence, KEYS.tokens)
 local refusal, first_outcome = begin_request(found[1], ARGV.fence, KEYS.outcome, ARGV.fingerprint)
 if refusal then
   return refusal
 end
+
+-- The fast paths for one plain lock: the request takes it in its turn, or joins the queue. They stand before the functions that
+-- the other cases need, because to create those costs more than a whole fast path.
+local counted, is_plain = found[2], not first_outcome and ARGV.mode == "" and ARGV.detail == "" and ARGV.guard == "0"
+is_plain = is_plain and counted and #counted == #ARGV.highest_token and counted > ARGV.highest_token
+if is_plain and not KEYS[FIRST.other_hold] and redis.call("EXISTS", KEYS.lock_events, KEYS.ended_holds) == 0 then
+  local lock, waiter, hold, now_ms = KEYS.wait_queue, ARGV.waiter, redis.call("GET", KEYS.hold), redis_now_ms()
+  local place = redis.call("HGET", lock.waiter_info, waiter)
+  local ahead = not place and redis.call("ZCARD", lock.waiters)
+  if place then
+    local _, _, _, turn_ends_at, fingerprint = parse_waiter(place)
+    if not hold and fingerprint == ARGV.fingerprint and turn_ends_at - now_ms > 0 then
+      take_plain_turn(lock, waiter, ARGV.owner, counted, ARGV.ttl_ms, now_ms, ARGV.wake_channel)
+      return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, counted + 0, ARGV.ttl_ms + 0, "" }, ARGV.caller)
+    end
+  elseif ahead < lock_waiters_max then
+    keep_session(lock, ARGV.session, ARGV.session_ms, now_ms)
+    local ends_at = hold and string.sub(hold, 1, 1) == "x" and now_ms + math.max(redis.call("PTTL", lock.hold), 1)
+    if not hold then
+      ends_at = plain_turn(lock, now_ms, ARGV.wake_channel)
+    end
+    if ends_at then
+      forget_notice(lock, waiter)
+      local behind = join_queue(lock, waiter)
+      write_waiter(lock, waiter, ARGV.session, "exclusive", "0", not_told, ARGV.fingerprint, ARGV.owner)
+      keep_queue(lock, ARGV.session_ms + ARGV.wait_ms)
+      record_next_check(lock, ends_at)
+      return { LOCK_HELD, ahead + 1, ends_at - now_ms, behind }
+    end
+  end
+end
+
 local begins_in_ms = grants_begin_in_ms(found[2], ARGV.highest_token)
 if not begins_in_ms then
   return { FENCE_MISSING }
@@ -67,21 +100,19 @@ if full then
 end
 
 if not is_turn then
-  local session_ms, turns, ends_at = tonumber(ARGV.session_ms), 0, {}
+  local session_ms, turns, ends_at, behind = tonumber(ARGV.session_ms), 0, {}, {}
   local function write_place(lock, turn_ends_at)
     write_waiter(lock, waiter, session, mode, options.permits, turn_ends_at, ARGV.fingerprint, owner)
   end
   keep_session(locks[1], session, session_ms, now_ms)
-  for _, lock in ipairs(locks) do
+  for number, lock in ipairs(locks) do
     forget_notice(lock, waiter)
     -- A request that lost its place in one queue goes to the end of all its queues. Otherwise two requests could wait for each
     -- other.
-    if places < #locks then
-      redis.call("ZADD", lock.waiters, next_place(lock), waiter)
-    end
+    behind[number] = places < #locks and join_queue(lock, waiter) or ""
     if places == 0 and mode == "semaphore" then
-      local _, number = waiting_limit(lock)
-      redis.call("HSET", lock.waiter_info, "limit", options.limit .. " " .. number + 1)
+      local _, waiting = waiting_limit(lock)
+      redis.call("HSET", lock.waiter_info, "limit", options.limit .. " " .. waiting + 1)
     end
     write_place(lock, not_told)
     keep_queue(lock, session_ms + ARGV.wait_ms)
@@ -105,6 +136,7 @@ if not is_turn then
       end
       reply[#reply + 1] = redis.call("ZRANK", lock.waiters, waiter) + 1
       reply[#reply + 1] = ends_at[number] and ends_at[number] - now_ms or 0
+      reply[#reply + 1] = behind[number]
     end
     return reply
   end

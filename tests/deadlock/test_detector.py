@@ -62,8 +62,8 @@ class Store:
         own = SCRIPTS[script.name]
         where = (place.partition, place.name_in_keys, NOT_REPEATED, ClusterValues(KEYS, 0), FENCE, keys, items)
         _, _, *rest = commands_of(own, own).with_all_keys(*where, **arguments)
-        reply: list[Any] = self.redis.eval(own.source, *rest)
-        return reply
+        reply = self.redis.eval(own.source, *rest)
+        return reply if isinstance(reply, list) else [b"ok", reply]
 
     # What clients do
 

@@ -639,9 +639,12 @@ class Runner:
             **self._request(owner, args),
         }
         first, *more = names
-        reply = self._several("lock.wait", names, owner=owner, mode=mode, **given)
+        given["mode"] = "" if mode == "exclusive" else mode
+        reply = self._several("lock.wait", names, owner=owner, **given)
         self._waits.pop(given["waiter"].encode(), None)
-        self._waits[given["waiter"].encode()] = first, more, {"owner": owner, "mode": mode, **given}
+        self._waits[given["waiter"].encode()] = first, more, {"owner": owner, **given}
+        if reply.code == "lock_held":
+            del reply.fields[2::3]  # only the position and left_ms of each place
         return reply
 
     def withdraw_all(
@@ -705,6 +708,28 @@ class Runner:
 
     def publish(self, *messages: Message | str, topic: str = "topic", **args: Any) -> Reply:
         return self.call("queue.publish", topic, **as_sent(messages), **args)
+
+    def each(
+        self, what: str, items: list[dict[str, Any]], ids: str = "", *, topic: str = "topic", **args: Any
+    ) -> Reply:
+        """Serve several requests in one call. `ids` has the request id of each as one letter, or a space for none."""
+        script, named = self.scripts[f"queue.{what}_each"], [(at, one) for at, one in enumerate(ids, 1) if one != " "]
+        keys = [self.key("outcome", one) for _, one in named]
+        values = [item[arg.name] for item in items for arg in script.args if arg.repeats]
+        args |= {"fingerprints": " ".join(f"{at}:of-{one}" for at, one in named), "keep_ms": self.keep_ms}
+        known = (self.partition, topic.encode(), RequestIdentity(), _CLUSTER, self.fence.encode())
+        reply = self._send(script, kept_commands_of(script, script).with_all_keys(*known, keys, values, **args))
+        return Reply(reply[0].decode(), reply[1:])
+
+    def publish_each(self, *messages: Message | str, ids: str = "", **args: Any) -> Reply:
+        return self.each("publish", [as_sent([one]) for one in messages], ids, **args)
+
+    def consume_each(self, *consumers: str, ids: str = "", **args: Any) -> Reply:
+        given = {"visibility_ms": 60_000, "overrides": 1, **args}
+        return self.each("consume", [{"consumer": one} for one in consumers], ids, **given)
+
+    def ack_each(self, *receipts: str, ids: str = "", **args: Any) -> Reply:
+        return self.each("ack", [delivery_named(one) for one in receipts], ids, **args)
 
     def consume_raw(self, most: int = 1, visibility_ms: int = 60_000, *, topic: str = "topic", **args: Any) -> Reply:
         given = {"overrides": 1, "consumer": "c1", "consumer_id": "", "session_ms": 0, **args}

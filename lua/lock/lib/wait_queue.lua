@@ -34,12 +34,13 @@ local function waiting_limit(lock)
   return tonumber(limit), tonumber(number or 0)
 end
 
--- The score for a new request in the queue: the time in microseconds, but always behind the last request. So a place is never
--- used twice, and the youngest request can be recognized.
-local function next_place(lock)
-  local last = redis.call("ZRANGE", lock.waiters, -1, -1, "WITHSCORES")[2]
+-- Puts a request at the end of the queue. Returns the id of the one before it; empty if there is none. The score is the time in
+-- microseconds, but always behind the last request. So a place is never used twice, and the youngest request can be recognized.
+local function join_queue(lock, waiter)
+  local last = redis.call("ZRANGE", lock.waiters, -1, -1, "WITHSCORES")
   local now_ms, us = redis_now()
-  return string.format("%.0f", math.max((last or 0) + 1, now_ms .. string.sub(us, 4)))
+  redis.call("ZADD", lock.waiters, string.format("%.0f", math.max((last[2] or 0) + 1, now_ms .. string.sub(us, 4))), waiter)
+  return last[1] or ""
 end
 
 -- Keeps a node's waiting requests for session_ms from now, or longer if the node renews its session.

@@ -1,0 +1,37 @@
+-- The wait queue in its most common state: the lock and the first request are exclusive, and no hold is guarded.
+--
+-- These functions do what lock/lib/turns does there, with half the commands and few functions to create. In any other state they
+-- change nothing and return nothing. tests/lock/test_plain_turns.py compares the two.
+--- @use lock/lib/lease, lock/lib/turns, lock/lib/wait_queue
+
+-- Gives the turn at a free lock to the first request, unless it has it already. Returns when that turn ends.
+local function plain_turn(lock, now_ms, wake_channel)
+  local waiter = redis.call("ZRANGE", lock.waiters, 0, 0)[1]
+  local session, mode, permits, turn_ends_at, fingerprint, owner =
+    parse_waiter(waiter and redis.call("HGET", lock.waiter_info, waiter) or "")
+  if mode ~= "exclusive" or turn_ends_at == has_come then
+    return
+  end
+  local ends_at = turn_ends_at == not_told and now_ms + turn_ms or turn_ends_at + 0
+  ends_at = math.min(ends_at, redis.call("ZSCORE", lock.sessions, session) or 0)
+  if ends_at <= now_ms then
+    return
+  end
+  if turn_ends_at == not_told then
+    write_waiter(lock, waiter, session, mode, permits, string.format("%.0f", ends_at), fingerprint, owner)
+    notify(lock, waiter, session, "", now_ms, wake_channel)
+  end
+  return ends_at
+end
+
+-- Grants a free lock to a request whose turn it is. `token`: the value of the counter.
+local function take_plain_turn(lock, waiter, owner, token, ttl_ms, now_ms, wake_channel)
+  local expires_in_ms = redis_ms(ttl_ms)
+  forget_notice(lock, waiter)
+  redis.call("ZREM", lock.waiters, waiter)
+  redis.call("HDEL", lock.waiter_info, waiter)
+  redis.call("INCR", lock.tokens)
+  redis.call("PSETEX", lock.hold, expires_in_ms, "x" .. token .. " " .. ttl_ms .. " 0 " .. owner)
+  forget_empty_queue(lock)
+  wake_if_sooner(lock, wake_channel, now_ms + expires_in_ms)
+end
