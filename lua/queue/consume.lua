@@ -25,25 +25,39 @@ if found[1] ~= ARGV.fence then
   return refuse_fence(found[1], ARGV.fence)
 end
 
--- The fast path for one message of a plain topic for which the time of the next due work is known. It stands before the
--- functions that the other cases need, because to create those costs more than the whole fast path.
-local is_alone = packed_settings == "" and ARGV.max == "1" and ARGV.consumer_id == ""
+-- The fast path for one message of a topic without settings, for which the time of the next due work is known. It stands before
+-- the functions that the other cases need, because to create those costs more than the whole fast path.
+local consumer_id, may_be_awaited = ARGV.consumer_id, packed_settings == no_settings and KEYS.flow and not KEYS.shared
+local is_alone = ARGV.max == "1" and (packed_settings == "" and consumer_id == "" or may_be_awaited)
 local is_new = is_alone and (ARGV.fingerprint == "" or redis.call("EXISTS", KEYS.outcome) == 0)
 local due_at = is_new and redis.call("ZSCORE", KEYS.due, KEYS.ready)
 if due_at and due_at ~= "inf" then
   local now_ms, us = redis_now()
   local ends_at = now_ms + ARGV.visibility_ms
   -- `due` needs no update if the next due time of the topic is in the future, and not after the end of this delivery.
-  local due_stays = due_at - now_ms > 0 and due_at - ends_at <= 0
-  local id = due_stays and redis.call("LPOP", KEYS.ready)
-  if due_stays and not id then
+  local may_take = due_at - now_ms > 0 and due_at - ends_at <= 0
+  if may_take and may_be_awaited then
+    may_take = may_take_head(KEYS.waiting_consumers, KEYS.urgent, KEYS.removed, consumer_id, now_ms)
+  end
+  local id = may_take and redis.call("LPOP", KEYS.ready)
+  if may_take and not id and consumer_id == "" then
     return { OK }
   end
-  local known = id and redis.call("HMGET", KEYS.messages, id, delivery_field .. id)
   -- An id without a record is left over from a partial loss of data: there is nothing to deliver.
-  if known and known[1] then
+  local known = id and redis.call("HMGET", KEYS.messages, id, delivery_field .. id)
+  local priority, expires_at, key
+  if may_be_awaited and known and known[1] then
+    priority, expires_at, key = attributes_of(known[1])
+  end
+  if may_be_awaited and known and (known[2] or expires_at and expires_at > 0) then
+    -- It may have expired, or have to come alone.
+    redis.call("LPUSH", KEYS.ready, id)
+  elseif known and known[1] then
     local generation = generation_of(ARGV.fence)
-    local delivered, delivery, attempt = begin_delivery(known[2], now_ms, us, ARGV.consumer, generation)
+    local delivered, delivery, attempt = begin_delivery(known[2], now_ms, us, ARGV.consumer, generation, priority, 0, key)
+    if consumer_id ~= "" then
+      redis.call("ZREM", KEYS.waiting_consumers, consumer_id)
+    end
     redis.call("HSET", KEYS.messages, delivery_field .. id, delivered)
     redis.call("ZADD", KEYS.inflight, ends_at, id)
     if ARGV.fingerprint ~= "" then
@@ -52,7 +66,7 @@ if due_at and due_at ~= "inf" then
     return { OK, id, receipt_of(generation, delivery, id), attempt, known[1] }
   end
 end
-local is_special, consumer_id = packed_settings and packed_settings ~= "", ARGV.consumer_id
+local is_special = packed_settings and packed_settings ~= ""
 if is_special or KEYS.shared then
   local refusal = refuse_keys(packed_settings, KEYS.flow, KEYS.shared)
   if refusal then

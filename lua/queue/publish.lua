@@ -37,7 +37,8 @@ local now_ms = redis_now()
 -- The fast path for the most common request: one message without attributes or delay, for a topic without settings. It stands
 -- before the functions that the other cases need, because to create those costs more than the whole fast path.
 local is_plain = ARGV.options == "" and (not packed_settings or packed_settings == "")
-if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
+local may_be_awaited = ARGV.options == "" and packed_settings == no_settings
+if (is_plain or may_be_awaited) and ARGV.batch == "" and ARGV.delay_ms == "0" then
   if not packed_settings then
     list_plainly(KEYS.settings, KEYS.due, KEYS.ready)
   end
@@ -47,6 +48,9 @@ if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
   end
   -- A duplicate that may be a dead letter takes the slow path, which has the keys to tell.
   if stored == 1 or not may_be_dead(KEYS.messages, ARGV.id) then
+    if may_be_awaited then
+      wake_consumers(with_settings(KEYS.queue, packed_settings, now_ms + 0))
+    end
     if ARGV.fingerprint ~= "" then
       keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, stored })
     end
@@ -110,7 +114,9 @@ list_queue(queue)
 if ARGV.options ~= "" then
   mark_special(queue)
 end
-drop_oldest(queue, excess)
+if excess > 0 then
+  drop_oldest(queue, excess)
+end
 local reply, options = { OK }, ARGV.options ~= "" and cmsgpack.unpack(ARGV.options) or {}
 for at = 1, #messages, 3 do
   local id, option = messages[at], options[#reply]

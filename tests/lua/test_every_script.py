@@ -125,6 +125,9 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
     "lock.renew_session": lambda run: run.renew_session(),
     "queue.renew_session": lambda run: run.call("queue.renew_session", "", session=SESSION, session_ms=SESSION_MS),
     "queue.heartbeat": heartbeat,
+    "queue.publish_each": lambda run: run.publish_each("new", "newer", ids="ab"),
+    "queue.consume_each": lambda run: run.consume_each("c1", "c2", ids="ab"),
+    "queue.ack_each": lambda run: run.ack_each("m1", "m2", ids="ab"),
     "queue.due_topics": lambda run: run.due_topics(),
     "queue.process_due": lambda run: run.process_due(),
     "queue.expire_subscription": lambda run: run.call("queue.expire_subscription", "topic\1s", subscription="s"),
@@ -153,7 +156,7 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
     "lock.raise_token_counter": lambda run: run.call("lock.raise_token_counter", ""),
 }
 """Known by their waiter, caller or session instead of a request id: a repeat finds what the first call did. Or, as of
-lock.raise_token_counter, a repeat does no harm."""
+lock.raise_token_counter, a repeat does no harm. Scripts for several requests leave repeats to others."""
 FENCES = {"fence.install", "fence.check", "fence.check_writable", "fence.remove"}
 """They are about the fence itself: each has tests of its own."""
 COUNTING = ["lock.acquire", "lock.wait", "lock.upgrade", "lock.hand_over"]

@@ -75,9 +75,9 @@ def test_every_script_has_a_line_with_as_many_keys_and_arguments_as_its_header()
     for name, script in shipped().scripts.items():
         words = line(name, *words_for(script))
         assert words[:5] == ["redis-cli", "-u", "redis://127.0.0.1:6379/0", "EVALSHA", script.sha]
-        keys = sum(
-            not ((key.is_optional and key.name == "shared") or key.name.startswith(OF_OTHERS)) for key in script.keys
-        )
+        last = script.keys[-1]
+        keys = sum(not key.name.startswith(OF_OTHERS) for key in script.keys)
+        keys -= last.is_optional and last.name == "shared"
         assert int(words[5]) == keys, name
         assert len(words) == 6 + keys + len(script.args), name
 

@@ -200,7 +200,7 @@ end
 -- Returns the new value.
 local function process_if_due(queue, due_at)
   local is_due = due_at and due_at <= queue.now_ms
-  if is_due or not due_at and redis.call("EXISTS", queue.inflight, queue.delayed) > 0 then
+  if is_due or not due_at and redis.call("EXISTS", queue.inflight, queue.delayed) > 0 then -- rare
     return select(2, process_due(queue))
   end
   return due_at

@@ -158,6 +158,7 @@ local function fields_of(ids)
 end
 
 -- Delivers from any queue. `consumer_id`: the calling consumer if it waits, else empty. `due_at`: the queue's value in `due`.
+-- With `asked.consumers`, each delivery goes to the next of these.
 local function take(queue, asked, consumer_id, due_at, reply, outcome)
   note_use(queue)
   local now_ms, config, ends_at = queue.now_ms, queue.config, asked.ends_at
@@ -182,31 +183,34 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
       if record and queue.packed_settings then
         priority, expires_at, key = attributes_of(record)
       end
-      if record and queue.shared then
-        local payload = redis.call("HGET", queue.shared, id)
-        if payload then
-          record = record .. payload
-        else
-          -- The payload was lost: there is nothing to deliver.
-          end_message(queue, id, "removed", key)
-          record = nil
-        end
+      local payload = record and queue.shared and redis.call("HGET", queue.shared, id)
+      -- If the payload was lost, there is nothing to deliver.
+      local ending = record and queue.shared and not payload and "removed" or expires_at > 0 and expires_at <= now_ms and "expired"
+      local is_last, is_held = bytes > take_bytes_max or left == 0 or (comes_alone and taken > 0), false
+      if config.key_rate and key ~= "" and not (is_last or ending) then -- rare
+        is_held = is_held_back(queue, id, key)
       end
-      if bytes > take_bytes_max or left == 0 or (comes_alone and taken > 0) then
+      if is_last then
         put_back(queue, ids, scores, at)
         left = 0
         break
       elseif not record then
         -- An id without a record is left over from a partial loss of data.
         passed = passed + 1
-      elseif expires_at > 0 and expires_at <= now_ms then
-        end_message(queue, id, "expired", key)
-        may_be_earlier = true
-      elseif config.key_rate and key ~= "" and is_held_back(queue, id, key) then
+      elseif ending then -- rare
+        end_message(queue, id, ending, key)
+        passed, may_be_earlier = passed + (ending == "removed" and 1 or 0), true
+      elseif is_held then
         passed = passed + 4
       else
+        local consumer, us = asked.consumer, asked.us
+        if asked.consumers then
+          -- Each gets a place of its own, because each may be given back alone.
+          consumer, us = asked.consumers[taken + 1], string.format("%06d", us + taken)
+        end
         local delivered, delivery, attempt =
-          begin_delivery(before, asked.now_ms, asked.us, asked.consumer, asked.generation, priority, expires_at, key)
+          begin_delivery(before, asked.now_ms, us, consumer, asked.generation, priority, expires_at, key)
+        record = payload and record .. payload or record
         deliveries[#deliveries + 1] = delivery_field .. id
         deliveries[#deliveries + 1] = delivered
         -- Fractions of a millisecond keep the order of messages of a batch when they lapse together.
@@ -230,12 +234,14 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
   end
   if taken > 0 then
     expect(queue, ends_at, due_at)
+  elseif passed > 0 then
+    expect(queue, now_ms, due_at)
+  end
+  if taken > 0 and (config.rate or config.rate_per_s) then -- rare
     use_rate(queue, taken)
     if config.rate and redis.call("EXISTS", queue.waiting_consumers) == 1 then
       expect_rate(queue)
     end
-  elseif passed > 0 then
-    expect(queue, now_ms, due_at)
   end
   return taken
 end

@@ -11,6 +11,15 @@ local function kept_for_woken(queue)
   return redis.call("ZCOUNT", queue.waiting_consumers, "-inf", "(-" .. queue.now_ms)
 end
 
+-- Whether the head of the list of ready messages is certainly the next message of a queue without settings, and is for this
+-- consumer: it was woken, or nobody waits.
+local function may_take_head(waiting_consumers, urgent, removed, consumer_id, now_ms)
+  if consumer_id == "" then
+    return redis.call("EXISTS", waiting_consumers, urgent, removed) == 0
+  end
+  return (redis.call("ZSCORE", waiting_consumers, consumer_id) or 0) + now_ms < 0 and redis.call("EXISTS", urgent, removed) == 0
+end
+
 -- While the delivery rate is used up, only the passing of time can wake waiting consumers.
 local function expect_rate(queue)
   local at = rate_permits_at(queue)
@@ -56,7 +65,7 @@ local function settle_consumer(queue, consumer_id, session_ms, has_taken)
     return
   end
   if has_taken or session_ms == 0 then
-    if redis.call("ZREM", queue.waiting_consumers, consumer_id) == 1 and not has_taken then
+    if redis.call("ZREM", queue.waiting_consumers, consumer_id) == 1 and not has_taken then -- rare
       wake_consumers(queue)
     end
     return

@@ -143,8 +143,8 @@ class Library:
 
         def linked(branch: re.Match[str]) -> str:
             needed = "".join(self._needed(words_of(branch[2]), names, set(emitted)))
-            # Their parameters may have the names of those of the function around them.
-            needed = needed and f"-- luacheck: push ignore 432\n{needed}-- luacheck: pop\n"
+            # Their variables may have the names of those of the function around them.
+            needed = needed and f"-- luacheck: push ignore 43.\n{needed}-- luacheck: pop\n"
             return branch[0].removesuffix(branch[2]) + textwrap.indent(needed, branch[1] + "  ") + branch[2]
 
         return _RARE.sub(linked, function) if "-- rare" in function else function

@@ -33,6 +33,8 @@ class Script(NamedTuple):
     rank: Rank = Rank.OWN
     is_relied_on: bool = False
     """Whether the answer of this read-only script waits for the replicas, as that of every other script does."""
+    is_sent_at_once: bool = False
+    """Whether a call is worth a write of its own, and does not wait for the end of the event loop's turn."""
 
 
 class Place(Protocol):
@@ -121,7 +123,7 @@ def _keys(script: LuaScript, *, all_keys: bool) -> tuple[list[str], str]:
             raise Unfit(f"the key {key.name}")
         condition = ""
         if key.is_optional and key.name == "shared":
-            condition = f"{ord(SUBSCRIPTION_MARK)} in _name"  # only subscriptions have shared payloads
+            condition = f"({ord(SUBSCRIPTION_MARK)} in _name or _keys)"  # only subscriptions have shared payloads
         elif key.is_optional and key is keys[-1] and key.name == "outcome":
             condition = "(_request.fingerprint or _keys)"
         found.append(f"*(({form.source},) if {condition} else ())" if condition else form.source)

@@ -1,0 +1,27 @@
+--- queue.ack_each: serve several requests that each acknowledge one message of a topic, without a result.
+-- Promises: the same as queue.ack for one request after the other. If one of them is a repeat, none is served (see
+--   queue/lib/each_request).
+-- KEYS: fence queue outcome+
+-- ARGV:
+--   fingerprints?: number:fingerprint of each request with a request id, separated by spaces
+--   keep_ms: how long their outcomes are kept, ms
+--   id+: id of a message
+--   delivery?+: attempt and time of its delivery, empty = the current one
+--   generation?+: generation of its delivery, empty = the current one
+-- Replies:
+--   OK served:text[]: for each request that was served, OK or the code of its refusal
+-- Complexity: the same as queue.ack, with n requests
+--- @use queue/lib/delivery, queue/lib/each_request, queue/lib/receipt
+local queue, reply = KEYS.queue, { OK }
+local refusal, outcomes = open_for_each(KEYS.fence, ARGV.fence, queue, ARGV.fingerprints, KEYS, FIRST.outcome)
+if refusal then
+  return refusal
+end
+local acked, known_of_acked = acknowledge(queue, ARGV, FIRST.id, generation_of(ARGV.fence), reply)
+if queue.packed_settings and #acked > 0 then
+  settle(queue, acked, known_of_acked)
+end
+for number = 1, #reply - 1 do
+  keep_own_outcome(reply[number + 1] == OK and outcomes[number], ARGV.keep_ms, OK)
+end
+return reply

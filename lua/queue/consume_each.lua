@@ -1,0 +1,27 @@
+--- queue.consume_each: serve several requests that each take one message of a topic, and do not wait.
+-- Promises: the same as queue.consume for one request after the other. Only requests that get a message are served, and none if
+--   one of them is a repeat (see queue/lib/each_request).
+-- KEYS: fence queue outcome+
+-- ARGV:
+--   visibility_ms: visibility timeout of the deliveries, ms
+--   overrides?: as in queue.consume
+--   fingerprints?: number:fingerprint of each request with a request id, separated by spaces
+--   keep_ms: how long their outcomes are kept, ms
+--   consumer+: name of the consumer of a request
+-- Replies:
+--   OK served[id:text receipt:text attempt record:bytes]: for each request that was served, its message as in queue.consume
+-- Complexity: the same as queue.consume, with n requests
+--- @use limits, queue/lib/each_request, queue/lib/process_due, queue/lib/receipt, queue/lib/take
+local queue, reply = KEYS.queue, { OK }
+local refusal, outcomes = open_for_each(KEYS.fence, ARGV.fence, queue, ARGV.fingerprints, KEYS, FIRST.outcome)
+if refusal then
+  return refusal
+end
+local consumers = { unpack(ARGV, FIRST.consumer, math.min(#ARGV, FIRST.consumer + consume_batch_max - 1)) }
+local asked, taken = new_request(#consumers, ARGV.visibility_ms, ARGV.overrides, "", generation_of(ARGV.fence)), {}
+asked.consumers = consumers
+local due_at = process_if_due(queue, tonumber(redis.call("ZSCORE", queue.due, queue.ready) or nil))
+for number = 1, take(queue, asked, "", due_at, reply, taken) do
+  keep_own_outcome(outcomes[number], ARGV.keep_ms, taken[2 * number - 1], taken[2 * number])
+end
+return reply

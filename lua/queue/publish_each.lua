@@ -1,0 +1,38 @@
+--- queue.publish_each: serve several requests that each publish one message to a topic.
+-- Promises: the same as queue.publish for one request after the other. If one of them is a repeat, would be refused or would drop
+--   a message, none is served (see queue/lib/each_request).
+-- KEYS: fence queue outcome+
+-- ARGV:
+--   fingerprints?: number:fingerprint of each request with a request id, separated by spaces
+--   keep_ms: how long their outcomes are kept, ms
+--   id+: id of a message
+--   data+: its payload, opaque bytes
+--   delay_ms+: as in queue.publish
+--   options+: as in queue.publish
+-- Replies:
+--   OK served[]: for each request that was served, `stored` as in queue.publish
+-- Complexity: O(n log m) with n requests, at most 1000, and m messages that are delayed or have attributes
+--- @use queue/lib/each_request, queue/lib/message, queue/lib/queue, queue/lib/store, queue/lib/waiting_consumers
+local queue, count, reply = KEYS.queue, math.min((#ARGV - FIRST.id + 1) / 4, 1000), { OK }
+local refusal, outcomes = open_for_each(KEYS.fence, ARGV.fence, queue, ARGV.fingerprints, KEYS, FIRST.outcome)
+if refusal then
+  return refusal
+end
+local _, excess = admit(queue, count, function(number)
+  return ARGV[FIRST.id + 4 * number - 4]
+end, {})
+if excess ~= 0 or queue.config.subscriptions then
+  return reply
+end
+list_queue(queue)
+for number = 1, count do
+  local id, data, delay_ms, options = unpack(ARGV, FIRST.id + 4 * number - 4, FIRST.id + 4 * number - 1)
+  if options ~= "" then
+    mark_special(queue)
+  end
+  local is_stored = store(queue, id, delay_ms, data, options ~= "" and cmsgpack.unpack(options)[1], number) == 1
+  reply[number + 1] = is_stored and 1 or present_as(queue.messages, queue.delayed, id)
+  keep_own_outcome(outcomes[number], ARGV.keep_ms, reply[number + 1])
+end
+wake_consumers(queue)
+return reply
