@@ -67,6 +67,9 @@ class DirectLink:
         self._socket.sendall(packed)
         return self.read()
 
+    def flush(self) -> None:
+        return
+
     async def execute(self, *command: Any) -> Any:
         return self.ask(*command)
 

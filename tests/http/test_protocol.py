@@ -1,6 +1,5 @@
 """A connection answers any number of requests, in order, for as long as its client is there."""
 
-import asyncio
 import json
 import socket
 from collections.abc import Callable
@@ -11,6 +10,7 @@ import pytest
 
 from simpul_server import limits
 from simpul_server.queue.consume import CONSUME, WITHDRAW
+from simpul_server.queue.undeliver import UNDELIVER
 from simpul_server.store.script_call import Script
 from tests.http.loop_node import LoopNode
 from tests.http.wire import HOST, Wire, connected, get, post
@@ -138,37 +138,35 @@ def test_a_client_that_leaves_takes_no_message_along(
     assert loop_node.post("/queue/consume", {"topic": topic}).json["message"]["data"] == 1
 
 
-def test_a_client_that_leaves_while_it_joins_the_wait_queue_keeps_no_message_from_others(
-    loop_node: LoopNode, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
+@pytest.mark.parametrize("has_message", [False, True])
+def test_a_client_that_leaves_during_a_call_of_its_wait_keeps_no_message_from_others(
+    loop_node: LoopNode, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch, has_message: bool
 ) -> None:
-    """The first consumer of a topic takes two calls to join. It leaves between them."""
-    topic, scripts, waiting = name(), loop_node.context.scripts, loop_node.context.waiting_consumers
+    """The call gives it a place in the wait queue, or a message that has just come."""
+    topic, scripts = name(), loop_node.context.scripts
     call_script = scripts.call
-    joins, joined, withdrawn = Event(), Event(), Event()
+    calls, has_left, is_undone = Event(), Event(), Event()
 
-    async def hold_second_call(script: Script, *rest: Any, **arguments: Any) -> Any:
-        is_second = script is CONSUME and arguments["consumer_id"] != b"" and not arguments.get("plain")
-        if is_second:
-            joins.set()
-            await eventually(lambda: not waiting.parked, "the client to leave")
-            for _ in range(1_000):  # turns of the loop, in which a withdrawal that does not wait for this call is done
-                if not withdrawn.is_set():
-                    await asyncio.sleep(0)
+    async def hold_call(script: Script, *rest: Any, **arguments: Any) -> Any:
+        if script is CONSUME and arguments["consumer_id"] != b"":
+            calls.set()
+            await eventually(has_left.is_set, "the client to leave")
         reply = await call_script(script, *rest, **arguments)
-        if is_second:
-            joined.set()
-        elif script is WITHDRAW:
-            withdrawn.set()
+        if script is (UNDELIVER if has_message else WITHDRAW):
+            is_undone.set()
         return reply
 
-    monkeypatch.setattr(scripts, "call", hold_second_call)
+    monkeypatch.setattr(scripts, "call", hold_call)
     with connected(loop_node.port) as client:
         client.send(post("/queue/consume", {"topic": topic, "wait_ms": 60_000}))
-        assert joins.wait(10)
-    assert joined.wait(10)
-    assert withdrawn.wait(10)
-    loop_node.post("/queue/publish", {"topic": topic, "data": 1})
-    assert loop_node.post("/queue/consume", {"topic": topic}).json["message"] is not None
+        assert calls.wait(10)
+        if has_message:
+            loop_node.post("/queue/publish", {"topic": topic, "data": 1})
+    has_left.set()
+    assert is_undone.wait(10)
+    loop_node.post("/queue/publish", {"topic": topic, "data": 2})
+    taken = loop_node.post("/queue/consume", {"topic": topic}).json
+    assert (taken["message"]["data"], taken["attempt"]) == (1 if has_message else 2, 1)
 
 
 def test_a_request_does_not_wait_whose_client_could_leave_unheard(loop_node: LoopNode, wire: Wire) -> None:

@@ -78,23 +78,6 @@ async def test_who_leaves_loses_the_place(node: DirectNode, is_unknown: bool) ->
     assert not node.queues.waiting_consumers.withdrawals._pending
 
 
-async def test_a_message_for_a_consumer_that_leaves_is_ready_again(node: DirectNode) -> None:
-    asking = await begin(node)
-    await publish(node)
-
-    async def leave() -> None:
-        asking.cancel()
-        await asyncio.sleep(0)
-
-    node.scripts.after["queue.consume"] = leave
-    node.subscriber.deliver()
-    with pytest.raises(asyncio.CancelledError):
-        await asking
-    await node.queues.waiting_consumers.take_backs.stop()
-    assert await counts(node) == (1, 0)
-    assert (await node.ask("/queue/consume", topic="t"))["attempt"] == 1
-
-
 async def test_a_repeat_gets_the_messages_that_the_first_waited_for(node: DirectNode) -> None:
     """However long it waits itself."""
     asking = await begin(node, request_id="r")

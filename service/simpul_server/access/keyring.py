@@ -5,9 +5,8 @@ header.
 """
 
 import hmac
-from asyncio import get_running_loop
-from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from asyncio import TimerHandle, get_running_loop
+from collections.abc import Callable, Iterable
 from datetime import UTC, datetime
 from typing import Protocol
 
@@ -53,8 +52,8 @@ class Keyring:
         self._leader = leader
         self._known: dict[bytes, Access] = {}
         self._known_at = machine.state.access_index
-        self._waits: dict[Callable[[SimpulError], None], str] = {}
-        """For each waiting request, the function that ends it, and the id of its key."""
+        self._waits: dict[Callable[[SimpulError], None], tuple[str, TimerHandle | None]] = {}
+        """For each waiting request, the function that ends it, the id of its key, and the timer for its expiry."""
         self.keyless = KeylessClients()
         self.must_check = self._is_check_needed()
         """Whether a request without headers must be checked. It is stored and not computed, because every request reads
@@ -98,24 +97,21 @@ class Keyring:
             raise KeysUnconfirmed(silent_s=round(silent_s))
         return access
 
-    @contextmanager
-    def ending_with_key(self, access: Access, end: Callable[[SimpulError], None]) -> Iterator[None]:
-        """Watch the key of a request while the request waits. `end` gets the refusal as soon as the key is no longer
-        valid."""
+    def watch(self, access: Access, end: Callable[[SimpulError], None]) -> None:
+        """Watch the key of a request that waits, until `unwatch`. `end` gets the refusal as soon as the key is no
+        longer valid."""
         if access is ANYBODY or access.key_id == ROOT_ID:
-            yield
             return
         left_s = access.expires_at_s - wall_s()
         timer = None if left_s == _FOREVER_S else get_running_loop().call_later(left_s, end, _expired(access))
-        self._waits[end] = access.key_id
+        self._waits[end] = access.key_id, timer
         if access.key_id not in self._machine.state.access_keys:
             end(KeyUnknown())  # The key was revoked after the request came.
-        try:
-            yield
-        finally:
-            del self._waits[end]
-            if timer is not None:
-                timer.cancel()
+
+    def unwatch(self, end: Callable[[SimpulError], None]) -> None:
+        _, timer = self._waits.pop(end, ("", None))
+        if timer is not None:
+            timer.cancel()
 
     def _find(self, authorization: bytes) -> Access:
         credential = credential_in(authorization)
@@ -145,7 +141,7 @@ class Keyring:
             self._known_at = self._machine.state.access_index
             self._known.clear()
             self.must_check = self._is_check_needed()
-            for end, key_id in self._waits.items():
+            for end, (key_id, _) in self._waits.items():
                 if key_id not in self._machine.state.access_keys:
                     end(KeyUnknown())
 

@@ -1,19 +1,16 @@
 """The caller of an operation.
 
 An answer may give the caller a lock or a message. If the answer does not reach the caller, this is taken back at once.
-An operation that gives something says how to undo this: with `Caller.on_unheard` for its answer, and with
-`or_take_back` for a call before the answer.
+An operation that gives something says how to undo this, with `Caller.on_unheard`.
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable, Coroutine
-from contextlib import suppress
+from collections.abc import Callable, Coroutine
+from contextlib import AbstractContextManager, nullcontext
 from typing import Any, Literal, TypeVar
 
 from simpul_server.api.scope import ANYBODY, Access
-from simpul_server.errors import SimpulError
 from simpul_server.runtime import background
-from simpul_server.runtime.shielding import shielded
 
 Result = TypeVar("Result")
 WaitKind = Literal["requests", "heartbeats"]
@@ -21,6 +18,7 @@ WaitKind = Literal["requests", "heartbeats"]
 
 TAKE_BACK_S_MAX = 1.0
 """How many seconds a stopping node continues to take back what it gave to callers that have left."""
+UNCOUNTED = nullcontext()
 
 
 class Caller:
@@ -31,7 +29,24 @@ class Caller:
     """What the caller may do."""
 
     async def wait(self, waiting: Coroutine[Any, Any, Result], kind: WaitKind = "requests") -> Result:
-        """Run the part of an operation that waits. It is cancelled if the caller leaves."""
+        """Run the part of an operation that waits. Raises what `parked` and `while_there` raise."""
+        try:
+            with self.parked(kind):
+                return await self.while_there(waiting)
+        finally:
+            waiting.close()
+
+    def parked(self, _kind: WaitKind = "requests", /) -> AbstractContextManager[None]:
+        """Count the request among the waiting requests of its tenant. Raises QuotaExceeded."""
+        return UNCOUNTED
+
+    def may_park(self) -> bool:
+        """Whether `parked` would accept the request now."""
+        return True
+
+    async def while_there(self, waiting: Coroutine[Any, Any, Result]) -> Result:
+        """Run something, and cancel it if the caller leaves or its key becomes invalid. Then raises CallerGone,
+        KeyUnknown or KeyExpired."""
         return await waiting
 
     def on_unheard(self, take_back: Callable[[], None]) -> None:
@@ -58,20 +73,3 @@ class TakeBacks:
         """Wait for the remaining work when the node stops, for at most TAKE_BACK_S_MAX seconds."""
         if self._tasks:
             await asyncio.wait(self._tasks, timeout=TAKE_BACK_S_MAX)
-
-    async def or_take_back(
-        self, giving: Coroutine[Any, Any, Result], take_back: Callable[[Result], Awaitable[None]]
-    ) -> Result:
-        """Run a call that may give something to the caller. If the caller leaves in the meantime, the call is
-        completed, and its result is taken back."""
-        call = asyncio.ensure_future(giving)
-        try:
-            return await shielded(call)
-        except asyncio.CancelledError:
-            self.start(_when_done(call, take_back))
-            raise
-
-
-async def _when_done(call: "asyncio.Future[Result]", take_back: Callable[[Result], Awaitable[None]]) -> None:
-    with suppress(SimpulError):
-        await take_back(await call)

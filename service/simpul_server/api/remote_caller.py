@@ -1,15 +1,14 @@
 """A caller in another process. It may have a key, and may leave before it has its answer."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Coroutine, Iterator
-from contextlib import AbstractContextManager, closing, contextmanager
+from collections.abc import Awaitable, Callable, Coroutine
+from contextlib import AbstractContextManager
 from typing import Any, Protocol, cast
 
-from simpul_server.api.caller import Caller, Result, WaitKind
+from simpul_server.api.caller import UNCOUNTED, Caller, Result, WaitKind
 from simpul_server.api.quotas.tenant_use import TenantUse
 from simpul_server.api.scope import Access
 from simpul_server.error_registry import KeyExpired, KeyMissing, KeysUnconfirmed, KeyUnknown, ScopeMissing
-from simpul_server.errors import SimpulError
 
 ACCESS_REFUSALS = (KeyMissing, KeyUnknown, KeyExpired, KeysUnconfirmed, ScopeMissing)
 
@@ -45,12 +44,12 @@ class RemoteCaller(Caller):
         """
         raise NotImplementedError
 
-    def watching_key(self, end: Callable[[SimpulError], None]) -> AbstractContextManager[None]:
-        """Within this block, `end` gets the refusal as soon as the key is no longer valid."""
+    def watch(self, end: Callable[[Exception], None]) -> None:
+        """Until `unwatch`, `end` gets CallerGone when the caller has left, and the refusal when its key is no longer
+        valid."""
         raise NotImplementedError
 
-    async def departure(self) -> None:
-        """Returns when the caller has left."""
+    def unwatch(self, end: Callable[[Exception], None]) -> None:
         raise NotImplementedError
 
     @property
@@ -74,54 +73,35 @@ class RemoteCaller(Caller):
         if self.is_abandoned:
             raise CallerGone
 
-    async def wait(self, waiting: Coroutine[Any, Any, Result], kind: WaitKind = "requests") -> Result:
-        """Run the part of an operation that waits. Raises CallerGone, QuotaExceeded, and KeyUnknown or KeyExpired if
-        its key becomes invalid in the meantime.
-        """
-        with closing(waiting), self.parked(kind):
-            return await self.while_there(waiting)
+    def parked(self, kind: WaitKind = "requests", /) -> AbstractContextManager[None]:
+        return UNCOUNTED if self.tenant_use is None else self.tenant_use.one_more_parked(kind)
 
-    @contextmanager
-    def parked(self, kind: WaitKind = "requests") -> Iterator[None]:
-        """Count the request among the waiting requests of its tenant. Raises QuotaExceeded."""
-        use = self.tenant_use
-        if use is None:
-            yield
-            return
-        use.park(kind)
-        try:
-            yield
-        finally:
-            use.leave(kind)
+    def may_park(self) -> bool:
+        return self.tenant_use is None or self.tenant_use.may_park("requests")
 
     async def while_there(self, waiting: Coroutine[Any, Any, Result]) -> Result:
-        """Run something while the caller is connected and its key is valid. Raises CallerGone, KeyUnknown or
-        KeyExpired.
-        """
         # The work runs in the request's own task, so its result is answered in the same turn of the event loop.
         task = cast("asyncio.Task[Any]", asyncio.current_task())
-        leaving = asyncio.create_task(self.departure())
         reasons: list[Exception] = []
-        is_waiting, is_interrupted = True, False
+        is_waiting = True
 
-        def end(refusal: SimpulError) -> None:
-            reasons.append(refusal)
-            leaving.cancel()
+        def interrupt(reason: Exception) -> None:
+            if is_waiting and not reasons and task.cancel():
+                reasons.append(reason)
 
-        def interrupt(_: object) -> None:
-            nonlocal is_interrupted
-            is_interrupted = is_waiting and task.cancel()
+        def end(reason: Exception) -> None:
+            task.get_loop().call_soon(interrupt, reason)  # not at once, because this task may be the one that runs
 
-        leaving.add_done_callback(interrupt)
+        self.watch(end)
         try:
-            with self.watching_key(end):
-                return await waiting
+            return await waiting
         except asyncio.CancelledError:
-            if not is_interrupted or task.cancelling() > 1:
+            if not reasons or task.cancelling() > 1:
                 raise
-            raise (reasons.pop(0) if reasons else CallerGone) from None
+            raise reasons[0] from None
         finally:
             is_waiting = False
-            leaving.cancel()
-            if is_interrupted:
+            self.unwatch(end)
+            if reasons:
+                reasons.clear()  # the traceback of the reason refers to this list
                 task.uncancel()

@@ -13,7 +13,7 @@ import asyncio
 import logging
 import math
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
 from msgspec import UNSET
@@ -31,6 +31,7 @@ from simpul_server.keys import Partition
 from simpul_server.runtime import system_calls
 from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.wakeup import Wakeup
 from simpul_server.store.script_reply import Reply
 
 if TYPE_CHECKING:
@@ -78,7 +79,7 @@ class _Parked:
 
     def __init__(self) -> None:
         self.number = 0
-        self.waiting: dict[asyncio.Event, None] = {}
+        self.waiting: dict[Wakeup, None] = {}
         self.lease_end: asyncio.TimerHandle | None = None
         """Timer that wakes the readers if the filler does not come back."""
 
@@ -140,17 +141,16 @@ class Filler:
         try:
             while True:
                 # Created before the request, so that a message that arrives while Redis answers is not missed.
-                woken = asyncio.Event()
+                woken = Wakeup()
                 parked.waiting[woken] = None
                 try:
                     answer, left_ms = await self._ask(partition, key, request)
-                    left_s = ends_at - loop.time()
-                    if left_ms is None or left_s <= 0 or self.is_closing or not self.waiting.has_room():
+                    if left_ms is None or loop.time() >= ends_at or self.is_closing or not self.waiting.has_room():
                         return answer
                     parked.stop_timer()
                     parked.lease_end = loop.call_later(left_ms / 1000 + LEASE_END_S, self.heard, key)
                     with self.waiting.one_more():
-                        await caller.wait(_wait(woken, left_s))
+                        await caller.wait(woken.wait(ends_at))
                 finally:
                     parked.waiting.pop(woken, None)
                 if request.consistency == "local":
@@ -229,9 +229,3 @@ class Filler:
             self.granted += 1
             answer.fill_token = reply.token
         return answer
-
-
-async def _wait(woken: asyncio.Event, most_s: float) -> None:
-    with suppress(TimeoutError):
-        async with asyncio.timeout(most_s):
-            await woken.wait()

@@ -2,24 +2,22 @@
 
 import asyncio
 from collections.abc import Collection, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 
 from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.wakeup import Wakeup
 
 
 class Watch:
     """The keys of one request."""
 
     def __init__(self) -> None:
-        self.woken = asyncio.Event()
+        self.woken = Wakeup()
         self.written: set[bytes] = set()
 
     async def next_written(self, most_s: float) -> set[bytes]:
         """The keys that may have changed since the last call. Waits up to `most_s` for the first."""
-        with suppress(TimeoutError):
-            async with asyncio.timeout(most_s):
-                await self.woken.wait()
-        self.woken.clear()
+        await self.woken.wait(asyncio.get_running_loop().time() + most_s)
         written, self.written = self.written, set()
         return written
 

@@ -21,7 +21,7 @@ from simpul_server.errors import SimpulError
 from simpul_server.http.connection_limits import Clients
 from simpul_server.http.endpoint import send_answer
 from simpul_server.http.event_stream import StreamEndpoint
-from simpul_server.http.http_caller import HttpCaller
+from simpul_server.http.http_caller import AsgiCaller
 from simpul_server.http.operation_endpoint import OperationEndpoint
 from simpul_server.http.paths import not_found
 from simpul_server.http.problem import problem
@@ -88,7 +88,7 @@ class Application(Starlette):
                 await endpoint(scope, receive, send)
                 return
             try:
-                await admit_other(self.services[Guards], HttpCaller.of(self.services[Keyring], scope, receive))
+                await admit_other(self.services[Guards], AsgiCaller(self.services[Keyring], scope, receive))
             except QuotaExceeded as refusal:
                 await send_answer(send, *problem(refusal))
                 return

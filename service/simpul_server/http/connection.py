@@ -6,6 +6,7 @@
 """
 
 import asyncio
+from collections.abc import Callable
 from functools import partial
 from typing import Any
 
@@ -14,6 +15,7 @@ from uvicorn.protocols.utils import get_remote_addr
 
 from simpul_server.api import limit_counts
 from simpul_server.api.limit_counts import Limit, LimitCounts
+from simpul_server.api.remote_caller import CallerGone
 from simpul_server.error_registry import BuffersFull, ConnectionsFull, HeadTooLarge, RequestTimeout
 from simpul_server.errors import SimpulError
 from simpul_server.http.connection_limits import LONG_BYTES, Clients, State, Step
@@ -168,7 +170,7 @@ class Connection(HttpToolsProtocol):
         if len(self._kept) > self.limits.pipeline_bytes_max and not self._is_deaf:
             self._is_deaf = True
             self.transport.pause_reading()
-            if type(self.cycle) is Exchange and self.cycle.is_parked:
+            if type(self.cycle) is Exchange and self.cycle.on_departure is not None:
                 self._check_hearing()
 
     def _go_on(self) -> None:
@@ -259,18 +261,21 @@ class Connection(HttpToolsProtocol):
             self.cycle.message_event.set()
         self.transport.abort()
 
-    async def departure(self) -> dict[str, Any]:
-        """Returns when the client has left, like ASGI's `receive` after the body. The raw request is released, because
-        its answer may take long.
+    def watch_departure(self, end: Callable[[Exception], None] | None) -> None:
+        """`end` gets CallerGone when the client has left; None ends the watch. The raw request is released, because its
+        answer may take long.
         """
         exchange = self.cycle
-        if exchange is not None and not exchange.disconnected:
-            exchange.message_event = asyncio.Event()
-            exchange.forget_request()
-            self._kept, self._kept_from = self._kept[self._kept_from :], 0
-            self._check_hearing()
-            await exchange.message_event.wait()
-        return {"type": "http.disconnect"}
+        if exchange is not None:
+            exchange.on_departure = end
+        if end is None:
+            return
+        if exchange is None or exchange.disconnected:
+            end(CallerGone())
+            return
+        exchange.forget_request()
+        self._kept, self._kept_from = self._kept[self._kept_from :], 0
+        self._check_hearing()
 
     def _check_hearing(self) -> None:
         """Ends the connection if it is not being read, because the departure of its client would not be noticed."""

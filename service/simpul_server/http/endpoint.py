@@ -1,6 +1,5 @@
 """What the endpoints of operations and reads share."""
 
-import asyncio
 from typing import Any
 
 from starlette.types import Receive, Scope, Send
@@ -12,7 +11,7 @@ from simpul_server.api.read import Read
 from simpul_server.api.remote_caller import CallerGone, RemoteCaller
 from simpul_server.http.body import read_body
 from simpul_server.http.exchange import Exchange, Head
-from simpul_server.http.http_caller import HttpCaller
+from simpul_server.http.http_caller import AsgiCaller
 from simpul_server.http.problem import Answer, Headers, headers_of
 from simpul_server.settings.config import Config
 
@@ -39,25 +38,19 @@ class Endpoint:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """The endpoint as an ASGI application. `simpul_server.http.protocol` calls `answer` directly."""
         target, headers = b"%b?%b" % (scope["raw_path"], scope["query_string"]), scope["headers"]
-        caller = HttpCaller.of(self._keyring, scope, receive)
+        caller = AsgiCaller(self._keyring, scope, receive)
         try:
             body = await read_body(receive, self._body_bytes_max)
             await self._respond(scope, Exchange(Head.of(self, target, headers, dict(headers)), body), caller, send)
         except CallerGone:
             return
 
-    async def _respond(self, _: Scope, exchange: Exchange, caller: HttpCaller, send: Send, /) -> None:
+    async def _respond(self, _: Scope, exchange: Exchange, caller: AsgiCaller, send: Send, /) -> None:
         answer = await self.answer(exchange, caller)
-        if caller.take_back is not None and await _has_left(caller):
+        if caller.take_back is not None and await caller.has_left():
             caller.take_back()
         else:
             await send_answer(send, *answer)
-
-
-async def _has_left(caller: HttpCaller) -> bool:
-    leaving = asyncio.create_task(caller.departure())
-    await asyncio.sleep(0)
-    return not leaving.cancel()
 
 
 async def send_answer(send: Send, status: int, headers: Headers | None, reply: bytes) -> None:

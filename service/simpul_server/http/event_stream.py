@@ -13,7 +13,7 @@ from simpul_server.error_registry import KeyExpired, KeyUnknown
 from simpul_server.errors import SimpulError
 from simpul_server.http.endpoint import send_answer
 from simpul_server.http.exchange import Exchange
-from simpul_server.http.http_caller import CONNECTION, HttpCaller
+from simpul_server.http.http_caller import CONNECTION, AsgiCaller
 from simpul_server.http.problem import problem
 from simpul_server.http.read_endpoint import ReadEndpoint
 
@@ -33,7 +33,7 @@ class StreamEndpoint(ReadEndpoint):
 
     is_streamed = True
 
-    async def _respond(self, scope: Scope, exchange: Exchange, caller: HttpCaller, send: Send, /) -> None:
+    async def _respond(self, scope: Scope, exchange: Exchange, caller: AsgiCaller, send: Send, /) -> None:
         try:
             stream: EventStream = await invoke(self.operation, exchange, caller)
         except SimpulError as refusal:
@@ -62,7 +62,7 @@ class StreamEndpoint(ReadEndpoint):
                     connection.transport.abort()  # a client that reads nothing cannot be sent a message
 
 
-async def _while_admitted(events: AsyncIterator[bytes], caller: HttpCaller) -> AsyncIterator[bytes]:
+async def _while_admitted(events: AsyncIterator[bytes], caller: AsgiCaller) -> AsyncIterator[bytes]:
     """Yields events until the key of the client is no longer valid."""
     async for some in events:
         if not caller.is_still_admitted():

@@ -1,13 +1,12 @@
 """One request on its way through a connection."""
 
-import asyncio
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from typing import Any, Protocol
 
 import msgspec
 
 from simpul_server.api.invoke import BoundOperation
-from simpul_server.api.remote_caller import RemoteCaller
+from simpul_server.api.remote_caller import CallerGone, RemoteCaller
 from simpul_server.api.request import Fields
 from simpul_server.errors import SimpulError
 from simpul_server.http.body import UNREADABLE
@@ -65,29 +64,23 @@ class Head(msgspec.Struct):
         return None if declared is None else int(declared.lstrip(b"0") or b"0")
 
 
-class _NobodyWaits:
-    """Takes the place of an asyncio.Event. To create one costs a microsecond, and only a waiting request needs it."""
-
-    def set(self) -> None:
-        return
-
-
-_NOBODY_WAITS = _NobodyWaits()
 _FORGOTTEN = Head(None, b"", [])
 
 
 class Exchange:
     """A request and the state of its answer. uvicorn's protocol uses it like its own RequestResponseCycle."""
 
+    disconnected = response_complete = False
+    task: Any = None
+    refusal: SimpulError | None = None
+    """Why its key was not accepted. Then its body is not kept."""
+    on_departure: Callable[[Exception], None] | None = None
+    """Set while the request waits."""
+
     def __init__(self, head: Head, body: bytes = b"") -> None:
         self.head = head
         self.body = body
         self.keep_alive = head.keep_alive
-        self.disconnected = self.response_complete = False
-        self.message_event: asyncio.Event | _NobodyWaits = _NOBODY_WAITS
-        self.task: Any = None
-        self.refusal: SimpulError | None = None
-        """Why its key was not accepted. Then its body is not kept."""
 
     def decode(self) -> Any:
         return self.head.endpoint.decode(self)  # type: ignore[union-attr]  # only an endpoint hands it to `invoke`
@@ -103,8 +96,13 @@ class Exchange:
         self.head, self.body = _FORGOTTEN, b""
 
     @property
-    def is_parked(self) -> bool:
-        return self.message_event is not _NOBODY_WAITS
+    def message_event(self) -> "Exchange":
+        """What uvicorn sets when the client has left."""
+        return self
+
+    def set(self) -> None:
+        if self.on_departure is not None:
+            self.on_departure(CallerGone())
 
 
 def key_in(headers: Headers) -> bytes | None:

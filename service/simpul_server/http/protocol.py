@@ -25,7 +25,7 @@ from simpul_server.http.app import Application
 from simpul_server.http.connection import Connection
 from simpul_server.http.exchange import Answering, Exchange
 from simpul_server.http.heads import Heads
-from simpul_server.http.http_caller import CONNECTION, HttpCaller, refusal_of_key
+from simpul_server.http.http_caller import CONNECTION, ConnectedCaller, refusal_of_key
 from simpul_server.http.operation_endpoint import LONG_BYTES
 from simpul_server.http.problem import CLOSE, Headers, closing, headers_of
 from simpul_server.http.routes import Routes
@@ -72,7 +72,7 @@ class OperationsProtocol(Connection):
     def _refuse_without_body(self, exchange: Exchange, operation: BoundOperation) -> None:
         """Refuses a key, unless the client has sent the body without waiting for an answer."""
         if exchange is self._parser.arriving and exchange.refusal and not self.is_abandoned:
-            caller = HttpCaller(self.keyring, exchange.head.authorization, self, self.departure)
+            caller = ConnectedCaller(self.keyring, exchange.head.authorization, self)
             self._refuse(operation.note_refusal(exchange.refusal, caller), None)
 
     def on_request(self, exchange: Exchange) -> None:
@@ -87,7 +87,7 @@ class OperationsProtocol(Connection):
         self.tasks.add(exchange.task)
 
     async def _serve(self, exchange: Exchange, endpoint: Answering) -> None:
-        caller = HttpCaller(self.keyring, exchange.head.authorization, self, self.departure)
+        caller = ConnectedCaller(self.keyring, exchange.head.authorization, self)
         caller.refusal = exchange.refusal
         try:
             status, headers, body = await endpoint.answer(exchange, caller)

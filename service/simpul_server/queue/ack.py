@@ -130,8 +130,11 @@ async def ack(queues: QueueContext, request: AckRequest, caller: Caller = PRESEN
     topic = queues.topics.get(request.topic, request.subscription)
     if not named:
         return BatchAcked(ack=True, acked=0, refused=[])
-    reply, _ = await _acknowledge(queues, request, topic, named, {})
-    return _counted(queues, topic, _acked(request, named, reply.codes))
+    code = None
+    if len(named) == 1 and request.result is UNSET and not isinstance(request.results, list):
+        code = await queues.acks.serve(topic, _identity(request), named[0])
+    codes = (await _acknowledge(queues, request, topic, named, {}))[0].codes if code is None else [code]
+    return _counted(queues, topic, _acked(request, named, codes))
 
 
 async def _ack_and_take(
@@ -143,7 +146,7 @@ async def _ack_and_take(
 ) -> Acked | BatchAcked:
     """Acknowledge and take in one step. If a wait is needed, it follows as a request of its own, so a repeat finds both
     outcomes."""
-    arguments = {**taking.arguments, "if_acked": b"" if request.receipts is not None else 1}
+    arguments = taking.arguments(if_acked=b"" if request.receipts is not None else 1)
     # An outcome without a change is needed only before a wait. It is left out even then if Redis is nearly full,
     # because acknowledgements are never refused for lack of memory.
     if request.request_id and (not request.wait_ms or queues.scripts.is_nearly_full(taking.topic.partition)):
@@ -252,10 +255,10 @@ def _counted(queues: QueueContext, topic: Topic, done: Acked | BatchAcked) -> Ac
 
 
 def _named_deliveries(request: AckRequest) -> list[ReceiptParts]:
-    given = [field for field in ("id", "receipt", "receipts") if getattr(request, field) is not None]
-    if not given:
-        raise FieldMissing(field="receipt")
-    if len(given) > 1:
+    if (request.id, request.receipt, request.receipts).count(None) != 2:
+        given = [field for field in ("id", "receipt", "receipts") if getattr(request, field) is not None]
+        if not given:
+            raise FieldMissing(field="receipt")
         raise FieldInvalid(field=given[1], reason=f"cannot be combined with {given[0]}")
     if request.id is not None:
         encode_name("id", request.id)

@@ -27,10 +27,11 @@ from simpul_server.queue.waiting_consumers import SESSION_MS, WaitingConsumer
 from simpul_server.runtime import system_calls
 from simpul_server.store.congestion import Rank
 from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.script_reply import Record, Reply
 
 CONSUME = Script("queue.consume", rank=Rank.BEGINNING)
 WITHDRAW = Script("queue.withdraw")
+_USUAL_VISIBILITY: dict[str, Any] = {"visibility_ms": VISIBILITY_MS_DEFAULT, "overrides": b""}
 
 
 class ConsumeRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -97,8 +98,10 @@ async def consume(
     If the caller has disconnected, nothing is taken.
     """
     taking = Taking(queues, request)
-    reply = await taking.take()
-    found = deliveries_of(reply)
+    served = None
+    if request.max == 1:
+        served = await queues.consumes.serve(taking.topic, taking.identity, (taking.consumer,), taking.visibility)
+    found = deliveries_of(await taking.take()) if served is None else [_delivery_of(served)]
     if not found and request.wait_ms:
         found = await taking.wait(caller)
     else:
@@ -111,7 +114,7 @@ async def consume(
 class Taking:
     """One consume request, with the arguments for its script."""
 
-    __slots__ = ("_queues", "_request", "arguments", "identity", "topic")
+    __slots__ = ("_queues", "_request", "consumer", "identity", "topic", "visibility")
 
     def __init__(self, queues: QueueContext, request: ConsumeRequest) -> None:
         self._queues = queues
@@ -121,70 +124,52 @@ class Taking:
         # wait and get the messages that were delivered to it.
         asked = msgspec.structs.replace(request, wait_ms=0) if request.request_id and request.wait_ms else request
         self.identity = identity_of("queue.consume", asked, request.request_id)
-        is_default = not isinstance(request.visibility_ms, int)
-        self.arguments: dict[str, Any] = {
-            "max": request.max,
-            "visibility_ms": VISIBILITY_MS_DEFAULT if is_default else request.visibility_ms,
-            "consumer": encode_name("consumer", request.consumer),
-            "overrides": b"" if is_default else 1,
-        }
+        self.consumer = encode_name("consumer", request.consumer)
+        self.visibility = _USUAL_VISIBILITY
+        if request.visibility_ms is not UNSET:
+            self.visibility = {"visibility_ms": request.visibility_ms, "overrides": 1}
+
+    def arguments(self, **more: Any) -> dict[str, Any]:
+        return {"max": self._request.max, "consumer": self.consumer, **self.visibility, **more}
 
     async def take(self, consumer_id: bytes = b"", session_ms: int = 0) -> Reply:
-        reply: Reply = await self._queues.topics.call(
-            CONSUME, self.topic, self.identity, **self.arguments, consumer_id=consumer_id, session_ms=session_ms
-        )
+        arguments = self.arguments(consumer_id=consumer_id, session_ms=session_ms)
+        reply: Reply = await self._queues.topics.call(CONSUME, self.topic, self.identity, **arguments)
         if not reply.is_ok:
             raise RequestIdReused(request_id=self._request.request_id)
         return reply
 
     async def wait(self, caller: Caller) -> list[Delivery]:
         """Wait up to `wait_ms` for a message, after `take` found none."""
-        found = deliveries_of(await caller.wait(self._wait()))
+        with caller.parked():
+            found = deliveries_of(await self._wait(caller))
         return take_back_if_unheard(self._queues, caller, self.topic, self.identity, found)
 
-    async def _wait(self) -> Reply:
-        loop, waiting = asyncio.get_running_loop(), self._queues.waiting_consumers
-        ends_at = loop.time() + self._request.wait_ms / 1000
+    async def _wait(self, caller: Caller) -> Reply:
+        """A caller that leaves ends only the sleep. A call goes on, so that its deliveries can be taken back."""
+        waiting = self._queues.waiting_consumers
+        ends_at = asyncio.get_running_loop().time() + self._request.wait_ms / 1000
         waiter = waiting.park(self.topic)
         try:
             while not waiting.is_closed:
-                waiter.woken.clear()
-                reply = await self._take_or_give_back(waiter, SESSION_MS)
+                reply = await self.take(waiter.id, SESSION_MS)
                 if reply.messages:
                     return reply
-                try:
-                    async with asyncio.timeout_at(ends_at):
-                        await waiter.woken.wait()
-                except TimeoutError:
+                if not await caller.while_there(waiter.woken.wait(ends_at)):
                     break
-            return await self._take_or_give_back(waiter, 0)
+            return await self.take(waiter.id)
         except BaseException:
             waiting.take_backs.start(self._withdraw(waiter))
             raise
         finally:
             waiting.leave(waiter)
 
-    async def _take_or_give_back(self, waiter: WaitingConsumer, session_ms: int) -> Reply:
-        """Take messages, and give them back if the caller disconnects while Redis delivers them."""
-
-        async def take() -> Reply:
-            async with waiter.script_lock:
-                return await self.take(waiter.id, session_ms)
-
-        async def give_back(reply: Reply) -> None:
-            await _undeliver(self._queues, self.topic, self.identity, deliveries_of(reply))
-
-        take_backs = self._queues.waiting_consumers.take_backs
-        return await take_backs.or_take_back(take(), give_back)
-
     async def _withdraw(self, waiter: WaitingConsumer) -> None:
         async def withdraw() -> None:
             with suppress(SubscriptionUnknown):  # the wait queue was removed with the subscription
                 await self._queues.topics.call_with_all(WITHDRAW, waiter.topic, consumer_id=waiter.id)
 
-        withdrawals = self._queues.waiting_consumers.withdrawals
-        async with waiter.script_lock:
-            await withdrawals.run(waiter.topic.partition, waiter.id, withdraw)
+        await self._queues.waiting_consumers.withdrawals.run(waiter.topic.partition, waiter.id, withdraw)
 
 
 def take_back_if_unheard(
@@ -199,17 +184,17 @@ def take_back_if_unheard(
 
 
 async def _undeliver(queues: QueueContext, topic: Topic, identity: RequestIdentity, deliveries: list[Delivery]) -> None:
-    if deliveries:
-        items = [*chain(*receipt_format.parse_all("receipts", [delivery.receipt for delivery in deliveries]))]
-        needs_caller = identity.fingerprint and queues.scripts.accepts(UNDELIVER, "caller")
-        caller = system_calls.token() if needs_caller else b""
-        undeliver = partial(queues.scripts.call, UNDELIVER, topic, identity, items=items, caller=caller)
-        await queues.waiting_consumers.withdrawals.run(topic.partition, b"", undeliver)
+    items = [*chain(*receipt_format.parse_all("receipts", [delivery.receipt for delivery in deliveries]))]
+    needs_caller = identity.fingerprint and queues.scripts.accepts(UNDELIVER, "caller")
+    caller = system_calls.token() if needs_caller else b""
+    undeliver = partial(queues.scripts.call, UNDELIVER, topic, identity, items=items, caller=caller)
+    await queues.waiting_consumers.withdrawals.run(topic.partition, b"", undeliver)
 
 
 def deliveries_of(reply: Reply) -> list[Delivery]:
     """Deliveries in the reply of a script that delivers messages."""
-    return [
-        Delivery(one.id, one.receipt, abs(one.attempt), message_of(one.record), one.attempt < 0)
-        for one in reply.messages
-    ]
+    return list(map(_delivery_of, reply.messages))
+
+
+def _delivery_of(one: Record) -> Delivery:
+    return Delivery(one.id, one.receipt, abs(one.attempt), message_of(one.record), one.attempt < 0)

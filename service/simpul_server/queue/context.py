@@ -9,6 +9,7 @@ from typing import Any
 from simpul_server.api.names import identity_of
 from simpul_server.keys import Keys, Partition
 from simpul_server.queue import receipt_format
+from simpul_server.queue.combined_calls import CombinedCalls
 from simpul_server.queue.dead_letter_moves import DeadLetterMoves
 from simpul_server.queue.fan_out import FanOut
 from simpul_server.queue.measured_rates import Rates
@@ -18,11 +19,15 @@ from simpul_server.queue.topics import Topics
 from simpul_server.queue.waiting_consumers import WaitingConsumers
 from simpul_server.runtime import system_calls
 from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.store.congestion import Rank
 from simpul_server.store.script_call import Script
 from simpul_server.store.script_reply import Reply
 from simpul_server.store.scripts import Scripts
 
 _OF_LAYOUT_4 = Script("queue.cancel")
+_PUBLISH_EACH = Script("queue.publish_each", needs_memory=True, rank=Rank.BEGINNING, is_sent_at_once=True)
+_CONSUME_EACH = Script("queue.consume_each", rank=Rank.BEGINNING, is_sent_at_once=True)
+_ACK_EACH = Script("queue.ack_each", rank=Rank.ENDING, is_sent_at_once=True)
 
 
 class QueueContext:
@@ -39,6 +44,9 @@ class QueueContext:
         self.partitions = keys.partitions
         self.topics = Topics(scripts, keys)
         self.fan_out = FanOut(scripts, self.topics)
+        self.publishes = CombinedCalls(scripts, _PUBLISH_EACH)
+        self.consumes = CombinedCalls(scripts, _CONSUME_EACH)
+        self.acks = CombinedCalls(scripts, _ACK_EACH)
         self.moves = DeadLetterMoves(scripts, self.topics, self.fan_out)
         self.waiting_consumers = waiting_consumers
         self.rates = rates
@@ -53,7 +61,7 @@ class QueueContext:
     @property
     def has_layout_4(self) -> bool:
         """Whether the active scripts know jobs. During an upgrade they may be those of release 0.2.0."""
-        return self.scripts.accepts(_OF_LAYOUT_4, "id")
+        return self.scripts.has(_OF_LAYOUT_4)
 
     def require_layout_4(self, field: str) -> None:
         """Refuse a field that the scripts of release 0.2.0 would ignore or misread. Raises ScriptAbsent, or the reason

@@ -24,23 +24,24 @@ class FanOut:
         self._topics = topics
 
     async def publish(
-        self, topic: Topic, request: RequestIdentity, arguments: dict[str, Any], *, takes_all: bool
+        self, topic: Topic, request: RequestIdentity, arguments: dict[str, Any], *, is_delayed: bool
     ) -> Reply:
         """Publish messages. `arguments` come from simpul_server/queue/outgoing.py. Raises what the store raises."""
-        is_repeat = False
-
-        async def send() -> Reply:
-            nonlocal is_repeat
-            is_fresh, is_repeat = is_repeat and self._scripts.accepts(FAN_OUT, "is_fresh"), True
+        # A delayed message may be due before the owner of the partition next looks at the topic. To schedule that, the
+        # script needs all keys.
+        call = self._topics.call_with_all if is_delayed else self._topics.call
+        reply: Reply
+        for attempt in range(_SENT_AT_MOST):
             if topic.subscriptions:
-                reply: Reply = await self._scripts.call(
-                    FAN_OUT, topic, request, keys=self.queue_keys(topic), is_fresh=1 if is_fresh else b"", **arguments
-                )
-                return reply
-            call = self._topics.call_with_all if takes_all else self._topics.call
-            return await call(PUBLISH, topic, request, **arguments)
-
-        return await self.until_known(topic, send)
+                is_fresh = 1 if attempt and self._scripts.accepts(FAN_OUT, "is_fresh") else b""
+                keys = self.queue_keys(topic)
+                reply = await self._scripts.call(FAN_OUT, topic, request, keys=keys, is_fresh=is_fresh, **arguments)
+            else:
+                reply = await call(PUBLISH, topic, request, **arguments)
+            if reply.code != "topic_subscribed":
+                break
+            topic.subscriptions = tuple(reply.subscriptions)
+        return reply
 
     async def until_known(self, topic: Topic, send: Callable[[], Awaitable[Reply]]) -> Reply:
         """Call `send` until the subscriptions that this node knows are the current ones, and return its last reply.

@@ -6,13 +6,13 @@ says that it is worth looking again.
 
 import asyncio
 from collections.abc import Awaitable, Callable, Collection
-from contextlib import suppress
 from typing import TypeVar
 
 from simpul_server.error_registry import ConsumersFull
 from simpul_server.keys import Keys
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.wakeup import Wakeup
 
 Seen = TypeVar("Seen")
 
@@ -36,8 +36,8 @@ class JobNotices:
         self.channel = keys.wake_channel + b":jobs"
         self._turns = turns
         self._waiting_max = waiting_max
-        self._waiting: dict[asyncio.Event, None] = {}
-        self._by_notice: dict[bytes, dict[asyncio.Event, None]] = {}
+        self._waiting: dict[Wakeup, None] = {}
+        self._by_notice: dict[bytes, dict[Wakeup, None]] = {}
         self.is_closed = False
         """Set when the node stops. Waits then end at their next look."""
 
@@ -52,7 +52,7 @@ class JobNotices:
         last. Raises ConsumersFull, and what `look` raises."""
         if len(self._waiting) >= self._waiting_max:
             raise ConsumersFull(limit=self._waiting_max)
-        loop, woken, wanted = asyncio.get_running_loop(), asyncio.Event(), dict.fromkeys(notices)
+        loop, woken, wanted = asyncio.get_running_loop(), Wakeup(), dict.fromkeys(notices)
         ends_at = loop.time() + wait_ms / 1000
         # Before the first look, so that no notice falls between a look and the wait.
         self._waiting[woken] = None
@@ -60,14 +60,11 @@ class JobNotices:
             self._by_notice.setdefault(notice, {})[woken] = None
         try:
             while True:
-                woken.clear()
                 is_last = self.is_closed or loop.time() >= ends_at
                 seen = await look()
                 if is_last or is_enough(seen):
                     return seen
-                with suppress(TimeoutError):
-                    async with asyncio.timeout_at(min(ends_at, loop.time() + LOOKS_EVERY_S)):
-                        await woken.wait()
+                await woken.wait(min(ends_at, loop.time() + LOOKS_EVERY_S))
         finally:
             del self._waiting[woken]
             for notice in wanted:

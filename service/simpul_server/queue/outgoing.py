@@ -24,7 +24,8 @@ _pack = msgspec.msgpack.Encoder().encode
 
 
 def arguments(message: OutgoingMessage, message_id: str) -> dict[str, Any]:
-    """Script arguments for one message. Raises FieldInvalid, PayloadTooLarge, naming the field."""
+    """Script arguments for one message, in the order of queue.publish_each. Raises FieldInvalid, PayloadTooLarge,
+    naming the field."""
     payload = check_payload("data", message.data)
     option = option_of("", message)
     options = b"" if option is None else _pack([option])

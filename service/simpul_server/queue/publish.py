@@ -20,11 +20,12 @@ from simpul_server.error_registry import (
     TopicSubscribed,
 )
 from simpul_server.limits import PUBLISH_BATCH_MAX
-from simpul_server.queue import outgoing
+from simpul_server.queue import combined_calls, outgoing
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, DeliverAtMs, Headers, KeepFinishedMs, Priority, TtlMs
 from simpul_server.queue.message import OutgoingMessage
 from simpul_server.queue.refusals import refusal
+from simpul_server.store.script_reply import Reply
 
 _DEAD = -1
 """Result of the script for a message whose id belongs to a dead letter."""
@@ -98,52 +99,64 @@ async def publish(queues: QueueContext, request: PublishRequest) -> Published | 
 
     Either all messages are stored or none.
     """
-    messages, is_batch = _messages_of(request)
+    if isinstance(request.messages, list):
+        return await _publish_batch(queues, request, request.messages)
+    message, topic = _message_of(request), queues.topics.get(request.topic)
+    identity = identity_of("queue.publish", request, request.request_id)
+    (message_id,) = queues.ids_of((message,), request.request_id)
+    arguments = outgoing.arguments(message, message_id)
+    is_delayed = arguments["delay_ms"] != 0
+    if is_delayed or arguments["options"]:
+        queues.require_fields_of((message,))
+    stored = None
+    if not topic.subscriptions and len(message.data) <= combined_calls.PAYLOAD_BYTES_MAX:
+        stored = await queues.publishes.serve(topic, identity, arguments.values())
+    if stored is None:
+        (stored,) = _stored(request, await queues.fan_out.publish(topic, identity, arguments, is_delayed=is_delayed))
+    queues.rates.published(topic, stored == 1)
+    return Published(ok=True, id=message_id, duplicate=stored != 1, dead=stored == _DEAD, finished=stored == _FINISHED)
+
+
+async def _publish_batch(
+    queues: QueueContext, request: PublishRequest, messages: list[OutgoingMessage]
+) -> PublishedBatch:
+    if _says_more(request):
+        raise FieldInvalid(
+            field="messages", reason="cannot be combined with data or what belongs to one message; put it inside"
+        )
+    check_ids(messages)
     if not messages:
         return PublishedBatch(ok=True, ids=[], duplicates=[])
     topic = queues.topics.get(request.topic)
     identity = identity_of("queue.publish", request, request.request_id)
     ids = queues.ids_of(messages, request.request_id)
-    if is_batch:
-        arguments = await outgoing.batch_arguments(messages, ids)
-        is_delayed = any(message.delay_ms or message.deliver_at_ms for message in messages)
-    else:
-        arguments = outgoing.arguments(messages[0], ids[0])
-        is_delayed = arguments["delay_ms"] != 0
+    arguments = await outgoing.batch_arguments(messages, ids)
+    is_delayed = any(message.delay_ms or message.deliver_at_ms for message in messages)
     if is_delayed or arguments["options"]:
         queues.require_fields_of(messages)
-    # A delayed message may be due before the owner of the partition next looks at the topic. To schedule that, the
-    # script needs all keys.
-    reply = await queues.fan_out.publish(topic, identity, arguments, takes_all=is_delayed)
+    each = _stored(request, await queues.fan_out.publish(topic, identity, arguments, is_delayed=is_delayed))
+    present = {message_id: stored for message_id, stored in zip(ids, each, strict=True) if stored != 1}
+    queues.rates.published(topic, len(ids) - len(present))
+    dead = [message_id for message_id, stored in present.items() if stored == _DEAD]
+    finished = [message_id for message_id, stored in present.items() if stored == _FINISHED]
+    return PublishedBatch(ok=True, ids=ids, duplicates=list(present), dead=dead or UNSET, finished=finished or UNSET)
+
+
+def _stored(request: PublishRequest, reply: Reply) -> list[int]:
+    """The result for each message. Raises the refusal of the script."""
     if not reply.is_ok:
         raise refusal(reply, request.topic, "", request.request_id)
-    if is_batch:
-        present = {message_id: stored for message_id, stored in zip(ids, reply.stored, strict=True) if stored != 1}
-        queues.rates.published(topic, len(ids) - len(present))
-        dead = [message_id for message_id, stored in present.items() if stored == _DEAD]
-        finished = [message_id for message_id, stored in present.items() if stored == _FINISHED]
-        return PublishedBatch(
-            ok=True, ids=ids, duplicates=list(present), dead=dead or UNSET, finished=finished or UNSET
-        )
-    (stored,) = reply.stored
-    queues.rates.published(topic, int(stored == 1))
-    return Published(ok=True, id=ids[0], duplicate=stored != 1, dead=stored == _DEAD, finished=stored == _FINISHED)
+    stored: list[int] = reply.stored
+    return stored
 
 
-def _messages_of(request: PublishRequest) -> tuple[list[OutgoingMessage], bool]:
-    """The messages of the request, and whether they are a batch. Ids are already checked, payloads are not."""
-    if isinstance(request.messages, list):
-        if _says_more(request):
-            raise FieldInvalid(
-                field="messages", reason="cannot be combined with data or what belongs to one message; put it inside"
-            )
-        check_ids(request.messages)
-        return request.messages, True
+def _message_of(request: PublishRequest) -> OutgoingMessage:
+    """The message of a request without a batch. Its id is checked, its payload is not."""
     if not isinstance(request.data, msgspec.Raw):
         raise FieldMissing(field="data")
     if request.id is not None:
         encode_name("id", request.id)
-    message = OutgoingMessage(
+    return OutgoingMessage(
         request.data,
         request.id,
         request.delay_ms,
@@ -154,7 +167,6 @@ def _messages_of(request: PublishRequest) -> tuple[list[OutgoingMessage], bool]:
         request.keep_finished_ms,
         request.deliver_at_ms,
     )
-    return [message], False
 
 
 def _says_more(request: PublishRequest) -> bool:

@@ -19,6 +19,7 @@ from simpul_server.queue.job_notices import JobNotices
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime import background, system_calls
 from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.wakeup import Wakeup
 from simpul_server.store.script_call import Script
 from simpul_server.store.scripts import Scripts
 from simpul_server.store.withdrawals import Withdrawals
@@ -37,15 +38,12 @@ WOKEN_PER_TURN = 32
 class WaitingConsumer:
     """A request that waits for a message."""
 
-    __slots__ = ("id", "script_lock", "topic", "woken")
+    __slots__ = ("id", "topic", "woken")
 
     def __init__(self, topic: Topic, consumer_id: bytes) -> None:
         self.topic = topic
         self.id = consumer_id
-        self.woken = asyncio.Event()
-        self.script_lock = asyncio.Lock()
-        """Allows one script at a time to change the consumer's place in the queue. Joining may take two calls, and the
-        second would undo a withdrawal between them."""
+        self.woken = Wakeup()
 
 
 class WaitingConsumers(background.Daemon, work="renewing the sessions of consumers"):

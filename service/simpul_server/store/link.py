@@ -147,6 +147,9 @@ class Link(background.Daemon, work="redis link"):
     def in_flight(self) -> int:
         return self._multiplexer.in_flight if self._multiplexer else 0
 
+    def has_room(self, rank: Rank) -> bool:
+        return self._multiplexer is not None and self._multiplexer.has_room(rank)
+
     def send(self, packed: bytes, rank: Rank = Rank.OWN) -> "asyncio.Future[Any]":
         """Send one packed command. It is never sent twice. Raises StoreUnavailable, StoreLoading, StoreReadOnly or
         StoreBusy.
@@ -154,6 +157,10 @@ class Link(background.Daemon, work="redis link"):
         if self._multiplexer is None:
             raise self.refusal.with_traceback(None)
         return self._multiplexer.send(packed, rank)
+
+    def flush(self) -> None:
+        if self._multiplexer is not None:
+            self._multiplexer.flush()
 
     def send_asking(self, packed: bytes) -> "asyncio.Future[Any]":
         """Like `send`, for a slot that this primary is importing. It accepts such a call only directly after an

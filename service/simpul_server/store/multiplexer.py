@@ -1,5 +1,5 @@
-"""One Redis connection that all requests of the node share. Calls from the same turn of the event loop are sent in one
-write.
+"""One Redis connection that all requests of the node share. A call is sent at once if no other is on its way. Otherwise
+the calls of one turn of the event loop are sent in one write.
 
 A usual client needs 40-50 us of CPU for each call, this one 2-3 (docs/internals.md#the-hot-path). These rules make it
 safe to share:
@@ -113,6 +113,10 @@ class Multiplexer(asyncio.Protocol):
         """Calls without an answer, including those that are held back."""
         return len(self._waiting) + len(self._held)
 
+    def has_room(self, rank: Rank) -> bool:
+        """Whether a call would be sent now, and not held back."""
+        return len(self._waiting) < self._window.room[rank] and not self._is_paused
+
     def attach(self, transport: asyncio.Transport) -> None:
         """Take over a transport on which no reply is outstanding."""
         self._transport = transport
@@ -133,11 +137,13 @@ class Multiplexer(asyncio.Protocol):
             self._answered, self._round_calls = 0, self._first_round_calls
             if self._watchdog is None:
                 self._watch_in(self._watch_every_s)
-        if not self._unsent:
-            self._loop.call_soon(self._flush)
-        self._unsent.append(packed)
-        if len(self._unsent) >= FLUSH_CALLS:
-            self._flush()
+            self._transport.write(packed)  # Redis has nothing to do for this node, so the call waits for no others
+        else:
+            if not self._unsent:
+                self._loop.call_soon(self.flush)
+            self._unsent.append(packed)
+            if len(self._unsent) >= FLUSH_CALLS:
+                self.flush()
         if future is None:
             future = self._loop.create_future()
             if not rank:
@@ -231,7 +237,8 @@ class Multiplexer(asyncio.Protocol):
             if not future.done():
                 future.set_exception(StoreBusy(limit=self.in_flight))
 
-    def _flush(self) -> None:
+    def flush(self) -> None:
+        """Write the calls that wait for the end of this turn."""
         if self._unsent and self._transport is not None:
             self._transport.write(b"".join(self._unsent))
         self._unsent.clear()

@@ -77,6 +77,7 @@ class Scripts:
         self._links = primaries.table
         self._fences = fences
         self._cluster = ClusterValues(keys, outcome_keep_ms)
+        self.outcome_keep_ms = outcome_keep_ms
         self._active: Mapping[str, LuaScript] = {}
         self._commands: dict[str, Commands] = {}
         self._fence = b""
@@ -97,9 +98,17 @@ class Scripts:
         """Whether calls that need memory are refused there now."""
         return self._links[partition.number].memory.refusal is not None
 
+    def has_room(self, script: Script, partition: Partition) -> bool:
+        """Whether a call would be sent now, and not held back."""
+        return self._links[partition.number].has_room(script.rank)
+
     def may_evict(self, partition: Partition) -> bool:
         """Whether the partition's primary may evict keys."""
         return self._links[partition.number].may_evict
+
+    def has(self, script: Script) -> bool:
+        """Whether the active set has the script. During an upgrade, it may be the set of an earlier release."""
+        return script.name in self._active
 
     def accepts(self, script: Script, argument: str) -> bool:
         """Whether the active script has this argument. During an upgrade, it may be that of an earlier release."""
@@ -148,7 +157,10 @@ class Scripts:
         barrier = link.barrier
         if barrier is not None and (commands.writes or script.is_relied_on) and (refused := barrier.refusal):
             raise refused
-        reply = await link.send(packed, script.rank)
+        sent = link.send(packed, script.rank)
+        if script.is_sent_at_once:
+            link.flush()
+        reply = await sent
         self.latency[name].observe(perf_counter() - started)
         if type(reply) is int:
             reply = [b"ok", reply]  # this is the short form of a script's reply, because an array costs Redis more

@@ -3,6 +3,7 @@
 import asyncio
 from collections import Counter
 from collections.abc import Awaitable, Callable, Iterator
+from contextlib import contextmanager
 from typing import Protocol
 
 from prometheus_client.core import Metric
@@ -104,17 +105,20 @@ class TenantUse:
             limit = self.upkeep_per_s if is_upkeep else self.requests_per_s
             raise QuotaExceeded(tenant=self.tenant, limit=limit, what="requests a second on each node")
 
-    def park(self, kind: WaitKind) -> None:
-        """Note that a request begins to wait. Raises QuotaExceeded."""
-        most = self._parked_max
-        if most and self.parked[kind] >= most:
-            self._refused_to_wait += 1
-            raise QuotaExceeded(tenant=self.tenant, limit=most, what=f"{kind} that wait on each node")
-        self.parked[kind] += 1
+    def may_park(self, kind: WaitKind) -> bool:
+        return not self._parked_max or self.parked[kind] < self._parked_max
 
-    def leave(self, kind: WaitKind) -> None:
-        """Note that a request no longer waits."""
-        self.parked[kind] -= 1
+    @contextmanager
+    def one_more_parked(self, kind: WaitKind) -> Iterator[None]:
+        """Count a request that waits. Raises QuotaExceeded."""
+        if not self.may_park(kind):
+            self._refused_to_wait += 1
+            raise QuotaExceeded(tenant=self.tenant, limit=self._parked_max, what=f"{kind} that wait on each node")
+        self.parked[kind] += 1
+        try:
+            yield
+        finally:
+            self.parked[kind] -= 1
 
 
 class Quotas:

@@ -1,0 +1,119 @@
+"""Serves requests for one topic that arrive together with one call of a script.
+
+A call costs the node and Redis several times as much as one more request in it. A request for a quiet topic makes its
+own call at once. Those that follow in the same turn of the event loop share one, which is sent when it is full or a
+turn has added nothing. So no request waits for a timer or for another call. Each keeps its own answer and request id
+(lua/queue/lib/each_request.lua).
+"""
+
+import asyncio
+from collections.abc import Hashable, Iterable, Mapping
+from itertools import zip_longest
+from typing import Any
+
+from simpul_server.api.names import RequestIdentity
+from simpul_server.error_registry import OutcomeUnknown, ScriptAbsent
+from simpul_server.queue.topics import Topic
+from simpul_server.runtime import background
+from simpul_server.store.script_call import Script
+from simpul_server.store.scripts import Scripts
+
+REQUESTS_MAX = 12
+"""In one call. With more, the node would be idle for longer while Redis works."""
+PAYLOAD_BYTES_MAX = 8 * 1024
+"""A larger message has a call of its own, because its bytes cost more than that call."""
+
+
+class _Call:
+    """The requests that share a call."""
+
+    __slots__ = ("answers", "common", "fingerprints", "has_grown", "items", "keys", "topic")
+
+    def __init__(self, topic: Topic, common: Mapping[str, object]) -> None:
+        self.topic = topic
+        self.common = common
+        self.answers: list[asyncio.Future[Any]] = []
+        self.items: list[object] = []
+        self.keys: list[bytes] = []
+        self.fingerprints: list[bytes] = []
+        self.has_grown = True
+
+    def fail(self, error: Exception) -> None:
+        for answer in self.answers:
+            if not answer.done():
+                answer.set_exception(error)
+
+
+class CombinedCalls:
+    _loop: asyncio.AbstractEventLoop
+
+    def __init__(self, scripts: Scripts, script: Script) -> None:
+        self._scripts = scripts
+        self._script = script
+        self._open: dict[Hashable, _Call | None] = {}
+        """For each topic and arguments that requests have just had, the call that further ones join."""
+
+    async def serve(
+        self, topic: Topic, identity: RequestIdentity, item: Iterable[object], common: Mapping[str, object] = {}
+    ) -> Any:
+        """The request's item of the reply. None means that nothing was done, and the request must make its own call.
+
+        `item` has the repeated arguments of the script, and `common` the others. Raises what the store raises.
+        """
+        alike, open_calls = (topic, *common.values()) if common else topic, self._open
+        if alike not in open_calls:
+            if not open_calls:
+                self._loop = asyncio.get_running_loop()
+                self._loop.call_soon(self._end_turn)
+            open_calls[alike] = None
+            if not topic.is_busy:
+                return None
+        call = open_calls[alike] = open_calls[alike] or _Call(topic, common)
+        answer = self._loop.create_future()
+        call.answers.append(answer)
+        call.items += item
+        call.has_grown = True
+        if identity.fingerprint:
+            call.keys.append(topic.partition.outcome + identity.key_suffix)
+            call.fingerprints.append(b"%d:%b" % (len(call.answers), identity.fingerprint))
+        if len(call.answers) == REQUESTS_MAX:
+            open_calls[alike] = None
+            await self._send(call)  # at once, so that Redis works while the node decodes further requests
+        return await answer
+
+    def _end_turn(self) -> None:
+        before, self._open = self._open, {}
+        for alike, call in before.items():
+            if call is not None and call.has_grown:
+                self._open[alike], call.has_grown = call, False
+            elif call is not None:
+                background.finite(self._send(call), "serving several requests in one call")
+        if self._open:
+            self._loop.call_soon(self._end_turn)
+
+    async def _send(self, call: _Call) -> None:
+        try:
+            served = await self._served(call)
+        except asyncio.CancelledError:
+            call.fail(OutcomeUnknown(reason="the node stops"))
+            raise
+        except Exception as error:
+            call.fail(error)
+            return
+        for answer, item in zip_longest(call.answers, served):
+            if not answer.done():
+                answer.set_result(item)
+
+    async def _served(self, call: _Call) -> list[Any]:
+        scripts = self._scripts
+        call.topic.is_busy = len(call.answers) > 1
+        if not call.topic.is_busy:
+            return []
+        about_ids = {"fingerprints": b" ".join(call.fingerprints), "keep_ms": scripts.outcome_keep_ms}
+        try:
+            reply = await scripts.call(
+                self._script, call.topic, keys=call.keys, items=call.items, **about_ids, **call.common
+            )
+        except ScriptAbsent:  # the scripts of release 0.3.0 are active
+            return []
+        return reply.served if reply.is_ok else []
