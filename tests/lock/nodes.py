@@ -73,6 +73,8 @@ class Link:
         self.memory = SimpleNamespace(refusal=None, take=lambda _: None)
         self.lease_memory = self.memory
         self.is_up, self.may_evict, self.barrier = True, False, None
+        self.is_busy = False
+        """Whether calls of clients would be held back."""
         self.calls: list[str] = []
         self.before: dict[str, Callable[[], Any]] = {}
         """By script, once: what happens before a call."""
@@ -92,6 +94,9 @@ class Link:
         reply = self._reader.gets()
         self.after.pop(name, int)()
         return reply
+
+    def has_room(self, _: Any) -> bool:
+        return self.is_up and not self.is_busy
 
     async def execute(self, *command: Any) -> Any:
         return await self.send(hiredis.pack_command(command))

@@ -6,6 +6,7 @@ from unittest.mock import patch
 
 import pytest
 
+from simpul_server.api.caller import Caller
 from simpul_server.error_registry import LockWaitersFull
 from simpul_server.lock.lock_keys import lock_keys
 from simpul_server.lock.waiting.parked_requests import EVERY, SESSION_MS, SESSION_SURE_S
@@ -268,3 +269,61 @@ async def test_a_repeat_of_an_upgrade_may_have_another_timeout(one: LockNode, tw
     request = {"resource": "r", "owner": "alice", "token": token, "request_id": "u"}
     upgraded = await one.ask("upgrade", **request, timeout=5)
     assert (await two.ask("upgrade", **request, timeout=0))["token"] == upgraded["token"]
+
+
+async def test_a_request_joins_without_a_try_where_others_wait(one: LockNode) -> None:
+    await one.ask("acquire", resource="r", owner="alice")
+    waiting = [await begin_to_wait(one, "bob")]
+    one.link.calls.clear()
+    waiting.append(await begin_to_wait(one, "carol"))
+    assert one.link.calls == ["lock.wait"]
+    assert (await one.refusal("acquire", **{**WAITS, "owner": "dave", "timeout": 0})).code == "lock_held"
+    one.link.calls.clear()
+    one.link.is_busy = True
+    waiting.append(await begin_to_wait(one, "erin"))
+    assert one.link.calls == ["lock.acquire", "lock.wait"], "only a try is held back"
+    for asked in waiting:
+        asked.cancel()
+
+
+class AtItsQuota(Caller):
+    def may_park(self) -> bool:
+        return False
+
+
+async def test_those_that_need_not_wait_are_not_made_to_because_others_do(one: LockNode) -> None:
+    first = {**WAITS, "owner": "alice", "request_id": "first"}
+    token = (await one.ask("acquire", **first))["token"]
+    asked = await begin_to_wait(one, "bob")
+    one.link.calls.clear()
+    assert (await one.ask("acquire", AtItsQuota(), **first))["token"] == token
+    assert (await one.ask("acquire", **WAITS, owner="alice", reentrant=True))["holds"] == 2
+    assert one.link.calls == ["lock.acquire"] * 2
+    assert (await one.ask("acquire", **first))["token"] == token
+    asked.cancel()
+
+
+async def test_a_hand_off_on_one_node_needs_no_notice(one: LockNode, two: LockNode) -> None:
+    await one.ask("acquire", resource="r", owner="alice")
+    nodes = {"bob": one, "carol": one, "dave": two, "erin": one}
+    waiting = {owner: await begin_to_wait(node, owner) for owner, node in nodes.items()}
+    one.is_deaf, began_s = True, steady_s()
+    for holder, following in (("alice", "bob"), ("bob", "carol"), ("carol", "dave")):
+        await one.ask("release", resource="r", owner=holder)
+        assert (await waiting[following])["granted"]
+    assert steady_s() == began_s
+    assert one.link.calls.count("lock.wait") == 3 + 2, "erin has only joined"
+    waiting["erin"].cancel()
+
+
+async def test_a_release_that_frees_nothing_costs_the_next_request_one_call_and_not_its_place(one: LockNode) -> None:
+    await one.ask("acquire", resource="r", owner="alice")
+    first, second = await begin_to_wait(one, "bob"), await begin_to_wait(one, "carol")
+    one.link.calls.clear()
+    for _ in range(3):
+        await one.refusal("release", resource="r", owner="nobody")
+        await asyncio.sleep(0.001)
+    assert one.link.calls.count("lock.wait") == 1
+    await one.ask("release", resource="r", owner="alice")
+    assert (await first)["granted"]
+    second.cancel()

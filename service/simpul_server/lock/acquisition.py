@@ -61,7 +61,9 @@ class Acquisition:
         """
         claim = self._claim
         try:
-            state = await self._advance("trying", pause_at="waiting")
+            state: State = "waiting"
+            if not (claim.may_join_at_once() and self._caller.may_park()):
+                state = await self._advance("trying", pause_at="waiting")
             if state == "waiting":
                 state = await self._caller.wait(self._advance_from_waiting())
         except BaseException as error:

@@ -96,6 +96,18 @@ class Claim:
 
     # Asking for the next group
 
+    def may_join_at_once(self) -> bool:
+        """Whether a first try can be left out: others wait here for the lock, so it would be refused.
+
+        A try is still made where it may have another outcome than a wait, and while Redis is busy, because only a try
+        is held back then.
+        """
+        context, lock = self._context, self.groups[0][0]
+        if not context.waiting.may_follow_others(lock) or self.request.timeout <= 0:
+            return False
+        is_plain = self._mode == "exclusive" and not self._is_reentrant and self.groups == ((lock,),)
+        return is_plain and context.scripts.has_room(ACQUIRE, lock.partition)
+
     async def try_next(self) -> Answer:
         """Ask for the next group without joining its queues."""
         locks = self.next_group
@@ -149,7 +161,7 @@ class Claim:
             may_prove=self._is_reentrant,
             **more,
         )
-        if not self._caller_id or not (forced := self._ended_by_force(answer.holds)):
+        if not self._caller_id or not answer.holds or not (forced := self._ended_by_force(answer.holds)):
             return answer
         for hold in forced:
             await release_holds(context, (hold.keys,), self._owner, (hold.token,), whole=True)
@@ -165,7 +177,9 @@ class Claim:
     # Keeping the groups that are taken
 
     def renewal_in_s(self) -> float:
-        first_end_at = min((answer.sent_at + answer.ttl_ms / 1000 for answer in self.taken), default=math.inf)
+        if not self.taken:
+            return math.inf
+        first_end_at = min(answer.sent_at + answer.ttl_ms / 1000 for answer in self.taken)
         return first_end_at - self.request.ttl_ms / 1000 * (1 - _RENEWED_AFTER) - steady_s()
 
     def may_have_lost_some(self, *, has_waited: bool) -> bool:

@@ -81,6 +81,7 @@ async def release(locks: LockContext, request: ReleaseRequest) -> Released:
     """
     group = (lock_keys(locks.keys, request.resource),)
     identity, owner = identity_of("lock.release", request, request.request_id), encode_name("owner", request.owner)
+    locks.waiting.expect_release(group[0])
     (ending,) = await release_holds(locks, group, owner, (request.token,), identity, whole=request.all is True)
     if ending.outcome != OK:
         raise _refusal(locks, ending.outcome, request.owner, request.resource, request.token)

@@ -10,7 +10,6 @@ each partition. The reply also names the waiters whose turn it is, in case a mes
 
 import asyncio
 import logging
-from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
 from operator import gt
@@ -25,6 +24,7 @@ from simpul_server.lock.deadlock.wait_reports import ReportedWait, refusal
 from simpul_server.lock.lock_keys import Group, LockKeys
 from simpul_server.runtime import background, system_calls
 from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.wakeup import Wakeup
 from simpul_server.store.script_call import Script
 from simpul_server.store.script_reply import Reply
 from simpul_server.store.scripts import Scripts
@@ -69,12 +69,16 @@ class Parked:
     """Whether the request has its places in the queues, as far as this node knows."""
     positions: tuple[int, ...] = ()
     """Positions in its queues. They only improve, unless the request lost its places and joined again."""
-    _is_called: asyncio.Event = field(default_factory=asyncio.Event)
+    behind: bytes = b""
+    """The request before it in the queue of its first lock, if that is known."""
+    is_next: bool = False
+    """Whether it seems to be first in that queue. See `Waiting.expect_release`."""
+    _wakeup: Wakeup = field(default_factory=Wakeup)
     _refusal: SimpulError | None = None
 
     def call(self) -> None:
         """Wake the request, so that it takes its locks or joins their queues again."""
-        self._is_called.set()
+        self._wakeup.set()
 
     def refuse(self, error: SimpulError) -> None:
         self._refusal = self._refusal or error
@@ -85,14 +89,9 @@ class Parked:
 
         Raises the refusal if the request may not wait any longer.
         """
-        if not self._is_called.is_set():
-            with suppress(TimeoutError):
-                async with asyncio.timeout_at(until):
-                    await self._is_called.wait()
+        is_called = await self._wakeup.wait(until)
         if self._refusal is not None:
             raise self._refusal.with_traceback(None)
-        is_called = self._is_called.is_set()
-        self._is_called.clear()
         return is_called
 
 
@@ -146,6 +145,10 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
 
     # Coming and going
 
+    def may_follow_others(self, lock: LockKeys) -> bool:
+        """Whether requests wait here for the lock, and there is room for one more."""
+        return lock.lock in self._queues and self._count < self._parked_max and not self._is_closed
+
     def park(self, locks: Group, waiter: bytes, owner: bytes, access: Access) -> Parked:
         """Register a request. Call this before it joins its queues, so that a wake-up finds it. Raises LockWaitersFull,
         NodeStopping."""
@@ -156,17 +159,20 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         self._arrivals += 1
         parked = Parked(locks, waiter, owner, self._arrivals, access)
         for lock in locks:
-            self._queues.setdefault(lock.lock, _LocalQueue(lock)).parked.append(parked)
+            if lock.lock not in self._queues:
+                self._queues[lock.lock] = _LocalQueue(lock)
+            self._queues[lock.lock].parked.append(parked)
         self._by_waiter.setdefault(waiter, []).append(parked)
         self._count += 1
         self._is_somebody_here.set()
         return parked
 
-    def joined(self, parked: Parked, positions: tuple[int, ...]) -> None:
+    def joined(self, parked: Parked, positions: tuple[int, ...], behind: bytes) -> None:
         """Note that the request is in its queues, at these positions."""
         is_new = not parked.is_queued or any(map(gt, positions, parked.positions))
         parked.is_queued, parked.positions = True, positions
         if is_new:
+            parked.behind, parked.is_next = behind, positions == (1,)
             resources = tuple(lock.resource for lock in parked.locks)
             client, may_use = parked.access.client, parked.access.beginnings("lock:use")
             self._wait_reporter.began(ReportedWait(parked.waiter, parked.owner, resources, client, may_use))
@@ -180,6 +186,8 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
             if not queue.parked:
                 queue.cancel_timer()
                 del self._queues[lock.lock]
+            elif queue.parked[0].behind == parked.waiter:
+                queue.parked[0].is_next = True
         others = self._by_waiter[parked.waiter]
         others.remove(parked)
         if not others:
@@ -232,6 +240,14 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         self._hurry.set()
 
     # Handing over
+
+    def expect_release(self, lock: LockKeys) -> None:
+        """Call this just before a release is sent. If the next request seems to wait here, its call follows the release
+        without waiting for the notice. A wrong guess costs one call, and is made only once for each request."""
+        queue = self._queues.get(lock.lock)
+        if queue is not None and (first := queue.parked[0]).is_next:
+            first.is_next = False
+            first.call()
 
     def hand_over_in(self, lock: bytes, left_ms: int) -> None:
         """Hand the lock over when its hold ends, in `left_ms`, if somebody still waits here."""

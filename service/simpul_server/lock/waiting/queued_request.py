@@ -41,6 +41,7 @@ It can safely be repeated. If the locks are not taken, the reply is that of lua/
 class _Place(NamedTuple):
     position: int
     left_ms: int
+    behind: bytes = b""
 
 
 class QueuedRequest(Generic[Answer]):
@@ -105,7 +106,7 @@ class QueuedRequest(Generic[Answer]):
         # The reply to an upgrade has no places, because an upgrade is first in the queue. The hand-over that starts in
         # 1 ms finds out when the other readers are gone.
         places = getattr(answer.reply, "places", (_Place(1, 1),))
-        self._waiting.joined(parked, tuple(place.position for place in places))
+        self._waiting.joined(parked, tuple([place.position for place in places]), places[0].behind)
         for lock, place in zip(self._locks, places, strict=True):
             if place.left_ms:
                 self._waiting.hand_over_in(lock.lock, place.left_ms)
