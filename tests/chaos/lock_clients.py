@@ -218,6 +218,20 @@ async def _contender(context: RunContext, name: str) -> None:
     session.client.close()
 
 
+async def _neighbour(context: RunContext, name: str) -> None:
+    """Wait for one lock at the node where others wait for it, and hold it briefly. So hand-offs stay on that node."""
+    session = LockSession(context, name)
+    while context.running:
+        session.pinned_node = context.seed % 3 if session.rng.random() < 0.8 else None
+        body = {"resource": EXCLUSIVE[0], "mode": "exclusive", "ttl_ms": TTL_MS[0], "timeout": 1}
+        leaves = partial(asyncio.sleep, session.rng.uniform(0, 0.05)) if session.rng.random() < 0.05 else None
+        grant = await session.send("/lock/acquire", EXCLUSIVE[0], body, leaves=leaves)
+        await context.pause(session.rng, 0.002, 0.01)
+        if grant.outcome == "ok":
+            await Holder(session, grant).release()
+    session.client.close()
+
+
 async def _multi_lock_client(context: RunContext, name: str) -> None:
     """Acquire two locks in one request."""
     session = LockSession(context, name)
@@ -442,6 +456,7 @@ async def _semaphore_client(context: RunContext, name: str) -> None:
 
 LIGHT_CONTENTION: tuple[LockClient, ...] = (*[_contender] * 4, _multi_lock_client)
 CONTENTION: tuple[LockClient, ...] = (*[_contender] * 2, *LIGHT_CONTENTION)
+NEIGHBOURS: tuple[LockClient, ...] = (*[_neighbour] * 4, _contender)
 WORKING: tuple[LockClient, ...] = (*(partial(_worker, resource=one) for one in JOBS), *[_visitor] * 2)
 FORCED_RELEASE: tuple[LockClient, ...] = (*[_watchdog] * 2, _operator)
 REENTRANT_AND_SEMAPHORE: tuple[LockClient, ...] = (*[_reentrant_client] * 2, *[_semaphore_client] * 2)

@@ -41,6 +41,7 @@ RETRIES_MAX, RETRY_S = 20, 0.05
 """How often, and after what pause, a temporarily refused request is retried."""
 DRAIN_IDLE_S = 8.0
 ACK_AND_TAKE_SHARE = 0.3
+CROWD = 6
 DELIVERY_FIELDS = {name: name for name in ("id", "receipt", "attempt", "message", "messages")}
 STATES = ("ready", "delayed", "inflight", "waiting", "dead")
 
@@ -56,6 +57,12 @@ class QueueSession:
     topic: str
     subscription: str = ""
     number: int = 0
+    first_node: int | None = None
+    """The node that gets the next request, or None for a random one."""
+
+    def _node(self) -> int:
+        node, self.first_node = self.first_node, None
+        return random_node(self.rng) if node is None else node
 
     @property
     def target(self) -> str:
@@ -71,7 +78,7 @@ class QueueSession:
         return f"{self.client.name}{self.subscription}-{self.number}"
 
     async def ask(self, path: str, body: dict[str, Any], **note: Any) -> Event:
-        return await self.client.ask(random_node(self.rng), path, self.target, {**self.names, **body}, **note)
+        return await self.client.ask(self._node(), path, self.target, {**self.names, **body}, **note)
 
     async def send(self, path: str, body: dict[str, Any], keep: dict[str, str], **how: Any) -> Event:
         """Send a request with a request id and retry while its outcome is unknown.
@@ -81,7 +88,7 @@ class QueueSession:
         body = {**self.names, "request_id": f"{self.name()}-{path[-7:]}", **body}
         note: dict[str, Any] = {}
         for left in reversed(range(SENDS_MAX)):
-            event = await self.client.exchange(random_node(self.rng), path, self.target, body, keep, **how, **note)
+            event = await self.client.exchange(self._node(), path, self.target, body, keep, **how, **note)
             if event.outcome != "unknown" or event.code == LEFT or not left:
                 break
             self._record(event, body)
@@ -265,6 +272,33 @@ async def _ranked(context: RunContext, name: str) -> None:
     session.client.close()
 
 
+async def _crowd(context: RunContext, name: str, topic: str) -> None:
+    """Send requests from several connections to one node at the same moment, so that they share calls."""
+    sessions = [QueueSession(*context.client(f"{name}.{number}"), topic) for number in range(CROWD)]
+    rng = sessions[0].rng
+
+    def together() -> list[QueueSession]:
+        node = random_node(rng)
+        for session in sessions:
+            session.first_node = node
+        return sessions
+
+    def message() -> dict[str, Any]:
+        return {"priority": rng.choice((0, 5)), "delay_ms": rng.choice(DELAYS_MS)} if topic == RANKED else {}
+
+    def leaves() -> Leaves | None:
+        return partial(asyncio.sleep, rng.uniform(0, 0.0005)) if rng.random() < 0.1 else None
+
+    while context.running:
+        await asyncio.gather(*(session.publish([message()]) for session in together()))
+        taken = await asyncio.gather(*(session.take(leaves=leaves()) for session in together()))
+        pairs = zip(together(), taken, strict=True)
+        await asyncio.gather(*(session.acknowledge(one) for session, some in pairs for one in some))
+        await context.pause(rng, 0.02, 0.06)
+    for session in sessions:
+        session.client.close()
+
+
 async def _publisher_to_all(context: RunContext, name: str) -> None:
     session = QueueSession(*context.client(name), FANNED)
     while context.running and context.lossless:
@@ -388,6 +422,7 @@ SUBSCRIPTIONS_AND_SCHEDULES: tuple[QueueClient, ...] = (
     _tick_consumer,
 )
 ATOMIC_GROUPS: tuple[QueueClient, ...] = (_publisher_of_work, _worker, _slow_worker, _effects_consumer)
+CROWDS: tuple[QueueClient, ...] = (partial(_crowd, topic=PLAIN), partial(_crowd, topic=RANKED))
 QUEUE_CLIENTS = (*PLAIN_AND_PRIORITY, *ORDERING_KEYS, *SUBSCRIPTIONS_AND_SCHEDULES, *ATOMIC_GROUPS)
 
 

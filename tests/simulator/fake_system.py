@@ -27,6 +27,7 @@ from simpul_server.decisions.node import fence_scripts, reporter
 from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS
 from simpul_server.decisions.replicated.rules import settings
 from simpul_server.http.operation_endpoint import checks_of
+from simpul_server.queue import combined_calls
 from simpul_server.queue.schedule_times import zone_of
 from simpul_server.raft.config import Config as RaftConfig
 from simpul_server.runtime import background, system_calls
@@ -160,6 +161,8 @@ def simulated() -> Iterator[None]:
         reporter: {"REPORTS_PER_DELEGATION": 4},
         # A learner may replace a missing member after one second, in line with the other shortened timeouts.
         membership: {"GONE_S": 1.0},
+        # So that a few clients fill a call.
+        combined_calls: {"REQUESTS_MAX": 3},
         assembly: {"shipped": lambda: _current.scripts},
         member: {"raft_config_of": _raft_config},
         settings: {"CLUSTER_SETTINGS": {**CLUSTER_SETTINGS, "snapshot_entries": snapshot_entries}},

@@ -8,7 +8,7 @@ import os
 import sys
 import time
 from collections.abc import Callable, Sequence
-from contextlib import closing
+from contextlib import closing, suppress
 from functools import partial
 from types import SimpleNamespace
 from typing import Any, NamedTuple
@@ -18,7 +18,7 @@ from simpul_server.decisions.recovery import announcement, highest_tokens, lease
 from simpul_server.decisions.replicated.rules import forced_releases
 from simpul_server.error_registry import OutcomeUnknown, StoreRefused
 from simpul_server.lock import acquisition, claim, hold
-from simpul_server.queue import consume, dead_letter_moves
+from simpul_server.queue import combined_calls, consume, dead_letter_moves
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store import barrier, scripts, withdrawals
 from tests.simulator.forks import in_fork
@@ -138,6 +138,18 @@ def _forced_again() -> None:
     replace(claim.Claim, "_ended_by_force", lambda *_: [])
 
 
+@_known_bug("a turn is taken without a new token")
+def _same_token() -> None:
+    replace_in_lua({"lock/lib/plain_turns": text('redis.call("INCR", lock.tokens)', "")})
+
+
+@_known_bug("a request that expects a release takes the lock without its turn")
+def _no_turn() -> None:
+    replace_in_lua(
+        {"lock/wait": text("not hold and fingerprint == ARGV.fingerprint and turn_ends_at - now_ms > 0", "true")}
+    )
+
+
 # -- queues
 
 
@@ -187,6 +199,26 @@ def _hidden() -> None:
     async def undeliver(*_: Any) -> None: ...
 
     replace(consume, "_undeliver", undeliver)
+
+
+@_known_bug("requests that share a call get the answer of the first")
+def _first_answer() -> None:
+    async def served(self: Any, call: Any) -> list[Any]:
+        items = await real(self, call)
+        return items[:1] * len(items)
+
+    real = replace(combined_calls.CombinedCalls, "_served", served)
+
+
+@_known_bug("requests that share a call go alone if its outcome is unknown")
+def _sent_twice() -> None:
+    async def served(self: Any, call: Any) -> Any:
+        call.keys, call.fingerprints = [], []
+        with suppress(OutcomeUnknown):
+            return await real(self, call)
+        return []
+
+    real = replace(combined_calls.CombinedCalls, "_served", served)
 
 
 # -- jobs

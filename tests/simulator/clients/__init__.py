@@ -15,10 +15,12 @@ from tests.simulator.clients.status_probes import STATUS_PROBES
 ALWAYS_ON = *STATUS_PROBES, *LEASE_HOLDERS
 WORKLOADS: tuple[tuple[ClientFunction, ...], ...] = (
     lock_clients.LIGHT_CONTENTION,
+    lock_clients.NEIGHBOURS,
     lock_clients.FORCED_RELEASE,
     (*lock_clients.REENTRANT_AND_SEMAPHORE, *programs.COUNTING),
     programs.LOCKING,
     queue_clients.PLAIN_AND_PRIORITY,
+    queue_clients.CROWDS,
     queue_clients.ORDERING_KEYS,
     queue_clients.SUBSCRIPTIONS_AND_SCHEDULES,
     queue_clients.ATOMIC_GROUPS,
