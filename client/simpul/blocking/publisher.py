@@ -3,12 +3,17 @@
 from __future__ import annotations
 
 import threading
+from collections import deque
 from typing import Protocol
 
 from simpul.api_types import OutgoingMessage
 from simpul.error import NoAnswer, SimpulError
 from simpul.queue.batching import Batcher, Published
 from simpul.transport.call import Call, Reply
+
+_WOKEN_AT_ONCE = 4
+"""After an answer, so many threads are woken, and each wakes one more. If all competed for the interpreter at once, the
+next request would be sent only after the last of them had run."""
 
 
 class _Client(Protocol):
@@ -18,10 +23,11 @@ class _Client(Protocol):
 class _Publishing:
     """A message whose thread waits until it is stored, or until it is this thread's turn to send."""
 
-    __slots__ = ("_asleep", "error", "has_left", "message", "published", "sends")
+    __slots__ = ("_answered", "_asleep", "error", "has_left", "message", "published", "sends")
 
-    def __init__(self, message: OutgoingMessage) -> None:
+    def __init__(self, message: OutgoingMessage, answered: deque[_Publishing]) -> None:
         self.message = message
+        self._answered = answered
         self.published: Published | None = None
         self.error: SimpulError | None = None
         self.sends = False
@@ -40,11 +46,11 @@ class _Publishing:
 
     def stored(self, published: Published) -> None:
         self.published = published
-        self.wake()
+        self._answered.append(self)
 
     def refused(self, error: SimpulError) -> None:
         self.error = error
-        self.wake()
+        self._answered.append(self)
 
 
 class Publisher:
@@ -56,15 +62,18 @@ class Publisher:
         self._batcher: Batcher[_Publishing] = Batcher(topic)
         self._lock = threading.Lock()
         self._is_sending = False
+        self._answered: deque[_Publishing] = deque()
+        """Messages whose threads have yet to be woken."""
 
     def publish(self, message: OutgoingMessage) -> Published:
-        own = _Publishing(message)
+        own = _Publishing(message, self._answered)
         with self._lock:
             self._batcher.add(own)
             own.sends, self._is_sending = not self._is_sending, True
         if not own.sends:
             try:
                 own.wait()
+                self._wake_one()
             except BaseException:
                 self._leave(own)
                 raise
@@ -95,11 +104,24 @@ class Publisher:
                     self._batcher.stored(batch, reply.body)
                 else:
                     self._batcher.refused(batch, error)
+            for _ in range(_WOKEN_AT_ONCE):
+                self._wake_one()
+
+    def _wake_one(self) -> None:
+        while self._answered:
+            try:
+                one = self._answered.popleft()
+            except IndexError:  # another thread was faster
+                return
+            if not one.sends and not one.has_left:
+                one.wake()
+                return
 
     def _leave(self, own: _Publishing) -> None:
         """Leaves the message to another thread to send, unless it is already this one's turn."""
         with self._lock:
             own.has_left = True
+        self._wake_one()  # it may have been woken already
         if own.sends:
             self._let_next_send()
 
