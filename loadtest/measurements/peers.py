@@ -10,7 +10,8 @@ from loadtest.stage import Stage
 PEERS = {"BullMQ": bullmq, "JetStream": jetstream, "python-redis-lock": redis_lock, "webdis": webdis}
 ROWS = {
     "delivery": ("from a publish to a waiting consumer, p50 ms", 100),
-    "hand_offs": ("hand-offs of one lock among 32 waiters", 640),
+    "hand_offs": ("hand-offs of one lock among 32 waiters at one node", 640),
+    "hand_offs_apart": ("the same, each to another node", 640),
     "publish": ("publish, one message a request", 8_000),
     "consume": ("consume and ack, one at a time", 4_000),
     "get": ("get of a hot key", 0),

@@ -17,4 +17,4 @@ def start(stage: Stage) -> Works:
         locks = [library.Lock(client, name, expire=30) for client in clients]
         return hand_offs_per_s([(lock.acquire, lock.release) for lock in locks], grants)
 
-    return {"hand_offs": hand_offs}
+    return {"hand_offs": hand_offs, "hand_offs_apart": hand_offs}

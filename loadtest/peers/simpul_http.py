@@ -1,4 +1,4 @@
-"""Simpul with three nodes. Deliveries and hand-offs go from node to node; all other load goes to one node."""
+"""Simpul with three nodes. Deliveries and `hand_offs_apart` go from node to node; all other load goes to one."""
 
 from contextlib import ExitStack
 from functools import partial
@@ -52,7 +52,8 @@ def start(stage: Stage) -> Works:
     nodes = stage.nodes(stage.redis(), 3)
     return {
         "delivery": partial(delivery, nodes),
-        "hand_offs": partial(hand_offs, nodes),
+        "hand_offs": partial(hand_offs, nodes[:1]),
+        "hand_offs_apart": partial(hand_offs, nodes),
         "publish": lambda _: load.publish(nodes[0], new_name()).per_s,
         "consume": partial(consume, nodes[0]),
         "get": lambda _: load.get(nodes[0], new_name()).per_s,
