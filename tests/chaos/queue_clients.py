@@ -284,10 +284,13 @@ async def _crowd(context: RunContext, name: str, topic: str) -> None:
         return sessions
 
     def message() -> dict[str, Any]:
+        if topic == KEYED and rng.random() < 0.2:
+            return {"key": rng.choice(KEYS)}
         return {"priority": rng.choice((0, 5)), "delay_ms": rng.choice(DELAYS_MS)} if topic == RANKED else {}
 
     def leaves() -> Leaves | None:
-        return partial(asyncio.sleep, rng.uniform(0, 0.0005)) if rng.random() < 0.1 else None
+        """A consumer that leaves hides a message for a moment. The checkers expect that only where consumers wait."""
+        return partial(asyncio.sleep, rng.uniform(0, 0.0005)) if topic == KEYED and rng.random() < 0.2 else None
 
     while context.running:
         await asyncio.gather(*(session.publish([message()]) for session in together()))
@@ -423,6 +426,7 @@ SUBSCRIPTIONS_AND_SCHEDULES: tuple[QueueClient, ...] = (
 )
 ATOMIC_GROUPS: tuple[QueueClient, ...] = (_publisher_of_work, _worker, _slow_worker, _effects_consumer)
 CROWDS: tuple[QueueClient, ...] = (partial(_crowd, topic=PLAIN), partial(_crowd, topic=RANKED))
+CROWD_BESIDE_WAITERS: tuple[QueueClient, ...] = (*ORDERING_KEYS, partial(_crowd, topic=KEYED))
 QUEUE_CLIENTS = (*PLAIN_AND_PRIORITY, *ORDERING_KEYS, *SUBSCRIPTIONS_AND_SCHEDULES, *ATOMIC_GROUPS)
 
 

@@ -21,6 +21,7 @@ WORKLOADS: tuple[tuple[ClientFunction, ...], ...] = (
     programs.LOCKING,
     queue_clients.PLAIN_AND_PRIORITY,
     queue_clients.CROWDS,
+    queue_clients.CROWD_BESIDE_WAITERS,
     queue_clients.ORDERING_KEYS,
     queue_clients.SUBSCRIPTIONS_AND_SCHEDULES,
     queue_clients.ATOMIC_GROUPS,
