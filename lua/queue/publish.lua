@@ -36,9 +36,9 @@ local now_ms = redis_now()
 
 -- The fast path for the most common request: one message without attributes or delay, for a topic without settings. It stands
 -- before the functions that the other cases need, because to create those costs more than the whole fast path.
-local is_plain = ARGV.options == "" and (not packed_settings or packed_settings == "")
-local may_be_awaited = ARGV.options == "" and packed_settings == no_settings
-if (is_plain or may_be_awaited) and ARGV.batch == "" and ARGV.delay_ms == "0" then
+local may_be_awaited = packed_settings == no_settings
+local is_plain = ARGV.options == "" and (not packed_settings or packed_settings == "" or may_be_awaited)
+if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
   if not packed_settings then
     list_plainly(KEYS.settings, KEYS.due, KEYS.ready)
   end
@@ -62,38 +62,18 @@ for at = 2, #messages, 3 do
   is_plain = is_plain and messages[at] == "0"
 end
 if is_plain then
-  local published, reply, ids, records, is_stored = plain_record(now_ms, ""), { OK }, {}, {}, {}
-  -- Ids are looked up in groups of this size, because the look-up also reads the payloads of existing messages.
-  for from = 1, #messages, 150 do
-    local asked = {}
-    for at = from, math.min(from + 149, #messages), 3 do
-      asked[#asked + 1] = messages[at]
+  if store_plainly(KEYS.messages, KEYS.ready, now_ms, messages, 1, 3) then
+    local reply = { OK }
+    for number = 1, #messages / 3 do
+      reply[number + 1] = 1
     end
-    local present = redis.call("HMGET", KEYS.messages, unpack(asked))
-    for place, id in ipairs(asked) do
-      local is_new = not present[place] and not is_stored[id]
-      if not is_new and not KEYS.flow then
-        return { TOPIC_KEYS_WANTED, 0 }
-      end
-      reply[#reply + 1] = is_new and 1 or present_as(KEYS.messages, KEYS.delayed, id)
-      if is_new then
-        is_stored[id] = true
-        ids[#ids + 1] = id
-        records[#records + 1] = id
-        records[#records + 1] = published .. messages[from + 3 * place - 1]
-      end
+    if not packed_settings then
+      list_plainly(KEYS.settings, KEYS.due, KEYS.ready)
+    elseif may_be_awaited then
+      wake_consumers(with_settings(KEYS.queue, packed_settings, now_ms + 0))
     end
+    return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)
   end
-  if not packed_settings then
-    list_plainly(KEYS.settings, KEYS.due, KEYS.ready)
-  end
-  -- One command for many messages is cheaper than one for each. A command may have a thousand arguments.
-  for from = 1, #ids, 500 do
-    local to = math.min(from + 499, #ids)
-    redis.call("HSET", KEYS.messages, unpack(records, 2 * from - 1, 2 * to))
-    redis.call("RPUSH", KEYS.ready, unpack(ids, from, to))
-  end
-  return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)
 end
 
 if not KEYS.flow then

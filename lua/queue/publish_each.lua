@@ -6,33 +6,48 @@
 --   fingerprints?: number:fingerprint of each request with a request id, separated by spaces
 --   keep_ms: how long their outcomes are kept, ms
 --   id+: id of a message
---   data+: its payload, opaque bytes
 --   delay_ms+: as in queue.publish
+--   data+: its payload, opaque bytes
 --   options+: as in queue.publish
 -- Replies:
 --   OK served[]: for each request that was served, `stored` as in queue.publish
 -- Complexity: O(n log m) with n requests, at most 1000, and m messages that are delayed or have attributes
 --- @use queue/lib/each_request, queue/lib/message, queue/lib/queue, queue/lib/store, queue/lib/waiting_consumers
-local queue, count, reply = KEYS.queue, math.min((#ARGV - FIRST.id + 1) / 4, 1000), { OK }
+local queue, count, reply = KEYS.queue, (#ARGV - FIRST.id + 1) / 4, { OK }
 local refusal, outcomes = open_for_each(KEYS.fence, ARGV.fence, queue, ARGV.fingerprints, KEYS, FIRST.outcome)
 if refusal then
   return refusal
 end
-local _, excess = admit(queue, count, function(number)
-  return ARGV[FIRST.id + 4 * number - 4]
-end, {})
-if excess ~= 0 or queue.config.subscriptions then
-  return reply
+local is_plain = not next(queue.config)
+for at = FIRST.id, #ARGV, 4 do
+  is_plain = is_plain and ARGV[at + 1] == "0" and ARGV[at + 3] == ""
 end
-list_queue(queue)
-for number = 1, count do
-  local id, data, delay_ms, options = unpack(ARGV, FIRST.id + 4 * number - 4, FIRST.id + 4 * number - 1)
-  if options ~= "" then
-    mark_special(queue)
+if is_plain and store_plainly(queue.messages, queue.ready, string.format("%.0f", queue.now_ms), ARGV, FIRST.id, 4) then
+  list_queue(queue)
+  for number = 1, count do
+    reply[number + 1] = 1
   end
-  local is_stored = store(queue, id, delay_ms, data, options ~= "" and cmsgpack.unpack(options)[1], number) == 1
-  reply[number + 1] = is_stored and 1 or present_as(queue.messages, queue.delayed, id)
+else
+  local _, excess = admit(queue, count, function(number)
+    return ARGV[FIRST.id + 4 * number - 4]
+  end, {})
+  if excess ~= 0 or queue.config.subscriptions then
+    return reply
+  end
+  list_queue(queue)
+  for number = 1, count do
+    local id, delay_ms, data, options = unpack(ARGV, FIRST.id + 4 * number - 4, FIRST.id + 4 * number - 1)
+    if options ~= "" then
+      mark_special(queue)
+    end
+    local is_stored = store(queue, id, delay_ms, data, options ~= "" and cmsgpack.unpack(options)[1], number) == 1
+    reply[number + 1] = is_stored and 1 or present_as(queue.messages, queue.delayed, id)
+  end
+end
+for number = 1, count do
   keep_own_outcome(outcomes[number], ARGV.keep_ms, reply[number + 1])
 end
-wake_consumers(queue)
+if queue.packed_settings then
+  wake_consumers(queue)
+end
 return reply

@@ -1,4 +1,4 @@
--- Stores messages in queues of any kind, not only in plain lists.
+-- Stores messages: `store_plainly` many at once in a queue without settings, `store` one in any queue.
 -- Replies:
 --   TOPIC_PAUSED: publishing is paused
 --   TOPIC_FULL length: the topic or a subscription has this many messages and is full
@@ -8,6 +8,34 @@
 -- A publish may drop at most this many messages in addition to one for each that it stores, and may skip at most this many
 -- removed ones. Later publishes drop the rest; until then the queue is longer than its max_length.
 local beyond_max = 100
+
+-- Stores messages without attributes or delay. One command for many is cheaper than one for each. `list` has id, delay_ms and
+-- data of each, at every `step` from `first` on. Returns false, and stores nothing, if one of the ids exists.
+local function store_plainly(messages, ready, now_ms, list, first, step)
+  local published, ids, records, is_named = plain_record(now_ms, ""), {}, {}, {}
+  for at = first, #list, step do
+    local id, count = list[at], #ids + 1
+    if is_named[id] then
+      return false
+    end
+    is_named[id], ids[count], records[2 * count - 1], records[2 * count] = true, id, id, published .. list[at + 2]
+  end
+  -- Ids are looked up in groups of this size, because the look-up also reads the payloads of existing messages.
+  for from = 1, #ids, 50 do
+    for _, present in ipairs(redis.call("HMGET", messages, unpack(ids, from, math.min(from + 49, #ids)))) do
+      if present then
+        return false
+      end
+    end
+  end
+  -- A command may have a thousand arguments.
+  for from = 1, #ids, 500 do
+    local to = math.min(from + 499, #ids)
+    redis.call("HSET", messages, unpack(records, 2 * from - 1, 2 * to))
+    redis.call("RPUSH", ready, unpack(ids, from, to))
+  end
+  return true
+end
 
 -- How many of `count` messages would be stored. Each id counts once, and ids that exist already or were published too recently
 -- do not count. `id_of` returns the id of a message by its number. Ids that exist are added to `present`.

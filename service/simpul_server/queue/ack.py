@@ -153,7 +153,7 @@ async def _ack_and_take(
         arguments["keeps_only_changes"] = 1 if queues.scripts.accepts(ACK_CONSUME, "keeps_only_changes") else b""
     reply, identity = await _acknowledge(queues, request, taking.topic, named, arguments)
     done = _counted(queues, taking.topic, _acked(request, named, reply.codes))
-    found = take_back_if_unheard(queues, caller, taking.topic, identity, deliveries_of(reply))
+    found = take_back_if_unheard(queues, caller, taking.topic, identity, deliveries_of(reply.messages))
     if not found and request.wait_ms:
         try:
             found = await taking.wait(caller)

@@ -1,6 +1,7 @@
 """Take messages, at once or as soon as there is one."""
 
 import asyncio
+from collections.abc import Iterable
 from contextlib import suppress
 from functools import partial
 from itertools import chain
@@ -101,7 +102,7 @@ async def consume(
     served = None
     if request.max == 1:
         served = await queues.consumes.serve(taking.topic, taking.identity, (taking.consumer,), taking.visibility)
-    found = deliveries_of(await taking.take()) if served is None else [_delivery_of(served)]
+    found = deliveries_of(await taking.take() if served is None else (served,))
     if not found and request.wait_ms:
         found = await taking.wait(caller)
     else:
@@ -132,12 +133,13 @@ class Taking:
     def arguments(self, **more: Any) -> dict[str, Any]:
         return {"max": self._request.max, "consumer": self.consumer, **self.visibility, **more}
 
-    async def take(self, consumer_id: bytes = b"", session_ms: int = 0) -> Reply:
+    async def take(self, consumer_id: bytes = b"", session_ms: int = 0) -> list[Record]:
         arguments = self.arguments(consumer_id=consumer_id, session_ms=session_ms)
         reply: Reply = await self._queues.topics.call(CONSUME, self.topic, self.identity, **arguments)
         if not reply.is_ok:
             raise RequestIdReused(request_id=self._request.request_id)
-        return reply
+        messages: list[Record] = reply.messages
+        return messages
 
     async def wait(self, caller: Caller) -> list[Delivery]:
         """Wait up to `wait_ms` for a message, after `take` found none."""
@@ -145,16 +147,15 @@ class Taking:
             found = deliveries_of(await self._wait(caller))
         return take_back_if_unheard(self._queues, caller, self.topic, self.identity, found)
 
-    async def _wait(self, caller: Caller) -> Reply:
+    async def _wait(self, caller: Caller) -> list[Record]:
         """A caller that leaves ends only the sleep. A call goes on, so that its deliveries can be taken back."""
         waiting = self._queues.waiting_consumers
         ends_at = asyncio.get_running_loop().time() + self._request.wait_ms / 1000
         waiter = waiting.park(self.topic)
         try:
             while not waiting.is_closed:
-                reply = await self.take(waiter.id, SESSION_MS)
-                if reply.messages:
-                    return reply
+                if messages := await self.take(waiter.id, SESSION_MS):
+                    return messages
                 if not await caller.while_there(waiter.woken.wait(ends_at)):
                     break
             return await self.take(waiter.id)
@@ -191,10 +192,8 @@ async def _undeliver(queues: QueueContext, topic: Topic, identity: RequestIdenti
     await queues.waiting_consumers.withdrawals.run(topic.partition, b"", undeliver)
 
 
-def deliveries_of(reply: Reply) -> list[Delivery]:
-    """Deliveries in the reply of a script that delivers messages."""
-    return list(map(_delivery_of, reply.messages))
-
-
-def _delivery_of(one: Record) -> Delivery:
-    return Delivery(one.id, one.receipt, abs(one.attempt), message_of(one.record), one.attempt < 0)
+def deliveries_of(messages: Iterable[Record]) -> list[Delivery]:
+    """Deliveries from the reply of a script that delivers messages."""
+    return [
+        Delivery(one.id, one.receipt, abs(one.attempt), message_of(one.record), one.attempt < 0) for one in messages
+    ]

@@ -29,7 +29,7 @@ def arguments(message: OutgoingMessage, message_id: str) -> dict[str, Any]:
     payload = check_payload("data", message.data)
     option = option_of("", message)
     options = b"" if option is None else _pack([option])
-    return {"id": message_id, "data": payload, "delay_ms": delay_of("", message), "options": options}
+    return {"id": message_id, "delay_ms": delay_of("", message), "data": payload, "options": options}
 
 
 async def batch_arguments(messages: list[OutgoingMessage], ids: list[str]) -> dict[str, Any]:
