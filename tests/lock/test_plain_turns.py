@@ -7,7 +7,7 @@ from typing import Any
 import hiredis
 import pytest
 
-from simpul_server.api.names import RequestIdentity
+from simpul_server.api.names import NOT_REPEATED, RequestIdentity
 from simpul_server.lock.lock_keys import lock_keys
 from simpul_server.store.bundle import shipped
 from simpul_server.store.script_call import ClusterValues
@@ -41,6 +41,10 @@ class Story:
         for _ in range(STEPS):
             self._now_ms += rng.choice((0, 1, 1, 1, 1, 30, 30, 700, 2_100))
             self._redis.valkey.set_time_ms(self._now_ms)
+            if rng.random() < 0.03:
+                tokens = self._lock.partition.tokens
+                counter = self._redis.valkey.command("GET", tokens).split()[-1]
+                self._redis.valkey.command("SET", tokens, b"%d %b" % (self._now_ms + 100, counter))  # a quarantine
             seen = self._call("lock.inspect")
             first = [one.owner for one in (*seen.holders, *seen.waiters)[:1]]
             owner = rng.choice(first if first and rng.random() < 0.5 else "abcde")
@@ -56,14 +60,12 @@ class Story:
         mode = "shared" if owner == "e" else ""
         place = {"waiter": owner, "session": SESSIONS[owner > "b"], "session_ms": 3_000, "wait_ms": 5_000}
         ttl_ms = rng.choice((1_000, 9_000))
-        reply = self._call("lock.wait", owner=owner, mode=mode, ttl_ms=ttl_ms, highest_token=1 << 36, **place)
+        identity = RequestIdentity(b"%d" % len(self.told), b"usual" if rng.random() < 0.9 else b"other")
+        reply = self._call("lock.wait", identity, owner=owner, mode=mode, ttl_ms=ttl_ms, highest_token=1 << 36, **place)
         self.paths[reply.code] += 1
 
-    def _call(self, name: str, **arguments: Any) -> Any:
+    def _call(self, name: str, identity: RequestIdentity = NOT_REPEATED, **arguments: Any) -> Any:
         script, redis = shipped().scripts[name], self._redis
-        identity = RequestIdentity()
-        if name == "lock.wait":
-            identity = RequestIdentity(b"%d" % len(self.told), b"of-" + arguments["owner"].encode())
         known = self._lock.partition, b"r", identity, ClusterValues(redis.keys, 1_000), b"1.set", (), ()
         command = kept_commands_of(script, script).with_all_keys(*known, **arguments)
         (_, answer), *published = redis.valkey.exchange(self, hiredis.pack_command(command))

@@ -1,6 +1,8 @@
 """Requests that wait on a node: who is woken, and what happens if Redis, a message or the node itself fails."""
 
 import asyncio
+from functools import partial
+from types import SimpleNamespace
 from typing import Any
 from unittest.mock import patch
 
@@ -8,6 +10,7 @@ import pytest
 
 from simpul_server.api.caller import Caller
 from simpul_server.error_registry import LockWaitersFull
+from simpul_server.lock.inspect import state_of
 from simpul_server.lock.lock_keys import lock_keys
 from simpul_server.lock.waiting.parked_requests import EVERY, SESSION_MS, SESSION_SURE_S
 from simpul_server.runtime.clock import steady_s
@@ -327,3 +330,41 @@ async def test_a_release_that_frees_nothing_costs_the_next_request_one_call_and_
     await one.ask("release", resource="r", owner="alice")
     assert (await first)["granted"]
     second.cancel()
+
+
+@pytest.mark.parametrize("kind", [{}, {"mode": "shared"}], ids=str)
+@pytest.mark.parametrize("is_slow", ["the replicas", "the way back"])
+async def test_a_request_does_not_pass_one_that_is_still_trying(
+    one: LockNode, two: LockNode, kind: dict[str, str], is_slow: str
+) -> None:
+    await one.ask("acquire", resource="r", owner="alice")
+    send = one.link.send
+
+    async def answer_late(*call: Any) -> Any:
+        reply = await send(*call)
+        await asyncio.sleep(0.5)
+        return reply
+
+    if is_slow == "the replicas":
+        one.link.barrier = two.link.barrier = SimpleNamespace(refusal=None, passed=partial(asyncio.sleep, 0.5))
+    else:
+        one.link.send = answer_late
+    waiting = []
+    for owner, node, more in (("bob", one, {}), ("carol", two if two.link.barrier else one, kind), ("dave", one, {})):
+        waiting.append(await begin_to_wait(node, owner, **more))
+        await asyncio.sleep(0.3)
+    await asyncio.sleep(2)
+    assert [waiter.owner for waiter in (await state_of(two.locks, "r")).waiters] == ["bob", "carol", "dave"]
+    one.link.barrier, two.link.barrier, one.link.send = None, None, send
+    for asked in waiting:
+        asked.cancel()
+
+
+async def test_a_request_whose_first_call_is_refused_has_nothing_to_withdraw(one: LockNode) -> None:
+    await one.ask("acquire", resource="r", owner="alice")
+    asked = await begin_to_wait(one, "bob")
+    one.link.calls.clear()
+    one.link.before["lock.wait"] = loading
+    assert (await one.refusal("acquire", **WAITS, owner="carol")).code == "store_loading"
+    assert one.link.calls == ["lock.wait"]
+    asked.cancel()

@@ -5,6 +5,7 @@ from collections import Counter
 from dataclasses import replace
 from typing import Any
 
+import hiredis
 import pytest
 
 from simpul_server.error_registry import OutcomeUnknown
@@ -81,9 +82,29 @@ async def test_if_the_outcome_of_the_call_is_unknown_all_are_told_and_nothing_is
     assert (await node.ask("/queue/{topic}", topic="t"))["ready"] == count
 
 
-async def test_scripts_of_an_earlier_release_serve_each_request_alone(node: DirectNode) -> None:
+def roll_back(node: DirectNode) -> None:
     earlier = {name: script for name, script in shipped().scripts.items() if not name.endswith("_each")}
     node.scripts.activate(replace(shipped(), version="earlier", scripts=earlier), GENERATION, b"%d.set" % GENERATION)
+
+
+async def test_scripts_of_an_earlier_release_serve_each_request_alone(node: DirectNode) -> None:
+    roll_back(node)
     assert [one["ok"] for one in await together(node, "publish", *messages(4))] == [True] * 4
     taken = await together(node, "consume", *[{}] * 4)
     assert await together(node, "ack", *({"receipt": one["receipt"]} for one in taken)) == [{"ack": True}] * 4
+
+
+async def test_a_call_that_ran_counts_though_its_script_is_rolled_back_before_the_reply(node: DirectNode) -> None:
+    await node.ask("/queue/publish", topic="t", messages=[{"data": number} for number in range(8)])
+    send, refusals = node.link.send, [hiredis.ReplyError("NOSCRIPT No matching script")]
+
+    async def send_and_roll_back(packed: bytes, *_: Any) -> Any:
+        if shipped().scripts["queue.consume_each"].sha.encode() not in packed:
+            return await send(packed)
+        if refusals:
+            return refusals.pop()
+        roll_back(node)
+        return await send(packed)
+
+    node.link.send = send_and_roll_back
+    assert [one["message"]["data"] for one in await together(node, "consume", *[{}] * 4)] == [0, 1, 2, 3]

@@ -99,28 +99,33 @@ class Claim:
     def may_join_at_once(self) -> bool:
         """Whether a first try can be left out: others wait here for the lock, so it would be refused.
 
-        A try is still made where it may have another outcome than a wait, and while Redis is busy, because only a try
-        is held back then.
+        A try is still made where it may have another outcome than a wait. It is also made if calls are slow: only a try
+        is held back while Redis is busy, and the request would pass those whose try waits for replicas at other nodes.
         """
         context, lock = self._context, self.groups[0][0]
         if not context.waiting.may_follow_others(lock) or self.request.timeout <= 0:
             return False
         is_plain = self._mode == "exclusive" and not self._is_reentrant and self.groups == ((lock,),)
-        return is_plain and context.scripts.has_room(ACQUIRE, lock.partition)
+        return is_plain and context.scripts.is_prompt(ACQUIRE, lock.partition)
 
     async def try_next(self) -> Answer:
         """Ask for the next group without joining its queues."""
         locks = self.next_group
         self.is_pending = True
-        while True:
-            answer = await self._call(ACQUIRE, locks)
-            reply = answer.reply
-            if reply.code != "lock_held" or self.request.timeout > 0 or not reply.waiting:
-                break
-            is_blocked_by_holders = reply.mode and not reply.mode == self._mode == "shared"
-            # If nobody waits after a hand-over, only waiters of dead nodes were in the way.
-            if is_blocked_by_holders or await self._context.waiting.hand_over(locks[reply.number - 1]):
-                break
+        waiting = self._context.waiting
+        waiting.count_try(locks, 1)
+        try:
+            while True:
+                answer = await self._call(ACQUIRE, locks)
+                reply = answer.reply
+                if reply.code != "lock_held" or self.request.timeout > 0 or not reply.waiting:
+                    break
+                is_blocked_by_holders = reply.mode and not reply.mode == self._mode == "shared"
+                # If nobody waits after a hand-over, only waiters of dead nodes were in the way.
+                if is_blocked_by_holders or await waiting.hand_over(locks[reply.number - 1]):
+                    break
+        finally:
+            waiting.count_try(locks, -1)
         self.is_pending = False
         return answer
 
@@ -139,7 +144,7 @@ class Claim:
         try:
             yield queued
         finally:
-            self.is_pending = queued.leave()  # if a retry of this request also waits here, the places now belong to it
+            self.is_pending = queued.leave()
 
     async def _call(self, script: Script, locks: Group, **more: Any) -> Answer:
         """Call a script that grants. Raises NoDelegation, LeaseNotCovered, OutcomeUnknown, or what the store raises."""

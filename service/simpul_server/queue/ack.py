@@ -255,7 +255,7 @@ def _counted(queues: QueueContext, topic: Topic, done: Acked | BatchAcked) -> Ac
 
 
 def _named_deliveries(request: AckRequest) -> list[ReceiptParts]:
-    if (request.id, request.receipt, request.receipts).count(None) != 2:
+    if (request.id, request.receipt, request.receipts).count(None) != 2:  # exactly one must be given
         given = [field for field in ("id", "receipt", "receipts") if getattr(request, field) is not None]
         if not given:
             raise FieldMissing(field="receipt")

@@ -51,7 +51,8 @@ class CombinedCalls:
         self._scripts = scripts
         self._script = script
         self._open: dict[Hashable, _Call | None] = {}
-        """For each topic and arguments that requests have just had, the call that further ones join."""
+        """The call that further requests join, by topic and common arguments. None: a request came in this turn, but no
+        call is open."""
 
     async def serve(
         self, topic: Topic, identity: RequestIdentity, item: Iterable[object], common: Mapping[str, object] = {}
@@ -60,7 +61,8 @@ class CombinedCalls:
 
         `item` has the repeated arguments of the script, and `common` the others. Raises what the store raises.
         """
-        alike, open_calls = (topic, *common.values()) if common else topic, self._open
+        open_calls = self._open
+        alike = (topic, *common.values()) if common else topic
         if alike not in open_calls:
             if not open_calls:
                 self._loop = asyncio.get_running_loop()
@@ -105,15 +107,13 @@ class CombinedCalls:
                 answer.set_result(item)
 
     async def _served(self, call: _Call) -> list[Any]:
-        scripts = self._scripts
+        """The items for the first requests. A request that stayed alone gets none, and makes its topic quiet again."""
         call.topic.is_busy = len(call.answers) > 1
         if not call.topic.is_busy:
             return []
-        about_ids = {"fingerprints": b" ".join(call.fingerprints), "keep_ms": scripts.outcome_keep_ms}
         try:
-            reply = await scripts.call(
-                self._script, call.topic, keys=call.keys, items=call.items, **about_ids, **call.common
-            )
+            arguments = {"fingerprints": b" ".join(call.fingerprints), **call.common}
+            reply = await self._scripts.call(self._script, call.topic, keys=call.keys, items=call.items, **arguments)
         except ScriptAbsent:  # the scripts of release 0.3.0 are active
             return []
         return reply.served if reply.is_ok else []

@@ -30,18 +30,17 @@ class FanOut:
         # A delayed message may be due before the owner of the partition next looks at the topic. To schedule that, the
         # script needs all keys.
         call = self._topics.call_with_all if is_delayed else self._topics.call
-        reply: Reply
-        for attempt in range(_SENT_AT_MOST):
-            if topic.subscriptions:
-                is_fresh = 1 if attempt and self._scripts.accepts(FAN_OUT, "is_fresh") else b""
-                keys = self.queue_keys(topic)
-                reply = await self._scripts.call(FAN_OUT, topic, request, keys=keys, is_fresh=is_fresh, **arguments)
-            else:
-                reply = await call(PUBLISH, topic, request, **arguments)
-            if reply.code != "topic_subscribed":
-                break
-            topic.subscriptions = tuple(reply.subscriptions)
-        return reply
+        is_repeat = False
+
+        def send() -> Awaitable[Reply]:
+            nonlocal is_repeat
+            is_fresh, is_repeat = is_repeat and self._scripts.accepts(FAN_OUT, "is_fresh"), True
+            if not topic.subscriptions:
+                return call(PUBLISH, topic, request, **arguments)
+            keys = self.queue_keys(topic)
+            return self._scripts.call(FAN_OUT, topic, request, keys=keys, is_fresh=1 if is_fresh else b"", **arguments)
+
+        return await self.until_known(topic, send)
 
     async def until_known(self, topic: Topic, send: Callable[[], Awaitable[Reply]]) -> Reply:
         """Call `send` until the subscriptions that this node knows are the current ones, and return its last reply.

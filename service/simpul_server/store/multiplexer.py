@@ -1,5 +1,5 @@
 """One Redis connection that all requests of the node share. A call is sent at once if no other is on its way. Otherwise
-the calls of one turn of the event loop are sent in one write.
+the calls of one turn of the event loop are sent in one write, unless a caller flushes them earlier.
 
 A usual client needs 40-50 us of CPU for each call, this one 2-3 (docs/internals.md#the-hot-path). These rules make it
 safe to share:
@@ -114,7 +114,7 @@ class Multiplexer(asyncio.Protocol):
         return len(self._waiting) + len(self._held)
 
     def has_room(self, rank: Rank) -> bool:
-        """Whether a call would be sent now, and not held back."""
+        """Whether a call would certainly be sent now, and not held back."""
         return len(self._waiting) < self._window.room[rank] and not self._is_paused
 
     def attach(self, transport: asyncio.Transport) -> None:

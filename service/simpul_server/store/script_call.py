@@ -123,7 +123,8 @@ def _keys(script: LuaScript, *, all_keys: bool) -> tuple[list[str], str]:
             raise Unfit(f"the key {key.name}")
         condition = ""
         if key.is_optional and key.name == "shared":
-            condition = f"({ord(SUBSCRIPTION_MARK)} in _name or _keys)"  # only subscriptions have shared payloads
+            # Only subscriptions have shared payloads. Before further keys, it keeps their positions.
+            condition = f"({ord(SUBSCRIPTION_MARK)} in _name or _keys)"
         elif key.is_optional and key is keys[-1] and key.name == "outcome":
             condition = "(_request.fingerprint or _keys)"
         found.append(f"*(({form.source},) if {condition} else ())" if condition else form.source)
@@ -159,7 +160,9 @@ def _is_sent_by_itself(argument: Argument, script: LuaScript) -> bool:
     """Whether an argument is sent independently of a request id. `keep_ms` belongs to the request if there is also a
     fingerprint; elsewhere it is an ordinary argument.
     """
-    is_of_request = argument.name != "keep_ms" or any(one.name == "fingerprint" for one in script.args)
+    is_of_request = argument.name != "keep_ms" or any(
+        one.name in ("fingerprint", "fingerprints") for one in script.args
+    )
     return argument.name in _SENT_BY_ITSELF and is_of_request
 
 

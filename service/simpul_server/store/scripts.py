@@ -28,7 +28,7 @@ from simpul_server.store.memory_limit import LOCK_BYTES
 from simpul_server.store.primaries import Primaries
 from simpul_server.store.redis_error_texts import own_words
 from simpul_server.store.script_call import ClusterValues, Commands, Place, Request, Script, commands_of
-from simpul_server.store.script_reply import ReadReply, Reply, Unfit
+from simpul_server.store.script_reply import Reply, Unfit
 
 log = logging.getLogger("simpul.store")
 
@@ -44,8 +44,8 @@ class _Call:
     items: Sequence[Any]
     plain: bool
     arguments: dict[str, Any]
-    readers: dict[bytes, ReadReply]
-    """The readers of the script to which it was last sent."""
+    commands: Commands
+    """Those of the script to which it was last sent. Another one may be active when the reply arrives."""
 
 
 _SENT_AGAIN_AT_MOST = 2
@@ -77,7 +77,6 @@ class Scripts:
         self._links = primaries.table
         self._fences = fences
         self._cluster = ClusterValues(keys, outcome_keep_ms)
-        self.outcome_keep_ms = outcome_keep_ms
         self._active: Mapping[str, LuaScript] = {}
         self._commands: dict[str, Commands] = {}
         self._fence = b""
@@ -98,9 +97,10 @@ class Scripts:
         """Whether calls that need memory are refused there now."""
         return self._links[partition.number].memory.refusal is not None
 
-    def has_room(self, script: Script, partition: Partition) -> bool:
-        """Whether a call would be sent now, and not held back."""
-        return self._links[partition.number].has_room(script.rank)
+    def is_prompt(self, script: Script, partition: Partition) -> bool:
+        """Whether a call would be sent now, and its answer would wait for no replica or disk."""
+        link = self._links[partition.number]
+        return link.barrier is None and link.has_room(script.rank)
 
     def may_evict(self, partition: Partition) -> bool:
         """Whether the partition's primary may evict keys."""
@@ -168,9 +168,7 @@ class Scripts:
             if link.barrier is not None and (commands.writes or script.is_relied_on):
                 await link.barrier.passed()
             return read(reply)
-        return await self._recover(
-            _Call(script, place, request, keys, items, plain, arguments, commands.readers), link, reply
-        )
+        return await self._recover(_Call(script, place, request, keys, items, plain, arguments, commands), link, reply)
 
     def _packed(self, call: _Call) -> bytes:
         name, place = call.script.name, call.place
@@ -179,7 +177,7 @@ class Scripts:
             make = commands.with_plain_keys if call.plain else commands.with_all_keys
             known = (place.partition, place.name_in_keys, call.request, self._cluster, self._fence)
             packed: bytes = hiredis.pack_command(make(*known, call.keys, call.items, **call.arguments))
-            call.readers = commands.readers
+            call.commands = commands
         except Unfit as error:
             raise self._unfit(name, error) from None
         return packed
@@ -208,7 +206,7 @@ class Scripts:
         for _ in range(_SENT_AGAIN_AT_MOST):
             reply = await self._despite_errors(call, link, reply)
             if reply[0] not in FENCE_REFUSALS:
-                return call.readers[reply[0]](reply)
+                return call.commands.readers[reply[0]](reply)
             if not await self._fences.refused(reply[1] if len(reply) > 1 else None):
                 raise self._fence_error(call.place.partition, reply)
             link = self._links[call.place.partition.number]
@@ -216,7 +214,7 @@ class Scripts:
         reply = await self._despite_errors(call, link, reply)
         if reply[0] in FENCE_REFUSALS:
             raise self._fence_error(call.place.partition, reply)
-        return call.readers[reply[0]](reply)
+        return call.commands.readers[reply[0]](reply)
 
     async def _despite_errors(self, call: _Call, link: Link, reply: Any) -> Any:
         """Sends the call again as long as errors say that it did not run and that the cause can be solved.
@@ -240,7 +238,7 @@ class Scripts:
             packed = self._packed(call)
             reply = await (link.send_asking(packed) if asks else link.send(packed))
         reply = [b"ok", reply] if type(reply) is int else reply
-        must_be_copied = call.script.is_relied_on or self._active_script(call.script.name).writes
+        must_be_copied = call.script.is_relied_on or call.commands.writes
         if link.barrier is not None and must_be_copied and reply[0] not in FENCE_REFUSALS:
             await link.barrier.passed()
         return reply

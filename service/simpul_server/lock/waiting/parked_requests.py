@@ -69,6 +69,8 @@ class Parked:
     """Whether the request has its places in the queues, as far as this node knows."""
     positions: tuple[int, ...] = ()
     """Positions in its queues. They only improve, unless the request lost its places and joined again."""
+    shares_places: bool = False
+    """Whether a retry of the request has waited here at the same time."""
     behind: bytes = b""
     """The request before it in the queue of its first lock, if that is known."""
     is_next: bool = False
@@ -118,6 +120,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         """Channel on which this node learns that it is the turn of one of its waiters."""
         self._queues: dict[bytes, _LocalQueue] = {}
         self._by_waiter: dict[bytes, list[Parked]] = {}
+        self._tries: dict[bytes, int] = {}
         self._renewed_at: dict[Partition, float] = {}
         """When the last renewal that was answered was sent, or when the first request began to wait."""
         self._hurry = asyncio.Event()
@@ -146,8 +149,15 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
     # Coming and going
 
     def may_follow_others(self, lock: LockKeys) -> bool:
-        """Whether requests wait here for the lock, and there is room for one more."""
-        return lock.lock in self._queues and self._count < self._parked_max and not self._is_closed
+        """Whether requests wait here for the lock, none has yet to join them, and there is room for one more."""
+        is_next_in_order = lock.lock in self._queues and lock.lock not in self._tries
+        return is_next_in_order and self._count < self._parked_max and not self._is_closed
+
+    def count_try(self, locks: Group, step: int) -> None:
+        """Note that a request asks for these locks without a place in their queues (1), or has its answer (-1)."""
+        for lock in locks:
+            if count := self._tries.pop(lock.lock, 0) + step:
+                self._tries[lock.lock] = count
 
     def park(self, locks: Group, waiter: bytes, owner: bytes, access: Access) -> Parked:
         """Register a request. Call this before it joins its queues, so that a wake-up finds it. Raises LockWaitersFull,
@@ -163,6 +173,9 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
                 self._queues[lock.lock] = _LocalQueue(lock)
             self._queues[lock.lock].parked.append(parked)
         self._by_waiter.setdefault(waiter, []).append(parked)
+        if len(self._by_waiter[waiter]) > 1:
+            for one in self._by_waiter[waiter]:
+                one.shares_places = True
         self._count += 1
         self._is_somebody_here.set()
         return parked

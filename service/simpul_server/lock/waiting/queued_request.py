@@ -63,13 +63,14 @@ class QueuedRequest(Generic[Answer]):
         self._ask = ask
         self._deadline = deadline
         self._look_at = math.inf
-        self._has_asked = False
+        self._has_asked = self._was_refused = False
         self._parked = waiting.park(locks, waiter, owner, access)
         self._parked.call()  # it joins its queues at once
 
     def leave(self) -> bool:
-        """Stop waiting. Returns False if a retry of this request waits on this node in the same places."""
-        return self._waiting.leave(self._parked)
+        """Stop waiting. Returns whether the request must be withdrawn. That is not so if its first call changed
+        nothing, or if a retry of it waits on this node in the same places."""
+        return self._waiting.leave(self._parked) and (not self._was_refused or self._parked.shares_places)
 
     async def answered(self, until: float) -> Answer | None:
         """Wait for the grant of all locks, or for a refusal, and return that answer.
@@ -93,6 +94,7 @@ class QueuedRequest(Generic[Answer]):
             answer = await self._ask(max(1, round((self._deadline - now) * 1000)))
         except SimpulError as error:
             if not self._has_asked:
+                self._was_refused = error.changed_nothing
                 raise
             log.debug("asking again for %r: %s", self._locks[0].lock, error.detail)
             parked.is_queued = False  # so the session renewal wakes it again, once a second
