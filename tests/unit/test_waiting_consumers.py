@@ -5,7 +5,8 @@ from typing import Any
 
 import pytest
 
-from simpul_server.error_registry import OutcomeUnknown, StoreLoading
+from simpul_server.api.remote_caller import RemoteCaller
+from simpul_server.error_registry import KeyUnknown, OutcomeUnknown, StoreLoading
 from simpul_server.queue import waiting_consumers
 from tests.direct_node import DirectNode
 from tests.support import eventually
@@ -150,3 +151,27 @@ async def test_an_outcome_that_is_unknown_ends_the_wait_and_the_place(node: Dire
         await asking
     await node.queues.waiting_consumers.take_backs.stop()
     assert await counts(node) == (0, 0)
+
+
+async def test_a_consumer_whose_key_ended_during_a_call_takes_no_later_message(node: DirectNode) -> None:
+    class Revoked(RemoteCaller):
+        def watch(self, end: Any) -> None:
+            end(KeyUnknown())
+
+        def unwatch(self, _: Any) -> None:
+            return
+
+    async def publish_meanwhile() -> None:
+        await publish(node)
+        node.subscriber.deliver()
+
+    def at_its_join() -> None:
+        if node.queues.waiting_consumers.parked:
+            del node.scripts.before["queue.consume"]
+            node.scripts.after["queue.consume"] = publish_meanwhile
+
+    await node.ask("/queue/settings", topic="t", max_length=10)
+    node.scripts.before["queue.consume"] = at_its_join
+    assert (await node.refusal("/queue/consume", Revoked(), topic="t", wait_ms=LONG_MS)).code == "key_unknown"
+    await node.queues.waiting_consumers.take_backs.stop()
+    assert await counts(node) == (1, 0)

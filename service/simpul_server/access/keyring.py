@@ -105,8 +105,11 @@ class Keyring:
         left_s = access.expires_at_s - wall_s()
         timer = None if left_s == _FOREVER_S else get_running_loop().call_later(left_s, end, _expired(access))
         self._waits[end] = access.key_id, timer
+        # The key may have ended after the request came.
         if access.key_id not in self._machine.state.access_keys:
-            end(KeyUnknown())  # The key was revoked after the request came.
+            end(KeyUnknown())
+        elif left_s <= 0:
+            end(_expired(access))
 
     def unwatch(self, end: Callable[[SimpulError], None]) -> None:
         _, timer = self._waits.pop(end, ("", None))

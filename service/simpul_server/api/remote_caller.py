@@ -83,25 +83,30 @@ class RemoteCaller(Caller):
         # The work runs in the request's own task, so its result is answered in the same turn of the event loop.
         task = cast("asyncio.Task[Any]", asyncio.current_task())
         reasons: list[Exception] = []
-        is_waiting = True
+        is_waiting, is_interrupted = True, False
 
-        def interrupt(reason: Exception) -> None:
-            if is_waiting and not reasons and task.cancel():
-                reasons.append(reason)
+        def interrupt() -> None:
+            nonlocal is_interrupted
+            is_interrupted = is_waiting and task.cancel()
 
         def end(reason: Exception) -> None:
-            task.get_loop().call_soon(interrupt, reason)  # not at once, because this task may be the one that runs
+            if not reasons:
+                reasons.append(reason)
+                task.get_loop().call_soon(interrupt)  # not at once, because this task may be the one that runs
 
         self.watch(end)
         try:
+            if reasons:
+                waiting.close()
+                raise reasons[0]
             return await waiting
         except asyncio.CancelledError:
-            if not reasons or task.cancelling() > 1:
+            if not is_interrupted or task.cancelling() > 1:
                 raise
             raise reasons[0] from None
         finally:
             is_waiting = False
             self.unwatch(end)
-            if reasons:
-                reasons.clear()  # the traceback of the reason refers to this list
+            reasons.clear()  # the traceback of the reason refers to this list
+            if is_interrupted:
                 task.uncancel()

@@ -97,10 +97,10 @@ class Exchange:
 
     @property
     def message_event(self) -> "Exchange":
-        """What uvicorn sets when the client has left."""
         return self
 
     def set(self) -> None:
+        """Called by uvicorn, through `message_event`, when the client has left."""
         if self.on_departure is not None:
             self.on_departure(CallerGone())
 
