@@ -17,7 +17,7 @@
 -- Complexity: O(n (log h + log w)) with n locks, at most 16, h holders and w waiting requests; notifies at most 100 requests of
 --   each lock, and removes at most 1000 of ended sessions
 --- @use lib/clock, lib/counter_loss, lib/fence, lib/idempotency, limits, lock/lib/hold, lock/lib/multi_lock
---- @use lock/lib/plain_turns, lock/lib/release_hold
+--- @use lock/lib/plain_turns, lock/lib/release_hold, lock/lib/turns
 
 local fence, hold, owner = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.hold), ARGV.owner
 if fence ~= ARGV.fence then
@@ -37,19 +37,21 @@ if not hold and not KEYS[FIRST.other_hold] then
   return { OK, 0, 0, 0, LOCK_NOT_HELD, -1, "" }
 end
 
--- The fast path for plain holds of locks that nobody waits for, or only in the plain way. It stands before the functions that the
--- other cases need, because to create those costs more than the whole fast path.
+-- The fast paths for plain holds: of one lock, or of several that nobody waits for. They stand before the functions that the other
+-- cases need, because to create those costs more than a whole fast path.
 local token, ttl_ms, holder = string.match(hold or "", "^x(%d+) (%d+) 0 (.*)$")
 local is_plain = holder == owner and redis.call("EXISTS", KEYS.waiters, KEYS.lock_events) == 0
 local is_long = holder == owner and ttl_ms - lease_ms_short > 0
 local is_one = holder == owner and not KEYS[FIRST.other_hold] and (ARGV.tokens == "" or ARGV.tokens == token)
-if is_one and not is_plain and redis.call("EXISTS", KEYS.lock_events, KEYS.ended_holds) == 0 then
-  -- In a quarantine, the counter is no number.
-  local may_grant = (tonumber(redis.call("GET", KEYS.tokens) or nil) or 0) > first_count(fence)
-  is_plain = may_grant and plain_turn(KEYS.wait_queue, redis_now_ms(), ARGV.wake_channel)
-end
-if is_one and is_plain then
-  redis.call("DEL", KEYS.hold)
+if is_one and (is_plain or redis.call("EXISTS", KEYS.lock_events, KEYS.ended_holds) == 0) then
+  redis.call("DEL", KEYS.hold) -- a full Redis lets a script go on that has begun with this
+  if not is_plain then
+    -- In a quarantine, the counter is no number.
+    local may_grant = (tonumber(redis.call("GET", KEYS.tokens) or nil) or 0) > first_count(fence)
+    if not (may_grant and plain_turn(KEYS.wait_queue, redis_now_ms(), ARGV.wake_channel)) then
+      pass_on(KEYS.wait_queue, "exclusive", fence, ARGV.wake_channel)
+    end
+  end
   if ARGV.fingerprint ~= "" then
     keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, 0, unpack({ "ok", -1, is_long and token or "" }) })
   end

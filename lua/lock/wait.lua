@@ -16,9 +16,9 @@
 --   caller?: caller that gets the grant and may give it back, hexadecimal; empty without a request id
 --   guard=0: 1 = Redis may evict keys, so the holds are guarded (see lock/lib/guard)
 -- Replies:
---   LOCK_HELD places[position left_ms behind?:bytes]: the request waits in all queues. For each lock: its position, from 1; when
---     the hold or turn that blocks it there ends, 0 = it is its turn there, and it waits only for other locks; the id of the
---     request before it, if it has joined just now
+--   LOCK_HELD places[position left_ms behind?:bytes]: the request waits in all queues. For each lock: position, from 1; left_ms,
+--     when the hold or turn that blocks it there ends, 0 = it is its turn there and it waits only for other locks; behind, the id
+--     of the request before it, if this one has just joined
 --   LOCK_WAITERS_FULL number: refused: 10000 requests already wait for the lock with this number
 --   LIMIT_MISMATCH limit: refused: the semaphore is held or waited for with this other limit
 --   LOCK_QUARANTINE left_ms: the locks were granted to this request, but Redis may have lost the end of that grant
@@ -34,7 +34,8 @@ if refusal then
 end
 
 -- The fast paths for one plain lock: the request takes it in its turn, or joins the queue. They stand before the functions that
--- the other cases need, because to create those costs more than a whole fast path.
+-- the other cases need, because to create those costs more than a whole fast path. The counter is compared as in
+-- lock.acquire, as a text; in a quarantine it is longer.
 local counted, is_plain = found[2], not first_outcome and ARGV.mode == "" and ARGV.detail == "" and ARGV.guard == "0"
 is_plain = is_plain and counted and #counted == #ARGV.highest_token and counted > ARGV.highest_token
 if is_plain and not KEYS[FIRST.other_hold] and redis.call("EXISTS", KEYS.lock_events, KEYS.ended_holds) == 0 then

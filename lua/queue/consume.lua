@@ -27,8 +27,8 @@ end
 
 -- The fast path for one message of a topic without settings, for which the time of the next due work is known. It stands before
 -- the functions that the other cases need, because to create those costs more than the whole fast path.
-local consumer_id, may_be_awaited = ARGV.consumer_id, packed_settings == no_settings and KEYS.flow and not KEYS.shared
-local is_alone = ARGV.max == "1" and (packed_settings == "" and consumer_id == "" or may_be_awaited)
+local consumer_id, has_empty_settings = ARGV.consumer_id, packed_settings == empty_settings and KEYS.flow and not KEYS.shared
+local is_alone = ARGV.max == "1" and (packed_settings == "" and consumer_id == "" or has_empty_settings)
 local is_new = is_alone and (ARGV.fingerprint == "" or redis.call("EXISTS", KEYS.outcome) == 0)
 local due_at = is_new and redis.call("ZSCORE", KEYS.due, KEYS.ready)
 if due_at and due_at ~= "inf" then
@@ -36,7 +36,7 @@ if due_at and due_at ~= "inf" then
   local ends_at = now_ms + ARGV.visibility_ms
   -- `due` needs no update if the next due time of the topic is in the future, and not after the end of this delivery.
   local may_take = due_at - now_ms > 0 and due_at - ends_at <= 0
-  if may_take and may_be_awaited then
+  if may_take and has_empty_settings then
     may_take = may_take_head(KEYS.waiting_consumers, KEYS.urgent, KEYS.removed, consumer_id, now_ms)
   end
   local id = may_take and redis.call("LPOP", KEYS.ready)
@@ -46,10 +46,10 @@ if due_at and due_at ~= "inf" then
   -- An id without a record is left over from a partial loss of data: there is nothing to deliver.
   local known = id and redis.call("HMGET", KEYS.messages, id, delivery_field .. id)
   local priority, expires_at, key
-  if may_be_awaited and known and known[1] then
+  if has_empty_settings and known and known[1] then
     priority, expires_at, key = attributes_of(known[1])
   end
-  if may_be_awaited and known and (known[2] or expires_at and expires_at > 0) then
+  if has_empty_settings and known and (known[2] or expires_at and expires_at > 0) then
     -- It may have expired, or have to come alone.
     redis.call("LPUSH", KEYS.ready, id)
   elseif known and known[1] then

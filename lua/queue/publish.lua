@@ -36,8 +36,8 @@ local now_ms = redis_now()
 
 -- The fast path for the most common request: one message without attributes or delay, for a topic without settings. It stands
 -- before the functions that the other cases need, because to create those costs more than the whole fast path.
-local may_be_awaited = packed_settings == no_settings
-local is_plain = ARGV.options == "" and (not packed_settings or packed_settings == "" or may_be_awaited)
+local has_empty_settings = packed_settings == empty_settings
+local is_plain = ARGV.options == "" and (not packed_settings or packed_settings == "" or has_empty_settings)
 if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
   if not packed_settings then
     list_plainly(KEYS.settings, KEYS.due, KEYS.ready)
@@ -48,7 +48,7 @@ if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
   end
   -- A duplicate that may be a dead letter takes the slow path, which has the keys to tell.
   if stored == 1 or not may_be_dead(KEYS.messages, ARGV.id) then
-    if may_be_awaited then
+    if has_empty_settings then
       wake_consumers(with_settings(KEYS.queue, packed_settings, now_ms + 0))
     end
     if ARGV.fingerprint ~= "" then
@@ -69,7 +69,7 @@ if is_plain then
     end
     if not packed_settings then
       list_plainly(KEYS.settings, KEYS.due, KEYS.ready)
-    elseif may_be_awaited then
+    elseif has_empty_settings then
       wake_consumers(with_settings(KEYS.queue, packed_settings, now_ms + 0))
     end
     return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)

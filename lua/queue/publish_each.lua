@@ -6,9 +6,9 @@
 --   fingerprints?: number:fingerprint of each request with a request id, separated by spaces
 --   keep_ms: how long their outcomes are kept, ms
 --   id+: id of a message
---   delay_ms+: as in queue.publish
+--   delay_ms=0+: as in queue.publish
 --   data+: its payload, opaque bytes
---   options+: as in queue.publish
+--   options?+: as in queue.publish
 -- Replies:
 --   OK served[]: for each request that was served, `stored` as in queue.publish
 -- Complexity: O(n log m) with n requests, at most 1000, and m messages that are delayed or have attributes

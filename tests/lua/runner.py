@@ -716,7 +716,7 @@ class Runner:
         script, named = self.scripts[f"queue.{what}_each"], [(at, one) for at, one in enumerate(ids, 1) if one != " "]
         keys = [self.key("outcome", one) for _, one in named]
         values = [item[arg.name] for item in items for arg in script.args if arg.repeats]
-        args |= {"fingerprints": " ".join(f"{at}:of-{one}" for at, one in named), "keep_ms": self.keep_ms}
+        args["fingerprints"] = " ".join(f"{at}:of-{one}" for at, one in named)
         known = (self.partition, topic.encode(), RequestIdentity(), _CLUSTER, self.fence.encode())
         reply = self._send(script, kept_commands_of(script, script).with_all_keys(*known, keys, values, **args))
         return Reply(reply[0].decode(), reply[1:])

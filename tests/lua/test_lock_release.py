@@ -6,7 +6,7 @@ import pytest
 
 from simpul_server.limits import LEASE_MS_SHORT
 from simpul_server.store import bundle
-from tests.lua.runner import HANDED, WAKE_CHANNEL, Ending, Runner, detail, heard, waiter_of
+from tests.lua.runner import HANDED, WAKE_CHANNEL, Ending, Runner, detail, heard, out_of_memory, waiter_of
 
 MODES = ("exclusive", "shared")
 
@@ -149,3 +149,12 @@ def test_an_entry_is_released_although_the_lease_ends_during_the_script(run: Run
         run.granted("a", "shared", detail=detail(reentrant=True))
     run.scripts = bundle._begun_with(RACING_CLOCK, bundle.shipped()).scripts
     assert run.release("a").code == "ok"
+
+
+@pytest.mark.parametrize("mode", ["exclusive", "shared"])
+def test_a_lock_passes_on_when_redis_is_full(run: Runner, mode: str) -> None:
+    run.granted("a")
+    run.waiting("b", mode)
+    with out_of_memory(run):
+        assert run.release("a").code == "ok"
+    assert list(run.holders()) == ["b"]

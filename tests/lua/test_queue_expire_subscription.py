@@ -3,6 +3,7 @@
 import msgspec
 import pytest
 
+from tests.lua.runner import out_of_memory
 from tests.lua.test_queue_fan_out import A, B, fan, subscribe
 
 
@@ -73,3 +74,10 @@ def test_the_idle_time_counts_from_the_last_request_of_a_consumer(run, use):
     _, left_ms, *_, is_idle = run.process_due(A).fields
     assert (left_ms, is_idle) == (pytest.approx(60_000, abs=20_000), 0)
     assert not has_ended(run)
+
+
+def test_its_messages_are_delivered_when_redis_is_full(run):
+    temporary(run)
+    fan(run, "m1", to=("a",))
+    with out_of_memory(run):
+        assert run.consume_ids(topic=A) == ["m1"]

@@ -9,12 +9,12 @@ local function plain_turn(lock, now_ms, wake_channel)
   local waiter = redis.call("ZRANGE", lock.waiters, 0, 0)[1]
   local session, mode, permits, turn_ends_at, fingerprint, owner =
     parse_waiter(waiter and redis.call("HGET", lock.waiter_info, waiter) or "")
-  if mode ~= "exclusive" or turn_ends_at == has_come then
+  if mode ~= "exclusive" then
     return
   end
   local ends_at = turn_ends_at == not_told and now_ms + turn_ms or turn_ends_at + 0
   ends_at = math.min(ends_at, redis.call("ZSCORE", lock.sessions, session) or 0)
-  if ends_at <= now_ms then
+  if ends_at <= now_ms then -- also for has_come
     return
   end
   if turn_ends_at == not_told then

@@ -1,13 +1,13 @@
 -- Scripts that serve several requests in one call, each with its own answer and request id.
 --
--- Their reply has one item for each of the first requests. Nothing was done for the others: their node sends each of them to the
--- script for one request, which handles repeats and says why a request is refused.
+-- They serve the first n requests, perhaps none, and reply with one item for each. Nothing was done for the others: their node
+-- sends each of them to the script for one request, which handles repeats and says why a request is refused.
 --- @use lib/idempotency, queue/lib/queue
 
 -- Opens the queue. Returns a reply if no request can be served. Otherwise returns nothing and, by number of the request, where
 -- its outcome is kept. `fingerprints` has `number:fingerprint` of each request with a request id, and their keys begin at `at`.
 local function open_for_each(fence_key, fence, queue, fingerprints, keys, at)
-  -- If keys follow, that of shared payloads is sent for a topic, too.
+  -- A topic gets this key only to keep the positions of the outcomes. Only the name of a subscription has "\1".
   queue.shared = string.find(queue.ready, "\1", 1, true) and queue.shared
   local _, refusal = open_queue(fence_key, fence, queue)
   if refusal then

@@ -8,8 +8,8 @@
 --   TOPIC_KEYS_WANTED is_always: call again with all keys; is_always = 0 when only this call needs them
 --- @use lib/clock, lib/fence, queue/lib/rate
 
--- The packed settings of a queue that has none, but is more than a list: consumers have waited, or messages had attributes.
-local no_settings = "\144"
+-- cmsgpack.pack({}): the queue has no settings, but is more than a list. Consumers have waited, or messages had attributes.
+local empty_settings = "\144"
 
 -- A refusal when a script needs more keys than it was sent, or the subscription is gone. A subscription has settings for as
 -- long as it exists. `flow` is the last key of a topic, and `shared` that of a subscription.
@@ -81,7 +81,7 @@ end
 local function mark_special(queue)
   if not queue.packed_settings then
     list_queue(queue)
-    queue.packed_settings = no_settings
+    queue.packed_settings = empty_settings
     redis.call("SET", queue.settings, queue.packed_settings)
   end
 end

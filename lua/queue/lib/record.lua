@@ -77,11 +77,14 @@ local function without_expiry(record)
 end
 
 -- Begins a delivery. Returns its record, its name `attempt.time`, and its attempt. `before`: the record of the last delivery,
--- if there was one. `now_ms` and `us` come from redis_now. The last three values are left out for a message of a plain list.
-local function begin_delivery(before, now_ms, us, consumer, generation, priority, expires_at, key)
+-- if there was one. `now_ms` and `us` come from redis_now. The next three values are left out for a message of a plain list.
+-- With `later_us`, the place of a first delivery is later by these microseconds.
+local function begin_delivery(before, now_ms, us, consumer, generation, priority, expires_at, key, later_us)
   local attempt, place, attributes = "1", nil, " "
   if before then
     attempt, place = string.match(before, "^%d+") + 1, string.match(before, "%z%d+%.(.+)$")
+  elseif later_us then
+    place = us + later_us .. "." .. now_ms
   end
   if priority and (priority ~= 0 or expires_at ~= 0 or key ~= "") then
     attributes = string.format("\t%d %.0f %d ", priority, expires_at, #key) .. key

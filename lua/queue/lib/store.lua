@@ -10,7 +10,7 @@
 local beyond_max = 100
 
 -- Stores messages without attributes or delay. One command for many is cheaper than one for each. `list` has id, delay_ms and
--- data of each, at every `step` from `first` on. Returns false, and stores nothing, if one of the ids exists.
+-- data of a message at `first`, `first + step`, and so on. Returns false, and stores nothing, if one of the ids exists.
 local function store_plainly(messages, ready, now_ms, list, first, step)
   local published, ids, records, is_named = plain_record(now_ms, ""), {}, {}, {}
   for at = first, #list, step do

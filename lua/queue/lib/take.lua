@@ -160,7 +160,6 @@ end
 -- Delivers from any queue. `consumer_id`: the calling consumer if it waits, else empty. `due_at`: the queue's value in `due`.
 -- With `asked.consumers`, each delivery goes to the next of these.
 local function take(queue, asked, consumer_id, due_at, reply, outcome)
-  note_use(queue)
   local now_ms, config, ends_at = queue.now_ms, queue.config, asked.ends_at
   if not asked.overrides and config.visibility_ms then
     ends_at = now_ms + config.visibility_ms
@@ -184,10 +183,11 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
         priority, expires_at, key = attributes_of(record)
       end
       local payload = record and queue.shared and redis.call("HGET", queue.shared, id)
-      -- If the payload was lost, there is nothing to deliver.
-      local ending = record and queue.shared and not payload and "removed" or expires_at > 0 and expires_at <= now_ms and "expired"
-      local is_last, is_held = bytes > take_bytes_max or left == 0 or (comes_alone and taken > 0), false
-      if config.key_rate and key ~= "" and not (is_last or ending) then -- rare
+      local is_lost = record and queue.shared and not payload -- there is nothing to deliver
+      local has_expired = expires_at > 0 and expires_at <= now_ms
+      local is_last = bytes > take_bytes_max or left == 0 or (comes_alone and taken > 0)
+      local is_held = false
+      if config.key_rate and key ~= "" and not (is_last or is_lost or has_expired) then -- rare
         is_held = is_held_back(queue, id, key)
       end
       if is_last then
@@ -197,19 +197,16 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
       elseif not record then
         -- An id without a record is left over from a partial loss of data.
         passed = passed + 1
-      elseif ending then -- rare
-        end_message(queue, id, ending, key)
-        passed, may_be_earlier = passed + (ending == "removed" and 1 or 0), true
+      elseif is_lost or has_expired then -- rare
+        end_message(queue, id, is_lost and "removed" or "expired", key)
+        passed, may_be_earlier = passed + (is_lost and 1 or 0), true
       elseif is_held then
         passed = passed + 4
       else
-        local consumer, us = asked.consumer, asked.us
-        if asked.consumers then
-          -- Each gets a place of its own, because each may be given back alone.
-          consumer, us = asked.consumers[taken + 1], string.format("%06d", us + taken)
-        end
+        -- Deliveries to several consumers get places of their own, because each may be given back alone.
+        local consumer, later_us = asked.consumers and asked.consumers[taken + 1] or asked.consumer, asked.consumers and taken
         local delivered, delivery, attempt =
-          begin_delivery(before, asked.now_ms, us, consumer, asked.generation, priority, expires_at, key)
+          begin_delivery(before, asked.now_ms, asked.us, consumer, asked.generation, priority, expires_at, key, later_us)
         record = payload and record .. payload or record
         deliveries[#deliveries + 1] = delivery_field .. id
         deliveries[#deliveries + 1] = delivered
@@ -229,6 +226,7 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
       redis.call("ZADD", queue.inflight, unpack(ends))
     end
   end
+  note_use(queue) -- not before a message has left its list: a full Redis refuses a script that begins with this write
   if may_be_earlier then
     due_at = redis.call("ZSCORE", queue.due, queue.ready)
   end
