@@ -408,3 +408,9 @@ def test_help_imports_nothing_heavy() -> None:
     heavy = {"redis", "starlette", "uvicorn"}
     code = f"import sys; from simpul_server import cli; sys.exit(bool({heavy} & sys.modules.keys()))"
     subprocess.run([sys.executable, "-c", code], env={"PYTHONPATH": str(ROOT / "service")}, check=True)
+
+
+def test_a_script_for_several_requests_gets_all_items_and_the_request_id_of_the_first() -> None:
+    words = line("queue.publish_each", "topic=t", "id=a", "data=1", "id=b", "data=2", "request_id=once")
+    assert words[-10] == "1:redis-cli"
+    assert words[-8:] == ["a", "0", "1", "", "b", "0", "2", ""]

@@ -63,7 +63,10 @@ _PLACE_FIELD = {"lock": "resource", "fence": "resource", "queue": "topic", "cach
 _RECEIPT_PARTS = ReceiptParts._fields
 _JSON_ARGS = ("data", "value")
 _OURS = frozenset(
-    ["fence", "fingerprint", "keep_ms", "channel", "wake_channel", "floor", "highest_token", "operation", "payload"]
+    (
+        *("fence", "fingerprint", "fingerprints", "keep_ms", "channel", "wake_channel"),
+        *("floor", "highest_token", "operation", "payload"),
+    )
 )
 """Arguments that the user does not give."""
 _ALIASES = {"token": "tokens", "taker": "consumer_id"}
@@ -190,7 +193,7 @@ def _parse(script: LuaScript, words: Iterable[str]) -> dict[str, list[str]]:
     arguments = {argument.name: argument for argument in script.args}
     accepted = {place, *arguments, *(["receipt"] if _takes_receipt(script) else [])}
     accepted |= {"request_id"} if _has_outcome(script) else set()
-    repeating = {place} if script.keys[-1].repeats else set()
+    repeating = {place} if _has_several_places(script) else set()
     repeating |= {name for name, argument in arguments.items() if argument.repeats}
     if repeating & set(_RECEIPT_PARTS):
         repeating.add("receipt")
@@ -287,6 +290,7 @@ def _known_values(keys: Keys, config: Config, standing: Standing, has_request_id
         **{name: value for name, value in told.items() if value},
         "fence": standing.fence,
         "fingerprint": "redis-cli" if has_request_id else "",
+        "fingerprints": "1:redis-cli" if has_request_id else "",
         "keep_ms": str(config.outcome_keep_ms),
         "channel": keys.invalidate_channel.decode(),
         "wake_channel": keys.wake_channel.decode(),
@@ -295,9 +299,13 @@ def _known_values(keys: Keys, config: Config, standing: Standing, has_request_id
     }
 
 
+def _has_several_places(script: LuaScript) -> bool:
+    return script.keys[-1].repeats and script.keys[-1].name != "outcome"
+
+
 def _items(script: LuaScript, given: Mapping[str, list[str]], places: list[Place]) -> int:
     """How often the repeated arguments are sent: once for each place, if places repeat, too."""
-    if script.keys[-1].repeats and script.args[-1].repeats:
+    if _has_several_places(script) and script.args[-1].repeats:
         return len(places)
     return max((len(given.get(argument.name, ())) for argument in script.args if argument.repeats), default=0) or 1
 
