@@ -6,6 +6,7 @@ import pickle
 import signal
 import threading
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from datetime import UTC, datetime, timedelta
 from importlib import import_module
@@ -58,43 +59,70 @@ def test_what_threads_publish_while_a_request_is_under_way_shares_the_next_one(
     monkeypatch.setattr(sp, "_call", counted)
     hung()
     threads = [threading.Thread(target=topic.publish, args=(number,)) for number in range(20)]
-    for thread in threads:
+    for number, thread in enumerate(threads, 1):
         thread.start()
-    wait_until(lambda: requests and len(sp._state.publishers[topic.name]._batcher._waiting) == 19, "19 that wait")
+        wait_until(lambda: len(requests) >= min(number, 2), "a request")  # noqa: B023 - it is called at once
+    wait_until(lambda: len(sp._state.publishers[topic.name]._waiting) == 18, "the others to wait")
     for node in nodes:
         node.signal(signal.SIGCONT)
     for thread in threads:
         thread.join()
-    assert len(requests) == 2
+    assert len(requests) == 3
     assert sorted(message.data for message in topic.consume(max=20)) == list(range(20))
 
 
-def test_a_thread_that_is_interrupted_while_it_waits_to_publish_holds_nobody_up(
-    sp: Simpul, nodes: list[NodeProcess], hung: Callable[[], None], name: Name
+def test_a_thread_that_is_interrupted_while_it_publishes_fails_no_other(
+    sp: Simpul, name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    topic = sp.topic(name())
-    first = threading.Thread(target=topic.publish, args=("first",))
-    hung()
-    first.start()
-    wait_until(lambda: topic.name in sp._state.publishers, "a publisher")
-    publisher = sp._state.publishers[topic.name]
-    wait_until(lambda: publisher._is_sending and not publisher._batcher.first(), "a request under way")
+    """The main thread is interrupted whenever it would send, or else while it waits."""
+    topic, ask, is_free = sp.topic(name()), sp._call, threading.Event()
 
-    def interrupt() -> None:
-        wait_until(publisher._batcher.first, "a message that waits")
-        signal.pthread_kill(threading.main_thread().ident or 0, signal.SIGINT)
+    def held(call: Call, **options: Any) -> Reply:
+        if threading.current_thread() is threading.main_thread():
+            raise KeyboardInterrupt
+        assert is_free.wait(10)
+        return ask(call, **options)
 
-    threading.Thread(target=interrupt).start()
-    with pytest.raises(KeyboardInterrupt):
-        topic.publish("interrupted")
-    for node in nodes:
-        node.signal(signal.SIGCONT)
-    first.join()
-    later = threading.Thread(target=topic.publish, args=("later",), daemon=True)
-    later.start()
-    later.join(10)
-    assert not later.is_alive()
-    assert [message.data for message in topic.consume(max=3)] == ["first", "interrupted", "later"]
+    with monkeypatch.context() as patch, ThreadPoolExecutor(8) as pool:
+        patch.setattr(sp, "_call", held)
+        with pytest.raises(KeyboardInterrupt):
+            topic.publish("never sent")
+        others = [pool.submit(topic.publish, number) for number in range(8)]
+        publisher = sp._state.publishers[topic.name]
+        wait_until(lambda: publisher._alone.locked() and publisher._sending.locked(), "requests under way")
+
+        def interrupt() -> None:
+            wait_until(lambda: any(bytes(one.message.data) == b"8" for one in publisher._waiting.copy()), "it to wait")
+            signal.pthread_kill(threading.main_thread().ident or 0, signal.SIGINT)
+
+        threading.Thread(target=interrupt).start()
+        with pytest.raises(KeyboardInterrupt):
+            topic.publish(8)
+        is_free.set()
+        assert not any(other.result().duplicate for other in others)
+    topic.publish(9)
+    published = [message.data for message in topic.consume(max=20)]
+    assert (sorted(published), published[-1]) == (list(range(10)), 9)
+
+
+def test_a_signal_handler_publishes_while_the_publish_that_it_interrupted_waits(
+    sp: Simpul, name: Name, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    topic, ask = sp.topic(name()), sp._call
+
+    def interrupted(call: Call, **options: Any) -> Reply:
+        if threading.current_thread() is threading.main_thread():
+            signal.raise_signal(signal.SIGUSR1)
+        return ask(call, **options)
+
+    before = signal.signal(signal.SIGUSR1, lambda *_: topic.publish("from the handler"))
+    try:
+        with monkeypatch.context() as patch:
+            patch.setattr(sp, "_call", interrupted)
+            topic.publish("interrupted")
+    finally:
+        signal.signal(signal.SIGUSR1, before)
+    assert [message.data for message in topic.consume(max=3)] == ["from the handler", "interrupted"]
 
 
 async def test_a_program_that_publishes_to_ever_new_topics_does_not_keep_them(

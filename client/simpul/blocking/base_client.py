@@ -49,6 +49,7 @@ class _ProcessState:
         self.connections = Connections(headers, context_of(tls))
         self.timers = Timers()
         self.renewals = CallThreads("simpul-renewals")
+        self.senders = CallThreads("simpul-publishes")
         self.publishers: dict[str, Publisher] = {}
         self.sending_settings = threading.Lock()
         self.watching: threading.Event | None = None
@@ -119,7 +120,8 @@ class BaseClient:
         self.close()
 
     def _publisher(self, topic: str) -> Publisher:
-        return publisher_of(topic, self._state.publishers, lambda: Publisher(self, topic))
+        state = self._state
+        return publisher_of(topic, state.publishers, lambda: Publisher(self, topic, state.senders))
 
     def _send_settings(self, source: Source) -> None:
         """Send the declared settings of a topic before its first message is published or consumed."""
