@@ -17,38 +17,37 @@ from simpul.error import SimpulError
 from simpul.queue.batching import Batcher, Published
 from simpul.transport.call import Call, Reply
 
-_WOKEN_AT_ONCE = 4
-"""After an answer, this many threads are woken, and each wakes one more. If all competed for the interpreter at once,
-the next request would be sent only after the last of them had run."""
-_LOOKS_EVERY_S = 1.0
-"""A thread looks for its answer by itself, in case the one that was to wake it has been interrupted."""
-
 
 class _Client(Protocol):
     def _call(self, call: Call) -> Reply: ...
 
 
 class _Publishing:
-    """A message and its result."""
+    """A message, and the caller that waits for its result."""
 
-    __slots__ = ("_answered", "asleep", "has_left", "message", "result")
+    __slots__ = ("_asleep", "_result", "message")
 
-    def __init__(self, message: OutgoingMessage, answered: deque[_Publishing]) -> None:
+    _result: Published | Exception
+
+    def __init__(self, message: OutgoingMessage) -> None:
         self.message = message
-        self._answered = answered
-        self.result: Published | Exception | None = None
-        self.has_left = False
         # An event would also work here, but costs several times as much.
-        self.asleep = threading.Lock()
-        self.asleep.acquire()
+        self._asleep = threading.Lock()
+        self._asleep.acquire()
 
     def stored(self, published: Published) -> None:
-        self.result = published
-        self._answered.append(self)
+        self._result = published
+        self._asleep.release()
 
     def refused(self, error: Exception) -> None:
-        self.result = error
-        self._answered.append(self)
+        self._result = error
+        self._asleep.release()
+
+    def result(self) -> Published:
+        self._asleep.acquire()
+        if isinstance(self._result, Exception):
+            raise self._result
+        return self._result
 
 
 class Publisher:
@@ -64,35 +63,19 @@ class Publisher:
         self._sending = threading.Lock()
         """Held by the thread that sends for the others."""
         self._waiting: deque[_Publishing] = deque()
-        self._answered: deque[_Publishing] = deque()
-        """Messages whose threads have yet to be woken."""
 
     def publish(self, message: OutgoingMessage) -> Published:
+        own = _Publishing(message)
         if self._waiting or self._sending.locked() or not self._alone.acquire(blocking=False):
-            own = _Publishing(message, self._answered)
-            self._wait_for(own)
+            self._waiting.append(own)
+            if not self._sending.locked():
+                self._start_sending()
         else:
             try:
-                own = _Publishing(message, deque())
                 self._send(Batcher(self._topic), [own])
             finally:
                 self._alone.release()
-        if isinstance(own.result, Exception):
-            raise own.result
-        assert own.result is not None  # noqa: S101 - both ways end with a result
-        return own.result
-
-    def _wait_for(self, own: _Publishing) -> None:
-        try:
-            self._waiting.append(own)
-            while own.result is None:
-                if not self._sending.locked():
-                    self._start_sending()
-                if own.result is None:
-                    own.asleep.acquire(timeout=_LOOKS_EVERY_S)
-        finally:
-            own.has_left = True
-            self._wake_one()
+        return own.result()
 
     def _start_sending(self) -> None:
         try:
@@ -107,8 +90,6 @@ class Publisher:
                 batcher: Batcher[_Publishing] = Batcher(self._topic)
                 while batch := self._next(batcher):
                     self._send(batcher, batch)
-                    for _ in range(_WOKEN_AT_ONCE):
-                        self._wake_one()
             finally:
                 self._sending.release()
 
@@ -125,13 +106,3 @@ class Publisher:
         except Exception as error:
             for one in batch:
                 one.refused(error)
-
-    def _wake_one(self) -> None:
-        while self._answered:
-            try:
-                one = self._answered.popleft()
-            except IndexError:  # another thread was faster
-                return
-            if not one.has_left:
-                one.asleep.release()
-                return
