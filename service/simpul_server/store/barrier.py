@@ -32,6 +32,8 @@ log = logging.getLogger("simpul.store")
 PATIENCE_S = 4.0
 """How long a caller waits. The leader takes a replica that hangs out of the set in less time."""
 WAIT_MS = 100
+AGAIN_S = 0.1
+"""The pause after a round without an answer."""
 LAST_ROUNDS_S = 0.1
 """After the link has ended, callers wait this long for a sign of a planned failover."""
 FSYNC_WAIT_MS = 2_500
@@ -110,7 +112,7 @@ class Barrier:
     def close(self, because: str) -> None:
         """The connection to the primary has ended. The callers that wait get a last chance."""
         self._closed_because = because
-        if self._rounds is None or self._multiplexer is None:
+        if self._rounds is None or (self._multiplexer is None and not self._is_demoted):
             self._end()
         else:
             background.finite(self._end_soon(self._rounds), "closing the barrier")
@@ -140,7 +142,7 @@ class Barrier:
                     behind = await self._round(behind)
                 except (DialError, SimpulError, TimeoutError) as error:
                     log.debug("the barrier did not get an answer: %s", error)
-                    await asyncio.sleep(WAIT_MS / 1000)
+                    await asyncio.sleep(AGAIN_S)
                 self._give_up_on_late()
         finally:
             self._rounds = None
@@ -155,6 +157,7 @@ class Barrier:
         count = len(copies.replicas) if behind is None else self._count_after(behind)
         calls = [self._write(), _INFO, _pack(("WAIT", count, WAIT_MS))]
         sent = [multiplexer.send(one) for one in (*calls, *[_WAIT_FOR_FSYNC] * copies.is_on_disk, _INFO)]
+        sent[2].add_done_callback(self._note_demotion)
         written, first, waited, *synced, last = await asyncio.gather(*sent)
         before, after = replication_of(first), replication_of(last)
         if before is None or after is None:
@@ -173,6 +176,11 @@ class Barrier:
         if self._batches and (self._refused_writes or isinstance(waited, hiredis.ReplyError) or synced):
             await asyncio.sleep(WAIT_MS / 10_000)
         return after if self._batches else None
+
+    def _note_demotion(self, wait: "asyncio.Future[Any]") -> None:
+        """A primary that becomes a replica ends WAIT with this error, and closes the connection."""
+        if not wait.cancelled() and wait.exception() is None and str(wait.result()).startswith("UNBLOCKED"):
+            self._is_demoted = True
 
     def _count_after(self, behind: Replication) -> int:
         are_connected = all(address in behind.copied for address in self.copies.replicas)
@@ -213,6 +221,12 @@ class Barrier:
                 return
             batches.popleft()
 
+    def _is_ours(self, info: bytes) -> bool:
+        """Whether this is INFO of the primary, or of the same process as a replica. That can show a hand-over."""
+        known, now = self._incarnation, identity.parse(info)
+        is_demoted = now.role == "slave" and known.is_complete and now.run_id == known.run_id
+        return is_demoted or identity.is_still(known, info)
+
     async def _connect(self) -> Multiplexer:
         server = self._server()
         line = await dial(server, client_name=self._client_name, timeout_s=self._timeout_s)
@@ -223,7 +237,7 @@ class Barrier:
 
         try:
             info = await line.execute("INFO")
-            if not isinstance(info, bytes) or not identity.is_still(self._incarnation, info):
+            if not isinstance(info, bytes) or not self._is_ours(info):
                 raise DialError("another server answers")
             timeout_s = self._timeout_s + (WAIT_MS + FSYNC_WAIT_MS * self.copies.is_on_disk) / 1000
             multiplexer = Multiplexer(address=server.address, in_flight_max=100, timeout_s=timeout_s, on_lost=forget)
