@@ -19,8 +19,7 @@ from loadtest.stage import BenchError, Stage, new_name, program
 from tests.support import ROOT, RedisServer
 
 STARTS = 5
-COUNTED_WAVES_MAX = 20
-AGREEMENT = 1.005
+COUNTED_WAVES = 20
 
 
 class CountedRedis(RedisServer):
@@ -80,15 +79,13 @@ def cpu_ratio(starts: list[dict[str, list[Cost]]], part: Callable[[Cost], float]
 
 
 def instructions(crowd: Crowd, operation: Operation, name: str) -> float:
-    """In the cheapest wave, once two others agree with it. Dearer ones include background calls of the node."""
+    """In the cheapest wave. Dearer ones include background calls of the node, which are many after its start."""
     assert isinstance(crowd.redis, CountedRedis)
-    wave, counts = operation(crowd, name, COUNTED_WAVES_MAX), []
+    wave, counts = operation(crowd, name, COUNTED_WAVES), []
     crowd.redis.instructions()
-    for _ in range(COUNTED_WAVES_MAX):
+    for _ in range(COUNTED_WAVES):
         done = wave()
         counts.append(crowd.redis.instructions() / done)
-        if sum(count <= min(counts) * AGREEMENT for count in counts) >= 3:
-            break
     return min(counts)
 
 
