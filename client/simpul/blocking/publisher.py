@@ -1,8 +1,8 @@
 """Publishes messages for the threads of a client, which share requests.
 
 A thread that is alone sends its message itself. The messages of all others are sent by a thread of the client. So no
-caller depends on another one, which may be interrupted, killed as a greenlet, or be the caller's own thread below a
-signal handler.
+caller waits for another caller. That one could be interrupted, killed as a greenlet, or paused by the signal handler
+that now publishes.
 """
 
 from __future__ import annotations

@@ -108,10 +108,6 @@ class Batcher(Generic[Waiting]):
         self._batch_max = PUBLISH_BATCH_MAX
         """Maximum number of messages in a request. A topic with subscriptions or a small `max_length` takes fewer."""
 
-    def first(self) -> Waiting | None:
-        """The first message that waits to be sent."""
-        return self._apart[0][0] if self._apart else self._waiting[0] if self._waiting else None
-
     def add(self, waiting: Waiting) -> None:
         self._waiting.append(waiting)
 

@@ -7,7 +7,7 @@
 -- Opens the queue. Returns a reply if no request can be served. Otherwise returns nothing and, by number of the request, where
 -- its outcome is kept. `fingerprints` has `number:fingerprint` of each request with a request id, and their keys begin at `at`.
 local function open_for_each(fence_key, fence, queue, fingerprints, keys, at)
-  -- A topic gets this key only to keep the positions of the outcomes. Only the name of a subscription has "\1".
+  -- Only a subscription uses the key `shared`, and only its name has "\1". For a topic, that key is a placeholder.
   queue.shared = string.find(queue.ready, "\1", 1, true) and queue.shared
   local _, refusal = open_queue(fence_key, fence, queue)
   if refusal then

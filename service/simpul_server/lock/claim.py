@@ -99,8 +99,9 @@ class Claim:
     def may_join_at_once(self) -> bool:
         """Whether a first try can be left out: others wait here for the lock, so it would be refused.
 
-        A try is still made where it may have another outcome than a wait. It is also made if calls are slow: only a try
-        is held back while Redis is busy, and the request would pass those whose try waits for replicas at other nodes.
+        A try is still made where it may have another outcome than a wait. It is made while Redis is busy, because only
+        a try is held back then. And it is made if answers wait for replicas: without it, the request would pass earlier
+        ones at other nodes.
         """
         context, lock = self._context, self.groups[0][0]
         if not context.waiting.may_follow_others(lock) or self.request.timeout <= 0:

@@ -157,7 +157,8 @@ class Barrier:
         count = len(copies.replicas) if behind is None else self._count_after(behind)
         calls = [self._write(), _INFO, _pack(("WAIT", count, WAIT_MS))]
         sent = [multiplexer.send(one) for one in (*calls, *[_WAIT_FOR_FSYNC] * copies.is_on_disk, _INFO)]
-        sent[2].add_done_callback(self._note_demotion)
+        _, _, wait, *_ = sent
+        wait.add_done_callback(self._note_demotion)
         written, first, waited, *synced, last = await asyncio.gather(*sent)
         before, after = replication_of(first), replication_of(last)
         if before is None or after is None:
@@ -222,7 +223,7 @@ class Barrier:
             batches.popleft()
 
     def _is_ours(self, info: bytes) -> bool:
-        """Whether this is INFO of the primary, or of the same process as a replica. That can show a hand-over."""
+        """Whether this INFO comes from the primary. It may have become a replica since, in a planned failover."""
         known, now = self._incarnation, identity.parse(info)
         is_demoted = now.role == "slave" and known.is_complete and now.run_id == known.run_id
         return is_demoted or identity.is_still(known, info)
