@@ -9,7 +9,7 @@ from pathlib import Path
 
 from tests.support import ROOT, NodeProcess
 
-LATEST = "272d12dd"
+LATEST = "b116ad40"
 """The release from which the checkout must be reached node by node."""
 
 
