@@ -1,4 +1,4 @@
-"""A node that was killed and started again still reckons with the leases that it granted before."""
+"""A restarted node accounts for the leases that it granted before, and is ready only when it can grant new ones."""
 
 from typing import Any
 
@@ -27,3 +27,25 @@ def test_a_long_lease_granted_before_a_crash_holds_the_lock_back_after_a_loss(cl
     # Shorter than the worst, so every node has said how long its leases run.
     cluster.wait_until(lambda: acquire(other, "bob")["left_ms"] < 1.02 * LONG_MS + 5_000, "the nodes' word")
     assert acquire(other, "bob")["left_ms"] > LONG_MS - 60_000
+
+
+@on_virtual_time
+def test_a_node_that_stalls_during_its_start_is_not_ready_before_it_can_grant_locks(cluster: TimedCluster) -> None:
+    leader, restarted, _ = cluster.leader_and_followers()
+    restarted.stop()
+    restarted.hears_late(leader, 50)
+    restarted.node.restart()
+    restarted.hang()  # as in the flush of its data folder
+    cluster.pass_time(6)
+    restarted.go_on()
+    restarted.wait_for("/readyz")
+    assert acquire(restarted, "alice")["granted"]
+
+
+@on_virtual_time
+def test_a_restarted_node_with_a_slow_disk_is_not_ready_before_it_can_grant_locks(cluster: TimedCluster) -> None:
+    _, restarted, _ = cluster.leader_and_followers()
+    restarted.stop()
+    restarted.node.machine.disk.slow_us = 3_500_000
+    restarted.start()
+    assert acquire(restarted, "alice")["granted"]

@@ -7,7 +7,7 @@ from typing import Any, cast
 import pytest
 
 from simpul_server.decisions.decide import Decisions
-from simpul_server.decisions.node.delegation import FIRST_WORD_S, Delegation
+from simpul_server.decisions.node.delegation import LEADERLESS_START_S, START_WITH_LEADER_S, Delegation
 from simpul_server.decisions.recovery.announcement import LeaseAnnouncement
 from simpul_server.decisions.recovery.leases import Leases
 from simpul_server.decisions.replicated import commands
@@ -97,13 +97,15 @@ async def test_only_a_longer_announcement_is_taken_back_and_only_while_the_deleg
     assert await proposed() == 2
 
 
-def test_a_starting_node_waits_some_seconds_for_an_answer_with_a_delegation(clock: list[float]) -> None:
+@pytest.mark.parametrize(("has_leader", "limit_s"), [(False, LEADERLESS_START_S), (True, START_WITH_LEADER_S)])
+def test_a_starting_node_waits_a_limited_time_for_its_first_delegation(clock, has_leader, limit_s) -> None:
     nothing: Any = None
     made = Delegation(nothing, Leases(), usual_ms=60_000)
     made.extend(steady_s(), 0)
-    is_awaited = made.is_awaited
-    clock[0] += FIRST_WORD_S
-    assert (is_awaited, made.is_awaited) == (True, False)
+    clock[0] += limit_s - 1
+    assert made.is_awaited(has_leader=has_leader)
+    clock[0] += 1
+    assert not made.is_awaited(has_leader=has_leader)
 
 
 def test_a_node_that_is_a_member_again_waits_for_its_first_delegation() -> None:
@@ -115,7 +117,7 @@ def test_a_node_that_is_a_member_again_waits_for_its_first_delegation() -> None:
         partial(made.extend, steady_s(), 10_000),
     ):
         happens()
-        is_awaited.append(made.is_awaited)
+        is_awaited.append(made.is_awaited(has_leader=True))
     assert is_awaited == [False, True, False]
 
 

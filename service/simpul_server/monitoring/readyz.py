@@ -70,7 +70,7 @@ async def readyz(
         raise refusal_of_keys
     if not primaries.serves:
         raise primaries.refusal.with_traceback(None)
-    if authority.delegation.is_awaited:
+    if authority.delegation.is_awaited(has_leader=authority.member.runner.soft_state.leader is not None):
         authority.delegation.check()
     found = await health.check()
     if found.store is not None and (found.is_useless or found.is_stranded):

@@ -19,8 +19,10 @@ from simpul_server.runtime.clock import steady_s
 _STEPS_MS = (60_000, 10 * 60_000, 60 * 60_000, LEASE_MS_MAX)
 """The lengths that are announced. There are only a few, because each announcement is a decision of the cluster. Longer
 ones also make the quarantine longer if the node fails."""
-FIRST_WORD_S = 5.0
-"""How many seconds a starting node waits for the first answer of a leader before it serves requests that need none."""
+LEADERLESS_START_S = 5.0
+"""How long a starting node that knows no leader stays unready. Afterwards it serves the requests that need none."""
+START_WITH_LEADER_S = 30.0
+"""The same for a node that follows a leader. Its first delegation needs a write to its disk, which may be slow."""
 _ANNOUNCED_AT_MOST = 2
 """How often a length is announced. A second attempt is needed if a shorter announcement was decided first."""
 
@@ -54,15 +56,19 @@ class Delegation:
         its first delegation as after a start.
         """
         if refusal is None and self._refusal is not None:
-            self._started_at, self._was_extended = steady_s(), False
+            self.start_waiting()
         self._refusal = refusal
 
-    @property
-    def is_awaited(self) -> bool:
+    def start_waiting(self) -> None:
+        """Start the wait for the first delegation. Time before the node can send reports must not count."""
+        self._started_at, self._was_extended = steady_s(), False
+
+    def is_awaited(self, *, has_leader: bool) -> bool:
         """Whether the node has just started and will probably be allowed to grant leases soon. It should not count as
         ready yet, because requests would be refused.
         """
-        return not self._was_extended and steady_s() < self._started_at + FIRST_WORD_S
+        limit_s = START_WITH_LEADER_S if has_leader else LEADERLESS_START_S
+        return not self._was_extended and steady_s() < self._started_at + limit_s
 
     def covers(self, ttl_ms: int) -> bool:
         """Whether `obtain` would return at once. This is for the hot path."""

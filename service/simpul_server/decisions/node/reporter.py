@@ -88,6 +88,7 @@ class Reporter(background.Daemon, work="reports to the leader"):
         self._due.set()
 
     async def _run(self) -> None:
+        self._delegation.start_waiting()
         while True:
             await self._one_round()
             self._interval_s = self._wanted_interval_s()
