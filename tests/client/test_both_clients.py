@@ -261,7 +261,7 @@ def test_no_extension_of_a_delivery_waits_for_another_one(front, kind, monkeypat
 
     # No request ends by a time-out, which would free those that wait for it.
     monkeypatch.setattr("simpul.transport.retry_policy.ANSWER_S", 60)
-    monkeypatch.setattr("simpul.aio.base_client.Exchange", lambda nodes, call, _: Exchange(nodes, call, 60))
+    monkeypatch.setattr("simpul.aio.base_client.Exchange", lambda nodes, call, *_, **__: Exchange(nodes, call, 60))
     results, sp = [], kind(front(answer).url)
     sp.topic("a").worker(concurrency=len(receipts), visibility=0.3)(handle if kind is Simpul else handle_async)
     sp.run_workers() if kind is Simpul else asyncio.run(sp.run_workers())

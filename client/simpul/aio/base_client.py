@@ -38,7 +38,8 @@ class _LoopState:
 
     def __init__(self, headers: Headers, tls: ssl.SSLContext | None) -> None:
         self.connections = Connections(headers, tls)
-        self.publishers: dict[str, Publisher] = {}
+        self.publishers: dict[bool, dict[str, Publisher]] = {False: {}, True: {}}
+        """By `fail_fast` and topic: a call that fails fast must not share a request with one that retries."""
         self.sending_settings = asyncio.Lock()
         self.tasks: set[asyncio.Task[None]] = set()
         self.watching: asyncio.TimerHandle | None = None
@@ -72,6 +73,9 @@ async def _close_at_end(connections: Connections) -> AsyncGenerator[None, None]:
 
 @explains_arguments
 class AsyncBaseClient:
+    # `with_fail_fast` shares `__dict__` between two clients, so the one attribute in which they differ is a slot.
+    __slots__ = ("__dict__", "__weakref__", "_fail_fast")
+
     def __init__(
         self,
         urls: str | Sequence[str] | None = None,
@@ -79,7 +83,9 @@ class AsyncBaseClient:
         key: str | None = None,
         timeout: float = 10.0,
         tls: Authority | None = None,
+        fail_fast: bool = False,
     ) -> None:
+        self._fail_fast = fail_fast
         self._nodes = nodes_at(urls)
         self._timeout_s = require_seconds(timeout)
         warn_of_hours("timeout", timeout, "A call takes that long if no node answers.")
@@ -89,6 +95,17 @@ class AsyncBaseClient:
         self._workers: list[RegisteredWorker] = []
         self._declared = Declarations()
         clients.add(self)
+
+    def with_fail_fast(self) -> Self:
+        """A view of this client with `fail_fast=True`. It shares the connections, the hooks and what is known about an
+        outage.
+
+        Once a call has used up `timeout` because no node or no Redis was available, the calls of the view try each node
+        at most once, without pauses. That lasts until a call is served again.
+        """
+        view = object.__new__(type(self))
+        view.__dict__, view._fail_fast = self.__dict__, True
+        return view
 
     async def close(self) -> None:
         """Close the connections of this event loop. You can use the client again afterwards."""
@@ -142,7 +159,7 @@ class AsyncBaseClient:
         state = self._loop_state()
         if self._declared.is_watched and state.watching is None:
             _watch_later(ref(self), state)
-        exchange = Exchange(self._nodes, call, timeout_s)
+        exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
         while True:
             node, connect_timeout_s, answer_timeout_s = exchange.begin()
             call = exchange.call
@@ -166,7 +183,8 @@ class AsyncBaseClient:
             self._nodes.follow(node, page)
 
     def _publisher(self, topic: str) -> Publisher:
-        return publisher_of(topic, self._loop_state().publishers, lambda: Publisher(self, topic))
+        publishers = self._loop_state().publishers[self._fail_fast]
+        return publisher_of(topic, publishers, lambda: Publisher(self, topic))
 
     def _loop_state(self) -> _LoopState:
         loop = asyncio.get_running_loop()

@@ -50,7 +50,8 @@ class _ProcessState:
         self.timers = Timers()
         self.renewals = CallThreads("simpul-renewals")
         self.senders = CallThreads("simpul-publishes")
-        self.publishers: dict[str, Publisher] = {}
+        self.publishers: dict[bool, dict[str, Publisher]] = {False: {}, True: {}}
+        """By `fail_fast` and topic: a call that fails fast must not share a request with one that retries."""
         self.sending_settings = threading.Lock()
         self.watching: threading.Event | None = None
         """Ends the thread that watches the declarations, if there is one."""
@@ -59,6 +60,9 @@ class _ProcessState:
 
 @explains_arguments
 class BaseClient:
+    # `with_fail_fast` shares `__dict__` between two clients, so the one attribute in which they differ is a slot.
+    __slots__ = ("__dict__", "__weakref__", "_fail_fast")
+
     def __init__(
         self,
         urls: str | Sequence[str] | None = None,
@@ -66,7 +70,9 @@ class BaseClient:
         key: str | None = None,
         timeout: float = 10.0,
         tls: Authority | None = None,
+        fail_fast: bool = False,
     ) -> None:
+        self._fail_fast = fail_fast
         self._key = find_key(key)
         self._nodes = nodes_at(urls)
         self._timeout_s = require_seconds(timeout)
@@ -78,6 +84,17 @@ class BaseClient:
         self._workers: list[RegisteredWorker] = []
         self._declared = Declarations()
         clients.add(self)
+
+    def with_fail_fast(self) -> Self:
+        """A view of this client with `fail_fast=True`. It shares the connections, the hooks and what is known about an
+        outage.
+
+        Once a call has used up `timeout` because no node or no Redis was available, the calls of the view try each node
+        at most once, without pauses. That lasts until a call is served again.
+        """
+        view = object.__new__(type(self))
+        view.__dict__, view._fail_fast = self.__dict__, True
+        return view
 
     @property
     def _state(self) -> _ProcessState:
@@ -121,7 +138,7 @@ class BaseClient:
 
     def _publisher(self, topic: str) -> Publisher:
         state = self._state
-        return publisher_of(topic, state.publishers, lambda: Publisher(self, topic, state.senders))
+        return publisher_of(topic, state.publishers[self._fail_fast], lambda: Publisher(self, topic, state.senders))
 
     def _send_settings(self, source: Source) -> None:
         """Send the declared settings of a topic before its first message is published or consumed."""
@@ -166,7 +183,7 @@ class BaseClient:
     def _send(self, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
         if self._declared.is_watched and self._state.watching is None:
             self._begin_to_watch()
-        exchange = Exchange(self._nodes, call, timeout_s)
+        exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
         while True:
             node, connect_timeout_s, answer_timeout_s = exchange.begin()
             call = exchange.call

@@ -76,6 +76,8 @@ class Nodes:
         self._away_since: float | None = None
         """Since when no node has answered."""
         self._is_told = False
+        self.outage_s = 0.0
+        """The longest timeout that a call has used up without being served, since a call was last served."""
 
     @property
     def worth_asking(self) -> tuple[str, ...]:

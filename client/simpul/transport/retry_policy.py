@@ -32,6 +32,8 @@ _CONNECT_SHARE = 2 / 3
 answer."""
 _PAUSE_S = 0.05
 _PAUSE_S_MAX = 0.5
+_FAIL_FAST_S = 0.5
+"""A call that fails fast tries no further node after this many seconds, so it waits for at most one node that hangs."""
 _ABOUT_ONE_NODE = frozenset(
     {
         "buffers_full",
@@ -54,11 +56,13 @@ lead to another node."""
 class Exchange:
     """One request, with all attempts to send it."""
 
-    def __init__(self, nodes: Nodes, call: Call, timeout_s: float) -> None:
+    def __init__(self, nodes: Nodes, call: Call, timeout_s: float, *, fail_fast: bool = False) -> None:
         require_fixture(nodes.urls)
         self._nodes = nodes
         self.call = call
         """The request to send. A repeat may ask for a shorter wait."""
+        self._timeout_s = timeout_s
+        self._fail_fast = fail_fast
         self._answer_s = min(ANSWER_S, timeout_s)
         self._began_at = steady_s()
         self._ends_at = self._began_at + call.waits_s + timeout_s
@@ -95,6 +99,7 @@ class Exchange:
         """The reply, or None if the request must be sent again. Raises the error for a refusal."""
         if status < 400 and body.startswith(b"{"):
             self._nodes.answered()
+            self._end_outage()
             return Reply(body, self.sent_at, self.is_repeat)
         error = error_of(status, body, self._node)
         error.is_repeat = self.is_repeat
@@ -103,6 +108,8 @@ class Exchange:
             self._was_refused = True
         self._may_be_done |= error.retry == "same-id"
         is_about_one_node = error.code in _ABOUT_ONE_NODE or error.retry == "same-id"
+        if error.code and status < 500:
+            self._end_outage()  # a cache miss or a held lock shows that Redis works
         may_pass = is_about_one_node or (error.retry == "later" and (status == 503 or error.code == "quota_exceeded"))
         if not may_pass and not (status == 503 and self._has_other_nodes):
             # The caller decides what to do if a lock is held or a topic is full.
@@ -180,7 +187,7 @@ class Exchange:
     def _pause(self, error: SimpulError, least_s: float) -> None:
         if not error.code or isinstance(error, NoAnswer):
             self._nodes.all_failed(error.detail, self._began_at)
-        if self.call.is_optional:
+        if self.call.is_optional or self._is_failing_fast:
             raise error from None
         if not self._was_refused:
             self._nodes.try_silent_again()
@@ -192,9 +199,22 @@ class Exchange:
         self._pause_or_raise(error, max(least_s, back_off_s / 2) + random.uniform(0, max(least_s, back_off_s) / 2))  # noqa: S311
 
     def _pause_or_raise(self, error: SimpulError, pause_s: float) -> None:
-        if steady_s() + pause_s >= self._ends_at:
+        now = steady_s()
+        if now + pause_s >= self._ends_at:
+            if error.code != "quota_exceeded":
+                self._nodes.outage_s = max(self._nodes.outage_s, self._timeout_s)
+            raise error from None
+        if self._is_failing_fast and now - self._began_at >= _FAIL_FAST_S:
             raise error from None
         self.pause_s = pause_s
+
+    @property
+    def _is_failing_fast(self) -> bool:
+        return self._fail_fast and self._nodes.outage_s >= self._timeout_s
+
+    def _end_outage(self) -> None:
+        if not self.call.is_background:  # nodes serve those without Redis
+            self._nodes.outage_s = 0.0
 
 
 def _seconds(retry_after: str | None) -> float:
