@@ -24,7 +24,7 @@ from simpul_server.runtime.histogram import LatencyHistogram
 from simpul_server.store.bundle import LuaScript, ScriptSet, shipped
 from simpul_server.store.error_replies import is_lack_of_rights, refusal, typed_error
 from simpul_server.store.link import Link
-from simpul_server.store.memory_limit import LOCK_BYTES
+from simpul_server.store.memory_limit import LOCK_BYTES, MemoryLimit
 from simpul_server.store.primaries import Primaries
 from simpul_server.store.redis_error_texts import own_words
 from simpul_server.store.script_call import ClusterValues, Commands, Place, Request, Script, commands_of
@@ -96,6 +96,10 @@ class Scripts:
     def is_nearly_full(self, partition: Partition) -> bool:
         """Whether calls that need memory are refused there now."""
         return self._links[partition.number].memory.refusal is not None
+
+    def memory_limit(self, partition: Partition) -> MemoryLimit:
+        """The limit for messages and values on the partition's primary."""
+        return self._links[partition.number].memory
 
     def is_prompt(self, script: Script, partition: Partition) -> bool:
         """Whether a call would be sent now, and its answer would wait for no replica or disk."""
