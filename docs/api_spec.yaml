@@ -6841,6 +6841,114 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
       tags: *id004
+  /cache-keys:
+    get:
+      operationId: listCacheKeys
+      summary: List the keys of the cache that begin with a prefix, page by page.
+      description: 'It was so at some moment between your request and the answer. It may have changed since.
+
+
+        Needs the scope `cache:read` for `prefix`.'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/CacheKeyList'
+              examples:
+                '1':
+                  value:
+                    keys:
+                    - user:7:name
+                    - user:7:cart
+                    cursor: null
+        '400':
+          description: 'Refused: `request_malformed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '422':
+          description: 'Refused: `field_invalid`, `field_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`, `store_busy`,
+            `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`,
+            `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`,
+            `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      parameters:
+      - name: prefix
+        in: query
+        required: false
+        description: Show only keys that begin with this.
+        schema:
+          type: string
+          maxLength: 512
+      - name: cursor
+        in: query
+        required: false
+        description: Value of `cursor` in the previous page.
+        schema:
+          type: string
+          maxLength: 1024
+          pattern: ^[A-Za-z0-9_-]*$
+      tags: *id004
   /cache/{key}:
     get:
       operationId: readValue
@@ -16057,6 +16165,23 @@ components:
       - id
       - attempt
       - since_ms
+    CacheKeyList:
+      type: object
+      description: One page of the keys.
+      properties:
+        keys:
+          type: array
+          items:
+            type: string
+          description: Keys of this page. A page may be empty without being the last.
+        cursor:
+          type:
+          - string
+          - 'null'
+          description: Value of the parameter `cursor` for the next page; null on the last page.
+      required:
+      - keys
+      - cursor
     CacheAudit:
       type: object
       description: Result of checking a node's copies against Redis.

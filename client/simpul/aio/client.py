@@ -14,7 +14,7 @@ from simpul.aio.lock import AsyncLock, Function, locked
 from simpul.aio.task import AsyncBatch, AsyncJob, AsyncTask, batch, enqueue, fallback_task, task
 from simpul.aio.topic import AsyncTopic
 from simpul.argument_names import explains_arguments
-from simpul.cache import cache_calls, filling
+from simpul.cache import cache_calls, filling, listing
 from simpul.cache.cache_calls import Entry
 from simpul.cache.caching import Caching
 from simpul.cache.changes import changes
@@ -393,6 +393,18 @@ class AsyncSimpul(AsyncBaseClient):
         except KeyAbsent:
             return False
         return True
+
+    async def ttl(self, key: str) -> float | None:
+        """The seconds until a value expires: `math.inf` if it never does, and None if there is no value. An API key
+        needs `cache:write` for this.
+        """
+        return await self._run(listing.remaining_ttl(key))
+
+    async def list_keys(self, prefix: str = "") -> list[str]:
+        """The keys in the cache that begin with `prefix`, sorted. They include keys whose value is stale or being
+        computed. This scans all keys of Redis, and needs nodes of release 0.5.0.
+        """
+        return await self._run(listing.list_keys(prefix))
 
     async def invalidate(self, *keys: str, tag: str | None = None, prefix: str | None = None) -> int:
         """Remove values, and return how many there were. Name their `keys`, a tag, or a prefix of their keys."""

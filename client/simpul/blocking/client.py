@@ -14,7 +14,7 @@ from simpul.blocking.cached import Arguments, Cached, Result, cached
 from simpul.blocking.lock import Lock, Function, locked
 from simpul.blocking.task import Batch, Job, Task, batch, enqueue, fallback_task, task
 from simpul.blocking.topic import Topic
-from simpul.cache import cache_calls, filling
+from simpul.cache import cache_calls, filling, listing
 from simpul.cache.cache_calls import Entry
 from simpul.cache.caching import Caching
 from simpul.cache.changes import changes
@@ -391,6 +391,18 @@ class Simpul(BaseClient):
         except KeyAbsent:
             return False
         return True
+
+    def ttl(self, key: str) -> float | None:
+        """The seconds until a value expires: `math.inf` if it never does, and None if there is no value. An API key
+        needs `cache:write` for this.
+        """
+        return self._run(listing.remaining_ttl(key))
+
+    def list_keys(self, prefix: str = "") -> list[str]:
+        """The keys in the cache that begin with `prefix`, sorted. They include keys whose value is stale or being
+        computed. This scans all keys of Redis, and needs nodes of release 0.5.0.
+        """
+        return self._run(listing.list_keys(prefix))
 
     def invalidate(self, *keys: str, tag: str | None = None, prefix: str | None = None) -> int:
         """Remove values, and return how many there were. Name their `keys`, a tag, or a prefix of their keys."""

@@ -20,6 +20,7 @@ from simpul_server.keys import NAMES_MARK, PARTITIONS, Keys, Partition
 from simpul_server.runtime import background, system_calls
 from simpul_server.store.all_keys import scanned
 from simpul_server.store.primaries import Primaries
+from simpul_server.store.scan_cursor import Cursor, literal_pattern
 from simpul_server.store.script_call import Script
 from simpul_server.store.script_reply import Reply
 from simpul_server.store.scripts import Scripts
@@ -34,6 +35,7 @@ REMOVE_UP_TO_VERSION = Script("cache.remove_up_to_version")
 SWEPT_AFTER = 128
 """Number of writes to a partition through this node, after which twice as many names are checked."""
 NAMES_LOOKED_AT_MAX = 500
+SCANNED_PER_PAGE = 1000
 _NONE = -1
 
 
@@ -90,8 +92,16 @@ class KeyNames(background.Daemon, work="cache names"):
     def entries(self, prefix: bytes) -> AsyncIterator[list[bytes]]:
         """Redis keys of the values whose names begin with this prefix. They are found by examining all keys, for when
         no names are kept."""
-        literal = re.sub(rb"([*?\[\]\\])", rb"\\\1", prefix)
-        return scanned(self._primaries, self._keys.cache_pattern.removesuffix(b"*") + literal + b"*")
+        return scanned(self._primaries, self._pattern(prefix))
+
+    async def page(self, prefix: bytes, cursor: Cursor | None) -> tuple[list[bytes], Cursor]:
+        """One page of the names with this prefix, and where the next one begins. Raises what the store raises."""
+        cursor = cursor or Cursor.first(self._primaries)
+        keys, cursor = await cursor.scan_next(self._primaries, self._pattern(prefix), SCANNED_PER_PAGE)
+        return [key[len(self._keys.partitions[0].cache) :] for key in keys], cursor
+
+    def _pattern(self, prefix: bytes) -> bytes:
+        return self._keys.cache_pattern.removesuffix(b"*") + literal_pattern(prefix) + b"*"
 
     async def _make_whole(self) -> None:
         build = system_calls.token()
