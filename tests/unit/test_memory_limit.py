@@ -44,3 +44,17 @@ def test_a_fast_publisher_is_looked_at_sooner_and_refused_even_before_redis_answ
     assert len(looks) == 1, "one question at a time"
     with pytest.raises(StoreNearlyFull):
         limit.take(1)
+
+
+@pytest.mark.parametrize(
+    ("percent_max", "used", "excess_bytes", "has_room"),
+    [(85, 750, 0, True), (85, 760, 30, True), (85, 790, 60, False), (85, 900, 170, False), (10, 51, 21, False)],
+)
+def test_evictable_values_give_way_before_publishes_are_refused(
+    percent_max: int, used: int, excess_bytes: int, has_room: bool
+) -> None:
+    limit = MemoryLimit(percent_max, lambda: None)
+    limit.heard(b"used_memory:%d\r\nmaxmemory:1000\r\n" % used)
+    assert (limit.excess_bytes, limit.has_room_for_evictable(10)) == (excess_bytes, has_room)
+    limit.heard(b"used_memory:%d\r\nmaxmemory:0\r\n" % used)
+    assert (limit.excess_bytes, limit.has_room_for_evictable(10), limit.points_above) == (0, True, None)
