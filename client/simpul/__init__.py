@@ -26,9 +26,11 @@ if TYPE_CHECKING:
         TopicInUse,
         VersionMismatch,
     )
-    from simpul.queue.batching import Published
     from simpul.queue.failure import Reject, Retry
-    from simpul.queue.jobs import BatchStatus, JobOptions, JobStatus
+    from simpul.queue.hooks import around_every_job
+    from simpul.queue.jobs import BatchStatus, JobStatus
+    from simpul.queue.publish_options import JobOptions
+    from simpul.queue.publishing import Published
     from simpul.queue.running_job import BatchEnd, RunningJob, current_job
     from simpul.queue.tasks import TaskCall
     from simpul.queue.topic_admin import Found, Peeked
@@ -85,6 +87,7 @@ __all__ = [
     "TopicSettings",
     "TopicStatus",
     "VersionMismatch",
+    "around_every_job",
     "current_job",
     "run_worker",
 ]
@@ -102,9 +105,11 @@ _MODULES = {
         "SimpulError",
         "TimeLimitExceeded",
     },
-    "simpul.queue.batching": {"Published"},
     "simpul.queue.failure": {"Reject", "Retry"},
-    "simpul.queue.jobs": {"BatchStatus", "JobOptions", "JobStatus"},
+    "simpul.queue.hooks": {"around_every_job"},
+    "simpul.queue.jobs": {"BatchStatus", "JobStatus"},
+    "simpul.queue.publish_options": {"JobOptions"},
+    "simpul.queue.publishing": {"Published"},
     "simpul.queue.running_job": {"BatchEnd", "RunningJob", "current_job"},
     "simpul.queue.tasks": {"TaskCall"},
     "simpul.queue.topic_admin": {"Found", "Peeked"},

@@ -88,11 +88,10 @@ def _awaited(function: Callable[..., Any]) -> Callable[..., Any]:
     @functools.wraps(function)
     async def call(*args: Any, **kwargs: Any) -> Any:
         try:
-            work = function(*args, **kwargs)
+            return await function(*args, **kwargs)
         except TypeError:
             _refuse_wrong_names(function, args, kwargs)
             raise
-        return await work
 
     return call
 

@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import datetime
-from typing import Any
+from typing import Any, Unpack
 
 import msgspec
 
@@ -22,8 +21,9 @@ from simpul.api_types import (
 from simpul.argument_names import explains_arguments
 from simpul.lock.hold import Hold
 from simpul.payload import encode
-from simpul.queue.batching import outgoing
+from simpul.queue.hooks import Hooks
 from simpul.queue.message import Delivered, Source
+from simpul.queue.publish_options import PublishOptions, outgoing, takes_publish_options
 from simpul.require_list import require_list
 from simpul.seconds import to_ms
 from simpul.transport.call import Call, call
@@ -43,7 +43,8 @@ class Group:
     All names must have the same part in braces, for example {shop}:orders and {shop}:state.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, hooks: Hooks) -> None:
+        self._hooks = hooks
         self._operations: list[CheckLock | AckMessage | PublishMessage | PutValue | IncrementValue | InvalidateKey] = []
         self._acked: list[Delivered] = []
         self._topics: dict[str, Source] = {}
@@ -68,36 +69,15 @@ class Group:
         self._acked.append(message)
         self._operations.append(AckMessage(topic=message.topic, receipt=message.receipt, result=raw))
 
+    @takes_publish_options
     def publish(
-        self,
-        topic: str | Source,
-        data: Any,
-        *,
-        id: str | None = None,
-        key: str | None = None,
-        delay: float = 0,
-        priority: int = 0,
-        ttl: float | None = None,
-        headers: Mapping[str, str] | None = None,
-        at: datetime | float | None = None,
-        keep: float | None = None,
+        self, topic: str | Source, data: Any, *, id: str | None = None, **options: Unpack[PublishOptions]
     ) -> None:
         """Publish a message to `topic`, or to the topic of this name, with the arguments of `Topic.publish`."""
         source: Source = _Named(topic) if isinstance(topic, str) else topic
-        one = outgoing(
-            source.name,
-            data,
-            id=id,
-            key=key,
-            delay=delay,
-            priority=priority,
-            ttl=ttl,
-            headers=headers,
-            at=at,
-            keep=keep,
-        )
+        message = outgoing(source.name, data, self._hooks, id=id, **options)
         self._topics[source.name] = source
-        self._operations.append(PublishMessage(topic=source.name, **msgspec.structs.asdict(one)))
+        self._operations.append(PublishMessage(topic=source.name, **msgspec.structs.asdict(message)))
 
     def put(
         self,

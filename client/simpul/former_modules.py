@@ -1,4 +1,4 @@
-"""The names that modules had in release 0.2.0. Pickles name the module of each class, so these names stay."""
+"""The names that modules had in earlier releases. Pickles name the module of each class, so these names stay."""
 
 from __future__ import annotations
 
@@ -9,9 +9,10 @@ from importlib.machinery import ModuleSpec
 from types import ModuleType
 
 _MOVED = {
-    "simpul.batching": "simpul.queue.batching",
+    "simpul.batching": "simpul.queue.publishing",
     "simpul.cache_calls": "simpul.cache.cache_calls",
     "simpul.message": "simpul.queue.failure",
+    "simpul.queue.batching": "simpul.queue.publishing",
     "simpul.schedules": "simpul.queue.schedules",
     "simpul.topic_admin": "simpul.queue.topic_admin",
     "simpul.topic_settings": "simpul.queue.topic_settings",

@@ -11,6 +11,7 @@ PICKLED = [
     "errors.LockHeld",
     "message.Reject",
     "message.Retry",
+    "queue.batching.Published",
     "schedules.Schedule",
     "topic_admin.Found",
     "topic_admin.ListedTopic",
@@ -21,8 +22,8 @@ PICKLED = [
 
 
 @pytest.mark.parametrize("path", PICKLED)
-def test_a_class_that_release_0_2_pickled_is_found(path: str) -> None:
-    module, name = path.split(".")
+def test_a_class_that_an_earlier_release_pickled_is_found(path: str) -> None:
+    module, name = path.rsplit(".", 1)
     kind = pickle.loads(f"csimpul.{module}\n{name}\n.".encode())  # noqa: S301
     assert kind.__name__ == name
     assert pickle.loads(pickle.dumps(kind)) is kind  # noqa: S301

@@ -17,7 +17,7 @@ from pydantic import BaseModel, ConfigDict, Field, IPvAnyAddress, field_serializ
 from pydantic.dataclasses import dataclass as checked_dataclass
 from simpul.cache.cache_calls import put
 from simpul.payload import decode, encode
-from simpul.queue.batching import outgoing
+from simpul.queue.publish_options import outgoing
 
 
 class Price(BaseModel):

@@ -24,7 +24,7 @@ from simpul.errors import (
     TopicInUse,
     TopicPaused,
 )
-from simpul.queue import batching, topic_admin
+from simpul.queue import publishing, topic_admin
 from simpul.transport.call import Call, Reply
 
 from tests.support import NodeProcess, wait_until
@@ -128,7 +128,7 @@ def test_a_signal_handler_publishes_while_the_publish_that_it_interrupted_waits(
 async def test_a_program_that_publishes_to_ever_new_topics_does_not_keep_them(
     sp: Simpul, asp: AsyncSimpul, name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(batching, "_PUBLISHERS_MAX", 2)
+    monkeypatch.setattr(publishing, "_PUBLISHERS_MAX", 2)
     topics = [name() for _ in range(5)]
     for topic in topics:
         sp.topic(topic).publish(1)

@@ -16,7 +16,7 @@ class AsyncAtomic(Group):
     """
 
     def __init__(self, client: AsyncBaseClient) -> None:
-        super().__init__()
+        super().__init__(client._hooks)
         self._client = client
 
     async def __aenter__(self) -> AsyncAtomic:

@@ -16,9 +16,10 @@ from simpul.aio.publisher import Publisher
 from simpul.argument_names import explains_arguments
 from simpul.error import SimpulError
 from simpul.queue import declarations
-from simpul.queue.batching import publisher_of
 from simpul.queue.declarations import Declarations
+from simpul.queue.hooks import AsyncJobHook, Hooks, PublishHook
 from simpul.queue.message import Source
+from simpul.queue.publishing import publisher_of
 from simpul.queue.worker_options import RegisteredWorker
 from simpul.seconds import require_seconds, warn_of_hours
 from simpul.transport import tracing
@@ -94,7 +95,26 @@ class AsyncBaseClient:
         self._loops: dict[asyncio.AbstractEventLoop, _LoopState] = {}
         self._workers: list[RegisteredWorker] = []
         self._declared = Declarations()
+        self._hooks = Hooks()
         clients.add(self)
+
+    def before_publish(self, hook: PublishHook) -> PublishHook:
+        """Decorates a function `(topic, headers)` that may change the headers of each message that this client
+        publishes: alone, as a job, in a batch or in a group. For a schedule it runs once, when the schedule is set.
+
+        It runs in the caller's thread and context. If it raises an error, the message is not published.
+        """
+        self._hooks.add_before_publish(hook)
+        return hook
+
+    def around_job(self, hook: AsyncJobHook) -> AsyncJobHook:
+        """Decorates a function that gets the RunningJob and returns a context manager. It may be an async one.
+
+        Each attempt of this client's tasks and `topic.worker` functions runs inside it, in the same thread and context.
+        The hook that was registered first is the outermost. If it raises an error, the attempt fails.
+        """
+        self._hooks.add_around_job(hook)
+        return hook
 
     def with_fail_fast(self) -> Self:
         """A view of this client with `fail_fast=True`. It shares the connections, the hooks and what is known about an

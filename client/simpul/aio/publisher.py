@@ -7,7 +7,7 @@ from typing import Protocol
 
 from simpul.api_types import OutgoingMessage
 from simpul.error import NoAnswer, SimpulError
-from simpul.queue.batching import Batcher, Published
+from simpul.queue.publishing import Batcher, Published
 from simpul.transport.call import Call, Reply
 
 

@@ -17,7 +17,7 @@ class Atomic(Group):
     """
 
     def __init__(self, client: BaseClient) -> None:
-        super().__init__()
+        super().__init__(client._hooks)
         self._client = client
 
     def __enter__(self) -> Atomic:

@@ -14,7 +14,7 @@ from typing import Protocol
 from simpul.api_types import OutgoingMessage
 from simpul.blocking.threads import CallThreads
 from simpul.error import SimpulError
-from simpul.queue.batching import Batcher, Published
+from simpul.queue.publishing import Batcher, Published
 from simpul.transport.call import Call, Reply
 
 

@@ -14,8 +14,8 @@ from simpul.blocking.lock import Function
 from simpul.blocking.topic import Message, Topic
 from simpul.errors import MessageUnknown
 from simpul.queue import jobs
-from simpul.queue.batching import outgoing
-from simpul.queue.jobs import BatchStatus, JobOptions, JobStatus
+from simpul.queue.jobs import BatchStatus, JobStatus
+from simpul.queue.publish_options import JobOptions, checked, outgoing
 from simpul.queue.tasks import TaskCall, TaskFunction, TaskTable, name_of_task, result_of
 from simpul.queue.worker_options import tasks_of
 from simpul.seconds import to_ms
@@ -97,7 +97,7 @@ class Task(Generic[Arguments, Result]):
 
     def options(self, **options: Unpack[JobOptions]) -> Task[Arguments, Result]:
         """The same task with other JobOptions for its jobs: `resize.options(delay=5, key="ada").enqueue("a.png")`."""
-        return Task(self._topic, self._task, self._options | jobs.checked(options))
+        return Task(self._topic, self._task, self._options | checked(options))
 
     def call(self, /, *args: Arguments.args, **kwargs: Arguments.kwargs) -> TaskCall:
         """A job that is not enqueued yet, for `Simpul.batch`.
@@ -150,10 +150,10 @@ def batch(calls: Iterable[TaskCall], then: TaskCall, topic: Topic[Any] | None) -
         origin: _Origin = vars(call).get("origin") or _Origin(topic, {}, None)
         if origin.topic.name != topic.name:
             raise ValueError(f"A batch has one topic, here {topic.name}, and {call.task} has {origin.topic.name}")
-        messages.append(outgoing(topic.name, call, **origin.options))
+        messages.append(outgoing(topic.name, call, topic._client._hooks, **origin.options))
         kinds.append(origin.result_type)
     topic._client._send_settings(topic)
-    added = topic._client._run(jobs.batching(topic.name, messages[1:], messages[0]))
+    added = topic._client._run(jobs.create_batch(topic.name, messages[1:], messages[0]))
     members: list[Job[Any]] = [
         Job(topic, name, kind, is_duplicate=name in added.duplicates)
         for name, kind in zip(added.ids, kinds[1:], strict=True)

@@ -16,8 +16,9 @@ from simpul.function_checks import require_blocking, require_handler
 from simpul.owner import thread_owner
 from simpul.payload import Data, encode
 from simpul.queue import jobs, schedules, settling, topic_admin, topic_status, transfer
-from simpul.queue.batching import Published, outgoing, publishing
 from simpul.queue.message import Delivered, fetching, is_cancelling
+from simpul.queue.publish_options import PublishOptions, checked, outgoing, takes_publish_options
+from simpul.queue.publishing import Published, publish_all
 from simpul.queue.running_job import cancel
 from simpul.queue.schedules import Missed, Schedule
 from simpul.queue.topic_admin import DeadGroups, Found, Peeked, RestingState, State
@@ -122,19 +123,8 @@ class Topic(Generic[Data]):
         self._client = client
         self._kind = kind
 
-    def publish(
-        self,
-        data: Data,
-        *,
-        id: str | None = None,
-        key: str | None = None,
-        delay: float = 0,
-        priority: int = 0,
-        ttl: float | None = None,
-        headers: Mapping[str, str] | None = None,
-        at: datetime | float | None = None,
-        keep: float | None = None,
-    ) -> Published:
+    @takes_publish_options
+    def publish(self, data: Data, *, id: str | None = None, **options: Unpack[PublishOptions]) -> Published:
         """Add a message. Returns its `id`, and whether it is a `duplicate`.
 
         A message is not stored if the topic already has one with the same `id`. This includes dead letters, which stay
@@ -148,24 +138,13 @@ class Topic(Generic[Data]):
         `keep` overrides the topic's setting of that name: for so many seconds after its end, `find` has the message and
         its result, and its `id` stays in use.
         """
-        message = outgoing(
-            self.name, data, id=id, key=key, delay=delay, priority=priority, ttl=ttl, headers=headers, at=at, keep=keep
-        )
+        message = outgoing(self.name, data, self._client._hooks, id=id, **options)
         self._client._send_settings(self)
         return self._client._publisher(self.name).publish(message)
 
+    @takes_publish_options
     def publish_many(
-        self,
-        data: Iterable[Data],
-        *,
-        ids: Iterable[str] | None = None,
-        key: str | None = None,
-        delay: float = 0,
-        priority: int = 0,
-        ttl: float | None = None,
-        headers: Mapping[str, str] | None = None,
-        at: datetime | float | None = None,
-        keep: float | None = None,
+        self, data: Iterable[Data], *, ids: Iterable[str] | None = None, **options: Unpack[PublishOptions]
     ) -> list[Published]:
         """Add several messages in order. `ids` has an id for each; all other arguments apply to all messages.
 
@@ -173,27 +152,17 @@ class Topic(Generic[Data]):
         request are stored together or not at all. If a request is refused, the messages of earlier requests stay
         published.
         """
+        checked({**options})
         values = require_values("data", data)
         names = [None] * len(values) if ids is None else require_list("ids", ids)
         if len(names) != len(values):
             raise ValueError(f"ids: there are {len(names)} for {len(values)} messages")
         messages = [
-            outgoing(
-                self.name,
-                value,
-                id=name,
-                key=key,
-                delay=delay,
-                priority=priority,
-                ttl=ttl,
-                headers=headers,
-                at=at,
-                keep=keep,
-            )
+            outgoing(self.name, value, self._client._hooks, id=name, **options)
             for value, name in zip(values, names, strict=True)
         ]
         self._client._send_settings(self)
-        return self._client._run(publishing(self.name, messages))
+        return self._client._run(publish_all(self.name, messages))
 
     @overload
     def worker(self, function: Handler[Data], /) -> Handler[Data]: ...
@@ -419,7 +388,7 @@ class Topic(Generic[Data]):
             key=key,
             priority=priority,
             ttl=ttl,
-            headers=headers,
+            headers=self._client._hooks.publish_headers(self.name, headers),
         )
         return self._client._run(self._client._declared.schedule(self.name, request))
 

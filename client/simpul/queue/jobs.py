@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from datetime import datetime
-from typing import Any, NamedTuple, TypedDict
+from typing import Any, NamedTuple
 
 import msgspec
 
@@ -16,14 +15,15 @@ from simpul.api_types import (
     FindRequest,
     OutgoingMessage,
 )
-from simpul.argument_names import ARGUMENTS_OF, meant_by
 from simpul.clock import steady_s
 from simpul.error import JobCancelled, JobFailed, JobPending, SimpulError
 from simpul.errors import MessageUnknown
 from simpul.payload import decode
 from simpul.queue import topic_admin
-from simpul.queue.batching import in_requests
 from simpul.queue.message import Source
+from simpul.queue.publish_options import JobOptions as JobOptions  # noqa: PLC0414 - aio/client.py
+from simpul.queue.publish_options import checked as checked  # noqa: PLC0414
+from simpul.queue.publishing import in_requests
 from simpul.queue.tasks import TaskCall
 from simpul.queue.topic_admin import batch_state, cancel_state
 from simpul.seconds import seconds_to_wait, to_ms
@@ -32,39 +32,6 @@ from simpul.transport.request_id import new_request_id
 
 _ENDED = ("done", "cancelled", "expired", "dead")
 _decode = msgspec.json.Decoder(api_types.Found).decode
-
-
-class JobOptions(TypedDict, total=False):
-    """How a job is enqueued, for `Task.options` and `Simpul.enqueue`. Times are in seconds."""
-
-    id: str | None
-    """No job is added while the topic has one with this id, also as a dead letter or kept after its end."""
-    key: str | None
-    """Jobs with the same key run in order, one at a time."""
-    delay: float
-    """The job begins after this time, up to a year."""
-    at: datetime | float | None
-    """The job begins at this moment: a datetime with a time zone, or seconds since 1970. A past one means now."""
-    priority: int
-    """From 0 to 9. Jobs with 9 come first."""
-    ttl: float | None
-    """The job expires after this time."""
-    keep: float | None
-    """For how long after its end the job is kept, with its result."""
-    headers: Mapping[str, str] | None
-    """Texts that travel with the job."""
-
-
-ARGUMENTS_OF["options({}=...).enqueue(...)"] = JobOptions.__annotations__
-
-
-def checked(options: JobOptions) -> JobOptions:
-    """Raises TypeError for an unknown name."""
-    known = JobOptions.__annotations__
-    for name in options:
-        if name not in known:
-            raise TypeError(f"{name} is no option of a job{meant_by(name, known)}. These are: {', '.join(known)}")
-    return options
 
 
 def require_topic_name(topic: object) -> str:
@@ -188,14 +155,14 @@ def cancelling(source: Source, message_id: str) -> Steps[bool]:
     return (yield from cancel_state(source, message_id)) in ("cancelled", "cancelling")
 
 
-class Batched(NamedTuple):
+class CreatedBatch(NamedTuple):
     id: str
     ids: list[str]
     duplicates: set[str]
     then_id: str
 
 
-def batching(topic: str, messages: Sequence[OutgoingMessage], then: OutgoingMessage) -> Steps[Batched]:
+def create_batch(topic: str, messages: Sequence[OutgoingMessage], then: OutgoingMessage) -> Steps[CreatedBatch]:
     """Adds the messages to a new batch, and closes it with the last of them."""
     if then.delay_ms or then.deliver_at_ms:
         raise TypeError("then: it begins when the batch has ended, so it takes neither `delay` nor `at`")
@@ -213,7 +180,7 @@ def batching(topic: str, messages: Sequence[OutgoingMessage], then: OutgoingMess
         batch = answer["batch"]
         ids += answer["ids"]
         duplicates.update(answer["duplicates"])
-    return Batched(answer["batch"], ids, duplicates, answer["then_id"])
+    return CreatedBatch(answer["batch"], ids, duplicates, answer["then_id"])
 
 
 class BatchStatus(NamedTuple):

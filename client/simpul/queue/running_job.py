@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import logging
 from collections.abc import Awaitable, Callable
+from contextlib import AbstractAsyncContextManager, AsyncExitStack, ExitStack
 from contextvars import ContextVar
 from typing import Any, NamedTuple
 
@@ -99,7 +100,10 @@ def run(function: Callable[[Any], Any], job: RunningJob) -> None:
     try:
         with tracing.handling(job.message):
             try:
-                finished(function, function(job.message))
+                with ExitStack() as stack:
+                    for hook in vars(job.message)["_client"]._hooks.around_job:
+                        stack.enter_context(hook(job))
+                    finished(function, function(job.message))
             except AlreadyDone as done:
                 _log.info("%r needs no work: %s", job.message, done.detail)
     finally:
@@ -112,7 +116,13 @@ async def run_async(function: Callable[[Any], Awaitable[Any]], job: RunningJob) 
     try:
         with tracing.handling(job.message):
             try:
-                await function(job.message)
+                async with AsyncExitStack() as stack:
+                    for hook in vars(job.message)["_client"]._hooks.around_job:
+                        if isinstance(manager := hook(job), AbstractAsyncContextManager):
+                            await stack.enter_async_context(manager)
+                        else:
+                            stack.enter_context(manager)
+                    await function(job.message)
             except AlreadyDone as done:
                 _log.info("%r needs no work: %s", job.message, done.detail)
     finally:

@@ -14,9 +14,11 @@ from simpul.blocking.atomic import Atomic
 from simpul.blocking.cached import Cached
 from simpul.cache.cache_calls import Entry
 from simpul.cli.main import cli
-from simpul.queue.batching import Published
 from simpul.queue.failure import Reject, Retry
-from simpul.queue.jobs import BatchStatus, JobOptions, JobStatus
+from simpul.queue.hooks import around_every_job
+from simpul.queue.jobs import BatchStatus, JobStatus
+from simpul.queue.publish_options import JobOptions, PublishOptions
+from simpul.queue.publishing import Published
 from simpul.queue.running_job import BatchEnd, RunningJob, current_job
 from simpul.queue.schedules import Schedule
 from simpul.queue.tasks import TaskCall
@@ -68,7 +70,7 @@ _CLASSES: tuple[type[Any], ...] = (
     error.JobPending,
     error.TimeLimitExceeded,
 )
-_FUNCTIONS = (current_job, run_worker)
+_FUNCTIONS = (around_every_job, current_job, run_worker)
 
 
 def _client_page() -> str:
@@ -106,6 +108,8 @@ def _attributes(kind: type[Any]) -> Iterator[tuple[str, str]]:
     """Public fields and properties, with their descriptions."""
     if not kind.__module__.startswith("simpul"):
         return
+    if kind is JobOptions:  # the base of a TypedDict is not in its `__mro__`
+        yield from _attributes(PublishOptions)
     tree = ast.parse(textwrap.dedent(inspect.getsource(kind))).body[0]
     assert isinstance(tree, ast.ClassDef)  # noqa: S101 - what a class is made from
     begin = [one.body for one in tree.body if isinstance(one, ast.FunctionDef) and one.name == "__init__"]

@@ -1,73 +1,28 @@
-"""Messages that wait to be published to a topic. Those that are published at the same time share a request."""
+"""Combines the messages that are published to a topic at the same time into as few requests as possible."""
 
 from __future__ import annotations
 
 import logging
-import math
 import re
-import time
 from collections import deque
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from datetime import datetime
-from typing import Any, Generic, NamedTuple, Protocol, TypeVar
+from collections.abc import Callable, Iterable, Iterator
+from typing import Generic, NamedTuple, Protocol, TypeVar
 
 import msgspec
 
 from simpul.api_types import BODY_BYTES_MAX, PUBLISH_BATCH_MAX, OutgoingMessage, PublishedBatch, PublishRequest
 from simpul.error import SimpulError
 from simpul.errors import BatchTooLarge, BodyTooLarge
-from simpul.moment import moment
-from simpul.payload import encode, to_json
-from simpul.seconds import to_ms
-from simpul.transport import tracing
+from simpul.queue.publish_options import outgoing as outgoing  # noqa: PLC0414 - for cli/publish_batches.py
 from simpul.transport.call import Call, Steps, call
 from simpul.transport.request_id import new_request_id
 
 _BATCH_BYTES_MAX = BODY_BYTES_MAX // 4
-_ABOUT_MESSAGE_BYTES = 200
+_MESSAGE_OVERHEAD_BYTES = 200
 """About how many bytes a message adds to a request besides its data."""
 _PUBLISHERS_MAX = 1_000
-_MOMENT_MS_MIN = 10**12
-"""A node refuses earlier moments, which may be seconds by mistake. They are past, so they mean now."""
 _log = logging.getLogger("simpul")
-_PLACE = re.compile(r"messages\[(\d+)\]")
-
-
-def outgoing(
-    topic: str,
-    data: Any,
-    *,
-    id: str | None = None,
-    key: str | None = None,
-    delay: float = 0,
-    priority: int = 0,
-    ttl: float | None = None,
-    headers: Mapping[str, str] | None = None,
-    at: datetime | float | None = None,
-    keep: float | None = None,
-) -> OutgoingMessage:
-    if at is not None and delay:
-        raise TypeError("Give `delay` or `at`, not both")
-    at_ms = None if at is None else math.ceil(moment("at", at).timestamp() * 1000)
-    delay_ms, ttl_ms = to_ms(delay), None if ttl is None else to_ms(ttl)
-    if ttl is not None and ttl_ms and ttl_ms <= delay_ms:
-        raise ValueError(f"ttl: the message would be removed after {ttl:g} s, before its delay of {delay:g} s is over")
-    if ttl is not None and at_ms is not None and time.time() + ttl <= at_ms / 1000:
-        raise ValueError(f"ttl: the message would be removed after {ttl:g} s, before the moment `at` has come")
-    headers = tracing.message_headers(topic, headers)
-    # What has no form in JSON, such as an undecodable file name, must not fail the request that others share.
-    to_json((id, key, priority, headers))
-    return OutgoingMessage(
-        data=msgspec.Raw(encode(data)),
-        id=id,
-        key=key,
-        delay_ms=delay_ms or None,
-        priority=priority or None,
-        ttl_ms=ttl_ms,
-        headers=headers,
-        deliver_at_ms=None if at_ms is None or at_ms < _MOMENT_MS_MIN else at_ms,
-        keep_finished_ms=None if keep is None else to_ms(keep),
-    )
+_MESSAGE_INDEX = re.compile(r"messages\[(\d+)\]")
 
 
 class Published(NamedTuple):
@@ -103,7 +58,7 @@ class Batcher(Generic[Waiting]):
     def __init__(self, topic: str) -> None:
         self._topic = topic
         self._waiting: deque[Waiting] = deque()
-        self._apart: deque[list[Waiting]] = deque()
+        self._resend: deque[list[Waiting]] = deque()
         """Parts of a batch that was refused, in order. Each is sent again as its own request."""
         self._batch_max = PUBLISH_BATCH_MAX
         """Maximum number of messages in a request. A topic with subscriptions or a small `max_length` takes fewer."""
@@ -113,10 +68,10 @@ class Batcher(Generic[Waiting]):
 
     def next(self) -> list[Waiting]:
         """The messages to send now, as one request. If several have the same id, the first is sent. The others wait for
-        the next request, which tells whether they are duplicates.
+        the next request, whose response shows whether they are duplicates.
         """
-        if self._apart:
-            return self._apart.popleft()
+        if self._resend:
+            return self._resend.popleft()
         if not self._waiting:
             self._batch_max = PUBLISH_BATCH_MAX  # until the next messages come, the topic may have changed
         batch: list[Waiting] = []
@@ -128,7 +83,7 @@ class Batcher(Generic[Waiting]):
             if isinstance(message.id, str) and message.id in ids:
                 later.append(self._waiting.popleft())
                 continue
-            size_bytes += len(message.data) + _ABOUT_MESSAGE_BYTES
+            size_bytes += len(message.data) + _MESSAGE_OVERHEAD_BYTES
             if batch and size_bytes > _BATCH_BYTES_MAX:
                 break
             batch.append(self._waiting.popleft())
@@ -139,14 +94,14 @@ class Batcher(Generic[Waiting]):
 
     def call(self, batch: list[Waiting]) -> Call:
         return call(
-            PublishRequest(topic=self._topic, messages=[one.message for one in batch], request_id=new_request_id())
+            PublishRequest(topic=self._topic, messages=[item.message for item in batch], request_id=new_request_id())
         )
 
     def stored(self, batch: list[Waiting], body: bytes) -> None:
-        answer = msgspec.json.decode(body, type=PublishedBatch)
-        duplicates, dead = set(answer.duplicates), answer.dead or ()
-        for one, name in zip(batch, answer.ids, strict=True):
-            one.stored(Published(name, name in duplicates, name in dead))
+        response = msgspec.json.decode(body, type=PublishedBatch)
+        duplicates, dead = set(response.duplicates), response.dead or ()
+        for item, name in zip(batch, response.ids, strict=True):
+            item.stored(Published(name, name in duplicates, name in dead))
         if dead:
             _log.warning(
                 "Not published: %s has dead letters with the ids %s. Try those again with redrive(ids=...) "
@@ -158,30 +113,30 @@ class Batcher(Generic[Waiting]):
         """Handles the refusal of a batch: none of its messages was published. If only one message is the cause, the
         others are sent without it.
         """
-        found = _PLACE.match(str(error.fields.get("field", "")))
+        found = _MESSAGE_INDEX.match(str(error.fields.get("field", "")))
         if len(batch) == 1 or error.retry == "same-id" or error.status == 503:
             self._refuse(batch, error)
         elif found:
-            place = int(found[1])
-            self._refuse([batch[place]], error)
-            self._apart.appendleft(batch[:place] + batch[place + 1 :])
+            index = int(found[1])
+            self._refuse([batch[index]], error)
+            self._resend.appendleft(batch[:index] + batch[index + 1 :])
         elif error.code == "batch_too_large":
             most = self._batch_max = int(error.fields["limit"])
-            self._apart.extendleft(batch[at : at + most] for at in reversed(range(0, len(batch), most)))
+            self._resend.extendleft(batch[at : at + most] for at in reversed(range(0, len(batch), most)))
         elif error.code in ("topic_full", "body_too_large"):
             # There may be room for some messages: the first half is tried. After a message that found no room, no later
             # one is tried.
-            self._apart.extendleft([batch[len(batch) // 2 :], batch[: len(batch) // 2]])
+            self._resend.extendleft([batch[len(batch) // 2 :], batch[: len(batch) // 2]])
             return
         else:
             self._refuse(batch, error)
         if error.code == "topic_full":
-            while self._apart:
-                self._refuse(self._apart.popleft(), error)
+            while self._resend:
+                self._refuse(self._resend.popleft(), error)
 
     def _refuse(self, batch: list[Waiting], error: SimpulError) -> None:
-        for one in batch:
-            one.refused(error)
+        for item in batch:
+            item.refused(error)
 
 
 Publisher = TypeVar("Publisher")
@@ -198,7 +153,7 @@ def publisher_of(topic: str, publishers: dict[str, Publisher], make: Callable[[]
     return publishers.get(topic) or publishers.setdefault(topic, make())
 
 
-class _Numbered:
+class _Collected:
     """One of several messages that are published together."""
 
     def __init__(self, message: OutgoingMessage) -> None:
@@ -214,21 +169,21 @@ class _Numbered:
 
 def in_requests(messages: Iterable[OutgoingMessage]) -> Iterator[list[OutgoingMessage]]:
     """The messages in parts that fit into a request."""
-    batcher: Batcher[_Numbered] = Batcher("")
-    for one in messages:
-        batcher.add(_Numbered(one))
+    batcher: Batcher[_Collected] = Batcher("")
+    for message in messages:
+        batcher.add(_Collected(message))
     while batch := batcher.next():
-        yield [one.message for one in batch]
+        yield [item.message for item in batch]
 
 
-def publishing(topic: str, messages: Iterable[OutgoingMessage]) -> Steps[list[Published]]:
+def publish_all(topic: str, messages: Iterable[OutgoingMessage]) -> Steps[list[Published]]:
     """Publishes messages with as few requests as possible. Raises the first refusal; later messages are then not
     published.
     """
-    batcher: Batcher[_Numbered] = Batcher(topic)
-    numbered = [_Numbered(one) for one in messages]
-    for one in numbered:
-        batcher.add(one)
+    batcher: Batcher[_Collected] = Batcher(topic)
+    items = [_Collected(message) for message in messages]
+    for item in items:
+        batcher.add(item)
     while batch := batcher.next():
         try:
             reply = yield batcher.call(batch)
@@ -236,4 +191,4 @@ def publishing(topic: str, messages: Iterable[OutgoingMessage]) -> Steps[list[Pu
             batcher.refused(batch, error)
         else:
             batcher.stored(batch, reply.body)
-    return [one.published for one in numbered if one.published is not None]
+    return [item.published for item in items if item.published is not None]

@@ -1,0 +1,109 @@
+"""The options of a publish. A new one needs a field here, and a line in `outgoing`."""
+
+from __future__ import annotations
+
+import inspect
+import math
+import time
+from collections.abc import Callable, Mapping
+from datetime import datetime
+from typing import Any, TypedDict, TypeVar, Unpack
+
+import msgspec
+
+from simpul.api_types import OutgoingMessage
+from simpul.argument_names import ARGUMENTS_OF, meant_by
+from simpul.moment import moment
+from simpul.payload import encode, to_json
+from simpul.queue.hooks import Hooks
+from simpul.seconds import to_ms
+from simpul.transport import tracing
+
+Method = TypeVar("Method", bound=Callable[..., Any])
+
+_MOMENT_MS_MIN = 10**12
+"""A node refuses earlier moments, which may be seconds by mistake. They are in the past, so they mean now."""
+
+
+class PublishOptions(TypedDict, total=False):
+    """The options that several messages can share: all but the id."""
+
+    key: str | None
+    """Jobs with the same key run in order, one at a time."""
+    delay: float
+    """The job begins after this time, up to a year."""
+    priority: int
+    """From 0 to 9. Jobs with 9 come first."""
+    ttl: float | None
+    """The job expires after this time."""
+    headers: Mapping[str, str] | None
+    """Strings that are delivered with the job."""
+    at: datetime | float | None
+    """The job begins at this moment: a datetime with a time zone, or seconds since 1970. A past one means now."""
+    keep: float | None
+    """For how long after its end the job is kept, with its result."""
+
+
+class JobOptions(PublishOptions, total=False):
+    """How a job is enqueued, for `Task.options` and `Simpul.enqueue`. Times are in seconds."""
+
+    id: str | None
+    """No job is added while the topic has one with this id, also as a dead letter or kept after its end."""
+
+
+_DEFAULTS: dict[str, Any] = dict.fromkeys(PublishOptions.__annotations__) | {"delay": 0, "priority": 0}
+_NAMES = ("id", *_DEFAULTS)
+ARGUMENTS_OF["options({}=...).enqueue(...)"] = _NAMES
+
+
+def takes_publish_options(method: Method) -> Method:
+    """Shows the `**options` of a method as separate arguments: in `help()`, the manual, mocks and error messages."""
+    signature = inspect.signature(method)
+    *named, _ = signature.parameters.values()
+    named += [inspect.Parameter(name, inspect.Parameter.KEYWORD_ONLY, default=_DEFAULTS[name]) for name in _DEFAULTS]
+    vars(method)["__signature__"] = signature.replace(parameters=named)
+    return method
+
+
+def checked(options: JobOptions) -> JobOptions:
+    """Raises TypeError for an unknown name."""
+    for name in options:
+        if name not in _NAMES:
+            raise TypeError(f"{name} is no option of a job{meant_by(name, _NAMES)}. These are: {', '.join(_NAMES)}")
+    return options
+
+
+def outgoing(topic: str, data: Any, hooks: Hooks | None = None, /, **options: Unpack[JobOptions]) -> OutgoingMessage:
+    """A message as it is sent. Every way to publish calls this once for each message, in the caller's context."""
+    checked(options)
+    ttl, keep, headers = options.get("ttl"), options.get("keep"), options.get("headers")
+    delay_ms, at_ms = _due(options.get("delay", 0), options.get("at"), ttl)
+    if hooks is not None:
+        headers = hooks.publish_headers(topic, headers)
+    message = OutgoingMessage(
+        data=msgspec.Raw(encode(data)),
+        id=options.get("id"),
+        key=options.get("key"),
+        delay_ms=delay_ms,
+        deliver_at_ms=at_ms,
+        priority=options.get("priority") or None,
+        ttl_ms=None if ttl is None else to_ms(ttl),
+        headers=tracing.message_headers(topic, headers),
+        keep_finished_ms=None if keep is None else to_ms(keep),
+    )
+    # A value that JSON cannot represent, such as an undecodable file name, must not fail a request that others share.
+    to_json((message.id, message.key, message.priority, message.headers))
+    return message
+
+
+def _due(delay: float, at: datetime | float | None, ttl: float | None) -> tuple[int | None, int | None]:
+    """The delay and the moment of delivery in milliseconds. Raises ValueError if the message would expire before."""
+    if at is not None and delay:
+        raise TypeError("Give `delay` or `at`, not both")
+    at_ms = None if at is None else math.ceil(moment("at", at).timestamp() * 1000)
+    delay_ms = to_ms(delay)
+    if ttl is not None and 0 != to_ms(ttl) <= delay_ms:
+        raise ValueError(f"ttl: the message would be removed after {ttl:g} s, before its delay of {delay:g} s is over")
+    if ttl is not None and at_ms is not None and time.time() + ttl <= at_ms / 1000:
+        raise ValueError(f"ttl: the message would be removed after {ttl:g} s, before the moment `at` has come")
+    return delay_ms or None, None if at_ms is None or at_ms < _MOMENT_MS_MIN else at_ms
