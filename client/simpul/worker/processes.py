@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import asyncio
+import itertools
 import logging
 import math
+import os
 import signal
 import socket
 import subprocess
@@ -24,6 +26,7 @@ from simpul.queue.failure import Failure
 from simpul.queue.message import Delivered
 from simpul.queue.worker_options import RegisteredWorker
 from simpul.worker import guardian
+from simpul.worker.child import main as run_child
 from simpul.worker.frames import READ_BYTES, Cancel, Ended, Load, Progress, Reader, Ready, Work
 from simpul.worker.loading import Program
 
@@ -32,9 +35,14 @@ CANCELLED_WITHIN_S = 5.0
 _ENDS_WITHIN_S = 5.0
 """How long a child that is no longer needed has to run its exit handlers."""
 _DIES_WITHIN_S = 1.0
-_LOOKS_EVERY_S = 0.01
+_POLL_S = 0.01
 _PAUSE_S = 1.0
 """The pause after a child that could not start."""
+_START_ATTEMPTS = 4
+"""How often each child is tried before a worker gives up, if none has ever started."""
+_CHILD_COMMAND = (sys.executable, "-P", "-m", "simpul.worker.child")
+_RERUN = "SIMPUL_WORKER_CHILD"
+"""Set for a child that reruns its parent's command. The value is the file descriptor of its socket."""
 _log = logging.getLogger("simpul")
 
 
@@ -46,7 +54,8 @@ class _Job(NamedTuple):
 class _Child(asyncio.BufferedProtocol):
     """One process, and the connection to it."""
 
-    def __init__(self, pool: Processes, process: subprocess.Popen[bytes]) -> None:
+    def __init__(self, pool: Processes, command: tuple[str, ...], process: subprocess.Popen[bytes]) -> None:
+        self._command = command
         self.process = process
         self.job: _Job | None = None
         self.is_ready = False
@@ -80,6 +89,7 @@ class _Child(asyncio.BufferedProtocol):
                 self.job.message._progress = bytes(frame.value)
             elif isinstance(frame, Ready):
                 self.is_ready = True
+                self._pool.keep_command(self._command)
                 self._pool.offer(self)
 
     def _ended(self, job: _Job, frame: Ended) -> None:
@@ -122,11 +132,11 @@ class _Child(asyncio.BufferedProtocol):
         """
         ends_at = steady_s() + (_ENDS_WITHIN_S if self.is_dismissed else _DIES_WITHIN_S)
         while self.process.poll() is None and steady_s() < ends_at:  # noqa: ASYNC110 - only a thread could wait for it
-            await asyncio.sleep(_LOOKS_EVERY_S)
+            await asyncio.sleep(_POLL_S)
         if not self.is_dismissed or self.process.poll() is None:
             guardian.kill(self.process.pid)
         while (code := self.process.poll()) is None:  # noqa: ASYNC110
-            await asyncio.sleep(_LOOKS_EVERY_S)
+            await asyncio.sleep(_POLL_S)
         return code
 
 
@@ -180,7 +190,8 @@ class Share:
 class Processes:
     """Keeps a number of children running, and gives each one message at a time, in the order of their arrival."""
 
-    def __init__(self, program: Program, count: int, max_jobs: int | None) -> None:
+    def __init__(self, program: Program, count: int, max_jobs: int | None, *, rerun: bool = False) -> None:
+        """With `rerun`, children run the command line of this process, which must lead to `serve_if_rerun`."""
         self.program = program
         self.max_jobs = max_jobs or math.inf
         self.idle: list[_Child] = []
@@ -190,6 +201,9 @@ class Processes:
         self.count = count
         self._shares: list[Share] = []
         self._is_over = False
+        self._commands = [_own_command(), _CHILD_COMMAND] if rerun else [_CHILD_COMMAND]
+        """The ways to start a child. They are tried in turn until one works."""
+        self._start_error: ChildProcessError | None = None
         self._guardian: subprocess.Popen[bytes]
 
     def share(self, _: RegisteredWorker, owner: Owner) -> Share:
@@ -213,46 +227,70 @@ class Processes:
 
     @asynccontextmanager
     async def running(self) -> AsyncIterator[None]:
-        """The children run during this block. If it ends with an error, they are killed."""
+        """The children run during this block. If it ends with an error, they are killed.
+
+        Raises ChildProcessError if no child ever starts.
+        """
+        host = cast("asyncio.Task[None]", asyncio.current_task())
         command = [sys.executable, "-I", "-S", guardian.__file__]
         self._guardian = _start(command, stdin=subprocess.PIPE)
         places: list[asyncio.Task[None]] = []
         try:
-            places += [asyncio.create_task(self._keep_one()) for _ in range(self.count)]
+            places += [asyncio.create_task(self._supervise_child(host)) for _ in range(self.count)]
             yield
             self._is_over = True
             leaving = [child.process for child in self.idle]
             for child in list(self.idle):
                 child.dismiss()
             while any(process.returncode is None for process in leaving):  # noqa: ASYNC110
-                await asyncio.sleep(_LOOKS_EVERY_S)
+                await asyncio.sleep(_POLL_S)
+        except asyncio.CancelledError:
+            if self._start_error is None:
+                raise
+            host.uncancel()
+            raise self._start_error from None
         finally:
             for place in places:
                 place.cancel()
             await asyncio.gather(*places, return_exceptions=True)
             self._guardian.communicate()
 
-    async def _keep_one(self) -> None:
-        """Starts a child, and another one whenever it has ended."""
-        while not self._is_over:
+    async def _supervise_child(self, host: asyncio.Task[None]) -> None:
+        """Starts a child, and another one whenever it has ended. Cancels `host` if no child ever starts."""
+        for attempt in itertools.count(1):
             try:
-                was_ready = await self._run_child()
+                was_ready = await self._run_child(self._commands[(attempt - 1) % len(self._commands)])
             except OSError as error:
                 _log.error("a process of the worker cannot be started: %s", error)
                 was_ready = False
+            if self._is_over or self._start_error is not None:
+                return
+            if attempt >= _START_ATTEMPTS and self.moved_at == -math.inf:
+                self._start_error = ChildProcessError(
+                    f"No child process of the worker has started in {attempt} attempts. Their errors are above. Each "
+                    f"child must be able to import {self.program.target} by itself."
+                )
+                host.cancel()
+                return
             if not was_ready:
                 await asyncio.sleep(_PAUSE_S)
 
-    async def _run_child(self) -> bool:
+    def keep_command(self, command: tuple[str, ...]) -> None:
+        """Starts all later children like this one, which is ready."""
+        if command != self._commands[0] and command == _CHILD_COMMAND:
+            _log.warning("child processes cannot rerun %s, so they start without what it prepares", sys.argv[0])
+        self._commands = [command]
+
+    async def _run_child(self, command: tuple[str, ...]) -> bool:
         """Runs a child until it has ended. Returns whether it had loaded the program."""
         line, its_line = socket.socketpair()
         with line:
             with its_line:
-                process = _start_child(its_line)
+                process = _start_child(command, its_line)
             try:
-                self._tell_guardian(process.pid)
+                self._notify_guardian(process.pid)
                 _, child = await asyncio.get_running_loop().create_connection(
-                    lambda: _Child(self, process), sock=line.dup()
+                    lambda: _Child(self, command, process), sock=line.dup()
                 )
                 line.close()
                 await child.gone.wait()
@@ -261,14 +299,14 @@ class Processes:
                 if process.poll() is None:
                     guardian.kill(process.pid)
                     process.wait()
-                self._tell_guardian(-process.pid)
+                self._notify_guardian(-process.pid)
         if child.job is not None:
             child.job.share.ended(child.job.message, _failure_of(child.job.message, code))
         elif not child.is_dismissed:
             _log.warning("process %d of the worker %s without a job; another one starts", process.pid, _end_of(code))
         return child.is_ready
 
-    def _tell_guardian(self, process: int) -> None:
+    def _notify_guardian(self, process: int) -> None:
         assert self._guardian.stdin is not None  # noqa: S101 - it is a pipe
         try:
             self._guardian.stdin.write(b"%d\n" % process)
@@ -276,24 +314,45 @@ class Processes:
             _log.warning("the guardian of the worker's processes has ended: a busy one would outlive a killed worker")
 
 
-def _start(command: list[str], *, stdin: int, pass_fds: tuple[int, ...] = ()) -> subprocess.Popen[bytes]:
+def _start(
+    command: list[str], *, stdin: int, pass_fds: tuple[int, ...] = (), env: Mapping[str, str] | None = None
+) -> subprocess.Popen[bytes]:
     """Starts a process that Ctrl-C in the terminal does not reach."""
     if sys.platform == "win32":
-        return subprocess.Popen(command, bufsize=0, stdin=stdin, creationflags=subprocess.CREATE_NEW_PROCESS_GROUP)
+        flags = subprocess.CREATE_NEW_PROCESS_GROUP
+        return subprocess.Popen(command, bufsize=0, stdin=stdin, env=env, creationflags=flags)
     else:  # noqa: RET505 - tells mypy
-        return subprocess.Popen(command, bufsize=0, stdin=stdin, pass_fds=pass_fds, start_new_session=True)
+        return subprocess.Popen(command, bufsize=0, stdin=stdin, env=env, pass_fds=pass_fds, start_new_session=True)
 
 
-def _start_child(line: socket.socket) -> subprocess.Popen[bytes]:
-    command = [sys.executable, "-P", "-m", "simpul.worker.child"]
+def _start_child(command: tuple[str, ...], line: socket.socket) -> subprocess.Popen[bytes]:
+    descriptor = str(line.fileno())
+    if command == _CHILD_COMMAND:
+        words, env = [*command, descriptor], None
+    else:
+        words, env = list(command), {**os.environ, _RERUN: descriptor}
     if sys.platform == "win32":
-        process = _start(command, stdin=subprocess.PIPE)
+        process = _start(words, stdin=subprocess.PIPE, env=env)
         assert process.stdin is not None  # noqa: S101 - it is a pipe
         with process.stdin:
             process.stdin.write(line.share(process.pid))
         return process
     else:  # noqa: RET505 - tells mypy
-        return _start([*command, str(line.fileno())], stdin=subprocess.DEVNULL, pass_fds=(line.fileno(),))
+        return _start(words, stdin=subprocess.DEVNULL, pass_fds=(line.fileno(),), env=env)
+
+
+def _own_command() -> tuple[str, ...]:
+    """The command line of this process. The script has its absolute path, because it may have changed the folder."""
+    script = getattr(sys.modules["__main__"], "__file__", None) or sys.argv[0]
+    return sys.executable, *(script if word == sys.argv[0] else word for word in sys.orig_argv[1:])
+
+
+def serve_if_rerun() -> None:
+    """If this process is a child that has rerun its parent's command, runs jobs for the parent and then exits."""
+    if (descriptor := os.environ.pop(_RERUN, None)) is not None:
+        sys.argv.append(descriptor)
+        run_child()
+        sys.exit()
 
 
 def _failure_of(message: Delivered, code: int) -> Failure:
