@@ -10,7 +10,7 @@ from opentelemetry.sdk.trace import ReadableSpan, TracerProvider
 from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 from opentelemetry.util._once import Once
-from simpul import AsyncMessage, AsyncSimpul, Simpul
+from simpul import AsyncMessage, AsyncSimpul, LockHeld, Simpul, SimpulError, VersionMismatch
 
 from tests.http.loop_node import LoopNode
 from tests.support import redis_server, wait_until
@@ -126,3 +126,24 @@ def test_a_program_that_traces_nothing_sends_nothing_more(tmp_path: Path) -> Non
             sp.topic("plain").publish(1)
             assert sp.topic("plain").consume()[0].headers == {}
         node.stop()
+
+
+def test_expected_outcomes_are_not_error_spans(node: LoopNode, spans: Spans) -> None:
+    with Simpul(node.url) as sp, sp.lock("report"):
+        sp.put("visits", "many")
+        with pytest.raises(VersionMismatch):
+            sp.put("visits", 1, if_version=0)
+        assert not sp.touch("absent", 1)
+        with pytest.raises(LockHeld):
+            sp.lock("report", wait=0, owner="other").acquire()
+        with pytest.raises(SimpulError):
+            sp.increment("visits")
+
+    def outcome(path: str) -> tuple[object, ...]:
+        span = spans.named(f"POST {path}", trace.SpanKind.CLIENT)[-1]
+        return span.status.is_ok, len(span.events), span.attributes["simpul.code"]
+
+    assert outcome("/cache/put") == (True, 0, "version_mismatch")
+    assert outcome("/cache/touch") == (True, 0, "key_absent")
+    assert outcome("/lock/acquire") == (True, 0, "lock_held")
+    assert outcome("/cache/increment") == (False, 1, "value_not_integer")

@@ -6,11 +6,12 @@ linked to the publish, even days later and in another program.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from typing import Any, Protocol
 
 from simpul.api_types import MESSAGE_HEADERS_MAX
+from simpul.error import SimpulError
 
 try:
     from opentelemetry import trace
@@ -24,6 +25,19 @@ MESSAGE_HEADER = "traceparent"
 _SYSTEM = {"messaging.system": "simpul"}
 _LINKS_MAX = 100
 """Of one request: it may be about a thousand messages."""
+_EXPECTED_CODES = frozenset(
+    {
+        "fill_superseded",
+        "key_absent",
+        "lock_held",
+        "message_unknown",
+        "operation_refused",
+        "schedule_unknown",
+        "topic_unknown",
+        "version_mismatch",
+    }
+)
+"""Outcomes that a correct program expects: a condition that is not met, or something that does not exist."""
 _NO_HEADERS: AbstractContextManager[dict[str, str]] = nullcontext({})
 
 
@@ -40,7 +54,7 @@ def request(method: str, path: str, published_in: Sequence[str] = ()) -> Abstrac
     """The span of a request, for the duration of the block. Yields headers that pass the span's context to the node.
 
     `published_in` has the trace contexts in which its messages were published. The span is linked to them, because a
-    worker acknowledges, extends and gives back messages outside the spans of their handling.
+    worker acknowledges, extends and requeues messages outside the spans of their handling.
     """
     return _request(method, path, published_in) if _is_on() else _NO_HEADERS
 
@@ -49,12 +63,35 @@ def request(method: str, path: str, published_in: Sequence[str] = ()) -> Abstrac
 def _request(method: str, path: str, published_in: Sequence[str]) -> Iterator[dict[str, str]]:
     # The span is named after the operation, because the path of a read contains names of topics or keys.
     name = path if method == "POST" else "/" + path.split("?", maxsplit=1)[0].split("/")[1]
-    about = {"http.request.method": method, "url.path": path}
-    links = [link for one in published_in[:_LINKS_MAX] for link in _links({MESSAGE_HEADER: one})]
-    with _tracer().start_as_current_span(f"{method} {name}", kind=trace.SpanKind.CLIENT, attributes=about, links=links):
+    attributes = {"http.request.method": method, "url.path": path}
+    links = [link for context in published_in[:_LINKS_MAX] for link in _links({MESSAGE_HEADER: context})]
+    with _span(f"{method} {name}", trace.SpanKind.CLIENT, attributes, links, _EXPECTED_CODES):
         headers: dict[str, str] = {}
         TraceContextTextMapPropagator().inject(headers)
         yield headers
+
+
+@contextmanager
+def _span(
+    name: str,
+    kind: trace.SpanKind,
+    attributes: Mapping[str, Any],
+    links: list[trace.Link],
+    expected_codes: Container[str],
+) -> Iterator[None]:
+    """The current span for the block. An exception marks it as an error, unless its code is expected."""
+    expected = None
+    with _tracer().start_as_current_span(name, kind=kind, attributes=attributes, links=links) as span:
+        try:
+            yield
+        except SimpulError as error:
+            if error.code:
+                span.set_attribute("simpul.code", error.code)
+            if error.code not in expected_codes:
+                raise
+            expected = error
+    if expected is not None:
+        raise expected
 
 
 def message_headers(topic: str, headers: Mapping[str, str] | None) -> dict[str, str] | None:
@@ -74,10 +111,11 @@ def handling(message: Message) -> AbstractContextManager[Any]:
     """The span of a worker's function, linked to the span of the publish."""
     if not _is_on():
         return _NO_HEADERS
-    return _tracer().start_as_current_span(
+    return _span(
         f"process {message.topic}",
         kind=trace.SpanKind.CONSUMER,
         links=_links(message.headers),
+        expected_codes={"job_cancelled"},
         attributes={
             **_SYSTEM,
             "messaging.operation.name": "process",
@@ -90,7 +128,7 @@ def handling(message: Message) -> AbstractContextManager[Any]:
 
 def contexts_of(messages: Iterable[Message]) -> tuple[str, ...]:
     """The trace contexts in which these messages were published, as far as they have any."""
-    return tuple(one.headers[MESSAGE_HEADER] for one in messages if MESSAGE_HEADER in one.headers)
+    return tuple(message.headers[MESSAGE_HEADER] for message in messages if MESSAGE_HEADER in message.headers)
 
 
 def _links(headers: Mapping[str, str]) -> list[trace.Link]:
