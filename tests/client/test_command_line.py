@@ -134,6 +134,19 @@ def test_a_signal_is_passed_on_to_the_command(name: Name) -> None:
         assert process.returncode == 3
 
 
+def test_only_the_main_thread_receives_the_signals_for_the_command(name: Name) -> None:
+    """Python runs handlers in the main thread, which stays in waitpid if another thread takes the signal."""
+    with running("lock", name(), "--", "sh", "-c", "echo $$; exec sleep 60") as process:
+        pids(process, 1)
+        threads = Path(f"/proc/{process.pid}/task")
+        (other,) = wait_until(lambda: {path.name for path in threads.iterdir()} - {str(process.pid)}, "the thread")
+        process.send_signal(signal.SIGWINCH)
+        blocked = re.findall(r"SigBlk:\s*(\w+)", (threads / other / "status").read_text())[0]
+        process.send_signal(signal.SIGTERM)
+        assert int(blocked, 16) & 1 << (signal.SIGTERM - 1)
+        assert process.wait(20) == 128 + signal.SIGTERM
+
+
 @pytest.mark.parametrize("victim", ["the program", "the keeper of the lock"])
 def test_a_command_ends_when_one_of_the_two_processes_that_guard_it_is_killed(
     sp: Simpul, name: Name, victim: str

@@ -52,7 +52,7 @@ def run(sp: Simpul, command: tuple[str, ...], options: LockOptions) -> int:
             if not line.recv(1) and not running.has_ended:
                 process_group.end(running.id, options.ttl * _TOLD_FOR)
 
-        threading.Thread(target=end_without_keeper, daemon=True).start()
+        process_group.start_thread_without_signals(end_without_keeper)
         code = running.wait()
     line.sendall(_FAILED if code else _SUCCEEDED)
     return code or _exit_code(keeper)

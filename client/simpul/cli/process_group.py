@@ -8,6 +8,7 @@ import signal
 import subprocess
 import sys
 import termios
+import threading
 import time
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
@@ -98,6 +99,17 @@ class ProcessGroup:
         if code == -signal.SIGINT:
             # Ctrl-C is also meant for the script that runs this program.
             os.killpg(os.getpgrp(), signal.SIGINT)
+
+
+def start_thread_without_signals(target: Callable[[], None]) -> None:
+    """Start a daemon thread that blocks all signals. Python runs handlers only in the main thread, which would stay
+    in `waitpid` if the kernel delivered a signal to another thread.
+    """
+    before = signal.pthread_sigmask(signal.SIG_BLOCK, signal.valid_signals())
+    try:
+        threading.Thread(target=target, daemon=True).start()
+    finally:
+        signal.pthread_sigmask(signal.SIG_SETMASK, before)
 
 
 def _set_foreground(terminal: int, group: int) -> None:
