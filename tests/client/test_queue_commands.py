@@ -115,3 +115,50 @@ def test_a_damaged_file_changes_nothing(queue, sp: Simpul, name: Name, tmp_path:
         file.write_bytes(damaged)
         assert re.search(f"{told}.*Nothing was changed", queue("import", new.name, str(file), code=1).stderr)
     assert not new.status().exists
+
+
+@pytest.mark.parametrize(
+    ("field", "from_pipe"), [('"state":"raedy"', False), ('"state":"raedy"', True), ('"state":"delayed"', False)]
+)
+def test_an_import_that_stores_nothing_leaves_settings_and_pause_as_they_were(
+    queue, sp: Simpul, name: Name, tmp_path: Path, field: str, from_pipe: bool
+) -> None:
+    old, new, file = sp.topic(name(), max_deliveries=9), sp.topic(name()), tmp_path / "topic.jsonl"
+    old.publish(1)
+    new.configure(max_deliveries=2)
+    before = new.status()
+    file.write_text(queue("export", old.name).stdout.replace('"state":"ready"', field))
+    done = queue("import", new.name, *([] if from_pipe else [str(file)]), said=file.read_text(), code=1)
+    assert "line 3" in done.stderr
+    assert new.status() == before
+
+
+def test_an_import_that_fails_after_it_stored_messages_says_so(queue, sp: Simpul, name: Name) -> None:
+    old, new = sp.topic(name()), sp.topic(name())
+    old.publish_many(range(101))
+    head, _, tail = queue("export", old.name).stdout.rpartition('"state":"ready"')
+    errors = queue("import", new.name, said=f'{head}"state":"delayed"{tail}', code=1).stderr
+    assert "Nothing was changed" not in errors
+    assert "100 messages are stored, and deliveries stay paused" in errors
+
+
+def test_numbers_keep_all_their_digits(queue, sp: Simpul, name: Name, nodes: list[NodeProcess]) -> None:
+    topic, data = name(), '{"sum": 1234567890.123456789, "rate": 1.50, "none": null}'
+    queue("publish", topic, data, "--id", "a")
+    assert data.encode() in nodes[0].post("/queue/find", {"topic": topic, "id": "a"}).body
+    for words in (("peek", topic), ("peek", topic, "--json"), ("find", topic, "a"), ("consume", topic)):
+        assert data.replace(" ", "") in queue(*words).stdout
+    env = {**os.environ, "SIMPUL_URL": nodes[0].url}
+    forked_nodes.run(env, "cache", "put", topic, data, timeout_s=60)
+    assert forked_nodes.run(env, "cache", "get", topic, timeout_s=60).stdout == data.replace(" ", "") + "\n"
+
+
+def test_control_characters_are_escaped_for_people_and_kept_for_programs(queue, sp: Simpul, name: Name) -> None:
+    topic, text = sp.topic(name()), "\x1b]0;title\x07\x1b[31m\x9b2J\u202e\nforged line"
+    topic.publish(text, id="a")
+    topic.schedule("yearly", text, cron="0 3 1 7 *")
+    for words in (("peek", topic.name), ("schedules", topic.name)):
+        assert queue(*words).stdout.endswith(r"\x1b]0;title\x07\x1b[31m\x9b2J\u202e\nforged line" + "\n")
+    as_json = queue("peek", topic.name, "--json").stdout
+    assert (as_json.isascii(), json.loads(as_json)["data"]) == (True, text)
+    assert queue("consume", topic.name).stdout == text + "\n"

@@ -5,9 +5,11 @@ from __future__ import annotations
 import sys
 
 import click
+import msgspec
 
 from simpul.cli.main import Commands
-from simpul.cli.options import Seconds, client, compact, json_option, shown, url_option, value_of
+from simpul.cli.options import Seconds, client, json_option, url_option, value_of
+from simpul.cli.output import echo, echo_data
 
 
 @click.group(cls=Commands, prefix="cache.")
@@ -26,11 +28,11 @@ def get(key: str, url: str | None, as_json: bool) -> None:
     Example:
       simpul cache get user:7
     """
-    found = client(url).entry(key)
+    found = client(url).entry(key, type=msgspec.Raw)
     if found is None:
-        click.echo(f"simpul: {key} has no value", err=True)
+        echo(f"simpul: {key} has no value", err=True)
         sys.exit(1)
-    click.echo(compact({"value": found.value, "version": found.version}) if as_json else shown(found.value))
+    echo_data({"value": found.value, "version": found.version} if as_json else found.value)
 
 
 @cache.command()
@@ -68,4 +70,4 @@ def invalidate(keys: tuple[str, ...], tag: str | None, prefix: str | None, url: 
     """
     if sum((bool(keys), tag is not None, prefix is not None)) != 1:
         raise click.UsageError("name keys, or --tag, or --prefix")
-    click.echo(client(url).invalidate(*keys, tag=tag, prefix=prefix))
+    echo(client(url).invalidate(*keys, tag=tag, prefix=prefix))

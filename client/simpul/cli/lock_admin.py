@@ -7,7 +7,8 @@ from typing import TYPE_CHECKING
 
 import click
 
-from simpul.cli.options import client, compact, json_option, url_option
+from simpul.cli.options import client, json_option, url_option
+from simpul.cli.output import compact, echo
 
 if TYPE_CHECKING:
     from simpul.lock.lock_admin import ListedLock
@@ -34,9 +35,9 @@ def locks(prefix: str, url: str | None, as_json: bool) -> None:
     while True:
         page = locks_page(sp._call(list_locks(prefix, cursor)).body)
         if cursor is None and page.forgotten_ms:
-            click.echo(_about_forgotten(page.forgotten_ms), err=as_json)
+            echo(_about_forgotten(page.forgotten_ms), err=as_json)
         for one in page.locks:
-            click.echo(compact(msgspec.structs.asdict(one)) if as_json else _in_words(one))
+            echo(compact(msgspec.structs.asdict(one)) if as_json else _in_words(one))
         cursor = page.cursor
         if cursor is None:
             return
@@ -86,4 +87,4 @@ def unlock(name: str, reason: str, owner: str | None, url: str | None) -> None:
     from simpul.lock.lock_admin import ended_holds, force_release  # noqa: PLC0415
 
     for hold in ended_holds(client(url)._call(force_release(name, reason, owner)).body):
-        click.echo(hold.owner)
+        echo(hold.owner)

@@ -5,9 +5,8 @@ from __future__ import annotations
 import shlex
 from collections.abc import Sequence
 
-import click
-
 from simpul.cli.main import EXIT_MISUSED
+from simpul.cli.output import echo
 from simpul.error import SimpulError
 from simpul.errors import Deadlock, LockHeld, LockQuarantine
 
@@ -30,9 +29,9 @@ def exit_code_for_start(error: OSError, name: str, command: Sequence[str]) -> in
     """Says why the command could not be started with the lock `name`, and returns the exit code."""
     is_line = len(command) == 1 and len(command[0].split()) > 1
     advice = f". To run a line in a shell: simpul lock {name} -- sh -c {shlex.quote(command[0])}" if is_line else ""
-    click.echo(f"simpul: {command[0]}: {error.strerror}{advice}", err=True)
+    echo(f"simpul: {command[0]}: {error.strerror}{advice}", err=True)
     return NOT_FOUND if isinstance(error, FileNotFoundError) else CANNOT_BE_RUN
 
 
 def tell_of_loss(name: str, command: Sequence[str]) -> None:
-    click.echo(f"simpul: {name} is lost, so this is ended: {' '.join(command)}", err=True)
+    echo(f"simpul: {name} is lost, so this is ended: {' '.join(command)}", err=True)

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-import click
-
 from simpul.blocking import Held, Lock, Simpul
 from simpul.cli.lock_exits import EXIT_LOST, exit_code_for
+from simpul.cli.output import echo
 from simpul.error import AlreadyDone, SimpulError
 from simpul.lock.hold import LockOptions
 from simpul.lock.once import note_done
@@ -20,7 +19,7 @@ def run_while_held(sp: Simpul, options: LockOptions, work: Callable[[Held], int]
     except AlreadyDone:
         return 0
     except SimpulError as error:
-        click.echo(f"simpul: {error}", err=True)
+        echo(f"simpul: {error}", err=True)
         return exit_code_for(error)
     code = work(held)
     try:
@@ -28,6 +27,6 @@ def run_while_held(sp: Simpul, options: LockOptions, work: Callable[[Held], int]
             sp._run(note_done(held))
         held.release()
     except SimpulError as error:
-        click.echo(f"simpul: {error}", err=True)
+        echo(f"simpul: {error}", err=True)
         return code or EXIT_LOST
     return code

@@ -10,6 +10,7 @@ from importlib.metadata import EntryPoint, entry_points
 
 import click
 
+from simpul.cli.output import echo
 from simpul.error import SimpulError
 
 ENTRY_POINTS = "simpul.commands"
@@ -88,7 +89,7 @@ def completion(shell: str) -> None:
 
     kind = get_completion_class(shell)
     if kind is not None:
-        click.echo(kind(cli, {}, "simpul", "_SIMPUL_COMPLETE").source())
+        echo(kind(cli, {}, "simpul", "_SIMPUL_COMPLETE").source())
 
 
 def main() -> None:
@@ -96,7 +97,7 @@ def main() -> None:
         # On Windows, click would replace a message or a name with a * in it by names of files.
         cli(prog_name="simpul", windows_expand_args=False)
     except SimpulError as error:
-        click.echo(f"simpul: {error}", err=True)
+        echo(f"simpul: {error}", err=True)
         sys.exit(1)
     except BrokenPipeError:
         # The reader of the output has closed it, as `head` does.

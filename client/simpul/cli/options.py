@@ -1,4 +1,4 @@
-"""Options that several commands share, and functions that print records."""
+"""Options that several commands share, and functions that read their input."""
 
 from __future__ import annotations
 
@@ -12,7 +12,9 @@ from functools import cache
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 import click
+import msgspec
 
+from simpul.cli.output import echo
 from simpul.saved_text import NotUnicode, arriving_lines, text_of
 from simpul.seconds import duration_s
 from simpul.spelling import misspelt_variables
@@ -28,6 +30,8 @@ url_option = click.option(
 )
 json_option = click.option("--json", "as_json", is_flag=True, help="Print one JSON object per line, for programs.")
 _READ_BYTES = 1 << 16
+_ORIGINAL_BYTES_MAX = 1 << 20
+"""The limit of a payload. Longer JSON may still fit without its white space and escapes."""
 _CONVERT = "Save it as UTF-8, or convert it, for example with iconv -f WINDOWS-1252 -t UTF-8"
 
 
@@ -58,7 +62,7 @@ class Unreadable(click.ClickException):
     """Input that is no text."""
 
     def show(self, file: Any = None) -> None:
-        click.echo(f"simpul: {self.message}", err=True)
+        echo(f"simpul: {self.message}", err=True)
 
 
 def client(url: str | None) -> Simpul:
@@ -70,7 +74,7 @@ def client(url: str | None) -> Simpul:
     _check_arguments()
     # Other variables that end in KEY are a node's.
     for warning in misspelt_variables(name for name in os.environ if not name.startswith("SIMPUL_TLS_")):
-        click.echo(f"simpul: {warning}", err=True)
+        echo(f"simpul: {warning}", err=True)
     if sys.platform == "win32" and isinstance(sys.stdout, io.TextIOWrapper):
         sys.stdout.reconfigure(encoding="utf-8")  # a pipe would get a code page, which lacks most characters
     try:
@@ -90,28 +94,27 @@ def _check_arguments() -> None:
 
 
 def parsed(text: str) -> Any:
-    """Parses JSON. Other text is taken as a string, so that nobody has to quote twice."""
+    """Valid JSON as its original bytes. Other text is taken as a string, so that nobody has to quote twice."""
     try:
-        value = json.loads(text, parse_constant=_finite, parse_float=_finite)
-        if "\\u" in text:
-            compact(value).encode()  # half of a surrogate pair is no character
+        minimal = msgspec.json.encode(json.loads(text, parse_constant=_exact_number, parse_float=_exact_number))
     except (ValueError, RecursionError):
         if text.lstrip().startswith(("{", '["', "[{")):
             _warn_of_broken_json()
         return text
-    return value
+    original = text.strip().encode()
+    return msgspec.Raw(original if len(original) <= _ORIGINAL_BYTES_MAX else minimal)
 
 
-def _finite(text: str) -> float:
+def _exact_number(text: str) -> msgspec.Raw:
     """Raises ValueError for NaN and Infinity, which Python reads although they are not JSON."""
-    if not math.isfinite(number := float(text)):
+    if not math.isfinite(float(text)):
         raise ValueError(text)
-    return number
+    return msgspec.Raw(text)
 
 
 @cache
 def _warn_of_broken_json() -> None:
-    click.echo("simpul: a text begins like JSON but is not valid JSON, so it is sent as a string", err=True)
+    echo("simpul: a text begins like JSON but is not valid JSON, so it is sent as a string", err=True)
 
 
 def value_of(argument: str | None) -> Any:
@@ -135,12 +138,3 @@ def input_lines() -> Iterator[list[str]]:
     except NotUnicode as error:
         done = f"Only the first {count} messages were published" if count else "Nothing was published"
         raise Unreadable(f"standard input: {error}. {done}. {_CONVERT}") from None
-
-
-def compact(value: Any) -> str:
-    return json.dumps(value, ensure_ascii=False, separators=(",", ":"))
-
-
-def shown(value: Any) -> str:
-    """A string as it is, any other value as JSON."""
-    return value if isinstance(value, str) else compact(value)

@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import TYPE_CHECKING, Any
 
-import click
-
 from simpul.api_types import OutgoingMessage
+from simpul.cli.output import echo
 from simpul.error import SimpulError
 from simpul.queue.batching import Batcher, Published, outgoing
 
@@ -23,10 +22,10 @@ class _Printed:
         self._errors = errors
 
     def stored(self, published: Published) -> None:
-        click.echo(published.id)
+        echo(published.id)
         if published.duplicate:
             what = "a dead letter" if published.dead else "a message"
-            click.echo(f"simpul: nothing was stored, because {what} has the id {published.id}", err=True)
+            echo(f"simpul: nothing was stored, because {what} has the id {published.id}", err=True)
 
     def refused(self, error: SimpulError) -> None:
         self._errors.append(error)

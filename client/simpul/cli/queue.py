@@ -13,16 +13,9 @@ import click
 
 from simpul.cli import queue_dead_letters, queue_jobs, queue_settings, queue_transfer
 from simpul.cli.main import Commands
-from simpul.cli.options import Seconds, client, compact, input_lines, json_option, parsed, shown, url_option
-from simpul.cli.queue_options import (
-    ask_whether_meant,
-    harmless,
-    in_utc,
-    moment_of,
-    one_line,
-    subscription_option,
-    topic_of,
-)
+from simpul.cli.options import Seconds, client, input_lines, json_option, parsed, url_option
+from simpul.cli.output import as_line, compact, echo, echo_data, one_line
+from simpul.cli.queue_options import ask_whether_meant, in_utc, moment_of, subscription_option, topic_of
 
 if TYPE_CHECKING:
     from simpul.blocking.topic import Message
@@ -73,7 +66,7 @@ def list_topics(prefix: str, sort: TopicOrder, most: int, url: str | None, as_js
       simpul queue list --sort oldest --max 10
     """
     for one in client(url).topics(prefix, sort=sort, max=most):
-        click.echo(compact(one._asdict()) if as_json else _in_words(one))
+        echo(compact(one._asdict()) if as_json else _in_words(one))
 
 
 def _in_words(one: ListedTopic) -> str:
@@ -184,7 +177,7 @@ def consume(topic: str, most: int, wait: float, subscription: str | None, url: s
         unread = deque(messages)
         try:
             while unread:
-                click.echo(_about(unread[0]) if as_json else shown(unread[0].data))
+                echo_data(_fields(unread[0]) if as_json else unread[0].data)
                 unread.popleft().ack()
         finally:
             # The reader of the output has closed it, or the user pressed Ctrl-C.
@@ -192,13 +185,13 @@ def consume(topic: str, most: int, wait: float, subscription: str | None, url: s
                 source._client._call(giving_back(source, unread))
         taken += len(messages)
     if not taken:
-        click.echo(f"simpul: {topic} has no message that is ready", err=True)
+        echo(f"simpul: {topic} has no message that is ready", err=True)
         sys.exit(1)
 
 
-def _about(message: Message) -> str:
+def _fields(message: Message) -> dict[str, object]:
     names = ("id", "attempt", "headers", "data", "key", "priority", "published_at")
-    return compact({name: getattr(message, name) for name in names})
+    return {name: getattr(message, name) for name in names}
 
 
 @queue.command()
@@ -226,11 +219,11 @@ def peek(
         ask_whether_meant(source)
     for one in found:
         if as_json:
-            click.echo(compact(one._asdict()))
+            echo(compact(one._asdict()))
         else:
-            click.echo(f"{', '.join(_history(one))}: {shown(one.data)}")
+            echo(f"{', '.join(_history(one))}: {as_line(one.data)}")
             if with_traceback and one.traceback:
-                click.echo(indent(harmless(one.traceback.rstrip()), "    "))
+                echo(indent(one.traceback.rstrip(), "    "))
 
 
 def _history(one: Peeked) -> Iterator[str]:

@@ -9,15 +9,9 @@ from typing import TYPE_CHECKING
 import click
 from click.core import ParameterSource
 
-from simpul.cli.options import compact, json_option, url_option
-from simpul.cli.queue_options import (
-    ask_whether_meant,
-    counted,
-    in_utc,
-    one_line,
-    subscription_option,
-    topic_of,
-)
+from simpul.cli.options import json_option, url_option
+from simpul.cli.output import compact, echo, one_line
+from simpul.cli.queue_options import ask_whether_meant, counted, in_utc, subscription_option, topic_of
 
 if TYPE_CHECKING:
     from simpul.blocking.topic import Topic
@@ -46,13 +40,13 @@ def dead(topic: str, subscription: str | None, url: str | None, as_json: bool) -
         ask_whether_meant(source)
     for one in groups:
         if as_json:
-            click.echo(compact(one._asdict()))
+            echo(compact(one._asdict()))
         else:
             why = one_line(f"{one.reason}: {one.error}" if one.error else one.reason)
             letters = str(one.letters).rjust(len(str(groups[0].letters)))
-            click.echo(f"{one.group}  {letters}  {why} (last: {one.ids[0]}, {in_utc(one.last_at)})")
+            echo(f"{one.group}  {letters}  {why} (last: {one.ids[0]}, {in_utc(one.last_at)})")
     if others:
-        click.echo(f"simpul: {counted(others, 'more dead letter')} in no group above", err=True)
+        echo(f"simpul: {counted(others, 'more dead letter')} in no group above", err=True)
 
 
 @click.command()
@@ -105,7 +99,7 @@ def redrive(
     if count == most and not ids:
         with suppress(ScopeMissing):  # the key of the user may redrive, and no more
             if left := source.status().dead:
-                click.echo(f"simpul: stopped at --max {most}, with {counted(left, 'dead letter')} left", err=True)
+                echo(f"simpul: stopped at --max {most}, with {counted(left, 'dead letter')} left", err=True)
 
 
 @click.command()
@@ -158,17 +152,15 @@ def purge(
     count, running = source._client._run(purging(source, state, ids or None, group))
     _print_count(source, count, group)
     for one in running:
-        click.echo(f"simpul: {one} is in flight, and stays. To end it: simpul queue cancel {topic} {one}", err=True)
+        echo(f"simpul: {one} is in flight, and stays. To end it: simpul queue cancel {topic} {one}", err=True)
 
 
 def _print_count(source: Topic, count: int, group: str | None) -> None:
-    click.echo(count)
+    echo(count)
     if not count:
         ask_whether_meant(source)
         if group is not None:
-            click.echo(
-                f"simpul: no dead letter of group {group} was found: see `simpul queue dead {source.name}`", err=True
-            )
+            echo(f"simpul: no dead letter of group {group} was found: see `simpul queue dead {source.name}`", err=True)
 
 
 COMMANDS = (dead, redrive, purge)

@@ -7,8 +7,9 @@ from textwrap import indent
 
 import click
 
-from simpul.cli.options import Seconds, client, compact, json_option, shown, url_option
-from simpul.cli.queue_options import ask_whether_meant, harmless, in_utc, one_line, subscription_option, topic_of
+from simpul.cli.options import Seconds, client, json_option, url_option
+from simpul.cli.output import as_line, compact, echo, one_line
+from simpul.cli.queue_options import ask_whether_meant, in_utc, subscription_option, topic_of
 from simpul.error import SimpulError
 
 _ENDED = ("done", "cancelled", "expired", "dead")
@@ -36,7 +37,7 @@ def find(
     """
     state, ahead, one = topic_of(topic, subscription, url).find(message_id, wait=wait or 0)
     if as_json:
-        click.echo(compact({"state": state, "ahead": ahead, **one._asdict()}))
+        echo(compact({"state": state, "ahead": ahead, **one._asdict()}))
     else:
         facts = {
             "state": f"{state}, cancelling" if one.is_cancelling else state,
@@ -56,9 +57,9 @@ def find(
         }
         for name, value in facts.items():
             if value is not None:
-                click.echo(f"{name:<12}{harmless(str(value))}")
+                echo(f"{name:<12}{value}")
         if one.traceback:
-            click.echo(indent(harmless(one.traceback.rstrip()), "    "))
+            echo(indent(one.traceback.rstrip(), "    "))
     if wait is not None and state != "done":
         sys.exit(1 if state in _ENDED else EXIT_PENDING)
 
@@ -89,10 +90,10 @@ def cancel(topic: str, ids: tuple[str, ...], subscription: str | None, url: str 
         except SimpulError as error:
             if error.code not in ("", MessageUnknown.code):
                 raise
-            click.echo(f"simpul: {error}", err=True)
+            echo(f"simpul: {error}", err=True)
             has_failed = True
         else:
-            click.echo(f"{one}: {'cancelled' if state == 'cancelled' else 'its worker is told to stop'}")
+            echo(f"{one}: {'cancelled' if state == 'cancelled' else 'its worker is told to stop'}")
     sys.exit(int(has_failed))
 
 
@@ -107,11 +108,11 @@ def batch(topic: str, name: str, url: str | None, as_json: bool) -> None:
 
     found = client(url)._run(batch_state(topic, name))
     if as_json:
-        click.echo(compact(found))
+        echo(compact(found))
         return
     then = f", then {found['then_id']}" if found["then_id"] else ""
     ended = found["total"] - found["pending"]
-    click.echo(f"{found['state']}: {ended} of {found['total']} ended, {found['failed']} failed{then}")
+    echo(f"{found['state']}: {ended} of {found['total']} ended, {found['failed']} failed{then}")
 
 
 @click.command()
@@ -122,17 +123,17 @@ def workers(topic: str | None, url: str | None, as_json: bool) -> None:
     """List the workers of all topics or of TOPIC, and the jobs that each is running."""
     found = client(url).workers(topic)
     if not found:
-        click.echo("simpul: no worker has reported. Programs that only consume are not listed", err=True)
+        echo("simpul: no worker has reported. Programs that only consume are not listed", err=True)
     for one in found:
         if as_json:
-            click.echo(compact({**one._asdict(), "running": [job._asdict() for job in one.running]}))
+            echo(compact({**one._asdict(), "running": [job._asdict() for job in one.running]}))
             continue
         host = f" on {one.host}" if one.host else ""
         subscription = f" (subscription {one.subscription})" if one.subscription else ""
         busy = f"{len(one.running)}{f' of {one.concurrency}' if one.concurrency else ''} busy"
-        click.echo(harmless(f"{one.name}{host}: {', '.join(one.topics)}{subscription}, {busy}"))
+        echo(f"{one.name}{host}: {', '.join(one.topics)}{subscription}, {busy}")
         for job in one.running:
-            click.echo(f"  {job.topic} {job.id}: attempt {job.attempt}, for {job.duration:.0f} s")
+            echo(f"  {job.topic} {job.id}: attempt {job.attempt}, for {job.duration:.0f} s")
 
 
 @click.command()
@@ -147,11 +148,11 @@ def schedules(topic: str, url: str | None, as_json: bool) -> None:
         ask_whether_meant(source)
     for one in found:
         if as_json:
-            click.echo(compact({**one._asdict(), "next_at": one.next_at and one.next_at.timestamp()}))
+            echo(compact({**one._asdict(), "next_at": one.next_at and one.next_at.timestamp()}))
         else:
             when = f"{one.cron} {one.time_zone}" if one.cron else f"every {one.every:g} s"
             next_at = f"next {in_utc(one.next_at.timestamp())}" if one.next_at else "paused"
-            click.echo(f"{one.name}, {when}, {next_at}: {shown(one.data)}")
+            echo(f"{one.name}, {when}, {next_at}: {as_line(one.data)}")
 
 
 @click.command("run-schedule")
@@ -160,7 +161,7 @@ def schedules(topic: str, url: str | None, as_json: bool) -> None:
 @url_option
 def run_schedule(topic: str, name: str, url: str | None) -> None:
     """Publish the message of the schedule NAME now, and print its id. The next time of the schedule stays as it is."""
-    click.echo(topic_of(topic, None, url).run_schedule(name))
+    echo(topic_of(topic, None, url).run_schedule(name))
 
 
 COMMANDS = (find, cancel, batch, workers, schedules, run_schedule)

@@ -8,8 +8,10 @@ from datetime import UTC, datetime
 from typing import TYPE_CHECKING
 
 import click
+import msgspec
 
 from simpul.cli.options import client
+from simpul.cli.output import echo
 
 if TYPE_CHECKING:
     from simpul.blocking.topic import Topic
@@ -17,7 +19,6 @@ if TYPE_CHECKING:
 
 _UNKNOWN = "simpul: {} has no messages, and nothing was set for it: is that its name?"
 _ELSEWHERE = "simpul: this is about the own queue of {}. It has subscriptions, which you name with --subscription: {}"
-_CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f]")
 subscription_option = click.option("--subscription", help="Use this subscription of the topic.")
 
 
@@ -33,7 +34,8 @@ def moment_of(value: str) -> datetime:
 
 
 def topic_of(name: str, subscription: str | None, url: str | None) -> Topic:
-    return client(url).topic(name, subscription=subscription)
+    """The data of its messages is not decoded, which would round numbers."""
+    return client(url).topic(name, msgspec.Raw, subscription=subscription)
 
 
 def ask_whether_meant(source: Topic) -> None:
@@ -49,22 +51,13 @@ def tell_of_another(name: str, status: TopicStatus) -> None:
     subscriptions.
     """
     if not status.exists:
-        click.echo(_UNKNOWN.format(name), err=True)
+        echo(_UNKNOWN.format(name), err=True)
     if status.subscriptions:
-        click.echo(_ELSEWHERE.format(name, ", ".join(status.subscriptions)), err=True)
+        echo(_ELSEWHERE.format(name, ", ".join(status.subscriptions)), err=True)
 
 
 def in_utc(at_s: float) -> str:
     return f"{datetime.fromtimestamp(at_s, UTC):%Y-%m-%d %H:%M:%S} UTC"
-
-
-def harmless(text: str) -> str:
-    """The text of a worker with its control characters written out, so that the terminal does not obey them."""
-    return _CONTROL.sub(lambda found: f"\\x{ord(found[0]):02x}", text.replace("\r\n", "\n"))
-
-
-def one_line(text: str) -> str:
-    return harmless(" ".join(text.split()))
 
 
 def counted(count: int, noun: str) -> str:

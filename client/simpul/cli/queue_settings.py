@@ -6,7 +6,8 @@ from typing import Any
 
 import click
 
-from simpul.cli.options import Seconds, compact, json_option, shown, url_option
+from simpul.cli.options import Seconds, json_option, url_option
+from simpul.cli.output import as_line, compact, echo
 from simpul.cli.queue_options import ask_whether_meant, subscription_option, tell_of_another, topic_of
 
 
@@ -33,10 +34,10 @@ def settings(topic: str, changes: tuple[str, ...], subscription: str | None, url
     found = source.status()
     tell_of_another(topic, found)
     if as_json:
-        click.echo(compact(found.settings))
+        echo(compact(found.settings))
         return
     for name, value in found.settings.items():
-        click.echo(f"{name:<19}{_setting(name, value)}")
+        echo(f"{name:<19}{_setting(name, value)}")
 
 
 def _change(text: str) -> tuple[str, Any]:
@@ -77,29 +78,29 @@ def status(topic: str, subscription: str | None, url: str | None, as_json: bool)
     """
     found = topic_of(topic, subscription, url).status()
     if as_json:
-        click.echo(compact(found._asdict()))
+        echo(compact(found._asdict()))
         return
     tell_of_another(topic, found)
     for name, count in found._asdict().items():
         if isinstance(count, int) and not isinstance(count, bool):
-            click.echo(f"{name:<12}{count}")
+            echo(f"{name:<12}{count}")
     if found.oldest_age is not None:
-        click.echo(f"{'oldest':<12}{found.oldest_age:.0f} s")
+        echo(f"{'oldest':<12}{found.oldest_age:.0f} s")
     paused = [
         what for what, is_paused in (("publish", found.publish_paused), ("consume", found.consume_paused)) if is_paused
     ]
     if paused:
-        click.echo(f"{'paused':<12}{', '.join(paused)}")
+        echo(f"{'paused':<12}{', '.join(paused)}")
     settings = [
         f"{name} {_setting(name, value)}" for name, value in found.settings.items() if value not in (None, False)
     ]
-    click.echo(f"{'settings':<12}{', '.join(settings)}")
+    echo(f"{'settings':<12}{', '.join(settings)}")
 
 
 def _setting(name: str, value: object) -> str:
     """A setting with its unit if it is a time."""
     if not isinstance(value, float):
-        return shown(value)
+        return as_line(value)
     for seconds, unit in ((86_400, "days"), (3_600, "hours")):
         if value > seconds and value % seconds == 0:
             return f"{value / seconds:g} {unit}"

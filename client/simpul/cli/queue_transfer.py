@@ -12,6 +12,7 @@ from typing import IO
 import click
 
 from simpul.cli.options import Unreadable, url_option
+from simpul.cli.output import echo
 from simpul.cli.queue_options import counted, topic_of
 from simpul.clock import steady_s
 from simpul.error import SimpulError
@@ -20,7 +21,7 @@ _TOLD_EVERY_S = 1.0
 
 
 def _tell(text: str) -> None:
-    click.echo(f"simpul: {text}", err=True)
+    echo(f"simpul: {text}", err=True)
 
 
 class _Progress:
@@ -104,7 +105,7 @@ def import_topic(topic: str, file: IO[bytes], url: str | None) -> None:
     file is stored. After an interruption, run it again: messages that are there already are skipped. The exit code is 1
     if other messages of TOPIC have ids of the file.
     """
-    from simpul.queue.transfer import require_export  # noqa: PLC0415
+    from simpul.queue.transfer import is_about_the_file, require_export  # noqa: PLC0415
 
     origin = "standard input" if file.name == "<stdin>" else file.name
     try:
@@ -116,6 +117,8 @@ def import_topic(topic: str, file: IO[bytes], url: str | None) -> None:
     try:
         told = target.import_from(file, progress=_Progress("read"))
     except (ValueError, OSError, SimpulError) as error:
+        if is_about_the_file(error):
+            raise Unreadable(f"{origin}: {error}") from None
         _tell(f"{origin}: {error}")
         raise Unreadable(again) from None
     except KeyboardInterrupt:

@@ -15,7 +15,7 @@ import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 from tempfile import SpooledTemporaryFile
-from typing import IO, Any
+from typing import IO, Any, get_args
 
 import msgspec
 
@@ -227,6 +227,9 @@ def _read(number: int, text: str) -> _Line:
         raise ValueError(f"line {number} is no line of an export: {error}") from None
     if sum(part is not None for part in (line.queue, line.message, line.schedule, line.end)) != 1:
         raise ValueError(f"line {number} must have exactly one of queue, message, schedule and end")
+    if line.message is not None and line.message.state not in get_args(topic_admin.State):
+        states = ", ".join(get_args(topic_admin.State))
+        raise ValueError(f"line {number}: the state {line.message.state!r} is none of {states}")
     return line
 
 
@@ -242,6 +245,7 @@ class _Import:
         """Messages that are not sent yet, with their lines."""
         self._held_bytes = 0
         self._count = 0
+        self._previous_settings: list[tuple[_Place, dict[str, Any]]] = []
 
     def take(self, number: int, line: _Line, size_bytes: int) -> Steps[None]:
         if (
@@ -268,16 +272,10 @@ class _Import:
         if queue.subscription is not None:
             yield from topic_admin.subscribe(self._topic, queue.subscription, queue.idle_ms and queue.idle_ms / 1000)
             self.told.subscriptions += 1
+        self._previous_settings.append((place, (yield from _state_of(place))["settings"]))
         yield topic_status.pause(place, None, True)
         self._queues.append((place, queue.settings))
-        present = (yield from _state_of(place))["settings"]
-        differing = {
-            name: value
-            for name, value in queue.settings.items()
-            if name not in ("paused_in", "paused_out", "topic", "subscription") and present.get(name) != value
-        }
-        if differing:
-            yield topic_settings.change(self._topic, queue.subscription, differing)
+        yield from _configure(place, queue.settings)
 
     def _schedule(self, one: api_types.Schedule) -> Steps[None]:
         fields = _without_none(one)
@@ -319,6 +317,32 @@ class _Import:
             yield topic_status.pause(place, publish, consume)
             self.told.is_paused |= publish or consume
 
+    def abort(self) -> Steps[str]:
+        """Restores settings and pauses, unless the topic has messages of the file. Returns what the user must know."""
+        if stored := self.told.messages + self.told.present:
+            return (
+                f"{stored} messages are stored, and deliveries stay paused. Correct the file and repeat the import, "
+                "which skips them."
+            )
+        for place, settings in self._previous_settings:
+            yield from _configure(place, settings)
+            yield topic_status.pause(place, None, bool(settings["paused_out"]))
+        if self.told.subscriptions or self.told.schedules:
+            return "No message was stored, but the subscriptions and schedules before that line were."
+        return "No message was stored, and the topic has its previous settings."
+
+
+def _configure(place: _Place, settings: dict[str, Any]) -> Steps[None]:
+    """Sends the settings that differ, other than pauses."""
+    present = (yield from _state_of(place))["settings"]
+    differing = {
+        name: value
+        for name, value in settings.items()
+        if name not in ("paused_in", "paused_out", "topic", "subscription") and present.get(name) != value
+    }
+    if differing:
+        yield topic_settings.change(place.name, place.subscription, differing)
+
 
 def _at_line(number: int, error: SimpulError) -> SimpulError:
     SimpulError.__init__(error, f"line {number}: {_POSITION.sub('', error.detail)}", error.action, error.fields)
@@ -353,10 +377,22 @@ def require_export(file: IO[bytes]) -> None:
         file.seek(start)
 
 
+def is_about_the_file(error: Exception) -> bool:
+    """Whether an import failed because of a line of its file. The error then says in which state the topic is."""
+    return isinstance(error, ValueError) or (isinstance(error, SimpulError) and error.status in (400, 413, 422))
+
+
 def importing(topic: Source, file: IO[bytes], progress: Progress | None) -> Steps[Imported]:
     _require_whole(topic)
     run = _Import(topic.name, progress)
-    for number, line, size_bytes in _lines(file):
-        yield from run.take(number, line, size_bytes)
+    try:
+        for number, line, size_bytes in _lines(file):
+            yield from run.take(number, line, size_bytes)
+    except ValueError as error:
+        raise ValueError(f"{error}. {(yield from run.abort())}") from None
+    except SimpulError as error:
+        if is_about_the_file(error):  # the advice of the node is about one request, not about the file
+            SimpulError.__init__(error, error.detail, (yield from run.abort()), error.fields)
+        raise
     yield from run.finish()
     return run.told

@@ -4,11 +4,12 @@ from collections.abc import Iterable, Sequence
 from datetime import UTC, datetime
 
 import click
+from simpul.cli.output import escaped
 
 
 def table(rows: Iterable[Sequence[str]]) -> list[str]:
     """Lines with aligned columns. The last column can have any width."""
-    cells = list(rows)
+    cells = [[escaped(cell) for cell in row] for row in rows]
     widths = [max(map(len, column)) for column in zip(*cells, strict=True)]
     return ["  ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)).rstrip() for row in cells]
 

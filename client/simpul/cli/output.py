@@ -1,0 +1,52 @@
+"""Prints the output of commands. Text from users is never sent to a terminal as control characters."""
+
+from __future__ import annotations
+
+import json
+import re
+import sys
+from typing import Any
+
+import click
+import msgspec
+
+_CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
+"""Control characters other than tab and line feed, and the characters that reorder text."""
+
+
+def echo(text: object, *, err: bool = False) -> None:
+    """Print text for people, with its control characters escaped."""
+    click.echo(escaped(str(text)), err=err)
+
+
+def escaped(text: str) -> str:
+    return _CONTROL.sub(lambda found: ascii(found[0])[1:-1], text.replace("\r\n", "\n"))
+
+
+def echo_data(value: Any) -> None:
+    """Print a string as it is, and any other value as JSON. Only a terminal gets control characters escaped."""
+    if sys.stdout.isatty():
+        echo(_as_text(value))
+    else:
+        click.echo(_as_text(value), color=True)  # click would remove what looks like a colour code
+
+
+def as_line(value: Any) -> str:
+    """A value for a list that has one line for each entry."""
+    return _as_text(value).replace("\n", "\\n")
+
+
+def compact(value: Any) -> str:
+    """The value as JSON on one line. A `msgspec.Raw` keeps the digits of its numbers."""
+    text = msgspec.json.format(msgspec.json.encode(value), indent=-1).decode()
+    return _CONTROL.sub(lambda found: f"\\u{ord(found[0]):04x}", text)
+
+
+def one_line(text: str) -> str:
+    """The text with each run of white space as one blank."""
+    return " ".join(text.split())
+
+
+def _as_text(value: Any) -> str:
+    text = compact(value)
+    return str(json.loads(text)) if text.startswith('"') else text
