@@ -967,13 +967,14 @@ class Runner:
         request_id: str = "",
         fingerprint: str | None = None,
     ) -> Reply:
-        known = self.keys_of(key, request_id)
-        keys = [known[name] for name in ("fence", "versions", "entry", "names", "outcome")]
+        script, known = self.scripts["cache.put_with_options"], self.keys_of(key, request_id)
+        keys = [known[declared.name] for declared in script.keys if not declared.repeats]
         of_request = (f"of-{request_id}" if request_id else "") if fingerprint is None else fingerprint
-        argv = [self.fence, CHANNEL, value, ttl_ms, if_version, stale_ms, fill_token, key, of_request, self.keep_ms]
-        reply = self.evalsha(
-            self.scripts["cache.put_with_options"], [*keys, *(self.key("tag", tag) for tag in tags)], argv
-        )
+        given = {"fence": self.fence, "channel": CHANNEL, "value": value, "ttl_ms": ttl_ms, "if_version": if_version}
+        given |= {"stale_ms": stale_ms, "fill_token": fill_token, "name": key}
+        given |= {"fingerprint": of_request, "keep_ms": self.keep_ms}
+        argv = [given.get(declared.name, 0) for declared in script.args]
+        reply = self.evalsha(script, [*keys, *(self.key("tag", tag) for tag in tags)], argv)
         return Reply(reply[0].decode(), reply[1:])
 
     def put_many(self, **values: tuple[bytes, int, int | str]) -> Reply:
