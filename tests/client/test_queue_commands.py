@@ -121,7 +121,7 @@ def test_a_damaged_file_changes_nothing(queue, sp: Simpul, name: Name, tmp_path:
     ("field", "from_pipe"), [('"state":"raedy"', False), ('"state":"raedy"', True), ('"state":"delayed"', False)]
 )
 def test_an_import_that_stores_nothing_leaves_settings_and_pause_as_they_were(
-    queue, sp: Simpul, name: Name, tmp_path: Path, field: str, from_pipe: bool
+    queue, sp: Simpul, name: Name, tmp_path: Path, *, field: str, from_pipe: bool
 ) -> None:
     old, new, file = sp.topic(name(), max_deliveries=9), sp.topic(name()), tmp_path / "topic.jsonl"
     old.publish(1)

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING, Any
 from simpul.api_types import OutgoingMessage
 from simpul.cli.output import echo
 from simpul.error import SimpulError
-from simpul.queue.batching import Batcher, Published, outgoing
+from simpul.queue.publish_options import outgoing
+from simpul.queue.publishing import Batcher, Published
 
 if TYPE_CHECKING:
     from simpul import Simpul
