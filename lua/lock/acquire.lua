@@ -17,7 +17,7 @@
 --   LOCK_HOLDERS_FULL number: refused: the lock with this number already has 10000 shared holders
 -- Complexity: O(n log h) with n locks, at most 16, and h holders; removes at most 100 ended leases of each lock, 1000 of a
 --   semaphore
---- @use lib/clock, lib/fence, lib/idempotency, lib/tokens, limits, lock/lib/change_hold, lock/lib/describe_holders
+--- @use lib/clock, lib/fence, lib/idempotency, lib/memory, lib/tokens, limits, lock/lib/change_hold, lock/lib/describe_holders
 --- @use lock/lib/events, lock/lib/grant, lock/lib/hold, lock/lib/lease, lock/lib/multi_lock
 
 local fence = redis.call("GET", KEYS.fence)
@@ -47,7 +47,13 @@ local hold = is_plain and not is_free and redis.call("GET", KEYS.hold)
 -- The EXISTS above also counts the stream of events. A single lock without a hold or waiters is free, and its grant is recorded.
 local is_recorded = is_plain and not (is_free or hold or KEYS[FIRST.other_hold]) and redis.call("EXISTS", KEYS.waiters) == 0
 if is_free or is_recorded then
-  local token, expires_in_ms = redis.call("INCR", KEYS.tokens) - 1, math.ceil(ttl_ms * fast / slow)
+  local next_counted = redis.pcall("INCR", KEYS.tokens)
+  if type(next_counted) == "table" then
+    -- Redis may be above maxmemory. Any other error is raised by the second attempt.
+    ignore_maxmemory_if_short(KEYS.tokens, ttl_ms)
+    next_counted = redis.call("INCR", KEYS.tokens)
+  end
+  local token, expires_in_ms = next_counted - 1, math.ceil(ttl_ms * fast / slow)
   local rest = " " .. ttl_ms .. " 0 " .. ARGV.owner
   redis.call("PSETEX", KEYS.hold, expires_in_ms, "x" .. counted .. rest)
   if is_recorded then
@@ -85,6 +91,7 @@ end
 local locks, now_ms = locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold, ARGV.guard), redis_now_ms()
 local owner, mode = ARGV.owner, ARGV.mode == "" and "exclusive" or ARGV.mode
 if first_outcome then
+  ignore_maxmemory(KEYS.tokens)
   return repeat_grant(locks, first_outcome, owner, ARGV.fence, KEYS.outcome, ARGV.caller, now_ms, is_proven(ARGV.proven, fence))
 end
 
@@ -124,5 +131,6 @@ end
 if held_at then
   return refuse_with_holders(locks[held_at], held_at, now_ms)
 end
+ignore_maxmemory_if_short(KEYS.tokens, ttl_ms)
 local reply = grant(locks, owner, mode, ttl_ms, options, now_ms, KEYS.lock_events, entered)
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply, ARGV.caller)

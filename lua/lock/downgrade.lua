@@ -10,7 +10,7 @@
 --   LOCK_MODE_MISMATCH mode:text: the hold is not an exclusive one
 --   LOCK_QUARANTINE left_ms: Redis lost data, so what it shows of an older generation proves nothing
 -- Complexity: O(log h + log w) with h holders and w waiting requests; bounded like lock.release
---- @use lib/clock, lib/idempotency, lib/tokens, lock/lib/change_hold, lock/lib/events, lock/lib/grant, lock/lib/hold
+--- @use lib/clock, lib/idempotency, lib/memory, lib/tokens, lock/lib/change_hold, lock/lib/events, lock/lib/grant, lock/lib/hold
 --- @use lock/lib/lease, lock/lib/turns
 local installed = redis.call("GET", KEYS.fence)
 local refusal, first_outcome = begin_request(installed, ARGV.fence, KEYS.outcome, ARGV.fingerprint)
@@ -37,6 +37,7 @@ if own.mode ~= "exclusive" then
   return { LOCK_MODE_MISMATCH, own.mode }
 end
 
+ignore_maxmemory(KEYS.tokens)
 own.mode, own.now_ms = "shared", now_ms
 write_hold(lock, owner, own)
 record_event(KEYS.lock_events, "renewed", lock.hold, owner, own.token, "shared", "ttl_ms", client_ms(own.expires_in_ms))

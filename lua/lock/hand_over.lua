@@ -6,12 +6,13 @@
 --   OK left_ms waiters: check again after left_ms, when the hold or the turn that blocks the next request ends; number of
 --     waiting requests
 -- Complexity: O(log h + log w) with h holders and w waiting requests; bounded like lock.release
---- @use lib/clock, lib/counter_loss, lib/tokens, lock/lib/hold, lock/lib/turns
+--- @use lib/clock, lib/counter_loss, lib/memory, lib/tokens, lock/lib/hold, lock/lib/turns
 local lock, wake_channel = KEYS.wait_queue, ARGV.wake_channel
 local begins_in_ms = grants_begin_in_ms(redis.call("GET", lock.tokens), first_count(ARGV.fence))
 if not begins_in_ms then
   return { FENCE_MISSING }
 end
+ignore_maxmemory(KEYS.tokens)
 local now_ms = redis_now_ms()
 local told, sooner_at = 0, nil
 if begins_in_ms == 0 then

@@ -16,7 +16,7 @@
 --   TOKEN_STALE: code for a single lock, never the whole reply: this owner's hold has another token
 -- Complexity: O(n (log h + log w)) with n locks, at most 16, h holders and w waiting requests; notifies at most 100 requests of
 --   each lock, and removes at most 1000 of ended sessions
---- @use lib/clock, lib/counter_loss, lib/fence, lib/idempotency, limits, lock/lib/hold, lock/lib/multi_lock
+--- @use lib/clock, lib/counter_loss, lib/fence, lib/idempotency, lib/memory, limits, lock/lib/hold, lock/lib/multi_lock
 --- @use lock/lib/plain_turns, lock/lib/release_hold, lock/lib/turns
 
 local fence, hold, owner = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.hold), ARGV.owner
@@ -83,6 +83,7 @@ if own and own.last_release == ARGV.fingerprint then
   return { OK, 0, 1, 0, OK, own.details.holds, "" }
 end
 
+ignore_maxmemory(KEYS.tokens)
 local endings, ended, tokens, first = {}, false, tokens_from(ARGV.tokens), nil
 for number, lock in ipairs(locks) do
   local code, holds, long_token, released = release_hold(

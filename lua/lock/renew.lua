@@ -14,8 +14,8 @@
 --   LOCK_LOST codes:text[]: nothing was renewed, because this owner has no hold with one of these tokens; codes as above
 --   LOCK_QUARANTINE left_ms: Redis lost data, and may show a hold that has ended, or miss one that runs
 -- Complexity: O(n log h) with n locks, at most 16, and h shared holders
---- @use lib/clock, lib/counter_loss, lib/fence, lib/idempotency, lib/tokens, limits, lock/lib/change_hold, lock/lib/events
---- @use lock/lib/grant, lock/lib/hold, lock/lib/lease, lock/lib/multi_lock
+--- @use lib/clock, lib/counter_loss, lib/fence, lib/idempotency, lib/memory, lib/tokens, limits, lock/lib/change_hold
+--- @use lock/lib/events, lock/lib/grant, lock/lib/hold, lock/lib/lease, lock/lib/multi_lock
 
 local found, owner = redis.call("MGET", KEYS.fence, KEYS.hold), ARGV.owner
 if found[1] ~= ARGV.fence then
@@ -41,6 +41,7 @@ if is_plain and longest_ms - wanted_ms >= 0 and token - first_count(ARGV.fence) 
   local reply = { OK, token + 0, wanted_ms + 0 }
   if left_ms > expires_in_ms then
     reply[3] = client_ms(left_ms)
+    ignore_maxmemory(KEYS.tokens)
   else
     redis.call("PEXPIRE", KEYS.hold, expires_in_ms)
   end
@@ -77,6 +78,7 @@ if exceeded_ms and not first_outcome then
   return { LOCK_HOLD_EXCEEDED, math.max(0, exceeded_ms), unpack(codes) }
 end
 
+ignore_maxmemory(KEYS.tokens)
 for number, lock in ipairs(locks) do
   local own = owns[number]
   local held_ttl_ms = tonumber(own.ttl_ms)

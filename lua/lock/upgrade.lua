@@ -21,8 +21,8 @@
 --   LOCK_QUARANTINE left_ms: refused: until the quarantine ends, nothing is granted, and the outcome of a repeat is uncertain
 --   LOCK_RELEASED token:digits: the lock was granted to this request, but that hold has ended since
 -- Complexity: O(log h + log w) with h holders and w waiting requests
---- @use lib/clock, lib/idempotency, lib/tokens, limits, lock/lib/change_hold, lock/lib/describe_holders, lock/lib/events
---- @use lock/lib/grant, lock/lib/hold, lock/lib/lease, lock/lib/turns, lock/lib/wait_queue
+--- @use lib/clock, lib/idempotency, lib/memory, lib/tokens, limits, lock/lib/change_hold, lock/lib/describe_holders
+--- @use lock/lib/events, lock/lib/grant, lock/lib/hold, lock/lib/lease, lock/lib/turns, lock/lib/wait_queue
 local found = redis.call("MGET", KEYS.fence, KEYS.tokens)
 local refusal, first_outcome = begin_request(found[1], ARGV.fence, KEYS.outcome, ARGV.fingerprint)
 if refusal then
@@ -84,6 +84,7 @@ if begins_in_ms > 0 then
   return { LOCK_QUARANTINE, begins_in_ms }
 end
 
+ignore_maxmemory(KEYS.tokens)
 local others = state_of(lock, now_ms).live - 1
 local first = redis.call("ZRANGE", lock.waiters, 0, 0, "WITHSCORES")
 if others > 0 and first[1] and first[1] ~= waiter then

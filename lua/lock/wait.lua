@@ -25,13 +25,14 @@
 -- Complexity: O(n (log h + log w)) with n locks, at most 16, h holders and w waiting requests; each queue is bounded like in
 --   lock.release
 -- Retry: safe with the same waiter
---- @use lib/clock, lib/idempotency, lib/tokens, limits, lock/lib/grant, lock/lib/hold, lock/lib/lease, lock/lib/multi_lock
---- @use lock/lib/plain_turns, lock/lib/turns, lock/lib/wait_queue
+--- @use lib/clock, lib/idempotency, lib/memory, lib/tokens, limits, lock/lib/grant, lock/lib/hold, lock/lib/lease
+--- @use lock/lib/multi_lock, lock/lib/plain_turns, lock/lib/turns, lock/lib/wait_queue
 local found = redis.call("MGET", KEYS.fence, KEYS.tokens)
 local refusal, first_outcome = begin_request(found[1], ARGV.fence, KEYS.outcome, ARGV.fingerprint)
 if refusal then
   return refusal
 end
+ignore_maxmemory_if_short(KEYS.tokens, ARGV.ttl_ms)
 
 -- The fast paths for one plain lock: the request takes it in its turn, or joins the queue. They stand before the functions that
 -- the other cases need, because to create those costs more than a whole fast path. The counter is compared as in

@@ -20,8 +20,8 @@
 -- Complexity: O(n (log h + log w)) with n locks, at most 16, h holders and w waiting requests; each queue is bounded like in
 --   lock.release
 -- Retry: safe, except for a re-entrant hold without a fingerprint
---- @use lib/idempotency, lock/lib/hold, lock/lib/multi_lock, lock/lib/release_hold, lock/lib/reply_recipients, lock/lib/turns
---- @use lock/lib/wait_queue
+--- @use lib/idempotency, lib/memory, lock/lib/hold, lock/lib/multi_lock, lock/lib/release_hold, lock/lib/reply_recipients
+--- @use lock/lib/turns, lock/lib/wait_queue
 local fence, owner, waiter, wake_channel = ARGV.fence, ARGV.owner, ARGV.waiter, ARGV.wake_channel
 local locks, reply, tokens = locks_from(KEYS.wait_queue, KEYS, FIRST.other_hold), { OK }, tokens_from(ARGV.tokens)
 
@@ -42,6 +42,7 @@ local own_token = first_outcome[2] and string.format("%.0f", first_outcome[2]) o
 local holds_then = string.match(first_outcome[4] or "", "^%l+ (%d+)") or ARGV.holds
 -- Only a request for one lock can be re-entrant.
 local stays = #locks == 1 and own_token and is_relied_on(locks[1], own_token, tonumber(holds_then))
+ignore_maxmemory(KEYS.tokens)
 local granted = not stays and remove_recipient(KEYS.outcome, ARGV.fingerprint, ARGV.caller)
 
 for number, lock in ipairs(locks) do

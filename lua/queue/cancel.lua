@@ -8,7 +8,7 @@
 --   OK state:text: cancelled; cancelling for a message in flight; else the state of a message that had ended before
 --   MESSAGE_UNKNOWN: there is no such message
 -- Complexity: O(log m) with m messages of the topic
---- @use lib/idempotency, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/message, queue/lib/queue
+--- @use lib/idempotency, lib/memory, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/message, queue/lib/queue
 --- @use queue/lib/record, queue/lib/waiting_consumers
 local queue, answer = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 answer = answer or find_outcome(KEYS.outcome, ARGV.fingerprint)
@@ -28,6 +28,7 @@ local delivered, reason = unpack(redis.call("HMGET", messages, delivery_field ..
 if without_claim(reason) ~= "" and is_being_moved(queue, reason) then
   return { OK, "dead" }
 end
+ignore_maxmemory(queue.due)
 local state = "cancelled"
 if tonumber(redis.call("ZSCORE", queue.inflight, id) or 0) > queue.now_ms then
   local consumer = consumer_of(delivered or "")

@@ -6,7 +6,7 @@
 -- Replies:
 --   OK has_ended: 1 when the subscription is being removed, 0 when it stays
 -- Complexity: O(s) with s subscriptions, at most 500
---- @use queue/lib/queue, queue/lib/subscription
+--- @use lib/memory, queue/lib/queue, queue/lib/subscription
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -14,6 +14,7 @@ end
 if not idle_state(queue) then
   return { OK, 0 }
 end
+ignore_maxmemory(queue.due)
 if not queue.config.is_leaving and redis.call("EXISTS", queue.waiting_consumers, queue.inflight) > 0 then
   note_use(queue)
   return { OK, 0 }

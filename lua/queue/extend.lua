@@ -13,7 +13,7 @@
 --   OK left_ms is_cancelling?: the message stays invisible for this long from now; is_cancelling = 1 if its cancel was asked for
 --   EXTENSION_TOO_LONG most_ms: refused: most_ms is the longest extension that is still possible
 -- Complexity: O(log f) with f in flight
---- @use lib/clock, lib/fence, lib/idempotency, limits, queue/lib/queue, queue/lib/receipt, queue/lib/record
+--- @use lib/clock, lib/fence, lib/idempotency, lib/memory, limits, queue/lib/queue, queue/lib/receipt, queue/lib/record
 local found = redis.call("MGET", KEYS.fence, KEYS.settings)
 local refusal = refuse_fence(found[1], ARGV.fence) or refuse_keys(found[2], true, KEYS.shared)
 if refusal then
@@ -45,6 +45,7 @@ local latest = delivered_ms(delivered) + delivery_total_ms_max
 if wanted_at > latest then
   return { EXTENSION_TOO_LONG, math.max(latest - now_ms, 0) }
 end
+ignore_maxmemory(queue.messages)
 if wanted_at > ends_at then
   redis.call("ZADD", queue.inflight, wanted_at, id)
 end

@@ -9,14 +9,14 @@
 --     is_idle = 1 when queue.expire_subscription is to be called
 -- Complexity: O(log m) with m messages of the topic; processes at most 1000 lapsed deliveries and 100 due messages of each other
 --   kind, and wakes at most 1000 consumers
---- @use lib/duty, queue/lib/process_due, queue/lib/queue
---- @use queue/lib/subscription
+--- @use lib/duty, lib/memory, queue/lib/process_due, queue/lib/queue, queue/lib/subscription
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 local duty, assignment, node = KEYS.duty, ARGV.assignment, ARGV.node
 refusal = refusal or refuse_duty(duty, assignment, node)
 if refusal then
   return refusal
 end
+ignore_maxmemory(queue.due)
 redis.call("SET", duty, assignment .. " " .. node)
 local moved, at = process_due(queue)
 local forward = redis.call("EXISTS", queue.dead) == 1 and queue.config.dead_letter_topic or ""

@@ -13,7 +13,7 @@
 --     not removed with queue.unsubscribe
 --   TOPIC_UNKNOWN: refused: the whole topic is to be removed, but there is none
 -- Complexity: O(n log m) with n removed, at most 1000 a call, or 200 of a topic with jobs, and m in the state; reads about 8 MiB
---- @use lib/idempotency, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/message, queue/lib/queue
+--- @use lib/idempotency, lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/message, queue/lib/queue
 --- @use queue/lib/record, queue/lib/waiting_consumers
 local queue, answer = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 answer = answer or find_outcome(KEYS.outcome, ARGV.fingerprint)
@@ -125,6 +125,7 @@ local function purge_topic()
   return more
 end
 
+ignore_maxmemory(queue.due)
 local more, running
 if state == "topic" then
   more = purge_topic()

@@ -12,7 +12,7 @@
 --   OK undelivered: number of messages taken back
 -- Complexity: O(n log f) with n messages, at most 1000, and f in flight; examines 100 messages of each priority
 -- Retry: safe without a fingerprint, or with the same caller
---- @use limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/receipt
+--- @use lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/receipt
 --- @use queue/lib/record, queue/lib/waiting_consumers
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
@@ -59,6 +59,7 @@ local function forget_outcome()
   return times_repeated == 0
 end
 
+ignore_maxmemory(queue.due)
 if ARGV.fingerprint ~= "" and not forget_outcome() then
   return { OK, 0 }
 end

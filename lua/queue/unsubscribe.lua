@@ -10,7 +10,7 @@
 --   TOPIC_IN_USE why:text: refused: messages are in flight
 --   SUBSCRIPTION_UNKNOWN: there is no subscription with this name
 -- Complexity: O(s + log f) with s subscriptions, at most 500, and f in flight
---- @use lib/clock, lib/idempotency, queue/lib/subscription
+--- @use lib/clock, lib/idempotency, lib/memory, queue/lib/subscription
 local answer = find_outcome(KEYS.outcome, ARGV.fingerprint)
 if answer then
   return answer
@@ -24,5 +24,6 @@ if ARGV.is_forced ~= "1" and redis.call("ZCOUNT", KEYS.inflight, "(" .. now_ms, 
   return { TOPIC_IN_USE, "inflight" }
 end
 local topic = { settings = KEYS.topic_settings, ready = KEYS.topic_ready, due = KEYS.due }
+ignore_maxmemory(KEYS.due)
 leave_topic(topic, ARGV.subscription, KEYS.settings, cmsgpack.unpack(packed), now_ms)
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK })

@@ -105,7 +105,8 @@ def test_a_full_redis_refuses_writes_with_503_and_still_serves_reads(tmp_path: P
         put(node)
         client.config_set("maxmemory", "1mb")
         try:
-            full = node.post("/lock/acquire", {"resource": "r", "owner": "o"})
+            assert node.post("/lock/acquire", {"resource": "r", "owner": "o"}).status == 200, "a short lease passes"
+            full = node.post("/queue/settings", {"topic": "t", "concurrency": 1})
             assert (full.status, full.json["code"]) == (503, "store_out_of_memory")
             assert node.post("/cache/get", {"key": "k", "consistency": "strong"}).json["value"] == 1
             assert node.get("/queues").json["topics"] == [], "whoever looks for what fills it finds out"

@@ -1,6 +1,6 @@
 -- Deliveries: acknowledges them, and writes them into replies. Which receipts are valid: queue/lib/receipt.
---- @use limits, queue/lib/ending, queue/lib/poison_messages, queue/lib/receipt, queue/lib/record, queue/lib/subscription
---- @use queue/lib/waiting_consumers
+--- @use lib/memory, limits, queue/lib/ending, queue/lib/poison_messages, queue/lib/receipt, queue/lib/record
+--- @use queue/lib/subscription, queue/lib/waiting_consumers
 
 -- Removes the messages in the list `named` whose delivery is current. The list has id, delivery and generation of each,
 -- starting at `first`. Adds a code for each message to `codes`. Returns the ids of the removed messages, and the records of
@@ -104,6 +104,7 @@ local function deliver_again(queue, first_outcome, from, outcome, reply)
   -- received.
   local kept = cmsgpack.unpack(redis.call("GET", outcome))
   kept[3] = (kept[3] or 0) + 1
+  ignore_maxmemory(queue.messages)
   redis.call("SET", outcome, cmsgpack.pack(kept), "KEEPTTL")
   return reply
 end

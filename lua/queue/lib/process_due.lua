@@ -1,9 +1,9 @@
 -- Does the due work of a queue: lapsed deliveries become ready again, delays end, expired messages are removed, and consumers
 -- are woken. One call does a limited amount of work; what is left is due again at once. `due` stays correct: nothing falls due
 -- before the time that it has.
---- @use limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/last_errors, queue/lib/message
---- @use queue/lib/poison_messages, queue/lib/queue, queue/lib/rate, queue/lib/record, queue/lib/waiting_consumers
---- @use queue/lib/subscription
+--- @use lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/last_errors, queue/lib/message
+--- @use queue/lib/poison_messages, queue/lib/queue, queue/lib/rate, queue/lib/record, queue/lib/subscription
+--- @use queue/lib/waiting_consumers
 local batch_max, retry_ms = 100, 1000
 
 -- The first members of a sorted set whose time has come.
@@ -201,6 +201,7 @@ end
 local function process_if_due(queue, due_at)
   local is_due = due_at and due_at <= queue.now_ms
   if is_due or not due_at and redis.call("EXISTS", queue.inflight, queue.delayed) > 0 then -- rare
+    ignore_maxmemory(queue.due)
     return select(2, process_due(queue))
   end
   return due_at

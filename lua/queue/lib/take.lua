@@ -2,9 +2,9 @@
 --
 -- `asked` is the result of new_request. Both functions add the deliveries to `reply`. If an outcome is kept for repeats, they
 -- add the id and delivery of each message to `outcome`. Both return the number of deliveries.
---- @use lib/clock, limits, queue/lib/delivery, queue/lib/due, queue/lib/ending, queue/lib/message, queue/lib/poison_messages
---- @use queue/lib/queue, queue/lib/rate, queue/lib/receipt, queue/lib/record, queue/lib/waiting_consumers
---- @use queue/lib/subscription
+--- @use lib/clock, lib/memory, limits, queue/lib/delivery, queue/lib/due, queue/lib/ending, queue/lib/message
+--- @use queue/lib/poison_messages, queue/lib/queue, queue/lib/rate, queue/lib/receipt, queue/lib/record, queue/lib/subscription
+--- @use queue/lib/waiting_consumers
 
 -- A call stops taking messages after this many bytes.
 local take_bytes_max = 4194304
@@ -165,6 +165,10 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
     ends_at = now_ms + config.visibility_ms
   end
   local left, passed, bytes, taken = share_of(queue, consumer_id, asked.max), 0, 0, 0
+  if left == 0 then
+    -- Otherwise the first write takes an id from its list, which needs no memory.
+    ignore_maxmemory(queue.due)
+  end
   -- The rate of a key, and the end of a job, can make the queue due earlier than `due_at`.
   local may_be_earlier = config.key_rate
   while left > 0 and bytes <= take_bytes_max and passed < 1000 do
@@ -226,7 +230,7 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
       redis.call("ZADD", queue.inflight, unpack(ends))
     end
   end
-  note_use(queue) -- not before a message has left its list: a full Redis refuses a script that begins with this write
+  note_use(queue)
   if may_be_earlier then
     due_at = redis.call("ZSCORE", queue.due, queue.ready)
   end
