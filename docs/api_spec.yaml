@@ -12627,6 +12627,10 @@ components:
           maxLength: 512
           minLength: 1
           description: Makes it safe to repeat the request. A repeat with the same id gets the result of the first request.
+        evictable:
+          type: boolean
+          description: 'The values can be computed again: they may be evicted, or not stored at all, when memory is short.
+            Each needs a `ttl_ms`.'
       required:
       - items
       additionalProperties: false
@@ -12714,6 +12718,10 @@ components:
           maximum: 31536000000
           format: int64
           description: 'Instead of a value: milliseconds for which it is known that there is none.'
+        evictable:
+          type: boolean
+          description: 'The value can be computed again: it may be evicted, or not stored at all, when memory is short. Needs
+            a lifetime.'
       required:
       - key
       additionalProperties: false
@@ -14951,7 +14959,7 @@ components:
       properties:
         ok:
           type: boolean
-          description: Whether all values are stored.
+          description: Whether all values are stored or skipped.
         results:
           type: array
           items:
@@ -14966,18 +14974,21 @@ components:
       properties:
         ok:
           type: boolean
-          description: Whether the value is stored.
+          description: Whether the value is stored or skipped.
         version:
           type: integer
           format: int64
           description: Version of the value. If it was not stored, the version that the key has instead; 0 if the key does
             not exist.
+        skipped:
+          type: boolean
+          description: ''
       required:
       - ok
       - version
     PutDone:
       type: object
-      description: The value is stored.
+      description: The value is stored, unless it was skipped.
       properties:
         ok:
           type: boolean
@@ -14986,6 +14997,9 @@ components:
           type: integer
           format: int64
           description: Version of the value.
+        skipped:
+          type: boolean
+          description: ''
       required:
       - ok
       - version

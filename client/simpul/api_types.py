@@ -950,11 +950,13 @@ class PutManyRequest(Request):
     path = "/cache/mput"
     items: list[PutItem]
     request_id: str | None = None
+    evictable: bool | None = None
 
 
 class PutResult(Struct, kw_only=True):
     ok: bool
     version: int
+    skipped: bool | None = None
 
 
 class PutManyDone(Struct, kw_only=True):
@@ -973,11 +975,13 @@ class PutRequest(Request):
     stale_ms: int | None = None
     fill_token: str | None = None
     negative_ttl_ms: int | None = None
+    evictable: bool | None = None
 
 
 class PutDone(Struct, kw_only=True):
     ok: bool | None = None
     version: int
+    skipped: bool | None = None
 
 
 class TouchRequest(Request):

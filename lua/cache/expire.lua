@@ -1,6 +1,6 @@
 --- cache.expire: give a value another lifetime, or none, and notify all near caches.
 -- Promises: the same as a put of the value that the key has. The version is new, because a copy keeps the lifetime of its
---   version.
+--   version. An evictable value stays evictable if it still expires.
 -- KEYS: fence versions entry names outcome? tag+
 -- ARGV:
 --   ttl_ms=0: lifetime from now, ms; 0 = it does not expire
@@ -25,7 +25,9 @@ if is_counter_lost(counted, ARGV.fence) then
 end
 keep_name(counted, KEYS.names, entry)
 local version, numeral = next_version(KEYS.versions)
-write_entry(entry, numeral, numeral .. " " .. value, ARGV.ttl_ms, ARGV.channel)
+local _, _, _, _, _, _, evictable = parse_marks(found[3])
+local marks = evictable == evictable_mark and ttl_ms > 0 and "~0.0..0.0" .. evictable_mark or ""
+write_entry(entry, numeral, numeral .. marks .. " " .. value, ARGV.ttl_ms, ARGV.channel)
 for at = FIRST.tag, #KEYS do
   give_tag(KEYS[at], ARGV.name, numeral, ttl_ms)
 end

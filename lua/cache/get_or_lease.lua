@@ -23,7 +23,7 @@ end
 local counter, entry, now_ms = found[2], found[3], redis_now_ms()
 local fill_ms, stale_ms = tonumber(ARGV.fill_ms), tonumber(ARGV.stale_ms)
 local version, value, key_left_ms = "0", "", -2
-local fresh_until, delta_ms, token, lease_until, absent = 0, "0", "", 0, "0"
+local fresh_until, delta_ms, token, lease_until, absent, evictable = 0, "0", "", 0, "0", ""
 if entry then
   key_left_ms = redis.call("PTTL", KEYS.entry)
   version = string.match(entry, "^%d+")
@@ -31,7 +31,7 @@ if entry then
     value = string.sub(entry, #version + 2)
   else
     local at
-    fresh_until, delta_ms, token, lease_until, absent, at = parse_marks(entry)
+    fresh_until, delta_ms, token, lease_until, absent, at, evictable = parse_marks(entry)
     value = string.sub(entry, at)
   end
 end
@@ -56,7 +56,7 @@ local is_cut_short = key_left_ms >= 0 and key_left_ms < fill_ms
 if is_cut_short and fresh_until == 0 then
   fresh_until = now_ms + key_left_ms
 end
-local marks = string.format("%.0f.%s.%s.%.0f.%s", fresh_until, delta_ms, token, now_ms + fill_ms, absent)
+local marks = string.format("%.0f.%s.%s.%.0f.%s%s", fresh_until, delta_ms, token, now_ms + fill_ms, absent, evictable)
 if is_there then
   redis.call("SET", KEYS.entry, version .. "~" .. marks .. " " .. value, "KEEPTTL")
   if is_cut_short then

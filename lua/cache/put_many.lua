@@ -1,15 +1,17 @@
 --- cache.put_many: store several values of a partition and notify all near caches.
 -- Promises: each value is checked and stored separately, but all in one step.
--- KEYS: fence versions names outcome? entry+
+-- KEYS: fence versions names evictable outcome? entry+
 -- ARGV:
+--   evictable=0: 1 = the values, and the outcome of the request, may be evicted (see cache/lib/evictable)
+--   skip=0: 1 = there is no room: after the same checks, remove the old value instead of storing one. No outcome is kept
 --   value+: opaque bytes
 --   ttl_ms=0+: lifetime, ms; 0 = it does not expire
 --   if_version?+: the version the key must have, 0 = it must not exist, empty = any
 -- Replies:
---   OK results[is_stored version]: for each entry in order: 1 and its new version, or 0 and the version that it has (0 = no
---     value)
+--   OK results[is_stored version]: for each entry in order: 1 and its new version (0 = skipped), or 0 and the version that it
+--     has (0 = no value)
 -- Complexity: O(n) with n entries, at most 1000
---- @use cache/lib/entry, cache/lib/key_index, lib/counter_loss, lib/fence, lib/idempotency
+--- @use cache/lib/entry, cache/lib/evictable, cache/lib/key_index, lib/clock, lib/counter_loss, lib/fence, lib/idempotency
 local installed, counted = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.versions)
 if installed ~= ARGV.fence then
   return refuse_fence(installed, ARGV.fence)
@@ -23,22 +25,33 @@ end
 if is_counter_lost(counted, ARGV.fence) then
   return { FENCE_MISSING }
 end
-local reply = { OK }
+local reply, is_skipped, now_ms = { OK }, ARGV.skip == "1", ARGV.evictable == "1" and redis_now_ms()
+local marks = now_ms and "~0.0..0.0" .. evictable_mark .. " " or " "
 for at = FIRST.entry, #KEYS do
   local entry, value_at = KEYS[at], FIRST.value + 3 * (at - FIRST.entry)
   local against = version_against(entry, ARGV[value_at + 2])
   if against then
     reply[#reply + 1] = 0
     reply[#reply + 1] = tonumber(against)
+  elseif is_skipped then
+    remove_entry(entry, KEYS.versions, ARGV.channel)
+    reply[#reply + 1] = 1
+    reply[#reply + 1] = 0
   else
     keep_name(counted, KEYS.names, entry)
     local version, numeral = next_version(KEYS.versions)
-    write_entry(entry, numeral, numeral .. " " .. ARGV[value_at], ARGV[value_at + 1], ARGV.channel)
+    write_entry(entry, numeral, numeral .. marks .. ARGV[value_at], ARGV[value_at + 1], ARGV.channel)
+    if now_ms then
+      add_evictable(KEYS.evictable, entry, #ARGV[value_at], now_ms)
+    end
     reply[#reply + 1] = 1
     reply[#reply + 1] = version
   end
 end
-if ARGV.fingerprint == "" then
+if ARGV.fingerprint == "" or is_skipped then
   return reply
+end
+if now_ms then
+  add_evictable(KEYS.evictable, KEYS.outcome, 5 * #reply, now_ms)
 end
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)

@@ -1,7 +1,7 @@
 --- cache.put_with_options: store a value with tags, a stale period or a fill token, or store that there is no value.
 -- Promises: the same as cache.put. With fill_token, the value is stored only if that fill lease is the key's latest and the key
 --   was neither written nor removed since the lease was granted, nor one of the tags removed.
--- KEYS: fence versions entry names outcome? tag+
+-- KEYS: fence versions entry names evictable evictable_tags outcome? tag+
 -- ARGV:
 --   value?: opaque bytes, empty = store that there is no value
 --   ttl_ms=0: lifetime, ms; 0 = it does not expire
@@ -9,13 +9,16 @@
 --   stale_ms: how long the value is kept after its lifetime, for callers that accept a stale one, ms
 --   fill_token?: token of a lease from cache.get_or_lease, empty = none
 --   name?: name of the key, only if there are tags
+--   evictable=0: 1 = the value, and the outcome of the request, may be evicted (see cache/lib/evictable)
+--   skip=0: 1 = there is no room: after the same checks, remove the old value instead of storing one. No outcome is kept
 -- Replies:
---   OK version: stored
+--   OK version: stored; 0 = skipped
 --   VERSION_MISMATCH version:digits: the key has this version, 0 = it does not exist
 --   FILL_SUPERSEDED: the lease expired, a later one was granted, the key was written or removed, or a tag
 --     was removed
 -- Complexity: O(t log n) with t tags, at most 16, of n keys each
---- @use cache/lib/entry, cache/lib/key_index, lib/clock, lib/counter_loss, lib/fence, lib/idempotency, limits
+--- @use cache/lib/entry, cache/lib/evictable, cache/lib/key_index, lib/clock, lib/counter_loss, lib/fence
+--- @use lib/idempotency, limits
 local installed, counted = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.versions)
 if installed ~= ARGV.fence then
   return refuse_fence(installed, ARGV.fence)
@@ -48,22 +51,41 @@ for at = FIRST.tag, granted_version and #KEYS or 0 do
     return { FILL_SUPERSEDED }
   end
 end
+if ARGV.skip == "1" then
+  remove_entry(entry, KEYS.versions, ARGV.channel)
+  return { OK, 0 }
+end
 local ttl_ms, stale_ms = tonumber(ARGV.ttl_ms), tonumber(ARGV.stale_ms)
 local version, numeral = next_version(KEYS.versions)
 local fresh_until = 0
 if stale_ms > 0 then
   fresh_until = redis_now_ms() + ttl_ms
 end
-local stored = numeral .. " " .. value
+local head, evictable = numeral, ARGV.evictable == "1" and evictable_mark or ""
 if value == "" then
-  stored = string.format("0~%.0f.%.0f..0.%s ", fresh_until, delta_ms, numeral)
+  head = string.format("0~%.0f.%.0f..0.%s", fresh_until, delta_ms, numeral)
 elseif fresh_until > 0 or delta_ms > 0 then
-  stored = string.format("%s~%.0f.%.0f..0.0 ", numeral, fresh_until, delta_ms) .. value
+  head = string.format("%s~%.0f.%.0f..0.0", numeral, fresh_until, delta_ms)
+elseif evictable ~= "" then
+  head = numeral .. "~0.0..0.0"
 end
 local kept_ms = ttl_ms == 0 and 0 or ttl_ms + stale_ms
 keep_name(counted, KEYS.names, entry)
-write_entry(entry, numeral, stored, kept_ms, ARGV.channel)
+write_entry(entry, numeral, head .. evictable .. " " .. value, kept_ms, ARGV.channel)
 for at = FIRST.tag, #KEYS do
   give_tag(KEYS[at], ARGV.name, numeral, kept_ms)
+end
+if evictable ~= "" then
+  local index, now_ms, tags = KEYS.evictable, redis_now_ms(), {}
+  add_evictable(index, entry, #value, now_ms)
+  if ARGV.fingerprint ~= "" then
+    add_evictable(index, KEYS.outcome, 0, now_ms)
+  end
+  for at = FIRST.tag, #KEYS do
+    tags[#tags + 1] = string.sub(member_of(KEYS[at], index), #"tag:" + 1)
+  end
+  if #tags > 0 then
+    redis.call("HSET", KEYS.evictable_tags, member_of(entry, index), table.concat(tags, "\n"))
+  end
 end
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, version })

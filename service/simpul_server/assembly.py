@@ -141,6 +141,7 @@ class NodeContext:
             self.deadlocks,
             self.caches.anti_entropy,
             self.caches.key_names,
+            self.caches.evictor,
             self.auditor,
         )
 

@@ -34,6 +34,7 @@ class Partition:
         self.number = number
         self.partition = self
         self.name_in_keys = b""
+        self.prefix = prefix
         self.fence = prefix + b"fence"
         self.tokens = prefix + b"tokens"
         self.versions = prefix + b"versions"
@@ -76,6 +77,8 @@ class Partition:
         self.shared = prefix + b"shared:"
         self.cache = prefix + b"cache:"
         self.names = prefix + b"names"
+        self.evictable = prefix + b"evictable"
+        self.evictable_tags = prefix + b"evictable_tags"
         self.tag = prefix + b"tag:"
 
 

@@ -178,12 +178,14 @@ def test_a_set_that_redis_cannot_compile_never_activates(tmp_path: Path, server:
 def test_a_set_of_a_later_layout_is_not_activated_while_a_node_cannot_read_that(
     cluster: TimedCluster, tmp_path: Path
 ) -> None:
-    edit = ("writes = 4\nreads = [4", "writes = 5\nreads = [5, 4")
+    ours = shipped().layout
+    edit = (f"writes = {ours}\nreads = [", f"writes = {ours + 1}\nreads = [{ours + 1}, ")
     later = scripts_of(edited_scripts(tmp_path, {"lua/layout.toml": (edit,)}))
     node = cluster.replace_with_one_node()
-    node.upgrade(later)  # only its scripts: its program is still that of layout 4
+    node.upgrade(later)  # only its scripts: its program still has our layout
     assert stage(node, later).status == 200
-    cluster.wait_until(lambda: not_loaded(node, later, "it writes layout 5, and this release has layout 4"), "why not")
+    reason = f"it writes layout {ours + 1}, and this release has layout {ours}"
+    cluster.wait_until(lambda: not_loaded(node, later, reason), "why not")
     assert active(node) == shipped().version
 
 

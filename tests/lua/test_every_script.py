@@ -99,6 +99,7 @@ READS: dict[str, Callable[[Runner], Reply]] = {
     "queue.running": lambda run: run.call("queue.running", "topic"),
     "queue.left": lambda run: run.call("queue.left", "topic", **bare("m1")),
     "cache.get": lambda run: run.read("k", "none"),
+    "cache.list_evictable": lambda run: run.call("cache.list_evictable", "", max=9),
     "cache.find_stale": lambda run: run.compare(k=1),
     "cache.keys_with_prefix": lambda run: run.call("cache.keys_with_prefix", "", prefix="", after="", max=9),
 }
@@ -118,6 +119,8 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
     ),
     "cache.begin_tag_removal": lambda run: run.call("cache.begin_tag_removal", "t", max=10),
     "cache.remove_tagged": lambda run: run.remove_tagged("t", "k"),
+    "cache.evict": lambda run: run.call("cache.evict", "", used_until_ms=1),
+    "cache.record_reads": lambda run: run.call("cache.record_reads", ""),
     "cache.get_or_lease": lambda run: run.get_or_lease("none"),
     "cache.begin_key_index": lambda run: run.begin_key_index(),
     "cache.index_keys": lambda run: run.index_keys("k"),

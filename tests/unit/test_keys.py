@@ -8,7 +8,9 @@ KEYS = Keys("prod")
 
 
 def all_keys(partition: Partition) -> list[bytes]:
-    return [key for name, key in vars(partition).items() if name not in ("name_in_keys", "number", "partition")]
+    return [
+        key for name, key in vars(partition).items() if name not in ("name_in_keys", "number", "partition", "prefix")
+    ]
 
 
 def test_there_are_64_partitions_in_order() -> None:
@@ -39,6 +41,8 @@ def test_kinds_that_take_names_end_in_a_colon_so_that_no_name_meets_another_kind
         partition.schedules,
         partition.schedule_names,
         partition.names,
+        partition.evictable,
+        partition.evictable_tags,
         partition.summary,
         partition.lock_events,
         partition.ended_holds,

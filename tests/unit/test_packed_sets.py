@@ -21,8 +21,12 @@ def test_a_packed_set_is_the_same_set_again_with_all_that_a_caller_needs() -> No
     assert again.scripts["cache.put"].args == PUT.args
 
 
-def test_the_shipped_set_fits_into_one_decision() -> None:
-    assert len(pack(shipped())) < REQUEST_BYTES_MAX * 2 // 3
+def test_shipped_set_is_small_enough_for_nodes_of_0_4_0() -> None:
+    """They stage it during an upgrade, so their limits count, whatever ours become."""
+    packed = pack(shipped())
+    rest_of_the_decision_bytes = 1024
+    assert len(packed) + rest_of_the_decision_bytes <= min(REQUEST_BYTES_MAX, 256 << 10)
+    assert len(zlib.decompress(packed)) <= min(UNPACKED_BYTES_MAX, 4 << 20)
 
 
 @pytest.mark.parametrize("share", [0.0, 0.01, 0.5, 0.99])

@@ -12,6 +12,7 @@ from simpul import function_checks
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.cache import cache_calls
 from simpul.cache.caching import CachedFunction, Caching
+from simpul.cache.writer import CacheWriter
 
 Arguments = ParamSpec("Arguments")
 Others = ParamSpec("Others")
@@ -83,10 +84,10 @@ class AsyncCached(Generic[Arguments, Result]):
 
 
 def cached(
-    client: AsyncBaseClient, template: str, caching: Caching
+    client: AsyncBaseClient, template: str, caching: Caching, writer: CacheWriter
 ) -> Callable[[Callable[Arguments, Awaitable[Result]]], AsyncCached[Arguments, Result]]:
     def decorate(function: Callable[Arguments, Awaitable[Result]]) -> AsyncCached[Arguments, Result]:
         function_checks.require_async(function)
-        return AsyncCached(client, function, CachedFunction(function, template, caching))
+        return AsyncCached(client, function, CachedFunction(function, template, caching, writer))
 
     return decorate

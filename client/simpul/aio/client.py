@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio  # async only
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from functools import cached_property
 from types import UnionType
 from typing import Any, Unpack, overload
 
@@ -18,6 +19,7 @@ from simpul.cache import cache_calls, filling, listing
 from simpul.cache.cache_calls import Entry
 from simpul.cache.caching import Caching
 from simpul.cache.changes import changes
+from simpul.cache.writer import CacheWriter, require_ttl
 from simpul.errors import KeyAbsent
 from simpul.lock.hold import LockOptions  # async only
 
@@ -292,6 +294,10 @@ class AsyncSimpul(AsyncBaseClient):
         """The workers of all programs, or those of one `topic`, and the messages that each is handling."""
         return await self._run(topic_admin.workers(topic))
 
+    @cached_property
+    def _cache_writer(self) -> CacheWriter:
+        return CacheWriter()
+
     async def get(self, key: str, default: Any = None, *, type: Any = None, strong: bool = False) -> Any:
         """The value of `key` in the cache, or `default`. The value may be up to a second old; `strong` reads the
         latest.
@@ -326,18 +332,29 @@ class AsyncSimpul(AsyncBaseClient):
         ttl: float | None = None,
         tags: Sequence[str] = (),
         if_version: int | None = None,
+        evictable: bool = False,
     ) -> int:
         """Store a value for `ttl` seconds, or without an expiry; returns its version.
 
         With `if_version`, the value is stored only if the key still has that version (0: no value). `invalidate` can
         remove all values with one of the `tags`. Raises VersionMismatch if the key has another version.
+
+        An `evictable` value can be computed again, and needs a `ttl`. When Redis runs short of memory, such values are
+        evicted, least recently used first. If there is no room at all, the old value is removed, and this returns 0.
         """
-        reply = await self._call(cache_calls.put(key, value, ttl=ttl, tags=tags, if_version=if_version))
+        require_ttl(ttl, evictable=evictable)
+        request = cache_calls.put_request(key, value, ttl=ttl, tags=tags, if_version=if_version)
+        reply = await self._run(self._cache_writer.write(request, evictable=evictable))
         return cache_calls.version_of(reply.body)
 
-    async def put_many(self, values: Mapping[str, Any], *, ttl: float | None = None) -> None:
-        """Store several values by key, for `ttl` seconds or without an expiry. After an error, some may be stored."""
-        await self._run(cache_calls.put_many(values, ttl))
+    async def put_many(self, values: Mapping[str, Any], *, ttl: float | None = None, evictable: bool = False) -> None:
+        """Store several values by key, for `ttl` seconds or without an expiry. After an error, some may be stored.
+
+        `evictable` is as for `put`.
+        """
+        require_ttl(ttl, evictable=evictable)
+        for request in cache_calls.put_many(values, ttl):
+            await self._run(self._cache_writer.write(request, evictable=evictable))
 
     async def get_or_put(
         self,
@@ -348,17 +365,22 @@ class AsyncSimpul(AsyncBaseClient):
         compute: float = 10.0,
         type: Any = None,
         strong: bool = False,
+        evictable: bool = False,
     ) -> Any:
         """The value of `key`. If there is none, one caller in the cluster stores the result of `make()` for `ttl`
         seconds. The others wait for up to `compute` seconds (at most 60), and then call `make` themselves.
 
-        Unlike `cached`, it never replaces a value, and raises the errors of the cache.
+        Unlike `cached`, it never replaces a value, and raises the errors of the cache. `evictable` is as for `put`.
         """
+        require_ttl(ttl, evictable=evictable)
         read = await self._run(filling.value_or_lease(key, compute, type, strong=strong))
         if read.entry is not None:
             return read.entry.value
         try:
-            return await self._run(filling.put_unless_there(key, await make(), ttl, type))
+            value = await make()
+            return await self._run(
+                filling.put_unless_there(self._cache_writer, key, value, ttl, type, evictable=evictable)
+            )
         except (Exception, asyncio.CancelledError):
             await self._run(filling.give_back(key, read))
             raise
@@ -438,14 +460,16 @@ class AsyncSimpul(AsyncBaseClient):
         values with one of the `tags`. These may have fields, too: with `tags=["sku:{sku}"]`, name the tag "sku:b-7".
 
         Values are stored as JSON. A value from the cache is converted to the function's annotated return type. Without
-        an annotation, a date comes back as a string, and a tuple as a list.
+        an annotation, a date comes back as a string, and a tuple as a list. Results are evicted when Redis runs short
+        of memory.
 
         If the function raises an error, the old value is returned if there is one; otherwise the error is raised, and
         the next caller computes the value. If no node answers, the function runs without the cache. A result that the
         cache refuses, because it has more than 1 MiB, is returned and logged, and for `ttl` seconds each caller
         computes it.
         """
-        return cached(self, key, Caching(ttl=ttl, stale=stale, tags=tags, ignore=ignore, compute=compute))
+        caching = Caching(ttl=ttl, stale=stale, tags=tags, ignore=ignore, compute=compute)
+        return cached(self, key, caching, self._cache_writer)
 
     def atomic(self) -> AsyncAtomic:
         """Several operations that are done together or not at all. They are sent at the end of the `async with`

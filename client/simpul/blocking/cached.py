@@ -12,6 +12,7 @@ from simpul import function_checks
 from simpul.blocking.base_client import BaseClient
 from simpul.cache import cache_calls
 from simpul.cache.caching import CachedFunction, Caching
+from simpul.cache.writer import CacheWriter
 
 Arguments = ParamSpec("Arguments")
 Others = ParamSpec("Others")
@@ -82,10 +83,10 @@ class Cached(Generic[Arguments, Result]):
 
 
 def cached(
-    client: BaseClient, template: str, caching: Caching
+    client: BaseClient, template: str, caching: Caching, writer: CacheWriter
 ) -> Callable[[Callable[Arguments, Result]], Cached[Arguments, Result]]:
     def decorate(function: Callable[Arguments, Result]) -> Cached[Arguments, Result]:
         function_checks.require_blocking(function)
-        return Cached(client, function, CachedFunction(function, template, caching))
+        return Cached(client, function, CachedFunction(function, template, caching, writer))
 
     return decorate

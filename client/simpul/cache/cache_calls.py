@@ -82,7 +82,12 @@ def get(key: str, *, strong: bool = False, stale: float = 0, fill: float = 0, wa
     )
 
 
-def put(
+def put(key: str, value: Any, *, ttl: float | None = None) -> Call:
+    """A put that is not evictable."""
+    return call(put_request(key, value, ttl=ttl))
+
+
+def put_request(
     key: str,
     value: Any,
     *,
@@ -91,22 +96,20 @@ def put(
     tags: Sequence[str] = (),
     if_version: int | None = None,
     fill_token: str | None = None,
-) -> Call:
-    return call(
-        PutRequest(
-            key=key,
-            value=msgspec.Raw(encode(value)),
-            ttl_ms=None if ttl is None else to_ms(ttl),
-            stale_ms=to_ms(stale) or None,
-            tags=require_list("tags", tags) or None,
-            if_version=if_version,
-            fill_token=fill_token,
-            request_id=new_request_id(),
-        )
+) -> PutRequest:
+    return PutRequest(
+        key=key,
+        value=msgspec.Raw(encode(value)),
+        ttl_ms=None if ttl is None else to_ms(ttl),
+        stale_ms=to_ms(stale) or None,
+        tags=require_list("tags", tags) or None,
+        if_version=if_version,
+        fill_token=fill_token,
+        request_id=new_request_id(),
     )
 
 
-def put_many(values: Mapping[str, Any], ttl: float | None) -> Steps[None]:
+def put_many(values: Mapping[str, Any], ttl: float | None) -> list[PutManyRequest]:
     """Stores values in as few requests as the limits allow. If one has no form in JSON, nothing is sent."""
     ttl_ms = None if ttl is None else to_ms(ttl)
     batches, room_bytes = list[list[PutItem]](), 0
@@ -118,8 +121,7 @@ def put_many(values: Mapping[str, Any], ttl: float | None) -> Steps[None]:
             room_bytes = BODY_BYTES_MAX // 4
         batches[-1].append(item)
         room_bytes -= size_bytes
-    for items in batches:
-        yield call(PutManyRequest(items=items, request_id=new_request_id()))
+    return [PutManyRequest(items=items, request_id=new_request_id()) for items in batches]
 
 
 def invalidate(keys: Sequence[str], tag: str | None = None, prefix: str | None = None) -> Steps[int]:
@@ -146,9 +148,9 @@ def remove_version(key: str, version: int) -> Call:
     return call(InvalidateRequest(key=key, if_version=version))
 
 
-def put_absence(key: str, ttl: float, fill_token: str) -> Call:
+def put_absence(key: str, ttl: float, fill_token: str) -> PutRequest:
     """Store that there is no value, so that nobody waits for one. For a caller with the right to compute it."""
-    return call(PutRequest(key=key, negative_ttl_ms=to_ms(ttl), fill_token=fill_token, request_id=new_request_id()))
+    return PutRequest(key=key, negative_ttl_ms=to_ms(ttl), fill_token=fill_token, request_id=new_request_id())
 
 
 def give_back(key: str, fill_token: str) -> Call:

@@ -10,17 +10,18 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any, get_type_hints
 
-from simpul.api_types import FILL_S_MAX
+from simpul.api_types import FILL_S_MAX, PutRequest
 from simpul.cache import cache_calls
 from simpul.cache.cache_calls import Entry
 from simpul.cache.filling import require_compute
+from simpul.cache.writer import CacheWriter
 from simpul.clock import steady_s
 from simpul.error import NoAnswer, SimpulError
 from simpul.errors import FillSuperseded, VersionMismatch
 from simpul.name_template import NameTemplate
 from simpul.require_list import require_list
 from simpul.seconds import require_seconds, to_ms
-from simpul.transport.call import Call, Steps
+from simpul.transport.call import Call, Reply, Steps
 
 AWAY_S = 5.0
 """How many seconds a function works without the cache after no node has answered. This saves time, because a request to
@@ -75,7 +76,8 @@ class Found:
 
 
 class CachedFunction:
-    def __init__(self, function: Callable[..., Any], template: str, caching: Caching) -> None:
+    def __init__(self, function: Callable[..., Any], template: str, caching: Caching, writer: CacheWriter) -> None:
+        self._writer = writer
         self._name = NameTemplate(template, function)
         self._name.require_all(set(caching.ignore))
         self._tags = [NameTemplate(tag, function) for tag in caching.tags]
@@ -131,14 +133,20 @@ class CachedFunction:
             return Found(None, False, read.fill_token, reply.sent_at, lease_s, misfit=version)
         return Found(read.entry, read.is_stale, read.fill_token, reply.sent_at, lease_s, read.is_filling)
 
-    def store(self, key: str, value: Any, found: Found, tags: Sequence[str]) -> Call | None:
+    def store(self, key: str, value: Any, found: Found, tags: Sequence[str]) -> Steps[Reply] | None:
         """Without a lease, nothing is stored: the key or a tag may have been invalidated during the computation."""
         if found.fill_token is None:
             return None
         how = self._caching
-        return cache_calls.put(key, value, ttl=how.ttl, stale=how.stale, tags=tags, fill_token=found.fill_token)
+        request = cache_calls.put_request(
+            key, value, ttl=how.ttl, stale=how.stale, tags=tags, fill_token=found.fill_token
+        )
+        return self._write(request)
 
-    def let_others_compute(self, key: str, found: Found) -> Call | None:
+    def _write(self, request: PutRequest) -> Steps[Reply]:
+        return self._writer.write(request, evictable=True, is_optional=True)
+
+    def let_others_compute(self, key: str, found: Found) -> Steps[Reply] | None:
         """Let another caller compute the value after the function has failed. One of the callers that wait for the
         result is woken.
 
@@ -150,14 +158,14 @@ class CachedFunction:
             return None
         if found.is_stale and self._caching.stale >= found.lease_s:
             return None
-        return cache_calls.give_back(key, found.fill_token)
+        return _send_optional(cache_calls.give_back(key, found.fill_token))
 
-    def finish(self, key: str, call: Call | None, found: Found) -> Steps[None]:
+    def finish(self, key: str, steps: Steps[Reply] | None, found: Found) -> Steps[None]:
         """Sends what `store` or `let_others_compute` returned."""
-        if call is None:
+        if steps is None:
             return
         try:
-            yield _optional(call)
+            yield from steps
         except FillSuperseded:
             # The key was written or removed in the meantime, so this value may be out of date for others.
             self._learn_from(key, steady_s() - found.asked_at, found)
@@ -173,7 +181,7 @@ class CachedFunction:
         with suppress(SimpulError):
             if will_be_refused_again:
                 # Then every caller computes it, and none waits for another.
-                yield _optional(cache_calls.put_absence(key, self._caching.ttl, fill_token))
+                yield from self._write(cache_calls.put_absence(key, self._caching.ttl, fill_token))
             else:
                 yield _optional(cache_calls.give_back(key, fill_token))
 
@@ -213,6 +221,10 @@ class CachedFunction:
 
 def _optional(call: Call) -> Call:
     return call._replace(is_optional=True)
+
+
+def _send_optional(call: Call) -> Steps[Reply]:
+    return (yield _optional(call))
 
 
 def _returned(function: Callable[..., Any]) -> Any:

@@ -8,6 +8,7 @@ from typing import Any
 from simpul.api_types import FILL_S_MAX
 from simpul.cache import cache_calls
 from simpul.cache.cache_calls import Read
+from simpul.cache.writer import CacheWriter
 from simpul.error import SimpulError
 from simpul.errors import VersionMismatch
 from simpul.seconds import require_seconds
@@ -30,10 +31,12 @@ def value_or_lease(key: str, compute_s: float, kind: Any, *, strong: bool) -> St
     return read
 
 
-def put_unless_there(key: str, value: Any, ttl: float | None, kind: Any) -> Steps[Any]:
+def put_unless_there(
+    writer: CacheWriter, key: str, value: Any, ttl: float | None, kind: Any, *, evictable: bool
+) -> Steps[Any]:
     """Returns the value that won. The put does not name the lease, so a value that took longer is stored, too."""
     try:
-        yield cache_calls.put(key, value, ttl=ttl, if_version=0)
+        yield from writer.write(cache_calls.put_request(key, value, ttl=ttl, if_version=0), evictable=evictable)
     except VersionMismatch:
         if entry := Read((yield cache_calls.get(key, strong=True)).body, kind).entry:
             return entry.value

@@ -1,16 +1,21 @@
 -- The stored form of a cache value: `version value`. If there is more to record, marks stand between the two:
---   version~fresh_until.delta_ms.token.lease_until.absent value
+--   version~fresh_until.delta_ms.token.lease_until.absent[.e] value
 -- fresh_until: Redis time in ms at which the value becomes stale, 0 = it stays fresh until it expires
 -- delta_ms: how long it took to compute the value
 -- token, lease_until: the fill lease of the caller that computes the next value, and when the lease ends
 -- absent: version at which it was recorded that there is no value, else 0. `version` is then 0, as it is when the entry holds
 -- only a fill lease. So code that reads only the version sees a key that does not exist.
+-- .e: the mark `evictable` (see cache/lib/evictable)
 --- @use lib/clock
+
+-- Returns the first five marks, the position of the value, and evictable_mark or "". Returns nothing for an entry without marks.
 local function parse_marks(stored)
-  local fresh_until, delta_ms, token, lease_until, absent, at =
-    string.match(stored, "^%d+~(%d+)%.(%d+)%.([%w-]*)%.(%d+)%.(%d+) ()")
-  return tonumber(fresh_until), delta_ms, token, tonumber(lease_until), absent, at
+  local fresh_until, delta_ms, token, lease_until, absent, evictable, at =
+    string.match(stored, "^%d+~(%d+)%.(%d+)%.([%w-]*)%.(%d+)%.(%d+)(%.?e?) ()")
+  return tonumber(fresh_until), delta_ms, token, tonumber(lease_until), absent, at, evictable
 end
+
+local evictable_mark = ".e"
 
 -- Also true of an entry which records that there is no value.
 local function entry_version(stored)
@@ -24,11 +29,14 @@ end
 
 -- The value of an entry, and its fresh_until. Returns nothing if there is no entry, or it has no fresh value.
 local function fresh_value(stored, now_ms)
-  local fresh_until, value = 0, string.match(stored or "0 ", "^%d+ (.*)$")
-  if not value then
-    local until_ms, _, _, _, _, value_at = parse_marks(stored)
-    fresh_until, value = until_ms, string.sub(stored, value_at)
+  stored = stored or "0 "
+  -- A pattern that captured the value would take milliseconds for a large one.
+  local fresh_until, value_at = 0, string.match(stored, "^%d+ ()")
+  if not value_at then
+    local until_ms, _, _, _, _, after_marks = parse_marks(stored)
+    fresh_until, value_at = until_ms, after_marks
   end
+  local value = string.sub(stored, value_at)
   if value ~= "" and (fresh_until == 0 or fresh_until > now_ms) then
     return value, fresh_until
   end
@@ -86,7 +94,7 @@ end
 -- key's latest lease.
 local function end_lease(entry, fill_token, versions, channel)
   local stored = redis.call("GET", entry) or ""
-  local fresh_until, delta_ms, token, _, absent, value_at = parse_marks(stored)
+  local fresh_until, delta_ms, token, _, absent, value_at, evictable = parse_marks(stored)
   if token ~= fill_token then
     return false
   end
@@ -94,7 +102,7 @@ local function end_lease(entry, fill_token, versions, channel)
     remove_entry(entry, versions, channel)
     return true
   end
-  local marks = string.format("~%.0f.%s..0.%s ", fresh_until, delta_ms, absent)
+  local marks = string.format("~%.0f.%s..0.%s%s ", fresh_until, delta_ms, absent, evictable)
   redis.call("SET", entry, string.match(stored, "^%d+") .. marks .. string.sub(stored, value_at), "KEEPTTL")
   local _, numeral = next_version(versions)
   redis.pcall("PUBLISH", channel, numeral .. " " .. entry)

@@ -5,6 +5,7 @@ from typing import Any, Protocol
 
 from simpul_server.api.names import encode_name, identity_of
 from simpul_server.cache.anti_entropy import AntiEntropy
+from simpul_server.cache.eviction import Evictor
 from simpul_server.cache.fields import tag_keys
 from simpul_server.cache.filling import Filler, WaitingReaders
 from simpul_server.cache.key_names import KeyNames
@@ -40,6 +41,7 @@ class CacheContext:
         self.keys = keys
         self.near = near
         self.key_names = key_names
+        self.evictor = Evictor(scripts, key_names.primaries, near)
         self._subscriptions = subscriptions
         self.anti_entropy = AntiEntropy(scripts, keys, near, subscribe=self.subscribe, unsubscribe=self.unsubscribe)
         self.reader = Reader(scripts, near, self.anti_entropy.look)
@@ -69,6 +71,15 @@ class CacheContext:
         else:
             self.near.wrote(entry_key, number, version)
         self.key_names.wrote(number, version)
+
+    def wrote_evictable(self, partition: Partition, entry_key: bytes, version: int) -> None:
+        """The same for an evictable write. Version 0 means that it was skipped, and removed the old value."""
+        if version:
+            self.wrote(partition, entry_key, version)
+            self.evictor.wrote(partition)
+        else:
+            self.near.written(entry_key, INTEGER_MAX)
+            self.evictor.skipped_writes += 1
 
     def wrote_key(self, key: str, version: int) -> None:
         """The same for a key as a request names it."""

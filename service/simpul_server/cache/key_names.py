@@ -43,7 +43,7 @@ class KeyNames(background.Daemon, work="cache names"):
     def __init__(self, scripts: Scripts, keys: Keys, primaries: Primaries) -> None:
         self._scripts = scripts
         self._keys = keys
-        self._primaries = primaries
+        self.primaries = primaries
         self._are_kept = bytearray(PARTITIONS)
         self._writes = [0] * PARTITIONS
         self._swept_to = [b""] * PARTITIONS
@@ -92,12 +92,12 @@ class KeyNames(background.Daemon, work="cache names"):
     def entries(self, prefix: bytes) -> AsyncIterator[list[bytes]]:
         """Redis keys of the values whose names begin with this prefix. They are found by examining all keys, for when
         no names are kept."""
-        return scanned(self._primaries, self._pattern(prefix))
+        return scanned(self.primaries, self._pattern(prefix))
 
     async def page(self, prefix: bytes, cursor: Cursor | None) -> tuple[list[bytes], Cursor]:
         """One page of the names with this prefix, and where the next one begins. Raises what the store raises."""
-        cursor = cursor or Cursor.first(self._primaries)
-        keys, cursor = await cursor.scan_next(self._primaries, self._pattern(prefix), SCANNED_PER_PAGE)
+        cursor = cursor or Cursor.first(self.primaries)
+        keys, cursor = await cursor.scan_next(self.primaries, self._pattern(prefix), SCANNED_PER_PAGE)
         return [key[len(self._keys.partitions[0].cache) :] for key in keys], cursor
 
     def _pattern(self, prefix: bytes) -> bytes:
@@ -111,7 +111,7 @@ class KeyNames(background.Daemon, work="cache names"):
         if not wanted:
             return
         number_in = re.compile(rb".*?\{p(\d\d)\}:")
-        async for keys in scanned(self._primaries, self._keys.cache_pattern):
+        async for keys in scanned(self.primaries, self._keys.cache_pattern):
             found: dict[int, list[bytes]] = {}
             for number, key in ((number_in.match(key), key) for key in keys):
                 if number and int(number[1]) in wanted:

@@ -1,4 +1,4 @@
-"""Prometheus metrics of this node's near cache."""
+"""Prometheus metrics of this node's near cache, and of eviction."""
 
 from collections.abc import Iterator
 
@@ -36,6 +36,12 @@ def cache_metrics(caches: CacheContext, auditor: Auditor) -> Iterator[Metric]:
         ("simpul_near_cache_misses", "Reads that asked Redis.", near.misses),
         ("simpul_near_cache_evictions", "Entries removed because the near cache was full.", near.evictions),
         ("simpul_near_cache_invalidations", "Invalidations received.", near.invalidations),
+        ("simpul_cache_evictions", "Values that this node evicted from Redis to free memory.", caches.evictor.evicted),
+        (
+            "simpul_cache_writes_skipped",
+            "Evictable values that were not stored, because Redis had no room.",
+            caches.evictor.skipped_writes,
+        ),
         ("simpul_cache_fills", "Leases to make a value that were granted.", filler.granted),
         (
             "simpul_cache_refills_avoided",

@@ -36,6 +36,7 @@ class Entry(NamedTuple):
     """Milliseconds that it took to make the value; 0 if unknown."""
     read_at: float = 0.0
     """Time when Redis was asked for the value. It was the latest value then."""
+    is_evictable: bool = False
 
 
 class Fill:
@@ -58,6 +59,8 @@ class NearCache:
         self._entries: OrderedDict[bytes, Entry] = OrderedDict()
         self._in_partition: list[dict[bytes, None]] = [{} for _ in range(PARTITIONS)]
         self._fills: dict[bytes, Fill] = {}
+        self.evictable_reads: list[dict[bytes, None]] = [{} for _ in range(PARTITIONS)]
+        """For each partition, the evictable keys that were served from a copy or from Redis. The evictor takes them."""
         self._entries_max = entries_max
         self._bytes_max = bytes_max
         self.bytes = 0
@@ -97,6 +100,8 @@ class NearCache:
             return None
         self._entries.move_to_end(key)
         self.hits += 1
+        if entry.is_evictable:
+            self.evictable_reads[number][key] = None
         return entry
 
     def _has_lapsed(self, entry: Entry, now: float) -> bool:

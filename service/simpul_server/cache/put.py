@@ -1,16 +1,19 @@
 """Store a value, or the fact that there is none."""
 
+from collections.abc import Awaitable
+from functools import partial
 from typing import Annotated, Any, Literal
 
 import msgspec
 from msgspec import UNSET, Meta, Raw, UnsetType
 
 from simpul_server.api.answer_guarantees import STORED
-from simpul_server.api.names import Name, RequestId, encode_name, identity_of
+from simpul_server.api.names import Name, RequestId, RequestIdentity, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
+from simpul_server.cache.evictable_writes import Skipped, write_or_skip
 from simpul_server.cache.fields import FOR_EVER_MS, Lifetime, Tags, Version, tag_keys
 from simpul_server.error_registry import (
     FieldInvalid,
@@ -24,6 +27,7 @@ from simpul_server.error_registry import (
 from simpul_server.keys import Place
 from simpul_server.store.congestion import Rank
 from simpul_server.store.script_call import Script
+from simpul_server.store.script_reply import Reply
 
 PUT = Script("cache.put", needs_memory=True, rank=Rank.BEGINNING)
 PUT_WITH_OPTIONS = Script("cache.put_with_options", needs_memory=True, rank=Rank.BEGINNING)
@@ -49,14 +53,18 @@ class PutRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Stores only if this is the key's latest lease to fill, and the key was not written or removed since."""
     negative_ttl_ms: Lifetime | UnsetType = UNSET
     """Instead of a value: milliseconds for which it is known that there is none."""
+    evictable: bool | UnsetType = UNSET
+    """The value can be computed again: it may be evicted, or not stored at all, when memory is short. Needs a
+    lifetime."""
 
 
 class PutDone(msgspec.Struct, kw_only=True):
-    """The value is stored."""
+    """The value is stored, unless it was skipped."""
 
     ok: Literal[True] = True
     """Always true. A refusal has `false`."""
     version: int
+    skipped: Skipped | UnsetType = UNSET
 
 
 _NO_VALUE = b""
@@ -79,27 +87,32 @@ async def put(caches: CacheContext, request: PutRequest) -> PutDone:
     value, ttl_ms = _value_of(request)
     partition = caches.keys.partition_of(key)
     place = Place(partition, key)
-    identity = identity_of("cache.put", request, request.request_id)
+    is_evictable = request.evictable is True
+    # A client repeats its request without `evictable` if a node of 0.4.0 refuses the field.
+    identified = request if request.evictable is UNSET else msgspec.structs.replace(request, evictable=UNSET)
+    identity = identity_of("cache.put", identified, request.request_id)
     given: dict[str, Any] = {
         "value": value,
         "ttl_ms": ttl_ms,
         "if_version": b"" if request.if_version is None else request.if_version,
     }
-    needs_more = not value or request.tags or request.stale_ms or request.fill_token
+    needs_more = is_evictable or not value or request.tags or request.stale_ms or request.fill_token
     reply = None
     if not needs_more and not caches.key_names.are_kept(partition.number):
         reply = await caches.scripts.call(PUT, place, identity, **given)
     if reply is None or (reply.is_ok and not reply.version):
-        reply = await caches.scripts.call(
-            PUT_WITH_OPTIONS,
-            place,
-            identity,
-            **given,
-            stale_ms=request.stale_ms or 0,
-            fill_token=request.fill_token or b"",
-            name=key if request.tags else b"",
-            keys=tag_keys(partition, request.tags),
-        )
+        given["stale_ms"] = request.stale_ms or 0
+        given["fill_token"] = request.fill_token or b""
+        given["name"] = key if request.tags else b""
+        given["keys"] = tag_keys(partition, request.tags)
+        call = partial(_call, caches, place, identity, given)
+        if is_evictable:
+            reply = await write_or_skip(caches, PUT_WITH_OPTIONS, partition, len(value), call)
+        else:
+            reply = await call(PUT_WITH_OPTIONS)
+    if reply.is_ok and is_evictable:
+        caches.wrote_evictable(partition, partition.cache + key, reply.version)
+        return PutDone(version=reply.version, skipped=UNSET if reply.version else True)
     if reply.is_ok:
         caches.wrote(partition, partition.cache + key, reply.version)
         return PutDone(version=reply.version)
@@ -108,6 +121,12 @@ async def put(caches: CacheContext, request: PutRequest) -> PutDone:
     if reply.code == "fill_superseded":
         raise FillSuperseded(key=request.key)
     raise RequestIdReused(request_id=request.request_id)
+
+
+def _call(
+    caches: CacheContext, place: Place, identity: RequestIdentity, given: dict[str, Any], script: Script, **mode: int
+) -> Awaitable[Reply]:
+    return caches.scripts.call(script, place, identity, **(given | {"value": b""} if "skip" in mode else given), **mode)
 
 
 def _value_of(request: PutRequest) -> tuple[bytes, int]:
@@ -121,4 +140,6 @@ def _value_of(request: PutRequest) -> tuple[bytes, int]:
         raise FieldMissing(field="value")
     if request.stale_ms is not UNSET and request.ttl_ms is None:
         raise FieldInvalid(field="stale_ms", reason="needs ttl_ms: without it, the value never expires")
+    if request.evictable is True and request.ttl_ms is None:
+        raise FieldInvalid(field="evictable", reason="needs ttl_ms: a value without a lifetime is never evicted")
     return check_payload("value", request.value), request.ttl_ms or FOR_EVER_MS

@@ -1,9 +1,11 @@
 """Store several values."""
 
+from collections.abc import Awaitable
+from itertools import chain
 from typing import Annotated, Any, ClassVar, NamedTuple
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.answer_guarantees import STORED
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
@@ -11,6 +13,7 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
 from simpul_server.api.scope import Need, NeedOfEach
 from simpul_server.cache.context import CacheContext
+from simpul_server.cache.evictable_writes import Skipped, write_or_skip
 from simpul_server.cache.fields import FOR_EVER_MS, Lifetime, Version
 from simpul_server.error_registry import FieldInvalid, PayloadTooLarge, RequestIdReused, StoreNearlyFull
 from simpul_server.keys import Partition
@@ -40,22 +43,26 @@ class PutManyRequest(msgspec.Struct, forbid_unknown_fields=True):
     items: Annotated[list[PutItem], Meta(max_length=MPUT_MAX)]
     """The values, each with a different key."""
     request_id: RequestId | None = None
+    evictable: bool | UnsetType = UNSET
+    """The values can be computed again: they may be evicted, or not stored at all, when memory is short. Each needs a
+    `ttl_ms`."""
 
 
 class PutResult(msgspec.Struct):
     """Result for one of the values."""
 
     ok: bool
-    """Whether the value is stored."""
+    """Whether the value is stored or skipped."""
     version: int
     """Version of the value. If it was not stored, the version that the key has instead; 0 if the key does not exist."""
+    skipped: Skipped | UnsetType = UNSET
 
 
 class PutManyDone(msgspec.Struct):
     """Result for each value."""
 
     ok: bool
-    """Whether all values are stored."""
+    """Whether all values are stored or skipped."""
     results: list[PutResult]
     """One result for each value, in the order of the request."""
 
@@ -64,7 +71,9 @@ class _Item(NamedTuple):
     place: int
     """Position in the request."""
     entry_key: bytes
-    arguments: tuple[Any, ...]
+    value: bytes
+    ttl_ms: int
+    if_version: int | bytes
 
 
 _VERSION = 68_719_476_737
@@ -92,28 +101,34 @@ async def put_many(caches: CacheContext, request: PutManyRequest) -> PutManyDone
     only some partitions refused.
     """
     by_partition = await _checked(caches, request)
-    identity = identity_of("cache.mput", request, request.request_id)
+    is_evictable = request.evictable is True
+    # A client repeats its request without `evictable` if a node of 0.4.0 refuses the field.
+    identity = identity_of("cache.mput", msgspec.structs.replace(request, evictable=UNSET), request.request_id)
 
     async def store(partition: Partition, items: list[_Item]) -> Reply:
-        reply: Reply = await caches.scripts.call(
-            PUT_MANY,
-            partition,
-            identity,
-            keys=[item.entry_key for item in items],
-            items=[argument for item in items for argument in item.arguments],
-        )
+        def call(script: Script, **mode: int) -> Awaitable[Reply]:
+            keys = [item.entry_key for item in items]
+            rows = ((b"" if "skip" in mode else item.value, item.ttl_ms, item.if_version) for item in items)
+            return caches.scripts.call(script, partition, identity, keys=keys, items=[*chain(*rows)], **mode)
+
+        if is_evictable:
+            reply = await write_or_skip(caches, PUT_MANY, partition, sum(len(item.value) for item in items), call)
+        else:
+            reply = await call(PUT_MANY)
         if not reply.is_ok:
             raise RequestIdReused(request_id=request.request_id)
         return reply
 
     replies = await all_at_once(store(partition, items) for partition, items in by_partition.items())
+    wrote = caches.wrote_evictable if is_evictable else caches.wrote
     results: list[Any] = [None] * len(request.items)
     for (partition, items), reply in zip(by_partition.items(), replies, strict=True):
         for item, result in zip(items, reply.results, strict=True):
             if result.is_stored:
-                caches.wrote(partition, item.entry_key, result.version)
-            results[item.place] = PutResult(bool(result.is_stored), result.version)
-    return PutManyDone(all(one.ok for one in results), results)
+                wrote(partition, item.entry_key, result.version)
+            is_skipped = result.is_stored and not result.version
+            results[item.place] = PutResult(bool(result.is_stored), result.version, True if is_skipped else UNSET)
+    return PutManyDone(all(result.ok for result in results), results)
 
 
 async def _checked(caches: CacheContext, request: PutManyRequest) -> dict[Partition, list[_Item]]:
@@ -126,9 +141,11 @@ async def _checked(caches: CacheContext, request: PutManyRequest) -> dict[Partit
             raise FieldInvalid(field=f"items[{place}].key", reason="is there twice")
         seen.add(key)
         value = check_payload(f"items[{place}].value", item.value)
+        if request.evictable is True and item.ttl_ms is None:
+            raise FieldInvalid(field="evictable", reason=f"needs a ttl_ms for each value, and items[{place}] has none")
         partition = caches.keys.partition_of(key)
         arguments = (value, item.ttl_ms or FOR_EVER_MS, b"" if item.if_version is None else item.if_version)
-        by_partition.setdefault(partition, []).append(_Item(place, partition.cache + key, arguments))
+        by_partition.setdefault(partition, []).append(_Item(place, partition.cache + key, *arguments))
         if turn.is_over:
             await turn.pass_on()
     return by_partition

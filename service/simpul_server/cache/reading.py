@@ -58,6 +58,9 @@ class Reader:
             if entry is not None and may_keep and entry.version >= written[at]:
                 near.keep(key, entry._replace(read_at=asked.at))
             found.append(entry)
+        for key, entry in zip(keys, found, strict=True):
+            if entry is not None and entry.is_evictable:
+                near.evictable_reads[number][key] = None
         if near.is_used(number):
             self._look(number)
         return found
@@ -90,6 +93,8 @@ class Reader:
         entry = parsed(told, asked.at + left_ms / 1000 if left_ms >= 0 else inf, number)
         if is_fresh and may_keep and entry.version >= written:
             near.keep(key, entry._replace(read_at=asked.at))
+        if entry.is_evictable:
+            near.evictable_reads[number][key] = None
         return reply, entry
 
     def _told(self, told: bytes, expires_at: float, number: int) -> Entry | None:
@@ -106,5 +111,5 @@ def parsed(told: bytes, expires_at: float, number: int) -> Entry:
     if b"~" not in head:
         return Entry(int(head), value, expires_at, number)
     version, _, marks = head.partition(b"~")
-    _, delta_ms, _, _, absent = marks.split(b".")
-    return Entry(int(version) or int(absent), value, expires_at, number, int(delta_ms))
+    _, delta_ms, _, _, absent, *evictable = marks.split(b".")
+    return Entry(int(version) or int(absent), value, expires_at, number, int(delta_ms), is_evictable=bool(evictable))

@@ -1,0 +1,65 @@
+--- cache.evict: remove keys of the eviction index that were not used since a given time, and notify all near caches.
+-- Promises: a value is removed only if it has the mark `evictable` and no running fill lease. Its name is removed from its tags
+--   and from the index of names, also if it had expired. Members whose keys are gone or no longer evictable leave the eviction
+--   index. Works when Redis is out of memory.
+-- KEYS: fence versions names evictable evictable_tags part+
+--   part: each key, followed by the keys of its tags
+-- ARGV:
+--   used_until_ms: keys that were used after this Redis time stay; 0 = evict nothing, only clean the indexes
+--   tag_count+: how many tags follow this key
+-- Replies:
+--   OK evicted unlisted: how many values were evicted, and how many members left the eviction index
+-- Complexity: O(n t log m) with n keys, at most 1000, of m members, and t tags each
+-- Retry: safe: a repeat finds the keys removed
+--- @use cache/lib/entry, cache/lib/evictable, cache/lib/key_index, lib/clock, lib/counter_loss, lib/fence
+local found = redis.call("MGET", KEYS.fence, KEYS.versions)
+local refusal = refuse_fence(found[1], ARGV.fence) or is_counter_lost(found[2], ARGV.fence) and { FENCE_MISSING }
+if refusal then
+  return refusal
+end
+local index, now_ms, evicted, unlisted = KEYS.evictable, redis_now_ms(), 0, 0
+-- When its memory is full, Redis refuses ZADD only as the first write of a script.
+redis.call("ZREM", index, "")
+
+-- Returns whether the member leaves the index, and whether the value is gone.
+local function evict_value(entry, member, score, is_unused)
+  local head = read_head(entry)
+  local _, _, _, lease_until, _, _, mark = parse_marks(head)
+  if mark ~= evictable_mark then
+    return true, head == ""
+  end
+  if is_unused and lease_until > now_ms then
+    redis.call("ZADD", index, score_after_use(score, now_ms), member)
+  elseif is_unused then
+    remove_entry(entry, KEYS.versions, ARGV.channel)
+    evicted = evicted + 1
+    return true, true
+  end
+end
+
+local at = FIRST.part
+for item = FIRST.tag_count, #ARGV do
+  local key, last_tag_at = KEYS[at], at + ARGV[item]
+  local member = member_of(key, index)
+  local score = redis.call("ZSCORE", index, member)
+  local is_unused = score and parse_score(score) <= tonumber(ARGV.used_until_ms)
+  if score and string.find(member, "^cache:") then
+    local is_unlisted, is_gone = evict_value(key, member, score, is_unused)
+    if is_gone then
+      local name = name_of(key, KEYS.names)
+      redis.call("ZREM", KEYS.names, name)
+      for tag_at = at + 1, last_tag_at do
+        redis.call("ZREM", KEYS[tag_at], name)
+      end
+    end
+    if is_unlisted then
+      redis.call("HDEL", KEYS.evictable_tags, member)
+      unlisted = unlisted + redis.call("ZREM", index, member)
+    end
+  elseif is_unused or (score and redis.call("EXISTS", key) == 0) then
+    redis.call("UNLINK", key)
+    unlisted = unlisted + redis.call("ZREM", index, member)
+  end
+  at = last_tag_at + 1
+end
+return { OK, evicted, unlisted }

@@ -1,0 +1,22 @@
+--- cache.list_evictable: list a page of a partition's eviction index, least recently used first.
+-- Promises: changes nothing. A key may be used, written or removed after the reply, so cache.evict checks again.
+-- KEYS: fence evictable evictable_tags
+-- ARGV:
+--   offset=0: number of members to skip
+--   max: maximum number of members in the reply, at most 1000
+-- Replies:
+--   OK members[member:bytes used_ms size_bytes tags:bytes]: see cache/lib/evictable; tags: separated by newlines
+-- Complexity: O(log n + max) of n members
+-- Retry: read-only
+--- @use cache/lib/evictable
+local page = redis.call("ZRANGE", KEYS.evictable, ARGV.offset, ARGV.offset + ARGV.max - 1, "WITHSCORES")
+local has_tags = redis.call("EXISTS", KEYS.evictable_tags) == 1
+local reply = { OK }
+for at = 1, #page, 2 do
+  local used_ms, size_bytes = parse_score(page[at + 1])
+  reply[#reply + 1] = page[at]
+  reply[#reply + 1] = used_ms
+  reply[#reply + 1] = size_bytes
+  reply[#reply + 1] = has_tags and redis.call("HGET", KEYS.evictable_tags, page[at]) or ""
+end
+return reply

@@ -1,0 +1,213 @@
+"""Evicts the least recently used evictable values when a Redis primary runs short of memory.
+
+Redis itself must not evict, because it would also take locks and messages. So each partition has an eviction index
+(lua/cache/lib/evictable.lua), and every node maintains the indexes of a primary whenever it learns that primary's
+memory use:
+
+* It records which evictable values it has served, from Redis or from its near cache. So reads stay read-only.
+* Above the eviction threshold, it merges the oldest members of all partitions, and evicts as many as are needed.
+* In proportion to its writes, it removes members whose keys have expired.
+
+Eviction needs no partition owner. Nodes that evict at the same time choose the same keys, and the script skips those
+that are gone.
+"""
+
+import asyncio
+import logging
+import math
+from collections.abc import Sequence
+from functools import partial
+from typing import Any
+
+from simpul_server.cache.near_cache import NearCache
+from simpul_server.errors import SimpulError
+from simpul_server.keys import PARTITIONS, Partition
+from simpul_server.runtime import background
+from simpul_server.store.joint_calls import all_at_once
+from simpul_server.store.link import Link
+from simpul_server.store.primaries import Primaries
+from simpul_server.store.script_call import Script
+from simpul_server.store.scripts import Scripts
+
+log = logging.getLogger("simpul.cache")
+
+LIST_EVICTABLE = Script("cache.list_evictable")
+EVICT = Script("cache.evict")
+RECORD_READS = Script("cache.record_reads")
+
+PAGE_MIN, PAGE_MAX = 8, 256
+"""How many members of one eviction index a call lists or evicts."""
+READS_PER_CALL = 1000
+RECORD_READS_EVERY_S = 0.2
+"""The shortest time between two reports of reads to one primary."""
+MEMBERS_PER_WRITE = 2
+"""A write adds its value and its outcome to the index."""
+_EVICT_NOTHING = 0
+
+Member = Any
+"""A record in the reply of cache.list_evictable."""
+
+
+class Evictor:
+    def __init__(self, scripts: Scripts, primaries: Primaries, near: NearCache) -> None:
+        self._scripts = scripts
+        self._primaries = primaries
+        self._near = near
+        self._tasks: dict[Link, asyncio.Task[None]] = {}
+        """One task for each primary with work, so that a slow primary does not delay the others."""
+        self._is_running = False
+        self._reads_recorded_at = [-math.inf] * PARTITIONS
+        self._page_size = [PAGE_MIN] * PARTITIONS
+        self._sweep_debt = [0] * PARTITIONS
+        """How many members of each index are still to be checked for expiry: twice as many as this node has added."""
+        self._sweep_offset = [0] * PARTITIONS
+        self.evicted = 0
+        self.skipped_writes = 0
+
+    def start(self) -> None:
+        self._is_running = True
+        self._primaries.on_change(self._follow_links)
+        self._follow_links()
+
+    async def stop(self) -> None:
+        self._is_running = False
+        for task in list(self._tasks.values()):
+            await background.stop(task)
+
+    def has_room(self, partition: Partition, size_bytes: int) -> bool:
+        """Whether evictable values of this size may be written to the partition now."""
+        return self._scripts.memory_limit(partition).has_room_for_evictable(size_bytes)
+
+    def wrote(self, partition: Partition) -> None:
+        """Count an evictable value that this node has written."""
+        if self._scripts.has(EVICT):
+            self._sweep_debt[partition.number] += 2 * MEMBERS_PER_WRITE
+
+    def _follow_links(self) -> None:
+        for link in self._primaries.links:
+            link.memory.on_update = partial(self._on_memory_update, link)
+
+    def _on_memory_update(self, link: Link) -> None:
+        if not self._is_running or link in self._tasks or not link.is_up or not self._scripts.has(EVICT):
+            return
+        partitions = self._primaries.partitions_of(link)
+        reads = [self._near.evictable_reads[partition.number] for partition in partitions]
+        if not link.memory.is_eviction_near:
+            for keys in reads:
+                keys.clear()
+        if link.memory.excess_bytes or any(reads) or any(map(self._is_sweep_due, partitions)):
+            self._tasks[link] = background.finite(self._maintain_in_background(link), "cache eviction")
+
+    async def _maintain_in_background(self, link: Link) -> None:
+        try:
+            await self.maintain(link)
+        except SimpulError as error:
+            # The next update of the memory use starts another attempt.
+            log.debug("eviction at %s was interrupted: %s", link.address, error.detail)
+        finally:
+            del self._tasks[link]
+
+    async def maintain(self, link: Link) -> None:
+        """Do all pending work for one primary. Raises the store's errors."""
+        has_work = True
+        while has_work:
+            partitions = self._primaries.partitions_of(link)
+            await all_at_once(self._record_reads(partition) for partition in partitions if self._has_reads(partition))
+            has_work = link.memory.excess_bytes > 0 and await self._evict_oldest(link, partitions)
+            if due := [partition for partition in partitions if self._is_sweep_due(partition)]:
+                await all_at_once(self._sweep(partition) for partition in due)
+                has_work = True
+
+    # -- reads
+
+    def _has_reads(self, partition: Partition) -> bool:
+        since_s = asyncio.get_running_loop().time() - self._reads_recorded_at[partition.number]
+        return bool(self._near.evictable_reads[partition.number]) and since_s >= RECORD_READS_EVERY_S
+
+    async def _record_reads(self, partition: Partition) -> None:
+        reads = self._near.evictable_reads[partition.number]
+        keys = list(reads)
+        reads.clear()
+        self._reads_recorded_at[partition.number] = asyncio.get_running_loop().time()
+        for start in range(0, len(keys), READS_PER_CALL):
+            await self._scripts.call(RECORD_READS, partition, keys=keys[start : start + READS_PER_CALL])
+
+    # -- eviction
+
+    async def _evict_oldest(self, link: Link, partitions: Sequence[Partition]) -> bool:
+        """Evict the oldest keys of a primary, at most one page of each partition. Returns whether any were removed."""
+        pages = await all_at_once(self._list(partition, self._page_size[partition.number]) for partition in partitions)
+        if not any(pages):
+            return False
+        # The memory is read after the pages. Keys that another node evicts meanwhile are then still among those chosen.
+        await _refresh_memory(link)
+        # A full page may be followed by members that are older than those of other pages.
+        complete_until_ms = min(
+            (
+                page[-1].used_ms
+                for partition, page in zip(partitions, pages, strict=True)
+                if len(page) == self._page_size[partition.number]
+            ),
+            default=math.inf,
+        )
+        chosen = _oldest(dict(zip(partitions, pages, strict=True)), link.memory.excess_bytes, complete_until_ms)
+        if not chosen:
+            return False
+        mean = sum(map(len, chosen.values())) // len(partitions)
+        for partition in partitions:
+            expected = max(len(chosen.get(partition, ())), mean)
+            self._page_size[partition.number] = min(PAGE_MIN + 2 * expected, PAGE_MAX)
+        unlisted = await all_at_once(
+            self._evict(partition, members, members[-1].used_ms) for partition, members in chosen.items()
+        )
+        await _refresh_memory(link)
+        return any(unlisted)
+
+    async def _list(self, partition: Partition, count: int, offset: int = 0) -> list[Member]:
+        reply = await self._scripts.call(LIST_EVICTABLE, partition, offset=offset, max=count)
+        return list(reply.members)
+
+    async def _evict(self, partition: Partition, members: Sequence[Member], used_until_ms: int) -> int:
+        """Returns how many members left the index."""
+        keys, tag_counts = list[bytes](), list[int]()
+        for member in members:
+            tags = member.tags.splitlines()
+            keys += (partition.prefix + member.member, *(partition.tag + tag for tag in tags))
+            tag_counts.append(len(tags))
+        reply = await self._scripts.call(EVICT, partition, used_until_ms=used_until_ms, keys=keys, items=tag_counts)
+        self.evicted += reply.evicted
+        return int(reply.unlisted)
+
+    # -- members of expired keys
+
+    def _is_sweep_due(self, partition: Partition) -> bool:
+        return self._sweep_debt[partition.number] >= PAGE_MAX
+
+    async def _sweep(self, partition: Partition) -> None:
+        """Check the next page of the index, and remove the members whose keys are gone."""
+        number = partition.number
+        self._sweep_debt[number] -= PAGE_MAX
+        offset = self._sweep_offset[number]
+        page = await self._list(partition, PAGE_MAX, offset)
+        unlisted = await self._evict(partition, page, _EVICT_NOTHING) if page else 0
+        self._sweep_offset[number] = offset + len(page) - unlisted if len(page) == PAGE_MAX else 0
+
+
+def _oldest(
+    pages: dict[Partition, list[Member]], size_bytes: float, used_until_ms: float
+) -> dict[Partition, list[Member]]:
+    """The least recently used members that together have this size, but none that was used after the given time."""
+    listed = [(partition, member) for partition, page in pages.items() for member in page]
+    chosen: dict[Partition, list[Member]] = {}
+    for partition, member in sorted(listed, key=lambda pair: pair[1].used_ms):
+        if size_bytes <= 0 or member.used_ms > used_until_ms:
+            break
+        chosen.setdefault(partition, []).append(member)
+        size_bytes -= member.size_bytes
+    return chosen
+
+
+async def _refresh_memory(link: Link) -> None:
+    info = await link.execute("INFO", "memory")
+    if isinstance(info, bytes):
+        link.memory.heard(info)
