@@ -26,7 +26,8 @@ from simpul.lock.hold import LockOptions  # async only
 # blocking only: from simpul.lock.hold import LockOptions, OnLost
 from simpul.payload import Data
 from simpul.queue import topic_admin
-from simpul.queue.jobs import JobOptions, checked, require_topic_name
+from simpul.queue.jobs import require_topic_name
+from simpul.queue.publish_options import JobOptions, checked
 from simpul.queue.tasks import TaskCall, call_by_name
 from simpul.queue.topic_admin import ListedTopic, ListedWorker, TopicOrder
 from simpul.queue.topic_settings import TopicSettings
