@@ -13,7 +13,6 @@ import msgspec
 from simpul.api_types import BODY_BYTES_MAX, PUBLISH_BATCH_MAX, OutgoingMessage, PublishedBatch, PublishRequest
 from simpul.error import SimpulError
 from simpul.errors import BatchTooLarge, BodyTooLarge
-from simpul.queue.publish_options import outgoing as outgoing  # noqa: PLC0414 - for cli/publish_batches.py
 from simpul.transport.call import Call, Steps, call
 from simpul.transport.request_id import new_request_id
 

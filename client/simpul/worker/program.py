@@ -15,7 +15,7 @@ from simpul.blocking.crew import async_twin
 from simpul.queue.worker_options import RegisteredWorker
 from simpul.require_list import require_list
 from simpul.worker.loading import NoWorkers, Program, is_async
-from simpul.worker.processes import Processes
+from simpul.worker.processes import Processes, serve_if_rerun
 
 
 def run_worker(
@@ -26,6 +26,7 @@ def run_worker(
     concurrency: int | None = None,
     topics: Sequence[str] = (),
     log_level: str | None = None,
+    rerun: bool = False,
 ) -> None:
     """Run the tasks and workers of a program until SIGTERM or Ctrl-C, as `simpul worker` does.
 
@@ -35,7 +36,12 @@ def run_worker(
     With `processes`, so many child processes run the functions, each one job at a time. Each imports `target` anew, and
     is replaced after `max_jobs` jobs. Without, they run in this process, up to `concurrency` at a time for each topic.
     With a `log_level`, a program that sets up no logging logs to the standard error.
+
+    With `rerun`, each child runs the command line of this program again, up to this call, with SIMPUL_WORKER_CHILD set.
+    So it has what the program prepares. Raises ChildProcessError if no child ever starts.
     """
+    if rerun:
+        serve_if_rerun()
     for name, number in {"processes": processes, "max_jobs": max_jobs, "concurrency": concurrency}.items():
         if number is not None and (not isinstance(number, int) or number < 1):
             raise ValueError(f"{name}: {number!r} is no whole number of 1 or more")
@@ -51,7 +57,7 @@ def run_worker(
         workers = [one._replace(options=replace(one.options, concurrency=concurrency)) for one in workers]
     if processes is not None:
         _require_distinct(workers)
-    asyncio.run(_run(workers, None if processes is None else Processes(program, processes, max_jobs)))
+    asyncio.run(_run(workers, None if processes is None else Processes(program, processes, max_jobs, rerun=rerun)))
 
 
 def _require_distinct(workers: list[RegisteredWorker]) -> None:
