@@ -1362,10 +1362,10 @@ class StoreDiskFailed(SimpulError):
     status = 503
     title = "Redis cannot save its data"
     detail_template = (
-        'Redis refuses writes because it could not save its data to its disk. Nothing was changed.'
+        'Writes are refused because Redis is not saving them to disk. Nothing was changed.'
     )
     action = (
-        'Make room on the disk of Redis, or repair it; the log of Redis says what failed. Writes go on once Redis has saved its data again.'
+        'Free space on the disk of Redis, or repair it; the Redis log says what failed. With SIMPUL_DURABILITY=fsync, appendfsync must be always or everysec. Writes resume once Redis saves again.'
     )
     retry = "later"
 

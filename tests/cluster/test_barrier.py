@@ -1,4 +1,4 @@
-"""The wait for replicas, when the primary hands over to one of them."""
+"""The wait for replicas: how many WAIT asks for, and what happens when the primary hands over to one of them."""
 
 import asyncio
 from pathlib import Path
@@ -10,8 +10,27 @@ from simpul_server.settings import redis_url
 from simpul_server.store import barrier, incarnation
 from simpul_server.store.barrier import Barrier, Copies
 from simpul_server.store.dial import dial
+from simpul_server.store.replication import Replication
 from tests.redis_servers import ask
 from tests.support import eventually, redis_server
+
+
+@pytest.mark.parametrize(
+    ("offsets", "count"),
+    [
+        ({"member:1": 5, "far:1": 3}, 1),
+        ({"member:1": 5, "near:1": 9, "far:1": 3}, 2),
+        ({"near:1": 9, "far:1": 3}, 3),
+    ],
+)
+async def test_a_repeated_wait_counts_replicas_outside_the_set_only_if_they_are_ahead_of_a_member(
+    offsets: dict[str, int], count: int
+) -> None:
+    """In the last case the member is disconnected, and WAIT must time out instead of returning at once."""
+    url = redis_url.parse("redis://127.0.0.1")
+    waiting = Barrier(lambda: url.server(url.seeds[0]), incarnation.parse(b""), list, client_name="", timeout_s=1)
+    waiting.copies = Copies(("member:1",))
+    assert waiting._count_after(Replication(9, offsets, {}, frozenset())) == count
 
 
 @pytest.mark.parametrize("continues", [True, False])

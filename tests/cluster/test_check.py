@@ -81,7 +81,8 @@ def test_it_takes_the_settings_for_durability_as_a_node_does(tmp_path, server):
     code, said = checked(server.url, SIMPUL_IN_SYNC_MIN="1")
     assert (code, "SIMPUL_IN_SYNC_MIN=1" in said) == (1, True), said
     ask(server, "CONFIG", "SET", "repl-diskless-sync-delay", "0")
-    with redis_server(tmp_path / "replica", DEFAULT_FLAVOUR, "--replicaof", f"127.0.0.1 {server.port}"):
+    with redis_server(tmp_path / "replica", DEFAULT_FLAVOUR, "--replicaof", f"127.0.0.1 {server.port}") as replica:
+        wait_until(lambda: ask(replica, "INFO", "replication")["master_link_status"] == "up", "the first copy")
         wait_until(lambda: "online" in str(ask(server, "INFO", "replication")), "the replica")
         assert checked(server.url, SIMPUL_IN_SYNC_MIN="1")[0] == 0
         assert (risks(), risks(SIMPUL_DURABILITY="primary")) == (set(), {"failover_loses"})

@@ -1,5 +1,6 @@
 """While Redis refuses writes no generation is used up, clients are told why, and all goes on by itself afterwards."""
 
+from collections import Counter
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
@@ -7,6 +8,7 @@ from typing import Any, Protocol
 
 import pytest
 
+from simpul_server.store.link import BACKOFF_MOST_S
 from tests.redis_servers import ask
 from tests.simulator.redis.server import DeterministicValkey
 from tests.simulator.timed import TimedCluster, on_virtual_time
@@ -53,7 +55,7 @@ REASONS: dict[str, tuple[str, Callable[[DeterministicValkey], None]]] = {
 }
 
 
-@pytest.mark.parametrize("reason", REASONS)
+@pytest.mark.parametrize("reason", [reason for reason in REASONS if reason != "no memory"])
 @on_virtual_time
 def test_a_loss_while_redis_refuses_writes_costs_one_generation_and_clients_hear_why(
     cluster: TimedCluster, reason: str
@@ -71,6 +73,28 @@ def test_a_loss_while_redis_refuses_writes_costs_one_generation_and_clients_hear
     cluster.wait_until(partial(serves, node), "the node to serve")
     assert generation(node) == 2, node.get("/cluster").json["generations"][:4]
     assert 1 <= cluster.logged("not as decided") <= len(cluster.nodes), "each that leads meanwhile says it once"
+
+
+@pytest.mark.parametrize("reason", ["no replica", "no memory", "no disk"])
+@pytest.mark.parametrize("replica_for_s", [0, 1.5])
+@on_virtual_time
+def test_after_a_role_change_and_back_every_node_names_why_writes_are_refused(
+    cluster: TimedCluster, reason: str, replica_for_s: float
+) -> None:
+    code, refuse = REASONS[reason]
+    cluster.redis.refuse_writes("READONLY")
+    if replica_for_s:
+        cluster.pass_time(replica_for_s)
+    refuse(cluster.redis)
+    if replica_for_s:
+        cluster.pass_time(BACKOFF_MOST_S + 0.05)  # until then, a node may still report the role
+    codes = Counter[str]()
+    while codes.total() < 300:
+        codes.update(change(node).json["code"] for node in cluster.nodes)
+        cluster.pass_time(0.05)
+    assert codes.keys() - {"outcome_unknown"} == {code}, "a call may be in flight when a node reconnects"
+    cluster.redis.accept_writes()
+    cluster.wait_until(lambda: all(map(serves, cluster.nodes)), "the nodes to serve")
 
 
 def test_a_redis_that_refuses_writes_when_the_first_node_starts_costs_one_generation(

@@ -47,6 +47,7 @@ def check(redis_url: str | None, as_json: bool) -> None:
         timeout_s=settings.store_timeout_ms / 1000,
         memory_percent_max=settings.store_memory_percent_max,
         replicas_min=settings.in_sync_minimum or 0,
+        waits_for_fsync=settings.durability == "fsync",
         risks_of=partial(risks_before_start, durability=settings.durability),
     )
     findings = asyncio.run(trial.run())

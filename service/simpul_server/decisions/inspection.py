@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 import hiredis
 import msgspec
 
-from simpul_server.decisions.copy_risks import risks_of
+from simpul_server.decisions.copy_risks import replicas_to_probe, risks_of
 from simpul_server.decisions.node.fence import Fence, is_blessed
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.errors import SimpulError
@@ -118,6 +118,9 @@ async def _view(link: Link, primaries: Primaries, machine: DecisionMachine, dura
     except SimpulError:
         return None
     in_sync = machine.state.in_sync_of(incarnation.run_id)
+    replication, probes = replication_of(info), {}
+    if replication and durability != "primary" and (addresses := replicas_to_probe(replication, in_sync)):
+        probes = await link.replica_prober.probe(addresses, replication, offers.info.get("master_replid", ""))
     return RedisView(
         incarnation=str(incarnation),
         is_blessed=is_blessed(incarnation, machine.state.primaries),
@@ -126,7 +129,7 @@ async def _view(link: Link, primaries: Primaries, machine: DecisionMachine, dura
         appendonly=offers.appendonly,
         appendfsync=offers.appendfsync,
         maxmemory_policy=offers.maxmemory_policy,
-        risks={risk.name: str(risk) for risk in risks_of(offers, replication_of(info), in_sync, durability)},
+        risks={risk.name: str(risk) for risk in risks_of(offers, replication, in_sync, durability, probes)},
         in_sync=[one.address for one in in_sync.replicas] if in_sync else [],
     )
 

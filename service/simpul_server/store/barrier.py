@@ -17,7 +17,7 @@ from typing import Any, NamedTuple
 
 import hiredis
 
-from simpul_server.error_registry import OutcomeUnknown, StoreTooFewReplicas
+from simpul_server.error_registry import OutcomeUnknown, StoreDiskFailed, StoreTooFewReplicas
 from simpul_server.errors import SimpulError
 from simpul_server.runtime import background
 from simpul_server.settings.redis_url import Server
@@ -87,6 +87,8 @@ class Barrier:
         self._callers: list[asyncio.Future[None]] = []
         self._batches: deque[_Batch] = deque()
         self._is_stalled = False
+        self._fsync_is_late = False
+        """Whether the last round ended without an fsync."""
         self._is_demoted = False
         self._closed_because = ""
         self._refused_writes = 0
@@ -96,8 +98,26 @@ class Barrier:
     @property
     def refusal(self) -> SimpulError | None:
         """The error for new calls while their answers could not pass."""
-        is_shut = self._is_stalled or len(self.copies.replicas) < self.copies.minimum
-        return StoreTooFewReplicas() if is_shut and not self._closed_because else None
+        if self._closed_because:
+            return None
+        if len(self.copies.replicas) < self.copies.minimum:
+            return StoreTooFewReplicas()
+        if self._is_stalled:
+            return StoreDiskFailed() if self._waits_for_disk() else StoreTooFewReplicas()
+        return None
+
+    def probe_fsync(self, *, is_disabled: bool) -> None:
+        """Send one write through the barrier, so that `refusal` shows a Redis that never fsyncs even without traffic.
+
+        With `is_disabled`, Redis is known not to fsync, and calls are refused until this write has passed.
+        """
+        if self._closed_because or not self._keys():
+            return
+        self._batches.append(_Batch([], -1, self._loop.time()))
+        if is_disabled:
+            self._fsync_is_late = True
+            self._stall()
+        self._start_rounds()
 
     def passed(self) -> "asyncio.Future[None]":
         """Wait until all that the primary has done so far is copied. Raises OutcomeUnknown."""
@@ -105,9 +125,12 @@ class Barrier:
             raise OutcomeUnknown(reason=self._closed_because)
         future = self._loop.create_future()
         self._callers.append(future)
+        self._start_rounds()
+        return future
+
+    def _start_rounds(self) -> None:
         if self._rounds is None:
             self._rounds = background.finite(self._run(), "waiting for replicas")
-        return future
 
     def close(self, because: str) -> None:
         """The connection to the primary has ended. The callers that wait get a last chance."""
@@ -172,7 +195,8 @@ class Barrier:
             if self._batches[at].offset >= 0:
                 break
             self._batches[at] = self._batches[at]._replace(offset=before.offset)
-        if not synced or (not self._refused_writes and _is_synced(synced[0])):
+        self._fsync_is_late = bool(synced) and (not _is_synced(synced[0]) or "MISCONF" in str(written))
+        if not synced or not (self._refused_writes or self._fsync_is_late):
             self._let_pass(after)
         if self._batches and (self._refused_writes or isinstance(waited, hiredis.ReplyError) or synced):
             await asyncio.sleep(WAIT_MS / 10_000)
@@ -184,9 +208,14 @@ class Barrier:
             self._is_demoted = True
 
     def _count_after(self, behind: Replication) -> int:
-        are_connected = all(address in behind.copied for address in self.copies.replicas)
-        can_pass = are_connected and not self._refused_writes and len(self.copies.replicas) >= self.copies.minimum
-        return len(behind.copied) + (not can_pass)
+        """The count for WAIT after a round that left callers waiting. WAIT counts any replicas, so those outside the
+        set are added if they were ahead of a member. A slower one, as in another region, is not waited for."""
+        members = self.copies.replicas
+        are_connected = all(address in behind.copied for address in members)
+        if not are_connected or self._refused_writes or len(members) < self.copies.minimum:
+            return len(behind.copied) + 1  # no caller can pass, so let WAIT time out
+        slowest = min((behind.copied[address] for address in members), default=inf)
+        return sum(address in members or offset > slowest for address, offset in behind.copied.items())
 
     def _write(self) -> bytes:
         """A slot that is moving away refuses the write, so the next round takes another one."""
@@ -208,19 +237,29 @@ class Barrier:
                     caller.set_result(None)
             if self._is_stalled:
                 self._is_stalled = False
-                log.info("writes to Redis at %s are copied again", self._server().address)
+                log.info("writes to Redis at %s are confirmed again", self._server().address)
 
     def _give_up_on_late(self) -> None:
         """Fails the callers that have waited too long. The last batch stays, to show when the stall ends."""
         late_s, batches = self._loop.time() - PATIENCE_S, self._batches
         while batches and batches[0].since_s < late_s:
-            _fail(batches[0].callers, f"Redis has done it, but it was not copied within {PATIENCE_S:g} s")
-            if not self._is_stalled:
-                self._is_stalled = True
-                log.warning("writes to Redis at %s are refused until they are copied", self._server().address)
+            _fail(batches[0].callers, f"Redis executed it, and it did not reach {self._target()} in {PATIENCE_S:g} s")
+            self._stall()
             if len(batches) == 1:
                 return
             batches.popleft()
+
+    def _stall(self) -> None:
+        if not self._is_stalled:
+            self._is_stalled = True
+            log.warning("writes to Redis at %s are refused until they reach %s", self._server().address, self._target())
+
+    def _waits_for_disk(self) -> bool:
+        """Whether it is the disk that holds callers up, and not a replica."""
+        return self.copies.is_on_disk and (self._fsync_is_late or not self.copies.replicas)
+
+    def _target(self) -> str:
+        return "its disk" if self._waits_for_disk() else "its replicas"
 
     def _is_ours(self, info: bytes) -> bool:
         """Whether this INFO comes from the primary. It may have become a replica since, in a planned failover."""

@@ -5,26 +5,30 @@ that made it. No data of a cluster or of another program is changed.
 """
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import closing
 from time import perf_counter
 from typing import Any, NamedTuple
 
 import hiredis
 
+from simpul_server.error_registry import OutcomeUnknown, StoreDiskFailed
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys, Partition
 from simpul_server.runtime import system_calls
 from simpul_server.settings.redis_url import RedisUrl, Server, Topology
 from simpul_server.store import incarnation
+from simpul_server.store.barrier import Barrier, Copies
 from simpul_server.store.by_hand import holders_of
 from simpul_server.store.dial import DialError, dial
 from simpul_server.store.error_replies import refusal
 from simpul_server.store.examination import examine, read_info
+from simpul_server.store.incarnation import Incarnation
 from simpul_server.store.memory_limit import MemoryLimit
 from simpul_server.store.multiplexer import Multiplexer
 from simpul_server.store.offers import Offers, Risk
 from simpul_server.store.redis_permissions import Rights, Send
+from simpul_server.store.replica_probe import Probe, ReplicaProber
 from simpul_server.store.replication import Replication, replication_of
 
 _CLIENT_NAME = "simpul-check"
@@ -62,8 +66,10 @@ class Check:
         timeout_s: float,
         memory_percent_max: int,
         replicas_min: int,
-        risks_of: Callable[[Offers, Replication | None], list[Risk]],
+        waits_for_fsync: bool,
+        risks_of: Callable[[Offers, Replication | None, Mapping[str, Probe]], list[Risk]],
     ) -> None:
+        self._waits_for_fsync = waits_for_fsync
         self._replicas_min = replicas_min
         self._risks_of = risks_of
         self._url = url
@@ -100,16 +106,36 @@ class Check:
                 began_s = perf_counter()
                 await send("PING")
                 round_trip_ms = (perf_counter() - began_s) * 1000
+                found, replication, probes = incarnation.parse(info), replication_of(info), {}
+                if self._waits_for_fsync and offers.can_fsync:
+                    await self._wait_for_fsync(server, found, partition, offers)
+                if replication:
+                    prober = ReplicaProber(self._url.server, send, client_name=_CLIENT_NAME)
+                    probes = await prober.probe(replication.copied, replication, found.replication_id, wait_s=None)
         except (DialError, SimpulError, TimeoutError, OSError) as error:
             return Finding(server.address, self._in_words(error))
         finally:
             shared.close("the check is over")
-        found, replication = incarnation.parse(info), replication_of(info)
         can_wait = found.is_complete and offers.allows("WAIT")
         if can_wait and replication and (online := len(replication.copied)) < self._replicas_min:
             fault = f"SIMPUL_IN_SYNC_MIN={self._replicas_min} is more than its {online} replicas, so writes are refused"
             return Finding(server.address, f"{fault}. Start more replicas, or lower the setting.")
-        return Finding(server.address, "", found.version, round_trip_ms, tuple(self._risks_of(offers, replication)))
+        risks = self._risks_of(offers, replication, probes)
+        return Finding(server.address, "", found.version, round_trip_ms, tuple(risks))
+
+    async def _wait_for_fsync(self, server: Server, found: Incarnation, partition: Partition, offers: Offers) -> None:
+        """Passes one write through the barrier of a node. Without CONFIG, nothing else reveals `appendfsync no`."""
+        if offers.appendfsync == "no":
+            raise StoreDiskFailed
+        keys = [partition.barrier]
+        barrier = Barrier(lambda: server, found, lambda: keys, client_name=_CLIENT_NAME, timeout_s=self._timeout_s)
+        barrier.copies = Copies(is_on_disk=True)
+        try:
+            await barrier.passed()
+        except OutcomeUnknown:
+            raise StoreDiskFailed from None
+        finally:
+            barrier.close("the check is over")
 
     async def _write_and_hear(self, send: Send, server: Server, partition: Partition) -> None:
         own = f":check:{system_calls.token()}".encode()

@@ -92,6 +92,13 @@ def refusal(text: str, address: str) -> SimpulError:
     return _refused(text, address) if isinstance(error, OutcomeUnknown) else error
 
 
+def refused_write(text: str) -> SimpulError | None:
+    """The error if this reply says that a primary refuses writes for lack of replicas, memory or disk."""
+    bare = _WRAPPING.sub("", text)
+    word = bare.partition(" ")[0]
+    return _AT_THE_FIRST_WRITE[word](bare, "") if word in ("NOREPLICAS", "OOM", "MISCONF") else None
+
+
 def is_lack_of_rights(text: str) -> bool:
     """Whether the error means that the Redis user lacks a permission for a command, a key or a channel, within a script
     or outside.

@@ -5,11 +5,16 @@ import asyncio
 import hiredis
 
 from simpul_server.error_registry import StoreLoading, StoreReadOnly
+from simpul_server.errors import SimpulError
 from simpul_server.settings.redis_url import Server
 from simpul_server.store import incarnation
 from simpul_server.store.dial import DialError, Line
+from simpul_server.store.error_replies import refused_write
 from simpul_server.store.offers import Offers, ask_offers
 from simpul_server.store.redis_permissions import Rights, Send
+
+_TRY_WRITE = "return redis.call('SET', ARGV[1], '', 'XX')"
+"""The key does not exist. It is not declared, because a Redis Cluster would redirect the call."""
 
 
 async def read_info(line: Line, timeout_s: float) -> bytes:
@@ -39,6 +44,12 @@ async def examine(send: Send, server: Server, info: bytes, rights: Rights) -> Of
         raise StoreReadOnly(reason=f"its role is {found.role}")
     await rights.check(send, server)
     return await ask_offers(send, info)
+
+
+async def write_refusal(send: Send, rights: Rights) -> SimpulError | None:
+    """The error with which a primary refuses all writes, if it lacks replicas, memory or disk. Changes nothing."""
+    reply = await send("EVAL", _TRY_WRITE, 0, rights.keys.trial_key)
+    return refused_write(str(reply)) if isinstance(reply, hiredis.ReplyError) else None
 
 
 async def _redirects(send: Send, rights: Rights) -> bool:

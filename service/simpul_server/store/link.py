@@ -11,7 +11,7 @@ from typing import Any, NamedTuple, Protocol
 
 import hiredis
 
-from simpul_server.error_registry import OutcomeUnknown, StoreBusy, StoreUnavailable
+from simpul_server.error_registry import OutcomeUnknown, StoreBusy, StoreLoading, StoreReadOnly, StoreUnavailable
 from simpul_server.errors import SimpulError
 from simpul_server.runtime import background, system_calls
 from simpul_server.settings.redis_url import Server
@@ -19,12 +19,13 @@ from simpul_server.store import incarnation as identity
 from simpul_server.store.barrier import Barrier, Copies
 from simpul_server.store.congestion import Rank
 from simpul_server.store.dial import DialError, Line, dial
-from simpul_server.store.examination import examine, read_info
+from simpul_server.store.examination import examine, read_info, write_refusal
 from simpul_server.store.incarnation import Incarnation
 from simpul_server.store.memory_limit import MemoryLimit, refuse_long_lease
 from simpul_server.store.multiplexer import Multiplexer
 from simpul_server.store.offers import Offers, Risk
-from simpul_server.store.redis_permissions import Rights
+from simpul_server.store.redis_permissions import Rights, Send
+from simpul_server.store.replica_probe import ReplicaProber
 
 log = logging.getLogger("simpul.store")
 
@@ -91,6 +92,7 @@ class Link(background.Daemon, work="redis link"):
         self._attached: Multiplexer | None = None
         self._multiplexer: Multiplexer | None = None
         self._refusal: SimpulError = StoreUnavailable(address=address, reason="not connected yet")
+        self._logged_refusal = ""
         self._hurry = asyncio.Event()
         self.memory = MemoryLimit(settings.memory_percent_max, self._look_at_memory)
         self.lease_memory = MemoryLimit(settings.lease_memory_percent_max, self._look_at_memory, refuse_long_lease)
@@ -107,6 +109,8 @@ class Link(background.Daemon, work="redis link"):
         self._barrier: Barrier | None = None
         self.barrier_keys: Callable[[], Sequence[bytes]] = tuple
         """Returns keys in slots of this primary."""
+        self.replica_prober = ReplicaProber(server_at, self.execute, client_name=f"{settings.client_name}-replicas")
+        """For the status. The leader's decisions use a prober of their own."""
 
     @property
     def is_up(self) -> bool:
@@ -139,7 +143,8 @@ class Link(background.Daemon, work="redis link"):
             reason = error.fields["reason"] if isinstance(error, OutcomeUnknown) else str(error)
             reason = reason.rstrip(".") or f"no answer within {self._settings.timeout_s:g} s"
             refusal = StoreUnavailable(address=self.address, reason=reason)
-        if str(refusal) != str(self._refusal):
+        if str(refusal) != self._logged_refusal:
+            self._logged_refusal = str(refusal)
             log.warning("Redis at %s carries no traffic: %s", self.address, refusal.detail)
         self._refusal = refusal
 
@@ -201,9 +206,15 @@ class Link(background.Daemon, work="redis link"):
 
     def wait_for(self, replicas: tuple[str, ...], minimum: int) -> None:
         """Acknowledge writes only when the replicas at these addresses have them, and they are at least `minimum`."""
-        if self._barrier is not None and self.offers is not None:
-            self._barrier.copies = Copies(replicas, minimum, self._settings.waits_for_fsync and self.offers.can_fsync)
-            self.barrier = None if self._barrier.copies == Copies() else self._barrier
+        if self._barrier is None or self.offers is None:
+            return
+        before = self._barrier.copies
+        copies = self._barrier.copies = Copies(
+            replicas, minimum, self._settings.waits_for_fsync and self.offers.can_fsync
+        )
+        self.barrier = None if copies == Copies() else self._barrier
+        if copies.is_on_disk and not before.is_on_disk:
+            self._barrier.probe_fsync(is_disabled=self.offers.appendfsync == "no")
 
     def doubt_rights(self) -> None:
         """Check the permissions of the Redis user again soon, because a script was refused something that it was
@@ -254,10 +265,7 @@ class Link(background.Daemon, work="redis link"):
             info = await read_info(line, settings.timeout_s)
             found = identity.parse(info)
             multiplexer.attach(line.let_go())
-            self._hear_of(
-                await examine(lambda *words: multiplexer.send(hiredis.pack_command(words)), server, info, self._rights)
-            )
-            self._hear_of_memory(info)
+            await self._examine(lambda *words: multiplexer.send(hiredis.pack_command(words)), server, info)
             if not found.is_complete and found == self._admitted_last:
                 # It may have restarted or failed over, and only the counters of tokens can show that. A grant through
                 # this node would raise a counter, and so hide the loss of another node's grant.
@@ -272,14 +280,23 @@ class Link(background.Daemon, work="redis link"):
             self._attached, self.incarnation = multiplexer, found
             await self._admitted(lost)
             self._up(multiplexer, found)
-            because = await self._until_lost(lost, found, server)
-            self._refusal = StoreUnavailable(address=self.address, reason=because)
-            log.warning("Redis at %s lost: %s", self.address, because)
+            cause = await self._until_lost(lost, found, server)
+            self._refusal = cause or StoreUnavailable(address=self.address, reason=lost.result())
+            log.warning("Redis at %s lost: %s", self.address, lost.result())
         finally:
             self._multiplexer = self._attached = self.incarnation = None
             multiplexer.close("the node closed the connection")
             line.close()
             self._on_change()
+
+    async def _examine(self, send: Send, server: Server, info: bytes) -> None:
+        """Examines the server of a new connection. Raises the errors of `examine`."""
+        cause = await write_refusal(send, self._rights)
+        self._hear_of(await examine(send, server, info, self._rights))
+        self._hear_of_memory(info)
+        # These reasons are outdated now. If Redis refuses writes, that is what callers need to know during admission.
+        if cause is not None and isinstance(self._refusal, StoreUnavailable | StoreReadOnly | StoreLoading):
+            self._refusal = cause
 
     async def _dial(self, server: Server) -> Line:
         """Connects, unless another server is named meanwhile. A host that was lost does not refuse, it is silent."""
@@ -325,33 +342,43 @@ class Link(background.Daemon, work="redis link"):
                 # The result no longer matters. `gather` keeps the event loop from reporting an error that nobody reads.
                 await asyncio.gather(asking, return_exceptions=True)
 
-    async def _until_lost(self, lost: "asyncio.Future[str]", found: Incarnation, server: Server) -> str:
-        """Waits until the connection ends, and returns the reason. In the meantime, it checks the server's identity
-        regularly. REPLICAOF to another server and back replaces the data but keeps all connections. So does a proxy
-        that switches to another server."""
+    async def _until_lost(self, lost: "asyncio.Future[str]", found: Incarnation, server: Server) -> SimpulError | None:
+        """Verifies the server's identity regularly until the connection ends. REPLICAOF to another server and back
+        replaces the data but keeps all connections. So does a proxy that switches to another server.
+
+        Returns the error with which Redis refuses writes, if its identity changed and it does.
+        """
+        cause = None
         while not lost.done():
             await asyncio.wait([lost], timeout=background.until_beat_s(VERIFY_EVERY_S))
-            if not lost.done():
-                await self._verify(lost, found, server)
-        return lost.result()
+            if not lost.done() and (changed := await self._verify(found, server)):
+                if changed.is_writable_primary:
+                    with contextlib.suppress(SimpulError):
+                        cause = await write_refusal(self.execute, self._rights)
+                elif self._rights.of_redis_cluster and changed.role == "slave":
+                    # It replies MOVED, so calls wait for its successor. Without this connection they would be refused.
+                    await asyncio.wait([lost], timeout=VERIFY_EVERY_S)
+                self.reconnect("its role, its run id or its replication id changed")
+        return cause
 
-    async def _verify(self, lost: "asyncio.Future[str]", found: Incarnation, server: Server) -> None:
+    async def _verify(self, found: Incarnation, server: Server) -> Incarnation | None:
+        """Refreshes what is known about the server. Returns its new identity if that has changed."""
         try:
-            asked = self.execute("INFO"), self.execute(*self._rights.publication)
-            info, published = await asyncio.gather(*asked)
+            calls = self.execute("INFO"), self.execute(*self._rights.publication)
+            info, published = await asyncio.gather(*calls)
         except SimpulError:
-            return  # the connection is ending or has too many calls, so this check shows nothing
+            return None  # the connection is ending or has too many calls, so this check shows nothing
         if isinstance(info, bytes) and self.offers is not None:
             self._hear_of_memory(info)
             self._hear_of(self.offers.with_info(info))
             if not identity.is_still(found, info):
-                if self._rights.of_redis_cluster and b"\nrole:slave" in info:
-                    # It answers MOVED, so calls wait for its successor. Without this connection they would be refused.
-                    await asyncio.wait([lost], timeout=VERIFY_EVERY_S)
-                self.reconnect("its role, its run id or its replication id changed")
+                return identity.parse(info)
+        if self._barrier is not None:
+            self.wait_for(self._barrier.copies.replicas, self._barrier.copies.minimum)  # `appendonly` may have changed
         if isinstance(published, hiredis.ReplyError):
             self._doubts_rights = True
         await self._verify_rights(server)
+        return None
 
     def _look_at_memory(self) -> None:
         with contextlib.suppress(SimpulError):
@@ -377,6 +404,7 @@ class Link(background.Daemon, work="redis link"):
     def _up(self, multiplexer: Multiplexer, found: Incarnation) -> None:
         log.info("Redis at %s is up: %s", self.address, found)
         self._multiplexer, self._admitted_last = multiplexer, found
+        self._logged_refusal = ""
         self.connects += 1
         self._on_change()
 

@@ -1,15 +1,10 @@
-"""What INFO says about the replicas of a primary, and who answers at a replica's address."""
+"""Parses what INFO reports about the replicas of a primary."""
 
-import asyncio
 import re
 from typing import NamedTuple
 
-from simpul_server.errors import SimpulError
-from simpul_server.settings.redis_url import Server
-from simpul_server.store.dial import DialError, dial
 from simpul_server.store.incarnation import fields_of
 
-IDENTIFY_S = 0.5
 _OFFSET = re.compile(rb"\nmaster_repl_offset:(\d+)")
 _REPLICA = re.compile(rb"\nslave\d+:ip=([^,]*),port=(\d+),state=online,offset=(\d+),lag=(\d+)")
 
@@ -48,17 +43,3 @@ def has_handed_over(info: object, replication_id: str) -> bool:
     """
     fields = fields_of(info) if isinstance(info, bytes) else {}
     return (fields.get("role"), fields.get("master_replid2")) == ("slave", replication_id)
-
-
-async def ask_replica(server: Server, *, client_name: str) -> dict[str, str]:
-    """The fields of INFO of the server at a replica's address; empty if this node cannot reach it."""
-    try:
-        async with asyncio.timeout(IDENTIFY_S):
-            line = await dial(server, client_name=client_name, timeout_s=IDENTIFY_S)
-            try:
-                info = await line.execute("INFO")
-            finally:
-                line.close()
-    except (DialError, SimpulError, TimeoutError):
-        return {}
-    return fields_of(info) if isinstance(info, bytes) else {}

@@ -4,6 +4,9 @@ A replica joins in two steps. First all nodes begin to wait for it. When they ha
 the primary had by then, it has every acknowledged write. Then it is *complete*, and a failover to it loses nothing. A
 replica that is in the set from the beginning of a generation is complete at once, because no node works under the new
 fence without knowing the set.
+
+A *backup* is a replica that reports `replica-priority 0`. Sentinel never promotes it, so it stays out of the set unless
+the minimum needs it. It leaves by the same decision as a replica that lags, and promoting it counts as a possible loss.
 """
 
 import asyncio
@@ -26,7 +29,8 @@ from simpul_server.runtime.clock import steady_s
 from simpul_server.store.incarnation import Incarnation, fields_of
 from simpul_server.store.link import Link
 from simpul_server.store.primaries import Primaries
-from simpul_server.store.replication import Replication, ask_replica, replication_of
+from simpul_server.store.replica_probe import Problem, ReplicaProber
+from simpul_server.store.replication import Replication, replication_of
 
 log = logging.getLogger("simpul.decisions")
 
@@ -35,10 +39,6 @@ LAG_S = 1.5
 PROMOTED_S = 15.0
 """How long a replica stays in the set after it has become a primary. A failover to it is probably under way, and the
 old primary must acknowledge nothing meanwhile."""
-IDENTIFIED_S = 5.0
-"""How long it is assumed that the same process answers at the address of a connected replica."""
-CLOCK_AHEAD_MS_MAX = 50
-"""A replica whose clock is further ahead would end leases early, so a failover to it counts as a possible loss."""
 _MINIMUM_SHOWS = "min_slaves_good_slaves"
 """INFO has this field only if `min-replicas-to-write` is set."""
 
@@ -56,10 +56,9 @@ class Policy(NamedTuple):
 class _Watched:
     """What this leader has seen of one primary."""
 
+    prober: ReplicaProber
     offsets: deque[tuple[float, int]] = field(default_factory=deque)
     """Its offset at the latest passes, with their times."""
-    run_ids: dict[str, tuple[float, str]] = field(default_factory=dict)
-    """By address: when a replica was identified, and its run id."""
     promoted_at: dict[str, float] = field(default_factory=dict)
     known_to_all: tuple[int, int] = (-1, 0)
     """A decision that all nodes have applied, and the primary's offset after that."""
@@ -139,7 +138,7 @@ class InSyncControl:
     async def _sets(
         self, there: Mapping[Link, Incarnation], kept: Collection[str], asked: Iterable[Link]
     ) -> tuple[InSync, ...]:
-        self._watched = {one: self._watched.get(one) or _Watched() for one in there.values()}
+        self._watched = {primary: self._watched.get(primary) or self._watch(link) for link, primary in there.items()}
         sets: dict[str, InSync | None] = {
             one.primary: one for one in self._machine.state.in_sync if one.primary in kept
         }
@@ -147,6 +146,9 @@ class InSyncControl:
             primary = there[link]
             sets[primary.run_id] = await self._set_of(link, primary, sets.get(primary.run_id))
         return tuple(one for _, one in sorted(sets.items()) if one is not None and (one.replicas or one.minimum))
+
+    def _watch(self, link: Link) -> _Watched:
+        return _Watched(ReplicaProber(self._primaries.server, link.execute, client_name=self._policy.client_name))
 
     async def _set_of(self, link: Link, primary: Incarnation, before: InSync | None) -> InSync | None:
         offers, watched = link.offers, self._watched[primary]
@@ -162,7 +164,7 @@ class InSyncControl:
         members = before.replicas if before else ()
         if before is not None and before.replication_id != replication_id:
             members = tuple(Replica(one.address, "") for one in members)
-        replicas = await self._replicas(link, watched, found, members, replication_id)
+        replicas = await self._replicas(watched, found, members, replication_id, minimum)
         if len(replicas) < minimum:
             # Those that lag still have every acknowledged write, because nothing is acknowledged without them.
             staying = {one.address for one in replicas}
@@ -171,42 +173,28 @@ class InSyncControl:
         return _completed(made, self._caught_up(watched, found, members))
 
     async def _replicas(
-        self, link: Link, watched: _Watched, found: Replication, members: Collection[Replica], replication_id: str
+        self, watched: _Watched, found: Replication, members: Collection[Replica], replication_id: str, minimum: int
     ) -> list[Replica]:
-        """The members that keep up or were just promoted, and the replicas that may join."""
+        """The members that were just promoted, and the replicas that keep up. Backups count only up to `minimum`."""
         now = steady_s()
-        due, known = watched.due_offset(now, found.offset), {one.address: one for one in members}
+        due, known = watched.due_offset(now, found.offset), {member.address: member for member in members}
         keeping_up = [
             address
             for address, copied in found.copied.items()
             if copied >= due and (address in known or found.silent_s[address] <= 1)
         ]
-        watched.run_ids = {at: one for at, one in watched.run_ids.items() if at in found.copied}
-        watched.promoted_at = {
-            at: one for at, one in watched.promoted_at.items() if at not in found.copied and at in known
-        }
-        unsure = [at for at in keeping_up if watched.run_ids.get(at, (-inf, ""))[0] < now - IDENTIFIED_S]
-        gone = [one.address for one in members if one.address not in found.copied]
-        for address, fields in await self._ask((*unsure, *gone)):
-            if address in gone:
-                if fields.get("role") == "master" and fields.get("run_id") == known[address].run_id:
-                    watched.promoted_at.setdefault(address, now)
-            elif fields or address not in known:
-                is_it = fields.get("role") == "slave" and fields.get("master_replid") == replication_id
-                is_sound = is_it and address not in found.ambiguous and not await _is_ahead(fields, link)
-                watched.run_ids[address] = now, fields.get("run_id", "") if is_sound else ""
-            else:
-                watched.run_ids[address] = now, known[address].run_id
-        replicas = [known[at] for at, promoted_at in watched.promoted_at.items() if promoted_at > now - PROMOTED_S]
-        for address in keeping_up:
-            run_id, member = watched.run_ids[address][1], known.get(address)
-            replicas.append(member if member is not None and member.run_id == run_id else Replica(address, run_id))
-        return replicas
-
-    async def _ask(self, addresses: Collection[str]) -> Iterable[tuple[str, dict[str, str]]]:
-        name = self._policy.client_name
-        answers = await asyncio.gather(*(ask_replica(self._primaries.server(at), client_name=name) for at in addresses))
-        return zip(addresses, answers, strict=True)
+        gone = [member for member in members if member.address not in found.copied]
+        probes, promoted = await asyncio.gather(
+            watched.prober.probe(keeping_up, found, replication_id), _promoted(watched, gone, now)
+        )
+        replicas, backups = promoted, []
+        for address, probe in probes.items():
+            member = known.get(address)
+            is_same = member is not None and (member.run_id == probe.run_id or probe.problem is Problem.UNREACHABLE)
+            replica = known[address] if is_same else Replica(address, probe.run_id)
+            (backups if probe.is_backup else replicas).append(replica)
+        backups.sort(key=lambda backup: (backup.address not in known, backup.address))
+        return replicas + backups[: max(0, minimum - len(replicas))]
 
     def _caught_up(self, watched: _Watched, found: Replication, members: Iterable[Replica]) -> list[Replica]:
         """The members that have all which the primary had when the last node began to wait for them."""
@@ -237,18 +225,20 @@ def _minimum(configured: object, fields: Mapping[str, str]) -> int:
     return int(configured[1]) if isinstance(configured, list) and len(configured) == 2 else 1
 
 
-async def _is_ahead(replica: Mapping[str, str], primary: Link) -> bool:
-    """Whether the replica's clock was ahead of the primary's, which is read later."""
-    clock = await primary.execute("TIME")
-    if not isinstance(clock, list):
-        return True
-    ahead_us = int(replica.get("server_time_usec") or 0) - int(clock[0]) * 1_000_000 - int(clock[1])
-    return ahead_us > CLOCK_AHEAD_MS_MAX * 1000
+async def _promoted(watched: _Watched, gone: Collection[Replica], now: float) -> list[Replica]:
+    """Those of the disconnected members that became a primary within the last PROMOTED_S."""
+    results = await asyncio.gather(*(watched.prober.is_promoted(member.address, member.run_id) for member in gone))
+    watched.promoted_at = {
+        member.address: watched.promoted_at.get(member.address, now)
+        for member, is_promoted in zip(gone, results, strict=True)
+        if is_promoted or member.address in watched.promoted_at
+    }
+    return [member for member in gone if watched.promoted_at.get(member.address, -inf) > now - PROMOTED_S]
 
 
 def _log_changes(before: Iterable[InSync], after: Iterable[InSync]) -> None:
-    old, new = ({replica.address for one in sets for replica in one.replicas} for sets in (before, after))
+    old, new = ({replica.address for in_sync in sets for replica in in_sync.replicas} for sets in (before, after))
     for address in sorted(old - new):
-        log.warning("the replica at %s is out of sync: answers do not wait for it any more", address)
+        log.warning("the replica at %s left the in-sync set: responses no longer wait for it", address)
     for address in sorted(new - old):
-        log.info("the replica at %s is in sync: answers wait for it", address)
+        log.info("the replica at %s joined the in-sync set: responses wait for it", address)

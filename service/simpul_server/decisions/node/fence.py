@@ -36,6 +36,9 @@ log = logging.getLogger("simpul.decisions")
 
 BLESSING_S = 3.0
 """How many seconds a new connection waits for the leader to accept that Redis, before it is closed and opened again."""
+ASK_AGAIN_S = 1.25
+"""After this many seconds, a connection that waits asks the leader again. The leader's own link may notice a change of
+Redis up to a second later than this one, and only then can it name the cause."""
 REFUSED_S = 0.25
 """How many seconds the leader's last answer is used for calls that Redis refuses, before the leader is asked again."""
 _LOADED = ""
@@ -131,16 +134,17 @@ class Fence:
         assert incarnation is not None  # noqa: S101 - a link asks for admission once it knows who answers
         if self._closed is not None:
             raise self._closed.with_traceback(None)
-        answer = None
+        answer, explained = None, None
         try:
             async with asyncio.timeout(BLESSING_S):
                 while not await self._accepts(link, incarnation):
-                    moved = asyncio.ensure_future(self._moved.wait())
+                    moved = self._moved
                     answer = await self._reporting.trouble()
                     if not await self._accepts(link, incarnation):
-                        if answer is not None and (refusal := answer.refused()):
+                        if answer is not None and answer.refusal != explained and (refusal := answer.refused()):
                             link.explain(refusal)
-                        await moved
+                            explained = answer.refusal
+                        await background.first_of((moved.wait(),), ASK_AGAIN_S)
         except TimeoutError:
             raise self._unblessed(link, answer) from None
         refusals = {version: await self._load(version, link) for version in list(self._sets)}
