@@ -816,7 +816,8 @@ class Runner:
         given = {"claim_ms": CLAIM_MS, "which": which, "max": most, **args}
         reply = self.call("queue.claim", topic, items=[{"id": one} for one in ids], **given)
         assert reply.code == "ok", reply
-        until, claimed, more, *letters = reply.fields
+        until, claimed, more, *_ = reply.fields
+        letters = reply.fields[len(reply.fields) % 5 :]
         return Claim(int(until), claimed, more, [one[:4] for one in zip(*[iter(letters)] * 5, strict=True)])
 
     def end_claim(self, claim: Claim, *, has_moved: bool, topic: str = "topic", **args: Any) -> int:
