@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+import logging
 import ssl
-from collections.abc import Iterator
 from functools import cache
 from typing import NamedTuple
 from urllib.parse import parse_qsl, unquote
@@ -11,9 +11,12 @@ from urllib.parse import parse_qsl, unquote
 from celery.exceptions import ImproperlyConfigured
 
 from simpul import Simpul
+from simpul.celery.background import is_on_second_loop
+from simpul.celery.url_parts import split_url, with_key
 
 _EXAMPLE = "simpul://n1:8001,n2:8002"
 _PORT = 8001
+_log = logging.getLogger("simpul.celery")
 
 
 class Address(NamedTuple):
@@ -25,22 +28,14 @@ class Address(NamedTuple):
     """The beginning of the names of all topics and keys."""
 
 
-class _Part(NamedTuple):
-    """One of the URLs that Celery allows between semicolons, as it is typed."""
-
-    scheme: str
-    login: str
-    rest: str
-
-
 def address_of(url: str, *, key: str | None = None, tls: object = None) -> Address:
     """`key` and `tls` come from other settings, and count if the URL has none. Raises ImproperlyConfigured.
 
-    What one of several URLs says holds for all nodes, so that none gets the key without TLS.
+    What one of several URLs sets applies to all nodes, so that none gets the key without TLS.
     """
     hosts: list[str] = []
-    said: dict[str, str] = {}
-    for scheme, login, rest in _parts_of(url):
+    settings: dict[str, str] = {}
+    for scheme, login, rest in split_url(url):
         if scheme.lower() not in ("simpul", "simpuls", ""):
             raise ImproperlyConfigured(f"{with_key(url, '**')} is not the URL of a cluster, as {_EXAMPLE}")
         place, _, query = rest.partition("?")
@@ -51,36 +46,36 @@ def address_of(url: str, *, key: str | None = None, tls: object = None) -> Addre
                 f"A simpul:// URL takes only the option tls=FILE. Leave out {', '.join(unknown)}."
             )
         hosts += filter(None, map(str.strip, authority.split(",")))
+        if "," in path:
+            _warn_of_nodes_in_prefix(scheme or "simpul", authority, path)
         secure = "https" if scheme.lower() == "simpuls" else ""
         found = {**options, "key": _key_in(login), "prefix": unquote(path).strip("/"), "protocol": secure}
         for name, value in found.items():
-            if value and said.setdefault(name, value) != value:
+            if value and settings.setdefault(name, value) != value:
                 raise ImproperlyConfigured(f"The URLs differ in their {name}. Name all nodes in one, as {_EXAMPLE}")
-    tls = said.get("tls") or tls
-    protocol = said.get("protocol", "https" if tls else "http")
+    tls = settings.get("tls") or tls
+    protocol = settings.get("protocol", "https" if tls else "http")
     return Address(
         nodes=tuple(f"{protocol}://{_with_port(host)}" for host in hosts),
-        key=said.get("key") or key,
+        key=settings.get("key") or key,
         tls=_authority(tls),
-        prefix=f"{said.get('prefix', 'celery')}:",
+        prefix=f"{settings.get('prefix', 'celery')}:",
     )
 
 
-def with_key(url: str, key: str | None) -> str:
-    """The URL with another key in the place of each that it has, or without keys."""
-    return ";".join(
-        f"{scheme and f'{scheme}://'}{f':{key}@' if login and key else ''}{rest}"
-        for scheme, login, rest in _parts_of(url)
+@cache
+def _warn_of_nodes_in_prefix(scheme: str, authority: str, path: str) -> None:
+    """Logs once. The URL keeps its meaning, because tasks and results are stored under that prefix."""
+    prefix = path.strip("/")
+    first, *others = prefix.split(",")
+    hosts = ",".join([authority, *filter(None, (other.strip().partition("/")[0] for other in others))])
+    _log.warning(
+        "In the simpul:// URL, all of %r is the prefix, so no node in it is used. Name the nodes before the prefix: "
+        "%s. That changes the prefix, so let the queues drain first, or keep it with %s",
+        prefix,
+        f"{scheme}://{hosts}/{first.strip('/')}".rstrip("/"),
+        f"{scheme}://{hosts}/{prefix.replace(',', '%2C')}",
     )
-
-
-def _parts_of(url: str) -> Iterator[_Part]:
-    """A password that is left from another broker may hold any character, and so may the name of a file."""
-    for part in url.split(";"):
-        start, mark, file = part.strip().partition("tls=")
-        scheme, _, rest = start.rpartition("://")
-        login, _, rest = rest.rpartition("@")
-        yield _Part(scheme, login, rest + mark + file)
 
 
 def _key_in(login: str) -> str:
@@ -95,9 +90,15 @@ def _key_in(login: str) -> str:
     return key
 
 
-@cache
-def client_at(address: Address) -> Simpul:
+def client_at(address: Address, *, fail_fast: bool = False) -> Simpul:
     """Celery makes connections and backends for each thread. They share a client, which knows the failed nodes."""
+    return _shared_client(address, is_on_second_loop(), fail_fast)
+
+
+@cache
+def _shared_client(address: Address, on_second_loop: bool, fail_fast: bool) -> Simpul:
+    if fail_fast:
+        return _shared_client(address, on_second_loop, False).with_fail_fast()
     return Simpul(address.nodes or None, key=address.key, tls=address.tls)
 
 

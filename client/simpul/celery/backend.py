@@ -17,31 +17,37 @@ from celery.canvas import maybe_signature
 from celery.exceptions import ChordError
 from celery.exceptions import TimeoutError as ResultTimeout
 from celery.result import GroupResult, ResultSet, allow_join_result, result_from_tuple
-from kombu.exceptions import DecodeError, EncodeError, OperationalError
+from kombu.exceptions import ContentDisallowed, DecodeError, EncodeError, OperationalError
 from kombu.utils.encoding import bytes_to_str
 from vine import promise
 
 from simpul import SimpulError, VersionMismatch
-from simpul.celery.address import address_of, client_at, with_key
+from simpul.celery.address import address_of, client_at
 from simpul.celery.chord import Chord, Part
-from simpul.celery.outages import PAUSE_S, is_passing
+from simpul.celery.large_values import get_chunks, put_chunks
+from simpul.celery.outages import PAUSE_S, is_transient
 from simpul.celery.read_ahead import ReadAhead
+from simpul.celery.url_parts import with_key
 from simpul.celery.values import Stored, key_part, payload_of, stored
 from simpul.errors import BodyTooLarge, PayloadTooLarge
 
 Meta = dict[str, Any]
-Answer = TypeVar("Answer")
+Response = TypeVar("Response")
 
 _WATCHED_MAX = 100
 """How many results one request waits for."""
 _WAIT_S = 60.0
-_TURN_S = 1.0
+_SHORT_WAIT_S = 1.0
 """How long one request waits if there is more to do: other results, or an `on_interval`."""
 _OUTAGE_S = 120.0
 """For how many seconds a write or a wait is tried again. A failover of Redis takes less."""
 _CHORD_S = 7 * 24 * 3600.0
 """How much longer than a result the parts of an unfinished chord are kept. A short expiry must not end a long chord."""
 _TTL_S_MAX = 365 * 24 * 3600.0
+_BOOKKEEPING = ("children", "args", "kwargs")
+"""The fields that Celery adds to a result, the last two with `result_extended`. They do not count towards its limit."""
+_CHUNKS = "simpul_chunks"
+"""In a stored result or in place of a value: the keys of the chunks with what did not fit."""
 _log = logging.getLogger("simpul.celery")
 
 
@@ -66,7 +72,7 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
         return str(self.url) if include_password else with_key(self.url, "**")
 
     def exception_safe_to_retry(self, exc: BaseException) -> bool:
-        return is_passing(exc)
+        return is_transient(exc)
 
     def _ttl_of(self, setting: Any, plus_s: float = 0) -> float | None:
         """None stands for `result_expires`, and 0 for no expiry."""
@@ -76,23 +82,32 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
     # -- values
 
     def get(self, key: bytes) -> str | bytes | None:
-        value = self._client.get(self._name(key), strong=True)
-        return None if value is None else payload_of(value)
+        return self._payload(self._client.get(self._name(key), strong=True))
 
     def mget(self, keys: list[bytes]) -> list[str | bytes | None]:
         names = [self._name(key) for key in keys]
         found = self._client.get_many(names, strong=True)
-        return [payload_of(found[name]) if name in found else None for name in names]
+        return [self._payload(found.get(name)) for name in names]
 
     def set(self, key: bytes, value: str | bytes) -> None:
-        _through_outage(partial(self._client.put, self._name(key), stored(value), ttl=self._ttl))
+        """Celery calls this to save a group."""
+        self._put_any_size(partial(self._client.put, self._name(key), ttl=self._ttl), value, self._ttl)
 
     def delete(self, key: bytes) -> None:
-        self._client.invalidate(self._name(key))
+        name = self._name(key)
+        self._client.invalidate(name, *self._chunk_keys(self._client.get(name, strong=True)))
 
     def _forget(self, task_id: str) -> None:
         self._read_ahead.forget(task_id)
         super()._forget(task_id)
+
+    def meta_from_decoded(self, meta: Meta) -> Any:
+        if keys := meta.pop(_CHUNKS, None):
+            if bookkeeping := _through_outage(partial(get_chunks, self._client, keys)):
+                meta.update(self.decode(bookkeeping))
+            else:
+                _log.warning("The children of task %s are no longer stored.", meta.get("task_id"))
+        return super().meta_from_decoded(meta)
 
     def _name(self, key: bytes) -> str:
         return self._prefix + key_part(key.decode())
@@ -104,20 +119,60 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
         meta["task_id"] = bytes_to_str(task_id)
         ttl = self._failure_ttl if state == states.FAILURE else self._ttl
         name = self._name(self.get_key_for_task(task_id))
-        _through_outage(partial(self._put_unless_succeeded, name, self.encode(meta), ttl))
+        try:
+            _through_outage(partial(self._put_unless_succeeded, name, self.encode(meta), ttl))
+        except EncodeError:
+            if not any(meta.get(field) for field in _BOOKKEEPING):
+                raise
+            self._store_with_chunks(name, meta, ttl)
         return result
 
-    def _put_unless_succeeded(self, name: str, payload: str | bytes, ttl: float | None) -> None:
+    def _store_with_chunks(self, name: str, meta: Meta, ttl: float | None) -> None:
+        """The result itself stays in its usual place, where release 0.4.0 can read it."""
+        bookkeeping = self.encode({field: meta[field] for field in _BOOKKEEPING if field in meta})
+        keys = _through_outage(partial(put_chunks, self._client, self._prefix, bookkeeping, _outliving(ttl)))
+        rest = {field: value for field, value in meta.items() if field not in _BOOKKEEPING}
+        try:
+            payload = self.encode({**rest, "children": [], _CHUNKS: keys})
+            _through_outage(partial(self._put_unless_succeeded, name, payload, ttl, keys))
+        except EncodeError:
+            self._client.invalidate(*keys)
+            raise
+
+    def _put_unless_succeeded(
+        self, name: str, payload: str | bytes, ttl: float | None, chunk_keys: Collection[str] = ()
+    ) -> None:
         """A success is final, as in Celery's own backends. The first state of a task needs only one request."""
-        version = 0
-        while True:
+        version, previous = 0, Meta()
+        while previous.get("status") != states.SUCCESS:
             with suppress(VersionMismatch):
                 self._client.put(name, stored(payload), ttl=ttl, if_version=version)
-                return
+                kept = chunk_keys
+                break
             entry = self._client.entry(name)
-            if entry and self.decode(payload_of(entry.value))["status"] == states.SUCCESS:
-                return
-            version = entry.version if entry else 0
+            version, previous = (entry.version, self.decode(payload_of(entry.value))) if entry else (0, {})
+        else:
+            kept = previous.get(_CHUNKS, ())
+        if unused := {*previous.get(_CHUNKS, ()), *chunk_keys}.difference(kept):
+            self._client.invalidate(*unused)
+
+    def _put_any_size(self, put: Callable[[Any], object], payload: str | bytes, ttl: float | None) -> None:
+        try:
+            _through_outage(partial(put, stored(payload)))
+        except EncodeError:
+            keys = _through_outage(partial(put_chunks, self._client, self._prefix, payload, _outliving(ttl)))
+            _through_outage(partial(put, {_CHUNKS: keys}))
+
+    def _payload(self, value: Any) -> str | bytes | None:
+        if isinstance(value, dict) and _CHUNKS in value:
+            return get_chunks(self._client, value[_CHUNKS])
+        return None if value is None else payload_of(value)
+
+    def _chunk_keys(self, value: Any) -> list[str]:
+        if value is not None and not (isinstance(value, dict) and _CHUNKS in value):
+            with suppress(DecodeError, ContentDisallowed):  # an unreadable result can still be deleted
+                value = self.decode(payload_of(value))
+        return value.get(_CHUNKS, []) if isinstance(value, dict) else []
 
     # -- waiting
 
@@ -141,16 +196,16 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
 
     def iter_native(self, result: Any, timeout: float | None = None, **options: Any) -> Iterator[tuple[str, Any]]:
         pending: dict[str, list[Any]] = {}
-        for one in result.results:
-            if isinstance(one, ResultSet):
-                yield one.id, one.results
-            elif one._cache:
-                yield one.id, one._cache
+        for member in result.results:
+            if isinstance(member, ResultSet):
+                yield member.id, member.results
+            elif member._cache:
+                yield member.id, member._cache
             else:
-                pending.setdefault(one.id, []).append(one)
+                pending.setdefault(member.id, []).append(member)
         for task_id, meta in self.get_many(pending, timeout, **options):
-            for one in pending[task_id]:
-                one._maybe_set_cache(meta)
+            for member in pending[task_id]:
+                member._maybe_set_cache(meta)
                 yield task_id, meta
 
     def get_many(
@@ -170,15 +225,15 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
         """
         self._ensure_not_eager()
         ends_at = math.inf if timeout is None else time.monotonic() + timeout
-        ids, extra = ({self._name(self.get_key_for_task(one)): one for one in some} for some in (task_ids, ahead))
-        on_interval, turn_s = _if_it_acts(on_interval), _TURN_S
+        ids, extra = self._by_name(task_ids), self._by_name(ahead)
+        on_interval, short_wait_s = _unless_idle(on_interval), _SHORT_WAIT_S
         pending = dict.fromkeys(ids, 0)
         """The versions that have been seen, in the order in which the results are waited for."""
         while pending:
             left_s = 0.0 if max_iterations else max(ends_at - time.monotonic(), 0.0)
             has_more_to_do = on_interval is not None or len(pending) > _WATCHED_MAX
-            wait_s = min(left_s, turn_s if has_more_to_do else _WAIT_S)
-            # The last look is at all results.
+            wait_s = min(left_s, short_wait_s if has_more_to_do else _WAIT_S)
+            # The last request checks all results.
             watched = dict(islice(pending.items(), _WATCHED_MAX if left_s else None))
             changed = _through_outage(
                 partial(self._client.changes, watched | dict.fromkeys(extra, 0), wait=wait_s), ends_at
@@ -188,7 +243,7 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
                     self._keep_success(extra[name], entry.value)
             extra, left_before = {}, len(pending)
             if not changed:
-                # Tasks mostly end in the order in which they were sent. The others get a turn if these do not.
+                # Tasks mostly end in the order in which they were sent. If these have not, wait for the others next.
                 for name in watched:
                     pending[name] = pending.pop(name)
             for name, entry in changed.items():
@@ -205,16 +260,19 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
                 # says more than a ChordError.
                 began_at = time.monotonic()
                 on_interval()
-                turn_s = max(_TURN_S, 10 * (time.monotonic() - began_at))
+                short_wait_s = max(_SHORT_WAIT_S, 10 * (time.monotonic() - began_at))
             if not pending or max_iterations:
                 return
-            if not left_s and len(pending) == left_before:  # one answer may not have room for all results
+            if not left_s and len(pending) == left_before:  # one response may not have room for all results
                 raise ResultTimeout("The operation timed out.")
 
+    def _by_name(self, task_ids: Collection[str]) -> dict[str, str]:
+        return {self._name(self.get_key_for_task(task_id)): task_id for task_id in task_ids}
+
     def _keep_success(self, task_id: str, value: Stored) -> None:
-        with suppress(DecodeError):  # it is raised to the one who asks for this result
+        with suppress(DecodeError):  # it is raised when this result is requested
             meta = self.decode(payload_of(value))
-            if meta["status"] == states.SUCCESS:
+            if meta["status"] == states.SUCCESS and _CHUNKS not in meta:
                 self._read_ahead.keep(task_id, meta)
 
     # -- chords
@@ -222,9 +280,9 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
     def apply_chord(self, header_result_args: Any, body: Any, **_: Any) -> None:
         """Keeps the shape of a header with groups in it. A header that is a generator must not be run through here."""
         group_id, results = header_result_args
-        if type(results) in (list, tuple) and any(isinstance(one, GroupResult) for one in results):
+        if type(results) in (list, tuple) and any(isinstance(member, GroupResult) for member in results):
             shape = self.encode(self.app.GroupResult(group_id, results).as_tuple())
-            _through_outage(partial(self._chord(group_id).set_shape, stored(shape)))
+            self._put_any_size(self._chord(group_id).set_shape, shape, self._chord_ttl)
 
     def set_chord_size(self, group_id: str, chord_size: int) -> None:
         _through_outage(partial(self._chord(group_id).set_size, chord_size))
@@ -240,12 +298,15 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
         if not _through_outage(partial(chord.record, part)) or (parts := _through_outage(chord.claim)) is None:
             return
         body = maybe_signature(request.chord, app=self.app)
+        shape = _through_outage(chord.shape)
         try:
-            self._call_body(body, _through_outage(chord.shape), parts)
+            self._call_body(body, shape, parts)
         except ChordError as error:
             _log.exception("Chord %r raised: %r", request.group, error)
             self.chord_error_from_stack(body, error)
         _through_outage(partial(chord.finish, parts))
+        if isinstance(shape, dict) and _CHUNKS in shape:
+            _through_outage(partial(self._client.invalidate, *shape[_CHUNKS]))
 
     def _call_body(self, body: Any, shape: Stored | None, parts: list[Part]) -> None:
         """Raises ChordError."""
@@ -264,8 +325,8 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
         return result
 
     def _join(self, shape: Stored) -> Any:
-        header = result_from_tuple(self.decode(payload_of(shape)), self.app)
         try:
+            header = result_from_tuple(self.decode(_through_outage(partial(self._payload, shape))), self.app)
             with allow_join_result():
                 return header.join_native(timeout=self.app.conf.result_chord_join_timeout, propagate=True)
         except Exception as error:
@@ -275,7 +336,7 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
         return Chord(self._client, self._prefix, group_id, self._chord_ttl)
 
 
-def _through_outage(request: Callable[[], Answer], ends_at: float = math.inf) -> Answer:
+def _through_outage(request: Callable[[], Response], ends_at: float = math.inf) -> Response:
     """Sends a request until the cluster is available. What is too large raises EncodeError, which fails its task."""
     gives_up_at = None
     while True:
@@ -285,12 +346,17 @@ def _through_outage(request: Callable[[], Answer], ends_at: float = math.inf) ->
             raise EncodeError(f"The result is too large for Simpul. {error}") from error
         except (SimpulError, OperationalError) as error:
             gives_up_at = gives_up_at or min(time.monotonic() + _OUTAGE_S, ends_at)
-            if (isinstance(error, SimpulError) and not is_passing(error)) or time.monotonic() >= gives_up_at:
+            if (isinstance(error, SimpulError) and not is_transient(error)) or time.monotonic() >= gives_up_at:
                 raise
         time.sleep(PAUSE_S)
 
 
-def _if_it_acts(on_interval: Any) -> Callable[[], object] | None:
+def _outliving(ttl: float | None) -> float | None:
+    """The lifetime of chunks, which are written before the value that refers to them."""
+    return ttl and min(ttl + _OUTAGE_S, _TTL_S_MAX)
+
+
+def _unless_idle(on_interval: Any) -> Callable[[], object] | None:
     """`AsyncResult.get` passes a promise even if nothing depends on it."""
     is_idle = isinstance(on_interval, promise) and not on_interval.fun and not any(on_interval.listeners)
     return None if is_idle else on_interval

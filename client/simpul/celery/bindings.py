@@ -20,14 +20,14 @@ class Binding(NamedTuple):
 class Bindings:
     """A table has the bindings of an exchange, or those of one routing key of a direct exchange."""
 
-    def __init__(self, client: Simpul, prefix: str) -> None:
+    def __init__(self, client: Callable[[], Simpul], prefix: str) -> None:
         self._client = client
         self._prefix = prefix
         self._own: dict[str, set[Binding]] = {}
         """What this connection has bound. It still counts after Redis has lost the tables."""
 
     def add(self, table: str, binding: Binding, ttl: float | None) -> None:
-        """`ttl`: after how many seconds the table goes, if this is its only binding and nobody adds it again."""
+        """`ttl`: after how many seconds the table expires, if this is its only binding and nobody adds it again."""
         self._change(table, lambda found: found | {binding}, ttl)
         self._own.setdefault(table, set()).add(binding)
 
@@ -38,15 +38,15 @@ class Bindings:
 
     def matching(self, table: str, routing_key: str) -> dict[str, float | None]:
         """The topics that get a message, each with the longest lifetime that one of its bindings allows."""
-        found: list[Binding] = self._client.get(self._key(table), [], type=list[Binding], strong=True)
-        matches = [one for one in {*found, *self._own.get(table, ())} if re.match(one.pattern, routing_key)]
-        matches.sort(key=lambda one: one.message_ttl or float("inf"))
-        return {one.topic: one.message_ttl for one in matches}
+        found: list[Binding] = self._client().get(self._key(table), [], type=list[Binding], strong=True)
+        matches = [binding for binding in {*found, *self._own.get(table, ())} if re.match(binding.pattern, routing_key)]
+        matches.sort(key=lambda binding: binding.message_ttl or float("inf"))
+        return {binding.topic: binding.message_ttl for binding in matches}
 
     def _change(self, table: str, change: Callable[[set[Binding]], set[Binding]], ttl: float | None) -> None:
         key = self._key(table)
         while True:
-            entry = self._client.entry(key, type=list[Binding])
+            entry = self._client().entry(key, type=list[Binding])
             before = set(entry.value) if entry else set()
             after = change(before)
             if after == before and ttl is None:
@@ -54,8 +54,14 @@ class Bindings:
             # An empty table expires. A removal could not name the version that it means.
             lifetime = 1.0 if not after else ttl if len(after) == 1 else None
             with suppress(VersionMismatch):
-                self._client.put(key, list(after), ttl=lifetime, if_version=entry.version if entry else 0)
+                self._client().put(key, list(after), ttl=lifetime, if_version=entry.version if entry else 0)
                 return
 
     def _key(self, table: str) -> str:
         return f"{self._prefix}bindings:{table}"
+
+
+def pattern_of(binding_key: str) -> str:
+    """As in AMQP, `*` stands for one word of a routing key and `#` for any number, also none."""
+    words = {"*": r"(?:^|\.)[^.]+", "#": r"(?:(?:^|\.).*)?"}
+    return "".join(words.get(word, r"(?:^|\.)" + re.escape(word)) for word in binding_key.split(".")) + "$"

@@ -9,36 +9,33 @@ from __future__ import annotations
 import logging
 import os
 import re
-import threading
-from collections import defaultdict
 from collections.abc import Callable
 from contextlib import suppress
 from dataclasses import dataclass, field
-from functools import partial
-from itertools import count
+from functools import cached_property, partial
 from queue import Empty
-from typing import Any, NamedTuple
+from typing import Any
 from uuid import uuid4
 
 from amqp.protocol import queue_declare_ok_t
-from celery.exceptions import ImproperlyConfigured
 from kombu.transport import virtual
 from kombu.transport.base import to_rabbitmq_queue_arguments
 from msgspec import Raw
 
-from simpul import SimpulError
+from simpul import Simpul, SimpulError
 from simpul.blocking import Topic
 from simpul.celery import envelope
-from simpul.celery.address import client_at
-from simpul.celery.bindings import Binding
-from simpul.celery.deliveries import Deliveries, Delivery, Outcome
+from simpul.celery.bindings import Binding, Bindings, pattern_of
+from simpul.celery.deliveries import Outcome
 from simpul.celery.envelope import Envelope
-from simpul.celery.fetcher import Fetcher
+from simpul.celery.fetcher import ConsumedQueue, Fetcher
+from simpul.celery.options import options_of
 from simpul.celery.outages import as_lost_connection
-from simpul.celery.prefetch import Prefetch
+from simpul.celery.publish_batch import Destination, PublishBatch
+from simpul.celery.receiver import Received, Receiver
+from simpul.celery.revocations import RECORDED_HEADER, Revocations, is_control_exchange, revoke_in_this_worker
 from simpul.errors import SubscriptionUnknown
 
-_VISIBILITY_S_MIN, _VISIBILITY_S_MAX = 0.05, 12 * 3600.0
 _IDLE_S = 60.0
 """After how many seconds without a consumer a temporary queue ends, unless it names its `expires`."""
 _LEFT_BEHIND_S = 24 * 3600.0
@@ -55,17 +52,8 @@ class DeclaredQueue:
     """Each with the name of its table."""
     subscription: tuple[str, str] | None = None
     """A topic, and the name of this queue among its subscriptions."""
-    source: Topic[Raw] | None = None
-    """The subscription, once it has been made."""
-
-
-class Destination(NamedTuple):
-    """Messages with the same destination can share a request."""
-
-    topic: str
-    priority: int
-    delay: float
-    ttl: float | None
+    sources: dict[Simpul, Topic[Raw]] = field(default_factory=dict)
+    """The subscription, for each client that has used it."""
 
 
 class QoS(virtual.QoS):  # type: ignore[misc]
@@ -82,32 +70,18 @@ class QoS(virtual.QoS):  # type: ignore[misc]
 
 class Channel(virtual.Channel):  # type: ignore[misc]
     QoS = QoS
-    from_transport_options = (*virtual.Channel.from_transport_options, "visibility_timeout", "first_priority")
-
-    visibility_timeout: float = 30.0
-    """After how many seconds the tasks of a dead worker go to others. A living worker extends this time."""
-    first_priority: int = 9
-    """The priority that is delivered first: 9 as on RabbitMQ, or 0 as on Redis."""
 
     def __init__(self, connection: Any, **options: Any) -> None:
         super().__init__(connection, **options)
-        if self.first_priority not in (0, 9):
-            raise ImproperlyConfigured(f"first_priority: {self.first_priority!r} is neither 9 nor 0")
-        self._visibility_s = _visibility_of(self.visibility_timeout)
-        self._client = client_at(connection.address)
+        self._options = options_of(connection.client.transport_options)
+        self._client: Callable[[], Simpul] = connection.simpul_client
         self._prefix: str = connection.address.prefix
         self._queues: dict[str, DeclaredQueue] = connection.queues
-        self._bindings = connection.bindings
+        self._bindings: Bindings = connection.bindings
         self._inbox = connection.inbox
+        self._revocations = Revocations(self._client, self._prefix, self._options.revoke_expires)
         self._pid = os.getpid()
-        self._prefetch = Prefetch()
-        self._deliveries = Deliveries(self._visibility_s)
         self._fetchers: dict[str, Fetcher] = {}
-        self._cancelled: list[Fetcher] = []
-        self._places: dict[str, Prefetch] = {}
-        """For each message that is not settled, the limit in which it takes a place."""
-        self._receiving = threading.Lock()
-        self._tags = count(1)
         self._no_ack: set[str] = set()
         self._subscribed: set[str] = set()
         """The queues whose subscriptions this channel has made. They end with it."""
@@ -156,7 +130,7 @@ class Channel(virtual.Channel):  # type: ignore[misc]
             if declared.subscription:
                 topic, name = declared.subscription
                 with suppress(SubscriptionUnknown):
-                    self._client.topic(topic).unsubscribe(name, force=True)
+                    self._client().topic(topic).unsubscribe(name, force=True)
             else:
                 for bound in declared.bindings:
                     self._bindings.remove(*bound)
@@ -168,7 +142,7 @@ class Channel(virtual.Channel):  # type: ignore[misc]
         declared, kind = self._queues.get(queue, DeclaredQueue()), self.typeof(exchange)
         is_shared = declared.is_temporary and kind.type != "direct"
         return self._table(exchange, routing_key), Binding(
-            pattern=_pattern_of(routing_key) if kind.type == "topic" else "",
+            pattern=pattern_of(routing_key) if kind.type == "topic" else "",
             topic=f"{self._prefix}exchange:{exchange}" if is_shared else self._prefix + queue,
             message_ttl=declared.message_ttl or (_LEFT_BEHIND_S if declared.is_temporary else None),
         )
@@ -180,14 +154,19 @@ class Channel(virtual.Channel):  # type: ignore[misc]
         """Creates the subscription and the bindings of a queue, or renews them."""
         if declared.subscription:
             topic, name = declared.subscription
-            declared.source = self._client.topic(topic, Raw).subscribe(name, idle=declared.idle_s)
+            client = self._client()
+            declared.sources[client] = client.topic(topic, Raw).subscribe(name, idle=declared.idle_s)
         expires = declared.is_temporary and not declared.subscription
         for table, binding in list(declared.bindings):
             self._bindings.add(table, binding, _LEFT_BEHIND_S if expires else None)
 
     def _source(self, queue: str) -> Topic[Raw]:
-        declared = self._queues.get(queue)
-        return (declared and declared.source) or self._client.topic(self._prefix + queue, Raw)
+        declared, client = self._queues.get(queue), self._client()
+        if declared is None or declared.subscription is None:
+            return client.topic(self._prefix + queue, Raw)
+        if client not in declared.sources:
+            self._declare(declared)
+        return declared.sources[client]
 
     def _size(self, queue: str) -> int:
         with as_lost_connection(), suppress(SubscriptionUnknown):
@@ -195,8 +174,8 @@ class Channel(virtual.Channel):  # type: ignore[misc]
         return 0
 
     def _purge(self, queue: str) -> int:
-        source = self._source(queue)
         with as_lost_connection():
+            source = self._source(queue)
             return source.purge("delayed") + source.purge("ready")
 
     # -- publishing
@@ -205,23 +184,47 @@ class Channel(virtual.Channel):  # type: ignore[misc]
         with as_lost_connection():
             data, destinations = self.route(message, exchange, routing_key)
             for topic, priority, delay, ttl in destinations:
-                self._client.topic(topic).publish(data, priority=priority, delay=delay, ttl=ttl)
+                self._client().topic(topic).publish(data, priority=priority, delay=delay, ttl=ttl)
 
     def route(self, message: Envelope, exchange: str, routing_key: str) -> tuple[Raw, list[Destination]]:
         """The data of a message, and where to publish it."""
         self._inplace_augment_message(message, exchange, routing_key)
+        if is_control_exchange(exchange):
+            command = self.Message(message, channel=self, accept={message["content-type"]})
+            if self._revocations.record(command):
+                message["headers"][RECORDED_HEADER] = True
         if exchange:
-            topics = self._bindings.matching(self._table(exchange, routing_key), routing_key or "")
-            if not topics and self.deadletter_queue:
-                topics = {self._prefix + self.deadletter_queue: None}
+            topics = self._bound_topics(message, exchange, routing_key or "")
         else:
             declared = self._queues.get(routing_key)
             topics = {self._prefix + routing_key: declared.message_ttl if declared else None}
-        priority = self._get_message_priority(message, reverse=self.first_priority == 0)
+        priority = self._get_message_priority(message, reverse=self._options.first_priority == 0)
         delay = envelope.delay_of(message)
         # The `expiration` of a task is left to the worker, which records it as revoked.
         found = [Destination(topic, priority, delay, ttl and ttl + delay) for topic, ttl in topics.items()]
         return envelope.pack(message), found
+
+    def _bound_topics(self, message: Envelope, exchange: str, routing_key: str) -> dict[str, float | None]:
+        """The topics that get a message, each with the lifetime of the message there."""
+        table, is_task = self._table(exchange, routing_key), envelope.is_task(message)
+        topics = self._bindings.matching(table, routing_key)
+        if not topics and (is_task or exchange not in self.state.exchanges):
+            # Whoever bound the queues knows the type of the exchange. This sender may only have assumed it.
+            other_table = f"{exchange}:{routing_key}" if table == exchange else exchange
+            topics = self._bindings.matching(other_table, routing_key)
+        if not topics and is_task:
+            _log.error(
+                "Task %s (id %s) is unroutable and %s: no queue is bound to the exchange %r with the routing key %r. "
+                "Start a worker for its queue first, or name the queue in the route.",
+                message["headers"].get("task", "of protocol 1"),
+                message["properties"].get("correlation_id"),
+                f"goes to the queue {self.deadletter_queue}" if self.deadletter_queue else "was dropped",
+                exchange,
+                routing_key,
+            )
+        if not topics and self.deadletter_queue:
+            return {self._prefix + self.deadletter_queue: None}
+        return topics
 
     def encode_body(self, body: Any, encoding: str | None = None) -> Any:
         """Text stays readable. Only bytes need an encoding."""
@@ -232,84 +235,65 @@ class Channel(virtual.Channel):  # type: ignore[misc]
 
     def publish_many(self, destination: Destination, data: list[Raw]) -> None:
         topic, priority, delay, ttl = destination
-        self._client.topic(topic).publish_many(data, priority=priority, delay=delay, ttl=ttl)
+        self._client().topic(topic).publish_many(data, priority=priority, delay=delay, ttl=ttl)
 
     # -- consuming
 
+    @cached_property
+    def _receiver(self) -> Receiver:
+        """Created at first use, because a channel that only publishes needs no background threads."""
+        visibility_s, cycle = self._options.visibility_timeout, self._options.queue_cycle()
+        return Receiver(self._inbox, self._deliver, self._revocations, visibility_s=visibility_s, cycle=cycle)
+
     def basic_qos(self, prefetch_size: int = 0, prefetch_count: int = 0, apply_global: bool = False) -> None:
         super().basic_qos(prefetch_size, prefetch_count, apply_global)
-        self._prefetch.set_limit(prefetch_count or 0)
+        self._receiver.set_prefetch_limit(prefetch_count or 0)
 
     def basic_consume(self, queue: str, no_ack: bool, callback: Any, consumer_tag: str, **options: Any) -> None:
         self.basic_cancel(consumer_tag)
-        super().basic_consume(queue, no_ack, callback, consumer_tag, **options)
-        prefetch = self._prefetch
+        super().basic_consume(queue, no_ack, partial(self._on_message, callback), consumer_tag, **options)
         if no_ack:
-            # The prefetch count is not for these messages, but the inbox must not grow without a limit.
-            prefetch = Prefetch()
-            prefetch.set_limit(100)
             self._no_ack.add(queue)
         else:
             self._no_ack.discard(queue)
         declared = self._queues.get(queue, DeclaredQueue())
-        self._fetchers[consumer_tag] = Fetcher(
-            queue,
-            self._source(queue),
-            self,
-            prefetch=prefetch,
-            visibility_s=self._visibility_s,
-            declare=partial(self._declare, declared),
-            is_temporary=declared.is_temporary,
+        consumed = ConsumedQueue(
+            queue, declared.is_temporary, partial(self._source, queue), partial(self._declare, declared)
         )
+        # Kombu sets `nowait` for all queues of a consumer but the last.
+        more_follow = bool(options.get("nowait"))
+        self._fetchers[consumer_tag] = self._receiver.consume(consumed, no_ack=no_ack, more_follow=more_follow)
 
     def basic_cancel(self, consumer_tag: str) -> None:
         super().basic_cancel(consumer_tag)
         fetcher = self._fetchers.pop(consumer_tag, None)
         if fetcher is not None and self._pid == os.getpid():
-            fetcher.cancel()
-            self._cancelled = [*(one for one in self._cancelled if one.is_running), fetcher]
+            self._receiver.cancel(fetcher)
 
     def basic_recover(self, requeue: bool = False) -> None:
-        for tag in list(self._places):
+        for tag in self._receiver.unsettled_tags():
             self.qos.reject(tag, requeue=True)
 
-    def receive(self, fetcher: Fetcher, delivery: Delivery) -> None:
-        message = self._open(fetcher.queue, delivery)
-        if message is None:
-            fetcher.prefetch.release(1)
-            return
-        with self._receiving:
-            is_open = not self.closed
-            if is_open:
-                tag = self._hold(message, delivery)
-                self._places[tag] = fetcher.prefetch
-        if not is_open:
-            delivery.source.give_back([delivery.message])
-            return
-        if delivery.message.handle_alone:
-            fetcher.prefetch.wait_until_alone(tag, lambda: fetcher.is_cancelled)
-        self._inbox.put(partial(self._deliver, fetcher, message, tag))
-
-    def fail(self, fetcher: Fetcher, error: Exception) -> None:
-        if not fetcher.is_cancelled:
-            self._inbox.put(partial(_raise, error))
-
     def settle(self, tag: str, outcome: Outcome) -> None:
-        self._deliveries.end(tag, outcome)
-        if prefetch := self._places.pop(tag, None):
-            prefetch.release(1, tag)
+        self._receiver.settle(tag, outcome)
 
-    def _deliver(self, fetcher: Fetcher, message: Envelope, tag: str) -> None:
+    def _deliver(self, fetcher: Fetcher, received: Received) -> None:
         """Runs in the thread that drains the connection."""
         if fetcher.is_cancelled:
-            self.settle(tag, "give_back")
+            self.settle(received.tag, "release")
             return
-        if fetcher.queue in self._no_ack:
-            self.settle(tag, "ack")
-        if self._is_bound(fetcher.queue, message):
-            self.connection._deliver(message, fetcher.queue)
-        else:
-            self.settle(tag, "ack")
+        is_bound = self._is_bound(fetcher.queue, received.message)
+        if fetcher.queue in self._no_ack or not is_bound:
+            self.settle(received.tag, "ack")
+        if received.is_revoked:
+            revoke_in_this_worker(received.message)
+        if is_bound:
+            self.connection._deliver(received.message, fetcher.queue)
+
+    def _on_message(self, callback: Callable[[Any], object], message: Any) -> None:
+        callback(message)  # first, because the consumer sets the content types that may be decoded
+        if is_control_exchange(message.delivery_info.get("exchange")) and RECORDED_HEADER not in message.headers:
+            self._revocations.record(message)
 
     def _is_bound(self, queue: str, message: Envelope) -> bool:
         """A subscription gets what any subscription of its exchange has asked for."""
@@ -326,106 +310,21 @@ class Channel(virtual.Channel):  # type: ignore[misc]
         return message
 
     def _get(self, queue: str, timeout: float | None = None) -> Envelope:
-        source = self._source(queue)
         with as_lost_connection():
-            while found := source.consume(visibility=self._visibility_s):
-                delivery = Delivery(source, found[0])
-                if message := self._open(queue, delivery):
-                    self._hold(message, delivery)
-                    return message
-        raise Empty
-
-    def _open(self, queue: str, delivery: Delivery) -> Envelope | None:
-        """The message for kombu. None if it is not Celery's or not due, and has been put aside."""
-        put_aside: Callable[[], None]
-        try:
-            message = envelope.unpack(delivery.message.data)
-        except ValueError as error:
-            _log.warning("%r becomes a dead letter: %s", delivery.message, error)
-            put_aside = partial(delivery.message.bury, str(error))
-        else:
-            delay = envelope.delay_of(message)
-            if delay < envelope.HANDED_OVER_S:
-                return message
-            put_aside = partial(delivery.message.nack, delay, count_attempt=False)
-        try:
-            put_aside()
-        except SimpulError as error:
-            _log.warning("%r of %s returns after its visibility timeout. %s", delivery.message, queue, error)
-        return None
-
-    def _hold(self, message: Envelope, delivery: Delivery) -> str:
-        properties = message["properties"]
-        tag = properties["delivery_tag"] = f"{self.channel_id}.{next(self._tags)}"
-        properties.setdefault("delivery_info", {})["redelivered"] = delivery.message.attempt > 1
-        self._deliveries.hold(tag, delivery)
-        return tag
+            received = self._receiver.get(partial(self._source, queue))
+        if received is None:
+            raise Empty
+        return received.message
 
     def close(self) -> None:
         is_own = self._pid == os.getpid() and not self.closed  # a child must not settle the messages of its parent
         super().close()
         if not is_own:
             return
-        for fetcher in self._cancelled:
-            fetcher.join()
-        with self._receiving:
-            self._deliveries.close()
+        if "_receiver" in vars(self):
+            self._receiver.close()
         for queue in list(self._subscribed):
             try:
                 self.queue_delete(queue)
             except (SimpulError, ConnectionError) as error:
                 _log.debug("The queue %s is left to expire. %s", queue, error)
-
-
-class PublishBatch:
-    """The messages of `Producer.batch()`. Those for one topic share requests."""
-
-    def __init__(self, channel: Channel, max_size: int) -> None:
-        self.channel = channel
-        self._max_size = max_size
-        self._waiting = defaultdict[Destination, list[Raw]](list)
-        self._size = 0
-
-    def publish(self, message: Envelope, exchange: str, routing_key: str, **_: Any) -> None:
-        with as_lost_connection():
-            data, destinations = self.channel.route(message, exchange, routing_key)
-        for destination in destinations:
-            self._waiting[destination].append(data)
-        self._size += 1
-        if self._size >= self._max_size:
-            self.flush()
-
-    def flush(self) -> None:
-        """Its errors are not those of a connection: kombu would try again with the last message alone."""
-        waiting = self._waiting
-        self.discard()
-        for destination, data in waiting.items():
-            self.channel.publish_many(destination, data)
-
-    def discard(self) -> None:
-        self._waiting, self._size = defaultdict(list), 0
-
-    close = discard
-
-
-def _visibility_of(option: Any) -> float:
-    try:
-        seconds = float(option)
-    except (TypeError, ValueError):
-        seconds = 0.0
-    if not seconds >= _VISIBILITY_S_MIN:
-        raise ImproperlyConfigured(
-            f"visibility_timeout: {option!r} is not a number of seconds, {_VISIBILITY_S_MIN} or more"
-        )
-    # One delivery lasts 12 hours at most, and the last extension must fit into them.
-    return min(seconds, _VISIBILITY_S_MAX / 2)
-
-
-def _pattern_of(binding_key: str) -> str:
-    """As in AMQP, `*` stands for one word of a routing key and `#` for any number, also none."""
-    words = {"*": r"(?:^|\.)[^.]+", "#": r"(?:(?:^|\.).*)?"}
-    return "".join(words.get(word, r"(?:^|\.)" + re.escape(word)) for word in binding_key.split(".")) + "$"
-
-
-def _raise(error: Exception) -> None:
-    raise error

@@ -14,9 +14,11 @@ from msgspec import Raw
 
 from simpul import Message, SimpulError
 from simpul.blocking import Topic
-from simpul.celery.outages import PAUSE_S, is_passing
+from simpul.celery import envelope
+from simpul.celery.outages import PAUSE_S, is_transient
 
-Outcome = Literal["ack", "give_back", "requeue", "reject"]
+Outcome = Literal["ack", "release", "requeue", "postpone", "reject"]
+"""`release` requeues a message whose handling has not begun; `postpone` requeues one until it is due."""
 
 _GATHER_S = 0.02
 """The shortest time between two rounds of settling. So the messages of a busy worker share requests."""
@@ -40,10 +42,14 @@ class Deliveries:
         self._thread: threading.Thread | None = None
         self._is_closed = False
 
-    def hold(self, tag: str, delivery: Delivery) -> None:
+    def hold(self, tag: str, delivery: Delivery) -> bool:
+        """Returns False after `close`."""
         with self._lock:
+            if self._is_closed:
+                return False
             self._held[tag] = delivery, time.monotonic() + self._visibility_s / 3
             self._start()
+            return True
 
     def end(self, tag: str, outcome: Outcome) -> None:
         with self._lock:
@@ -53,9 +59,9 @@ class Deliveries:
                     self._lock.notify()
 
     def close(self) -> None:
-        """Give back what is still held, and wait until all is settled or has been tried once more."""
+        """Release what is still held, and wait until all is settled or has been tried once more."""
         with self._lock:
-            self._ended += [(delivery, "give_back") for delivery, _ in self._held.values()]
+            self._ended += [(delivery, "release") for delivery, _ in self._held.values()]
             self._held.clear()
             self._is_closed, thread = True, self._thread
             self._lock.notify()
@@ -101,7 +107,7 @@ class Deliveries:
             try:
                 delivery.message.extend(self._visibility_s)
             except SimpulError as error:
-                if is_passing(error):
+                if is_transient(error):
                     return False
                 with self._lock:
                     self._held.pop(tag, None)
@@ -120,8 +126,8 @@ class Deliveries:
                 try:
                     request()
                 except SimpulError as error:
-                    if is_passing(error):
-                        return [one for one in ended if not one[0].message.is_settled]
+                    if is_transient(error):
+                        return [(delivery, outcome) for delivery, outcome in ended if not delivery.message.is_settled]
                     _log.warning("A message of %s could not be settled. %s", source.name, error)
         return []
 
@@ -129,12 +135,18 @@ class Deliveries:
 def _requests(source: Topic[Raw], outcome: Outcome, messages: list[Message[Raw]]) -> Iterable[Callable[[], object]]:
     if outcome == "ack":
         return [partial(_ack, source, messages)]
-    if outcome == "give_back":
+    if outcome == "release":
         return [partial(source.give_back, messages)]
     if outcome == "requeue":
         # A task may do this without a limit. Only the first time counts, which marks it as redelivered.
         return [partial(message.nack, 0, count_attempt=message.attempt == 1) for message in messages]
+    if outcome == "postpone":
+        return [partial(_postpone, message) for message in messages]
     return [partial(message.bury, "rejected") for message in messages]
+
+
+def _postpone(message: Message[Raw]) -> None:
+    message.nack(max(envelope.delay_of(envelope.unpack(message.data)), PAUSE_S), count_attempt=False)
 
 
 def _ack(source: Topic[Raw], messages: list[Message[Raw]]) -> None:

@@ -6,125 +6,137 @@ import logging
 import threading
 import time
 from collections.abc import Callable
-from typing import Protocol
+from typing import NamedTuple, Protocol
 
 from msgspec import Raw
 
 from simpul import Message, SimpulError
 from simpul.blocking import Topic
 from simpul.celery.deliveries import Delivery
-from simpul.celery.outages import PAUSE_S, is_passing
+from simpul.celery.outages import PAUSE_S, is_transient
 from simpul.celery.prefetch import Prefetch
 from simpul.errors import SubscriptionUnknown
 
-_WAIT_S, _WAIT_S_IF_TEMPORARY = 2.0, 20.0
-"""A channel that closes waits for its requests, or a message that comes during the exit would return only after its
-visibility timeout. Nobody misses those of a temporary queue."""
+_POLL_S, _POLL_S_IF_TEMPORARY = 2.0, 20.0
+"""The length of a long poll. A closing channel waits for its polls, or a message that arrives during the exit would
+return only after its visibility timeout. That does not matter for a temporary queue."""
 _GATHER_S = 0.005
-"""How long a fetcher of a busy queue waits, so that one request brings more messages."""
-_DECLARED_EVERY_S = 600.0
-"""A queue is declared again now and then, so that bindings which expire last as long as their consumer."""
+"""How long the fetcher of a busy queue waits, so that one request returns more messages."""
+_REDECLARE_EVERY_S = 600.0
+"""A queue is declared again periodically, so that bindings with an expiry last as long as their consumer."""
 _log = logging.getLogger("simpul.celery")
 
 
-class Receiver(Protocol):
+class ConsumedQueue(NamedTuple):
+    """Its functions are called in the thread of the fetcher."""
+
+    name: str
+    is_temporary: bool
+    source: Callable[[], Topic[Raw]]
+    declare: Callable[[], None]
+
+
+class Listener(Protocol):
     """Its methods are called in the thread of the fetcher."""
 
-    def receive(self, fetcher: Fetcher, delivery: Delivery) -> None:
-        """Take a message, and its place in the fetcher's `prefetch`."""
+    def on_deliveries(self, fetcher: Fetcher, deliveries: list[Delivery]) -> None:
+        """Take over the messages, and their slots in the fetcher's `prefetch`."""
 
-    def fail(self, fetcher: Fetcher, error: Exception) -> None: ...
+    def on_error(self, fetcher: Fetcher, error: Exception) -> None: ...
 
 
 class Fetcher:
-    """Outages do not end it. A worker that reconnects would cancel the tasks that it runs."""
+    """Outages do not end it, because a worker that reconnects would cancel its running tasks."""
 
-    def __init__(
-        self,
-        queue: str,
-        source: Topic[Raw],
-        receiver: Receiver,
-        *,
-        prefetch: Prefetch,
-        visibility_s: float,
-        declare: Callable[[], None],
-        is_temporary: bool,
-    ) -> None:
-        self.queue = queue
+    def __init__(self, queue: ConsumedQueue, listener: Listener, prefetch: Prefetch, visibility_s: float) -> None:
+        self.queue = queue.name
         self.prefetch = prefetch
         self.is_cancelled = False
-        self._source = source
-        self._receiver = receiver
+        """Once this is set, the thread ends after its current request, and requeues what that returns."""
+        self._consumed = queue
+        self._listener = listener
         self._visibility_s = visibility_s
-        self._declare = declare
-        self._declare_at = time.monotonic() + _DECLARED_EVERY_S
-        self._has_more = False
-        self._is_temporary = is_temporary
-        self._thread = threading.Thread(target=self._run, name=f"simpul-{queue}", daemon=True)
-        self._thread.start()
+        self._declare_at = time.monotonic() + _REDECLARE_EVERY_S
+        self._has_backlog = False
+        self._is_failing = False
+        self._thread: threading.Thread | None = None
 
-    def cancel(self) -> None:
-        """The thread ends with its current request, and gives back what that brings."""
-        self.is_cancelled = True
-        self.prefetch.release(0)
+    def start(self) -> None:
+        self._thread = threading.Thread(target=self._run, name=f"simpul-{self.queue}", daemon=True)
+        self._thread.start()
 
     @property
     def is_running(self) -> bool:
-        return self._thread.is_alive()
+        return self._thread is not None and self._thread.is_alive()
 
     def join(self) -> None:
-        """Call this after `cancel`. It does not wait for the end of an outage."""
-        if not self._is_temporary:
-            self._thread.join(2 * _WAIT_S)
+        """Call this after cancelling. It does not wait for the end of an outage."""
+        if self._thread is not None and self._thread.is_alive() and not self._consumed.is_temporary:
+            self._thread.join(2 * _POLL_S)
 
     def _run(self) -> None:
-        is_failing = False
         while not self.is_cancelled:
             try:
                 if time.monotonic() >= self._declare_at:
-                    self._declare()
-                    self._declare_at = time.monotonic() + _DECLARED_EVERY_S
-                self._fetch()
+                    self._set_backlog(False)  # other queues must not wait for these requests
+                    self._consumed.declare()
+                    self._declare_at = time.monotonic() + _REDECLARE_EVERY_S
+                self._fetch(self._consumed.source())
             except SubscriptionUnknown:
-                self._declare_at = 0.0  # it has expired while this process stood still, or Redis has lost it
+                self._declare_at = 0.0  # it expired while this process was suspended, or Redis has lost it
             except Exception as error:
-                if not is_passing(error):
-                    self._receiver.fail(self, error)
+                self._set_backlog(False)
+                if not is_transient(error):
+                    self._listener.on_error(self, error)
                     return
-                if not is_failing:
-                    _log.warning("Cannot fetch from %s now, and will go on trying. %s", self._source.name, error)
-                is_failing = True
+                if not self._is_failing:
+                    _log.warning("Cannot fetch from the queue %s now, and will keep retrying. %s", self.queue, error)
+                self._is_failing = True
                 time.sleep(PAUSE_S)
             else:
-                is_failing = False
+                self._is_failing = False
 
-    def _fetch(self) -> None:
-        most = self.prefetch.reserve(lambda: self.is_cancelled, _GATHER_S)
-        if not most:
+    def _fetch(self, source: Topic[Raw]) -> None:
+        slots = self.prefetch.reserve(self, _GATHER_S)
+        if not slots:
             return
-        messages = self._take(most) if self._has_more else self._wait_for(most)
-        self._has_more = len(messages) == most
-        for message in messages:
-            self._receiver.receive(self, Delivery(self._source, message))
-        if len(messages) > 1 and not self._has_more:
+        # A rival would take the slots during a long poll, so this queue first uses its turn. If it is unavailable, it
+        # does not: its request would block the slots until the timeout.
+        if self._has_backlog or (not self._is_failing and self.prefetch.has_rivals(self)):
+            messages = self._take(source, slots)
+        else:
+            messages = []
+            self.prefetch.release(slots)
+        if not messages:
+            messages = self._poll(source, slots)
+        if messages:
+            self._listener.on_deliveries(self, [Delivery(source, message) for message in messages])
+        if len(messages) > 1 and not self._has_backlog:
             time.sleep(_GATHER_S)
 
-    def _take(self, reserved: int) -> list[Message[Raw]]:
+    def _take(self, source: Topic[Raw], slots: int) -> list[Message[Raw]]:
         messages: list[Message[Raw]] = []
         try:
-            messages = self._source.consume(reserved, visibility=self._visibility_s)
+            messages = source.consume(slots, visibility=self._visibility_s)
         finally:
-            self.prefetch.release(reserved - len(messages))
+            self._set_backlog(len(messages) == slots)
+            self.prefetch.release(slots - len(messages))
         return messages
 
-    def _wait_for(self, reserved: int) -> list[Message[Raw]]:
-        """The places are free for other queues during the wait. What no longer fits afterwards is given back."""
-        self.prefetch.release(reserved)
-        wait_s = _WAIT_S_IF_TEMPORARY if self._is_temporary else _WAIT_S
-        messages = self._source.consume(reserved, wait=wait_s, visibility=self._visibility_s)
-        fitting = 0 if self.is_cancelled else self.prefetch.take(len(messages))
+    def _poll(self, source: Topic[Raw], most: int) -> list[Message[Raw]]:
+        """A long poll holds no slots. Messages that get none afterwards are requeued, and fetched in the next turn."""
+        self._set_backlog(False)
+        wait_s = _POLL_S_IF_TEMPORARY if self._consumed.is_temporary else _POLL_S
+        messages = source.consume(most, wait=wait_s, visibility=self._visibility_s)
+        granted = self.prefetch.take(self, len(messages))
+        self._set_backlog(len(messages) == most or granted < len(messages))
         try:
-            self._source.give_back(messages[fitting:])
+            source.give_back(messages[granted:])
         except SimpulError as error:
-            _log.warning("Messages of %s return after their visibility timeout. %s", self._source.name, error)
-        return messages[:fitting]
+            _log.warning("Messages of %s return after their visibility timeout. %s", source.name, error)
+        return messages[:granted]
+
+    def _set_backlog(self, has_backlog: bool) -> None:
+        self._has_backlog = has_backlog
+        if not has_backlog:
+            self.prefetch.withdraw(self)

@@ -10,19 +10,19 @@ from contextlib import suppress
 
 
 class Inbox:
-    """Holds what the connection's thread is to do. A socket tells an event loop of it."""
+    """Holds what the connection's thread is to do. A socket notifies an event loop."""
 
     def __init__(self) -> None:
         self._lock = threading.Condition()
         self._due: deque[Callable[[], None]] = deque()
-        self._bell: tuple[socket.socket, socket.socket] | None = None
+        self._wakeup: tuple[socket.socket, socket.socket] | None = None
 
     def put(self, action: Callable[[], None]) -> None:
         with self._lock:
             self._due.append(action)
             self._lock.notify()
-            if len(self._due) == 1 and self._bell:
-                self._bell[1].send(b"!")
+            if len(self._due) == 1 and self._wakeup:
+                self._wakeup[1].send(b"!")
 
     def take(self, timeout: float | None) -> Callable[[], None] | None:
         """The next action, or None after `timeout` seconds."""
@@ -30,26 +30,26 @@ class Inbox:
             if not self._lock.wait_for(lambda: self._due, timeout):
                 return None
             action = self._due.popleft()
-            if not self._due and self._bell:
+            if not self._due and self._wakeup:
                 with suppress(BlockingIOError):
-                    self._bell[0].recv(64)
+                    self._wakeup[0].recv(64)
             return action
 
     def __len__(self) -> int:
         return len(self._due)
 
-    def bell(self) -> socket.socket:
+    def wakeup_socket(self) -> socket.socket:
         """A socket that is readable while the inbox is not empty."""
         with self._lock:
-            if self._bell is None:
-                self._bell = socket.socketpair()
-                self._bell[0].setblocking(False)
+            if self._wakeup is None:
+                self._wakeup = socket.socketpair()
+                self._wakeup[0].setblocking(False)
                 if self._due:
-                    self._bell[1].send(b"!")
-            return self._bell[0]
+                    self._wakeup[1].send(b"!")
+            return self._wakeup[0]
 
     def close(self) -> None:
         with self._lock:
-            for end in self._bell or ():
+            for end in self._wakeup or ():
                 end.close()
-            self._bell = None
+            self._wakeup = None

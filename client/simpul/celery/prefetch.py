@@ -1,24 +1,42 @@
-"""The prefetch limit of a channel, shared by the threads that fetch from its queues."""
+"""The prefetch limit of a channel, and the order in which its queues get the free slots."""
 
 from __future__ import annotations
 
+import math
 import threading
 from collections import deque
-from collections.abc import Callable
+from typing import Any, Protocol
+
+from kombu.utils.scheduling import priority_cycle
 
 BATCH_MAX = 100
+_MORE_QUEUES_WITHIN_S = 0.5
+
+
+class Contender(Protocol):
+    """The fetcher of a queue."""
+
+    queue: str
+    is_cancelled: bool
 
 
 class Prefetch:
-    """Threads get free places in the order in which they ask, so that a long queue does not starve the others."""
+    """A free slot goes to the first contender in the order of `cycle`, which is kombu's `queue_order_strategy`.
 
-    def __init__(self) -> None:
+    A queue contends until a request has shown that it has no backlog. It also contends while its own request is in
+    flight, so that a fast fetcher cannot overtake it.
+    """
+
+    def __init__(self, cycle: Any, limit: int = 0) -> None:
         self._lock = threading.Condition()
-        self._limit = 0
+        self._cycle = cycle
+        self._limit = limit
         self._taken = 0
-        self._turns: deque[object] = deque()
+        self._fetchers: list[Contender] = []
+        self._contenders: dict[Contender, None] = {}
+        self._expects_queues = False
         self._suspects: deque[str] = deque()
-        """Messages that must be handled alone. No place is free while there is one."""
+        """Tags of messages that must be handled alone. No slot is free while there is one."""
 
     def set_limit(self, limit: int) -> None:
         """0 means no limit."""
@@ -26,42 +44,86 @@ class Prefetch:
             self._limit = limit
             self._lock.notify_all()
 
-    def reserve(self, is_cancelled: Callable[[], bool], gather_s: float) -> int:
-        """Wait for free places, and take them. Returns how many; 0 if `is_cancelled` after a `release`.
+    def add(self, fetcher: Contender, *, more_follow: bool) -> None:
+        """With `more_follow`, no slot is granted until the other queues of the consumer are known, too."""
+        with self._lock:
+            self._fetchers.append(fetcher)
+            self._contenders[fetcher] = None
+            self._expects_queues = more_follow
+            self._update_cycle()
 
-        If fewer than half of the places are free, it waits up to `gather_s` for more.
+    def remove(self, fetcher: Contender) -> None:
+        """Call this after the fetcher was cancelled."""
+        with self._lock:
+            self._fetchers.remove(fetcher)
+            self._contenders.pop(fetcher, None)
+            self._update_cycle()
+
+    def reserve(self, fetcher: Contender, gather_s: float) -> int:
+        """Wait until it is the turn of this queue, and take its share of the free slots. Returns how many, maybe 0.
+
+        If fewer than half of the slots are free, it waits up to `gather_s` for more.
         """
-        turn = object()
         with self._lock:
-            self._turns.append(turn)
-            self._lock.wait_for(lambda: is_cancelled() or (self._turns[0] is turn and self._free()))
-            self._lock.wait_for(lambda: is_cancelled() or 2 * self._free() >= self._limit, gather_s)
-            self._turns.remove(turn)
+            if not self._lock.wait_for(lambda: not self._expects_queues, _MORE_QUEUES_WITHIN_S):
+                self._expects_queues = False
+            if not fetcher.is_cancelled:
+                self._contenders[fetcher] = None
+            self._lock.wait_for(lambda: fetcher.is_cancelled or (self._free() and self._is_first(fetcher)))
+            self._lock.wait_for(lambda: fetcher.is_cancelled or 2 * self._free() >= self._limit, gather_s)
+            if fetcher.is_cancelled:
+                return 0
+            shares = 1 if isinstance(self._cycle, priority_cycle) else len(self._contenders)
+            return self._grant(fetcher, min(math.ceil(self._free() / shares), BATCH_MAX))
+
+    def take(self, fetcher: Contender, wanted: int) -> int:
+        """Take up to `wanted` slots without waiting. Returns how many. A queue that gets fewer contends for more."""
+        with self._lock:
+            if fetcher.is_cancelled or not wanted:
+                return 0
+            self._contenders[fetcher] = None
+            return self._grant(fetcher, min(wanted, self._free())) if self._is_first(fetcher) else 0
+
+    def withdraw(self, fetcher: Contender) -> None:
+        """Stop contending, because the queue is empty or unavailable."""
+        with self._lock:
+            self._contenders.pop(fetcher, None)
             self._lock.notify_all()
-            return 0 if is_cancelled() else self.take(BATCH_MAX)
 
-    def take(self, most: int) -> int:
-        """Take up to `most` places without waiting. Returns how many."""
+    def has_rivals(self, fetcher: Contender) -> bool:
         with self._lock:
-            taken = min(most, self._free())
-            self._taken += taken
-            return taken
+            return any(contender is not fetcher for contender in self._contenders)
 
-    def release(self, places: int, tag: str = "") -> None:
+    def release(self, slots: int, tag: str = "") -> None:
         with self._lock:
-            self._taken -= places
+            self._taken -= slots
             if tag in self._suspects:
                 self._suspects.remove(tag)
             self._lock.notify_all()
 
-    def wait_until_alone(self, tag: str, is_cancelled: Callable[[], bool]) -> None:
-        """For a message that may end its worker. The others would become dead letters with it."""
+    def wait_until_alone(self, fetcher: Contender, tag: str) -> None:
+        """For a message that may crash its worker. The others would become dead letters with it."""
         with self._lock:
             self._suspects.append(tag)
             self._lock.notify_all()
             self._lock.wait_for(
-                lambda: is_cancelled() or (self._taken == len(self._suspects) and self._suspects[0] == tag)
+                lambda: fetcher.is_cancelled or (self._taken == len(self._suspects) and self._suspects[0] == tag)
             )
+
+    def _update_cycle(self) -> None:
+        self._cycle.update([fetcher.queue for fetcher in self._fetchers])
+        self._lock.notify_all()
+
+    def _is_first(self, fetcher: Contender) -> bool:
+        order = self._cycle.consume(len(self._fetchers))
+        return fetcher is min(self._contenders, key=lambda contender: order.index(contender.queue))
+
+    def _grant(self, fetcher: Contender, slots: int) -> int:
+        if slots:
+            self._taken += slots
+            self._cycle.rotate(fetcher.queue)
+            self._lock.notify_all()
+        return slots
 
     def _free(self) -> int:
         if self._suspects:

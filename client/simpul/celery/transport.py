@@ -7,11 +7,14 @@ from typing import Any
 
 from kombu.transport import virtual
 
-from simpul.celery.address import Address, address_of, client_at, with_key
+from simpul import Simpul
+from simpul.celery.address import Address, address_of, client_at
 from simpul.celery.bindings import Bindings
 from simpul.celery.channel import Channel, DeclaredQueue
 from simpul.celery.inbox import Inbox
 from simpul.celery.outages import Unavailable, as_lost_connection
+from simpul.celery.registration import sending_without_retry
+from simpul.celery.url_parts import with_key
 
 
 class Transport(virtual.Transport):  # type: ignore[misc]
@@ -42,16 +45,24 @@ class Transport(virtual.Transport):  # type: ignore[misc]
 
     @cached_property
     def bindings(self) -> Bindings:
-        return Bindings(client_at(self.address), self.address.prefix)
+        return Bindings(self.simpul_client, self.address.prefix)
+
+    def simpul_client(self) -> Simpul:
+        """The client for the current call. Do not keep it: it depends on the caller."""
+        return client_at(self.address, fail_fast=sending_without_retry.get())
 
     def as_uri(self, uri: str, include_password: bool = False, mask: str = "**") -> str:
         key = self.client.password
         return uri.replace("://", f"://:{key if include_password else mask}@", 1) if key else uri
 
     def establish_connection(self) -> Any:
-        """Asks the cluster something, so that a connection which is established can be used."""
-        with as_lost_connection():
-            client_at(self.address).entry(f"{self.address.prefix}connected")
+        """Probes the cluster, so that an established connection can be used.
+
+        Not for `retry=False`: kombu would retry the probe, and the publish that follows shows the same.
+        """
+        if not sending_without_retry.get():
+            with as_lost_connection():
+                self.simpul_client().entry(f"{self.address.prefix}connected")
         return super().establish_connection()
 
     def close_connection(self, connection: Any) -> None:
@@ -68,11 +79,11 @@ class Transport(virtual.Transport):  # type: ignore[misc]
 
     def register_with_event_loop(self, connection: Any, loop: Any) -> None:
         self._loop = loop
-        loop.add_reader(self.inbox.bell(), self._drain_inbox)
+        loop.add_reader(self.inbox.wakeup_socket(), self._drain_inbox)
 
     def unregister_from_event_loop(self, connection: Any, loop: Any) -> None:
         self._loop = None
-        loop.remove(self.inbox.bell())
+        loop.remove(self.inbox.wakeup_socket())
 
     def _drain_inbox(self) -> None:
         for _ in range(len(self.inbox)):

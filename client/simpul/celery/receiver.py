@@ -1,0 +1,170 @@
+"""The consuming side of a channel: its fetchers, its prefetch limit, and the messages that it has not settled."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable
+from functools import partial
+from itertools import count
+from typing import Any, NamedTuple
+
+from kombu.utils.scheduling import round_robin_cycle
+from msgspec import Raw
+
+from simpul import SimpulError
+from simpul.blocking import Topic
+from simpul.celery import envelope
+from simpul.celery.background import open_bridge
+from simpul.celery.deliveries import Deliveries, Delivery, Outcome
+from simpul.celery.envelope import Envelope
+from simpul.celery.fetcher import ConsumedQueue, Fetcher
+from simpul.celery.inbox import Inbox
+from simpul.celery.prefetch import BATCH_MAX, Prefetch
+from simpul.celery.revocations import Revocations
+
+_tags = count(1)
+_log = logging.getLogger("simpul.celery")
+
+
+class Received(NamedTuple):
+    tag: str
+    message: Envelope
+    delivery: Delivery
+    is_revoked: bool = False
+
+
+class Receiver:
+    """The channel calls its methods. They pass all work over the bridge, so only the background side uses the state."""
+
+    def __init__(
+        self,
+        inbox: Inbox,
+        deliver: Callable[[Fetcher, Received], None],
+        revocations: Revocations,
+        *,
+        visibility_s: float,
+        cycle: Any,
+    ) -> None:
+        """`deliver` is called in the thread that drains `inbox`."""
+        self._bridge = open_bridge()
+        self._inbox = inbox
+        self._deliver = deliver
+        self._revocations = revocations
+        self._visibility_s = visibility_s
+        self._prefetch = Prefetch(cycle)
+        self._deliveries = Deliveries(visibility_s)
+        self._cancelled: list[Fetcher] = []
+        self._slots: dict[str, Prefetch] = {}
+        """For the tag of each fetched message that is not settled, the limit in which it takes a slot."""
+
+    def set_prefetch_limit(self, limit: int) -> None:
+        self._bridge.submit(partial(self._prefetch.set_limit, limit))
+
+    def consume(self, queue: ConsumedQueue, *, no_ack: bool, more_follow: bool) -> Fetcher:
+        # The prefetch count does not apply with `no_ack`, but the inbox must not grow without a limit.
+        prefetch = Prefetch(round_robin_cycle(), BATCH_MAX) if no_ack else self._prefetch
+        fetcher = Fetcher(queue, self, prefetch, self._visibility_s)
+        self._bridge.submit(partial(prefetch.add, fetcher, more_follow=more_follow and not no_ack))
+        self._bridge.submit(fetcher.start)
+        return fetcher
+
+    def cancel(self, fetcher: Fetcher) -> None:
+        fetcher.is_cancelled = True
+        self._bridge.submit(partial(self._remove, fetcher))
+
+    def get(self, source: Callable[[], Topic[Raw]]) -> Received | None:
+        """One message, regardless of the prefetch limit. None if the queue has none that is due."""
+        return self._bridge.call(partial(self._get, source))
+
+    def settle(self, tag: str, outcome: Outcome) -> None:
+        self._bridge.submit(partial(self._settle, tag, outcome))
+
+    def unsettled_tags(self) -> list[str]:
+        return self._bridge.call(lambda: list(self._slots))
+
+    def close(self) -> None:
+        """Cancel all fetchers first. This requeues what is not settled."""
+        self._bridge.call(self._close)
+        self._bridge.close()
+
+    # -- on the background side
+
+    def on_deliveries(self, fetcher: Fetcher, deliveries: list[Delivery]) -> None:
+        accepted = self._accept(deliveries)
+        self._slots.update((received.tag, fetcher.prefetch) for received in accepted)
+        if len(accepted) < len(deliveries):
+            fetcher.prefetch.release(len(deliveries) - len(accepted))
+        for received in accepted:
+            if received.delivery.message.handle_alone:
+                fetcher.prefetch.wait_until_alone(fetcher, received.tag)
+            self._bridge.reply(partial(self._inbox.put, partial(self._deliver, fetcher, received)))
+
+    def on_error(self, fetcher: Fetcher, error: Exception) -> None:
+        if not fetcher.is_cancelled:
+            self._bridge.reply(partial(self._inbox.put, partial(_raise, error)))
+
+    def _remove(self, fetcher: Fetcher) -> None:
+        fetcher.prefetch.remove(fetcher)
+        self._cancelled = [*(earlier for earlier in self._cancelled if earlier.is_running), fetcher]
+
+    def _get(self, open_source: Callable[[], Topic[Raw]]) -> Received | None:
+        source = open_source()
+        while messages := source.consume(visibility=self._visibility_s):
+            if accepted := self._accept([Delivery(source, messages[0])]):
+                return accepted[0]
+        return None
+
+    def _settle(self, tag: str, outcome: Outcome) -> None:
+        self._deliveries.end(tag, outcome)
+        if prefetch := self._slots.pop(tag, None):
+            prefetch.release(1, tag)
+
+    def _close(self) -> None:
+        for fetcher in self._cancelled:
+            fetcher.join()
+        self._deliveries.close()
+
+    def _accept(self, deliveries: list[Delivery]) -> list[Received]:
+        """The messages for kombu. A task that is not due is postponed, unless it is revoked."""
+        held = [received for delivery in deliveries if (received := self._hold(delivery))]
+        scheduled = {
+            tag: (message, delivery.message.published_at) for tag, message, delivery, _ in held if envelope.eta(message)
+        }
+        revoked = self._revocations.find(scheduled) if scheduled else set()
+        accepted = []
+        for received in held:
+            if received.tag not in scheduled:
+                accepted.append(received)
+            elif revoked is not None and received.tag in revoked:
+                accepted.append(received._replace(is_revoked=True))
+            elif revoked is not None and envelope.delay_of(received.message) < envelope.HANDOVER_S:
+                accepted.append(received)
+            else:
+                self._deliveries.end(received.tag, "postpone")
+        return accepted
+
+    def _hold(self, delivery: Delivery) -> Received | None:
+        """None if the message is not from kombu and has become a dead letter, or if the channel is closed."""
+        source, stored = delivery
+        dispose: Callable[[], None]
+        try:
+            message = envelope.unpack(stored.data)
+        except ValueError as error:
+            _log.warning("%r becomes a dead letter: %s", stored, error)
+            dispose = partial(stored.bury, str(error))
+        else:
+            properties = message["properties"]
+            tag = properties["delivery_tag"] = str(next(_tags))
+            properties.setdefault("delivery_info", {})["redelivered"] = stored.attempt > 1
+            if self._deliveries.hold(tag, delivery):
+                return Received(tag, message, delivery)
+            dispose = partial(source.give_back, [stored])
+        try:
+            dispose()
+        except SimpulError as error:
+            _log.warning("%r returns after its visibility timeout. %s", stored, error)
+        return None
+
+
+def _raise(error: Exception) -> None:
+    raise error
