@@ -1,5 +1,6 @@
 """An app as users write it. CELERY_SETTINGS has its settings as JSON, and the file RUNS a line for each run."""
 
+import ctypes
 import json
 import os
 import time
@@ -67,3 +68,25 @@ def divide(first, second):
 @shared_task(name="text")
 def text(length):
     return "x" * length
+
+
+@shared_task(name="blocking")
+def blocking(name, gate):
+    """Runs until the file `gate` exists, and sleeps in C like a database driver, so gevent cannot switch."""
+    note(name)
+    while not os.path.exists(gate):
+        ctypes.CDLL(None).usleep(10_000)
+    return name
+
+
+@shared_task(name="fan_out", bind=True)
+def fan_out(self, count, id_length):
+    """Sends tasks to a queue that no worker consumes."""
+    for number in range(count):
+        self.app.send_task("add", (number, 0), queue="unused", task_id=str(number).zfill(id_length))
+    return "sent"
+
+
+@shared_task(name="count")
+def count_results(results):
+    return len(results)

@@ -40,11 +40,11 @@ class Project:
         return Counter(self._runs.read_text().split())
 
     @contextmanager
-    def worker(self, *options, name="w1"):
+    def worker(self, *options, name="w1", **variables):
         """The process of a worker that is ready. It leads a group with its children."""
         log = self.folder / f"{name}.log"
         command = [sys.executable, "-m", "celery", "-A", "tests.celery.tasks", "worker", "-n", f"{name}@test"]
-        env = {**os.environ, "CELERY_SETTINGS": json.dumps(self._settings), "RUNS": str(self._runs)}
+        env = {**os.environ, "CELERY_SETTINGS": json.dumps(self._settings), "RUNS": str(self._runs), **variables}
         with log.open("w") as output:
             process = subprocess.Popen(
                 [*command, "-l", "INFO", *options], cwd=ROOT, env=env, stdout=output, stderr=output, process_group=0
