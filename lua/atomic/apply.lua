@@ -183,8 +183,10 @@ if counts_versions and is_counter_lost(counted, ARGV.fence) then
   return { FENCE_MISSING }
 end
 
-for _, group in ipairs(in_order) do
+for number, group in ipairs(in_order) do
   local queue = group.queue
+  -- All queues of a call share one read budget.
+  queue.bytes_read = number > 1 and in_order[number - 1].queue.bytes_read or 0
   for _, operation in ipairs(group.acks) do
     local _, _, key = attributes_of_delivery(operation.delivered)
     redis.call("ZREM", queue.inflight, operation.id)

@@ -8,8 +8,8 @@
 --   delivery?+: attempt and time of its delivery, empty = the current one
 --   generation?+: generation of its delivery, empty = the current one
 -- Replies:
---   OK codes:text[]: for each message OK or the code of its refusal. In a topic with jobs only the first 200 have one:
---     call again for the others
+--   OK codes:text[]: for each message OK or the code of its refusal. Only the first ones may have one: 200 in a topic with
+--     jobs, fewer at the read budget (see queue/lib/read_budget). Call again for the others
 -- Complexity: O(n log f) with n messages, at most 1000, and f in flight
 --- @use lib/clock, lib/fence, lib/idempotency, queue/lib/delivery, queue/lib/queue
 local found = redis.call("MGET", KEYS.fence, KEYS.settings)
@@ -30,22 +30,19 @@ if ARGV.fingerprint ~= "" then
     return answer
   end
 end
-local queue
+local queue, end_acked
 if is_special then
   queue = with_settings(KEYS.queue, packed_settings, redis_now() + 0)
+  end_acked = ack_ender(queue, ARGV.results)
 else
   queue = { messages = KEYS.messages, inflight = KEYS.inflight, now_ms = redis_now() }
 end
 local reply = { OK }
-local acked, known_of_acked = acknowledge(queue, ARGV, FIRST.id, string.match(ARGV.fence, "^%d+"), reply)
-if is_special and #acked > 0 then
-  local results
-  if ARGV.results ~= "" then
-    results = results_of_acked(ARGV.results, reply, 2)
-  end
-  settle(queue, acked, known_of_acked, results)
+local acked = acknowledge(queue, ARGV, FIRST.id, string.match(ARGV.fence, "^%d+"), reply, end_acked)
+if is_special and acked > 0 then
+  after_acks(queue)
 end
-if ARGV.fingerprint == "" or #acked == 0 then
+if ARGV.fingerprint == "" or acked == 0 then
   return reply
 end
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)

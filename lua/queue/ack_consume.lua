@@ -19,7 +19,7 @@
 --     refusal; then the delivered messages, as in queue.consume. If there are fewer codes, as in queue.ack, nothing is delivered
 -- Complexity: O(n log f) with n messages acknowledged and delivered, at most 1000 each, and f in flight; processes as many
 --   due messages as queue.consume
---- @use lib/fence, lib/idempotency, queue/lib/delivery, queue/lib/process_due, queue/lib/queue, queue/lib/receipt
+--- @use lib/fence, lib/idempotency, lib/memory, queue/lib/delivery, queue/lib/process_due, queue/lib/queue, queue/lib/receipt
 --- @use queue/lib/take
 local installed, packed_settings = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.settings)
 local refusal = refuse_fence(installed, ARGV.fence) or refuse_keys(packed_settings, KEYS.flow, KEYS.shared)
@@ -55,23 +55,23 @@ local is_plain = not is_special and due_at and due_at > now_ms and due_at <= ask
 if not is_plain and not KEYS.flow then
   return { TOPIC_KEYS_WANTED, 0 }
 end
-local queue, codes = plain, {}
+local queue, codes, end_acked = plain, {}, nil
 if not is_plain then
   queue = with_settings(KEYS.queue, packed_settings, now_ms)
+  end_acked = ack_ender(queue, ARGV.results)
 end
-local acked, known_of_acked = acknowledge(queue, ARGV, FIRST.id, generation, codes)
+local acked = acknowledge(queue, ARGV, FIRST.id, generation, codes, end_acked)
 local reply, outcome = { OK, codes }, { OK, codes }
-if #acked == 0 and ARGV.if_acked == "1" then
+if acked == 0 and ARGV.if_acked == "1" then
   return reply
 end
 if is_plain then
   take_plainly(plain, asked, reply, outcome)
 else
-  local results
-  if ARGV.results ~= "" then
-    results = results_of_acked(ARGV.results, codes, 1)
+  if acked == 0 then
+    ignore_maxmemory(queue.due)
   end
-  settle(queue, acked, known_of_acked, results)
+  after_acks(queue)
   -- A consumer that was woken because of the freed capacity now has a message kept for it, too.
   due_at = process_if_due(queue, tonumber(redis.call("ZSCORE", queue.due, queue.ready) or nil))
   if FIRST.id + 3 * #codes > #ARGV then
@@ -79,7 +79,7 @@ else
   end
 end
 -- A caller that waits for messages next needs the outcome even if nothing has changed. Its repeat must take no other messages.
-if #acked > 0 or #outcome > 2 or ARGV.keeps_only_changes ~= "1" then
+if acked > 0 or #outcome > 2 or ARGV.keeps_only_changes ~= "1" then
   keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, outcome)
 end
 return reply

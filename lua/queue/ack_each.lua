@@ -17,9 +17,13 @@ local refusal, outcomes = open_for_each(KEYS.fence, ARGV.fence, queue, ARGV.fing
 if refusal then
   return refusal
 end
-local acked, known_of_acked = acknowledge(queue, ARGV, FIRST.id, generation_of(ARGV.fence), reply)
-if queue.packed_settings and #acked > 0 then
-  settle(queue, acked, known_of_acked)
+local end_acked
+if queue.packed_settings then
+  end_acked = ack_ender(queue, "")
+end
+local acked = acknowledge(queue, ARGV, FIRST.id, generation_of(ARGV.fence), reply, end_acked)
+if end_acked and acked > 0 then
+  after_acks(queue)
 end
 for number = 1, #reply - 1 do
   keep_own_outcome(reply[number + 1] == OK and outcomes[number], ARGV.keep_ms, OK)

@@ -9,13 +9,14 @@
 --   max: maximum number of messages, at most 100
 --   id?+: of a message, empty = the first ones
 -- Replies:
---   OK claimed_until:digits count more letters[id:text delivered:bytes record:bytes reason:text traceback?:text]: end of
---     the claim in ms since 1970; count = number of messages that this request has claimed, including its earlier calls;
---     more = 1 when there are other dead letters, 2 when there may be more among the ready messages; delivered is described in
---     queue/lib/record; reason = redrive for a message that was ready
--- Complexity: O(n log m) with n = 1000 messages examined, or the ids, and m in the topic; reads at most 4 MiB
+--   OK claimed_until:digits count more unexamined? letters[id:text delivered:bytes record:bytes reason:text traceback?:text]:
+--     end of the claim in ms since 1970; count = number of messages that this request has claimed, including its earlier calls;
+--     more = 1 when there are other dead letters, 2 when there may be more among the ready messages; unexamined = number of given
+--     ids that the call did not reach; delivered is described in queue/lib/record; reason = redrive for a message that was ready
+-- Complexity: O(n log m) with n = 1000 messages examined, or the ids, and m in the topic; see also queue/lib/read_budget
 -- Retry: safe with the same request id; a repeat claims what is left of the same messages
---- @use lib/idempotency, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/record
+--- @use lib/idempotency, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/read_budget
+--- @use queue/lib/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -25,40 +26,40 @@ if is_refused then
   return first_outcome
 end
 local messages, now_ms, which, limit = queue.messages, queue.now_ms, ARGV.which, math.min(ARGV.max, 100)
-local look_max, bytes_max = 1000, 4194304
+local examined_max = 1000
 local claimed_to = string.format("%.0f", now_ms + ARGV.claim_ms)
 local claimed_before = first_outcome and tonumber(first_outcome[3])
 local first_claimed_at = first_outcome and tonumber(first_outcome[4]) or math.huge
-local found, bytes, more = {}, 0, 0
+local found, more, unexamined = {}, 0, 0
 
 -- `is_ready`: also true for a message that was ready before it was claimed.
-local function look_at(id, is_ready)
-  local record, delivered, reason = unpack(redis.call("HMGET", messages, id, delivery_field .. id, reason_field .. id))
+local function examine(id, is_ready)
+  local delivered, reason = unpack(redis.call("HMGET", messages, delivery_field .. id, reason_field .. id))
   local claimed = claimed_until(reason)
   local is_taken = claimed > now_ms or which ~= "dead" and not is_ready and is_being_moved(queue, reason)
-  if not record or is_taken and claimed ~= claimed_before then
+  if is_taken and claimed ~= claimed_before then
     return
   end
-  if published_ms(record) > first_claimed_at then
-    return -- published since under the same id
+  local record = read_record(queue, id)
+  if record == "" or published_ms(record) > first_claimed_at then
+    return -- gone, or published since under the same id
   end
   local is_meant = which ~= "sent" and not is_ready or was_sent_here(record)
   if is_meant then
-    record = record .. (queue.shared and (redis.call("HGET", queue.shared, id) or "null") or "")
+    record = record .. count_read(queue, queue.shared and (redis.call("HGET", queue.shared, id) or "null"))
     reason = is_ready and "redrive" or without_claim(reason)
     found[#found + 1] = { id = id, delivered = delivered or "", record = record, reason = reason, is_ready = is_ready }
   end
-  bytes = bytes + #record
 end
 
 -- Returns whether there is room for more.
-local function look_at_all(ids, is_ready)
+local function examine_all(ids, is_ready)
   for _, id in ipairs(ids) do
-    if #found >= limit or bytes > bytes_max then
+    if #found >= limit or not has_read_budget(queue) then
       more = 1
       return false
     end
-    look_at(id, is_ready)
+    examine(id, is_ready)
   end
   return true
 end
@@ -66,7 +67,7 @@ end
 -- Ids of removed messages leave the list, so that the next call reaches the messages behind them. A claimed message that stands
 -- behind another message keeps its place.
 local function first_ready()
-  local ids, present, staying, leaving = redis.call("LRANGE", queue.ready, 0, look_max - 1), {}, {}, {}
+  local ids, present, staying, leaving = redis.call("LRANGE", queue.ready, 0, examined_max - 1), {}, {}, {}
   local is_removed = removal_reader(queue.removed)
   for _, id in ipairs(ids) do
     local is_there = not is_removed(id)
@@ -90,13 +91,13 @@ local function first_ready()
 end
 
 -- Returns whether all ready messages were examined.
-local function look_at_ready()
+local function examine_ready()
   local most = math.max(redis.call("LLEN", queue.ready), redis.call("ZCARD", queue.urgent))
-  local first_urgent = redis.call("ZRANGE", queue.urgent, 0, look_max - 1)
-  return look_at_all(first_urgent, true) and look_at_all(first_ready(), true) and most <= look_max
+  local first_urgent = redis.call("ZRANGE", queue.urgent, 0, examined_max - 1)
+  return examine_all(first_urgent, true) and examine_all(first_ready(), true) and most <= examined_max
 end
 
-local function stands_ready(id)
+local function is_ready_or_claimed(id)
   if redis.call("ZSCORE", queue.delayed, id) then
     return redis.call("HEXISTS", messages, reason_field .. id) == 1
   end
@@ -104,13 +105,17 @@ local function stands_ready(id)
   return not is_elsewhere and redis.call("HEXISTS", messages, place_field .. id) == 0
 end
 
--- Returns which of these messages are dead letters, and also which are ready if those are wanted.
-local function look_at_named(ids)
-  for _, id in ipairs(ids) do
+-- Examines those of these messages that are dead letters, and also those that are ready if they are wanted.
+local function examine_named(ids)
+  for number, id in ipairs(ids) do
+    if not has_read_budget(queue) then
+      unexamined = #ids - number + 1
+      return
+    end
     if redis.call("ZSCORE", queue.dead, id) then
-      look_at(id, false)
-    elseif which ~= "dead" and stands_ready(id) then
-      look_at(id, true)
+      examine(id, false)
+    elseif which ~= "dead" and is_ready_or_claimed(id) then
+      examine(id, true)
     end
   end
 end
@@ -118,31 +123,32 @@ end
 -- Ready messages are searched only if dead letters were sent to this topic.
 local is_unseen = which ~= "dead" and redis.call("HEXISTS", queue.flow, "sent_here") == 1
 if first_outcome then
-  look_at_named({ unpack(first_outcome, 5) })
+  examine_named({ unpack(first_outcome, 5) })
 elseif (ARGV[FIRST.id] or "") ~= "" then
-  look_at_named({ unpack(ARGV, FIRST.id, FIRST.id + 99) })
-elseif look_at_all(redis.call("ZRANGE", queue.dead, 0, look_max - 1), false) and is_unseen then
-  is_unseen = not look_at_ready()
+  examine_named({ unpack(ARGV, FIRST.id, FIRST.id + 99) })
+elseif examine_all(redis.call("ZRANGE", queue.dead, 0, examined_max - 1), false) and is_unseen then
+  is_unseen = not examine_ready()
 end
 if is_unseen then
   more = 2
 end
 
-local reply, outcome = { OK, claimed_to, #found, more }, { OK, more, claimed_to, string.format("%.0f", now_ms) }
+-- The outcome is not a reply: it has `unexamined` in place of the code. Layout 4 has the code there.
+local reply, outcome = { OK, claimed_to, #found, more, unexamined }, { unexamined, more, claimed_to, string.format("%.0f", now_ms) }
 local has_ready = false
-for place, one in ipairs(found) do
-  if one.is_ready then
+for place, letter in ipairs(found) do
+  if letter.is_ready then
     has_ready = true
-    if not redis.call("ZSCORE", queue.delayed, one.id) and redis.call("ZREM", queue.urgent, one.id) == 0 then
-      leave_behind(queue, one.id)
+    if not redis.call("ZSCORE", queue.delayed, letter.id) and redis.call("ZREM", queue.urgent, letter.id) == 0 then
+      leave_behind(queue, letter.id)
     end
     -- The first message goes back last, so that it is at the head again.
-    redis.call("ZADD", queue.delayed, claimed_to + (#found - place) / 4096, one.id)
+    redis.call("ZADD", queue.delayed, claimed_to + (#found - place) / 4096, letter.id)
   end
-  redis.call("HSET", messages, reason_field .. one.id, with_claim(one.reason, claimed_to))
-  outcome[#outcome + 1] = one.id
-  local traceback = redis.call("HGET", messages, traceback_field .. one.id) or ""
-  for _, value in ipairs({ one.id, one.delivered, one.record, one.reason, traceback }) do
+  redis.call("HSET", messages, reason_field .. letter.id, with_claim(letter.reason, claimed_to))
+  outcome[#outcome + 1] = letter.id
+  local traceback = redis.call("HGET", messages, traceback_field .. letter.id) or ""
+  for _, value in ipairs({ letter.id, letter.delivered, letter.record, letter.reason, traceback }) do
     reply[#reply + 1] = value
   end
 end
@@ -151,7 +157,7 @@ if has_ready then
 end
 if first_outcome then
   outcome, first_outcome[3] = first_outcome, claimed_to
-  reply[3], reply[4] = #outcome - 4, outcome[2]
+  reply[3], reply[4], reply[5] = #outcome - 4, outcome[2], tonumber(outcome[1]) or 0
 end
 keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, outcome)
 return reply

@@ -7,10 +7,11 @@
 --     key, headers; at_ms: when it is due, when it died, or until when it is kept. If it has them: attempts, consumer,
 --     delivered_ms, error; reason, traceback, job, result, progress as in queue/lib/record
 -- Replies:
---   OK stored[]: for each message 1; 0 when it is there already; -1 when another message has its id; -2 when its life is over
+--   OK stored[]: for each message 1; 0 when it is there already; -1 when another message has its id; -2 when its life is over.
+--     At the read budget only the first ones have a value: call again for the others
 -- Complexity: O(n log m) with n messages, at most 100, and m messages of the queue
---- @use lib/idempotency, limits, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/record
---- @use queue/lib/waiting_consumers
+--- @use lib/idempotency, limits, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/read_budget
+--- @use queue/lib/record, queue/lib/waiting_consumers
 local queue, answer = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 answer = answer or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if answer then
@@ -19,54 +20,54 @@ end
 local dead_retention_ms = queue.config.dead_retention_ms or dead_retention_ms_default
 
 -- When the message will be removed; 0 for never.
-local function end_of(one)
-  if one.state == "dead" then
-    return one.at_ms + dead_retention_ms
+local function end_of(message)
+  if message.state == "dead" then
+    return message.at_ms + dead_retention_ms
   end
-  return one.state == "finished" and one.at_ms or one.expires_at
+  return message.state == "finished" and message.at_ms or message.expires_at
 end
 
 -- Returns the reply for a message that is not to be stored.
-local function keep_out(one)
-  local record = redis.call("HGET", queue.messages, one.id)
-  if record then
-    return published_ms(record) == one.published_ms and 0 or -1
+local function keep_out(message)
+  local record = read_record(queue, message.id)
+  if record ~= "" then
+    return published_ms(record) == message.published_ms and 0 or -1
   end
-  local payload = queue.shared and redis.call("HGET", queue.shared, one.id)
-  if payload and payload ~= one.data then
+  local payload = count_read(queue, queue.shared and redis.call("HGET", queue.shared, message.id))
+  if payload ~= "" and payload ~= message.data then
     return -1
   end
-  if end_of(one) > 0 and end_of(one) <= queue.now_ms then
+  if end_of(message) > 0 and end_of(message) <= queue.now_ms then
     return -2
   end
 end
 
-local function write_fields(one)
-  local id, published = one.id, string.format("%.0f", one.published_ms)
-  local record = new_record(published, one.priority, one.expires_at, one.key, one.headers, queue.shared and "" or one.data)
+local function write_fields(message)
+  local id, published = message.id, string.format("%.0f", message.published_ms)
+  local record = new_record(published, message.priority, message.expires_at, message.key, message.headers, queue.shared and "" or message.data)
   local delivered
-  if one.delivered_ms then
+  if message.delivered_ms then
     -- No receipt has the generation 0.
-    local at_ms = string.format("%013.0f", one.delivered_ms)
-    delivered = begin_delivery(nil, at_ms, "000000", one.consumer, 0, one.priority, one.expires_at, one.key)
-    delivered = with_attempt(one.error and with_error(delivered, one.error) or delivered, one.attempts)
+    local at_ms = string.format("%013.0f", message.delivered_ms)
+    delivered = begin_delivery(nil, at_ms, "000000", message.consumer, 0, message.priority, message.expires_at, message.key)
+    delivered = with_attempt(message.error and with_error(delivered, message.error) or delivered, message.attempts)
   end
   for field, value in pairs({
     [""] = record,
     [delivery_field] = delivered,
-    [reason_field] = one.reason,
-    [traceback_field] = one.traceback,
-    [job_field] = one.job and cmsgpack.pack(one.job),
-    [result_field] = one.result,
-    [progress_field] = one.progress,
+    [reason_field] = message.reason,
+    [traceback_field] = message.traceback,
+    [job_field] = message.job and cmsgpack.pack(message.job),
+    [result_field] = message.result,
+    [progress_field] = message.progress,
   }) do
     redis.call("HSET", queue.messages, field .. id, value)
   end
   if queue.shared then
-    redis.call("HSET", queue.shared, id, one.data)
+    redis.call("HSET", queue.shared, id, message.data)
     redis.call("HINCRBY", queue.shared, "\1" .. id, 1)
   end
-  if one.job or one.progress then
+  if message.job or message.progress then
     mark_jobs(queue)
   end
   if was_sent_here(record) then
@@ -74,10 +75,10 @@ local function write_fields(one)
   end
 end
 
-local function give_state(one)
-  local id, state, ends_at = one.id, one.state, end_of(one)
+local function give_state(message)
+  local id, state, ends_at = message.id, message.state, end_of(message)
   if state == "dead" then
-    redis.call("ZADD", queue.dead, one.at_ms, id)
+    redis.call("ZADD", queue.dead, message.at_ms, id)
     ends_at = queue.config.dead_letter_topic and queue.now_ms or ends_at
   elseif ends_at > 0 then
     redis.call("ZADD", queue.expiring, string.format("%.0f", (state == "finished" and finished_band or 0) + ends_at), id)
@@ -86,21 +87,24 @@ local function give_state(one)
     expect_by(queue, ends_at)
   end
   -- A delayed message has the turn of its ordering key only if it was given back.
-  if state == "delayed" and (not one.delivered_ms or take_turn(queue, id, one.key)) then
-    redis.call("ZADD", queue.delayed, one.at_ms, id)
-    expect_by(queue, math.ceil(one.at_ms))
-  elseif state == "ready" and take_turn(queue, id, one.key) then
-    make_ready(queue, id, one.priority)
+  if state == "delayed" and (not message.delivered_ms or take_turn(queue, id, message.key)) then
+    redis.call("ZADD", queue.delayed, message.at_ms, id)
+    expect_by(queue, math.ceil(message.at_ms))
+  elseif state == "ready" and take_turn(queue, id, message.key) then
+    make_ready(queue, id, message.priority)
   end
 end
 
 local reply = { OK }
-for at, one in ipairs(cmsgpack.unpack(ARGV.messages)) do
-  reply[at + 1] = keep_out(one) or 1
+for at, message in ipairs(cmsgpack.unpack(ARGV.messages)) do
+  if not has_read_budget(queue) then
+    break
+  end
+  reply[at + 1] = keep_out(message) or 1
   if reply[at + 1] == 1 then
     mark_special(queue)
-    write_fields(one)
-    give_state(one)
+    write_fields(message)
+    give_state(message)
   end
 end
 wake_consumers(queue)

@@ -15,7 +15,7 @@
 -- Retry: read-only
 --- @use lib/clock, limits, queue/lib/job, queue/lib/message, queue/lib/record
 local state, offset, limit = ARGV.state, tonumber(ARGV.offset), math.min(ARGV.limit, peek_max)
-local bytes_max, look_max = 4194304, 10000
+local look_max = 10000
 local sets = { delayed = KEYS.delayed, inflight = KEYS.inflight, waiting = KEYS.ordering_queue, dead = KEYS.dead }
 
 -- Ids of the list, with an empty one in place of each that is to be skipped. Far behind the head, it is not known which ids
@@ -78,7 +78,7 @@ for at = 1, #found, 2 do
     record = record .. (redis.call("HGET", KEYS.shared, id) or "null")
   end
   if record then
-    if bytes > bytes_max then
+    if bytes > script_read_bytes_max then
       next_offset = offset + (at - 1) / 2
       break
     end

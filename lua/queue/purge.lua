@@ -14,13 +14,15 @@
 --   TOPIC_UNKNOWN: refused: the whole topic is to be removed, but there is none
 -- Complexity: O(n log m) with n removed, at most 1000 a call, or 200 of a topic with jobs, and m in the state; reads about 8 MiB
 --- @use lib/idempotency, lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/message, queue/lib/queue
---- @use queue/lib/record, queue/lib/waiting_consumers
+--- @use queue/lib/read_budget, queue/lib/record, queue/lib/waiting_consumers
 local queue, answer = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 answer = answer or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if answer then
   return answer
 end
-local state, config, removed, bytes_left = ARGV.state, queue.config, 0, 8388608
+local state, config, removed = ARGV.state, queue.config, 0
+-- A purge has twice the usual budget, because it sends none of the records back.
+queue.bytes_read = -script_read_bytes_max
 local at_once = config.has_jobs and jobs_at_once_max or queue_move_max
 if state == "topic" and (config.subscriptions or config.subscription and not config.is_leaving) then
   return { TOPIC_IN_USE, config.subscription and "subscription" or "subscriptions" }
@@ -40,13 +42,14 @@ local function first_of(set)
 end
 
 local function remove(id)
-  removed, bytes_left = removed + 1, bytes_left - discard(queue, id, "removed")
+  discard(queue, id, "removed")
+  removed = removed + 1
 end
 
 -- `id_of` finds the id in a member that is none itself.
 local function purge_set(set, id_of)
   for _, member in ipairs(first_of(set)) do
-    if bytes_left > 0 then
+    if has_read_budget(queue) then
       remove(id_of and id_of(member) or member)
     end
   end
@@ -56,17 +59,17 @@ end
 -- Ids leave the list with their messages, so that none remains to be skipped.
 local function purge_ready()
   purge_set(queue.urgent)
-  local ids, looked = redis.call("LPOP", queue.ready, math.max(at_once - removed, 1)) or {}, 0
-  while looked < #ids and bytes_left > 0 do
-    looked = looked + 1
-    if not is_passed_over(queue, ids[looked]) then
-      local record = redis.call("HGET", queue.messages, ids[looked]) or ""
-      local _, _, key = attributes_of(record)
-      end_message(queue, ids[looked], "removed", key)
-      removed, bytes_left = removed + 1, bytes_left - #record
+  local ids, examined = redis.call("LPOP", queue.ready, math.max(at_once - removed, 1)) or {}, 0
+  while examined < #ids and has_read_budget(queue) do
+    examined = examined + 1
+    local id = ids[examined]
+    if not is_passed_over(queue, id) then
+      local _, _, key = attributes_of(read_record(queue, id))
+      end_message(queue, id, "removed", key)
+      removed = removed + 1
     end
   end
-  for at = #ids, looked + 1, -1 do
+  for at = #ids, examined + 1, -1 do
     redis.call("LPUSH", queue.ready, ids[at])
   end
   return redis.call("EXISTS", queue.urgent, queue.ready) > 0
@@ -93,7 +96,7 @@ local function purge_ids()
     if is_meant and redis.call("ZSCORE", queue.inflight, id) then
       running[#running + 1] = id
     elseif is_meant and redis.call("HEXISTS", queue.messages, id) == 1 then
-      is_left = removed >= at_once or bytes_left <= 0
+      is_left = removed >= at_once or not has_read_budget(queue)
       if not is_left then
         remove(id)
       end

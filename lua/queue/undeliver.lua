@@ -1,7 +1,7 @@
 --- queue.undeliver: take back deliveries whose reply reached no caller, or whose message the consumer has not begun.
 -- Promises: the messages are ready again at their former places, and these deliveries are not counted. Deliveries that were
 --   sent again in reply to a repeat of the request stay. A later repeat counts as a new request. Cancelled and expired
---   messages end instead: 200 in this call, and the others lapse, so that the owner ends them.
+--   messages end instead: up to 200 in this call, and the others lapse, so that the owner ends them.
 -- KEYS: fence outcome queue
 -- ARGV:
 --   caller?: caller that did not receive the deliveries, hexadecimal; it counts once, however often this call is sent
@@ -12,8 +12,8 @@
 --   OK undelivered: number of messages taken back
 -- Complexity: O(n log f) with n messages, at most 1000, and f in flight; examines 100 messages of each priority
 -- Retry: safe without a fingerprint, or with the same caller
---- @use lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/receipt
---- @use queue/lib/record, queue/lib/waiting_consumers
+--- @use lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/message, queue/lib/queue
+--- @use queue/lib/read_budget, queue/lib/receipt, queue/lib/record, queue/lib/waiting_consumers
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -123,7 +123,7 @@ for at = FIRST.id, math.min(#ARGV, FIRST.id + 2999) - 2, 3 do
     local how = is_cancelled(queue, id) and "cancelled" or expires_at > 0 and expires_at <= now_ms and "expired"
     redis.call("ZREM", queue.inflight, id)
     undelivered = undelivered + 1
-    if how and ended < jobs_at_once_max then
+    if how and ended < jobs_at_once_max and has_read_budget(queue) then
       ended = ended + 1
       end_message(queue, id, how, key)
     elseif how then

@@ -21,6 +21,9 @@ TEXTS_MAX = 80_000
 """Names of fields and texts in one request, without those in payloads. A full batch of messages with headers has this
 many."""
 
+SCRIPT_READ_BYTES_MAX = 4 * 1024 * 1024
+"""A script stops reading messages after this many bytes, and leaves the rest to the next call."""
+
 INTEGER_MAX = 2**53 - 1
 """The largest integer that JSON readers in every language represent exactly (RFC 8259 section 6)."""
 

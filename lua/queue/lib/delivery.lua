@@ -1,81 +1,89 @@
 -- Deliveries: acknowledges them, and writes them into replies. Which receipts are valid: queue/lib/receipt.
---- @use lib/memory, limits, queue/lib/ending, queue/lib/poison_messages, queue/lib/receipt, queue/lib/record
---- @use queue/lib/subscription, queue/lib/waiting_consumers
+--- @use lib/memory, limits, queue/lib/ending, queue/lib/poison_messages, queue/lib/read_budget, queue/lib/receipt
+--- @use queue/lib/record, queue/lib/subscription, queue/lib/waiting_consumers
 
 -- Removes the messages in the list `named` whose delivery is current. The list has id, delivery and generation of each,
--- starting at `first`. Adds a code for each message to `codes`. Returns the ids of the removed messages, and the records of
--- their deliveries. In a queue that is more than a list, the caller must then `settle` them. In one with jobs they
--- stay until then, because they may be kept, and only the first jobs_at_once_max are looked at.
-local function acknowledge(queue, named, first, current, codes)
-  local acked, known_of_acked, deletes = {}, {}, not (queue.config and queue.config.has_jobs)
+-- starting at `first`. Adds a code for each message to `codes`, and returns the number of acknowledged messages.
+--
+-- A queue that is more than a list needs `end_acked` from ack_ender. Then only the first messages may get a code: the call stops at
+-- the read budget, and in a queue with jobs after jobs_at_once_max. Records of jobs are left to `end_acked`, which may keep them.
+local function acknowledge(queue, named, first, current, codes, end_acked)
+  local deletes = not (end_acked and queue.config.has_jobs)
   if #named == first + 2 then
     local id = named[first]
-    local delivered = redis.call("HGET", queue.messages, delivery_field .. id)
-    local visible_at = redis.call("ZSCORE", queue.inflight, id)
+    local field = delivery_field .. id
+    local delivered, visible_at = redis.call("HGET", queue.messages, field), redis.call("ZSCORE", queue.inflight, id)
     local code = check_receipt(queue, id, delivered, visible_at, named[first + 1], named[first + 2], current)
-    if code == OK then
-      redis.call("ZREM", queue.inflight, id)
-      if deletes then
-        redis.call("HDEL", queue.messages, id, delivery_field .. id)
-      end
-      acked[1], known_of_acked[1] = id, delivered or ""
-    end
     codes[#codes + 1] = code
-    return acked, known_of_acked
+    if code ~= OK then
+      return 0
+    end
+    redis.call("ZREM", queue.inflight, id)
+    if deletes then
+      redis.call("HDEL", queue.messages, id, field)
+    end
+    if end_acked then
+      end_acked(id, delivered, 1)
+    end
+    return 1
+  end
+  if end_acked then -- rare
+    ignore_maxmemory(queue.messages)
   end
   -- One command for many messages is cheaper than one for each. A command may have a thousand arguments.
-  local gone, fields, last = {}, {}, deletes and #named or math.min(#named, first + 3 * jobs_at_once_max - 1)
-  for from = first, last, 1500 do
-    local ids, marks = {}, {}
-    for at = from, math.min(from + 1499, last), 3 do
+  local is_acked, count, has_budget = {}, 0, true
+  local last = deletes and #named or math.min(#named, first + 3 * jobs_at_once_max - 1)
+  for from = first, last, 750 do
+    local ids, delivery_fields, acked, fields = {}, {}, {}, {}
+    for at = from, math.min(from + 749, last), 3 do
       ids[#ids + 1] = named[at]
-      marks[#marks + 1] = delivery_field .. named[at]
+      delivery_fields[#ids] = delivery_field .. named[at]
     end
-    local known = redis.call("HMGET", queue.messages, unpack(marks))
+    local deliveries = redis.call("HMGET", queue.messages, unpack(delivery_fields))
     local ends = redis.call("ZMSCORE", queue.inflight, unpack(ids))
     for place, id in ipairs(ids) do
       local code, at = ALREADY_ACKED, from + 3 * place - 2
-      if not gone[id] then
-        code = check_receipt(queue, id, known[place], ends[place], named[at], named[at + 1], current)
-      end
-      if code == OK then
-        gone[id] = true
-        acked[#acked + 1] = id
-        known_of_acked[#acked] = known[place] or ""
-        fields[#fields + 1] = id
-        fields[#fields + 1] = marks[place]
+      if not is_acked[id] then
+        code = check_receipt(queue, id, deliveries[place], ends[place], named[at], named[at + 1], current)
       end
       codes[#codes + 1] = code
+      if code == OK then
+        local to = #fields
+        is_acked[id], acked[#acked + 1], fields[to + 1], fields[to + 2] = true, id, id, delivery_fields[place]
+        has_budget = not end_acked or end_acked(id, deliveries[place], (from - first) / 3 + place)
+        if not has_budget then
+          break
+        end
+      end
+    end
+    if acked[1] then
+      count = count + #acked
+      redis.call("ZREM", queue.inflight, unpack(acked))
+      if deletes then
+        redis.call("HDEL", queue.messages, unpack(fields))
+      end
+    end
+    if not has_budget then
+      break
     end
   end
-  for from = 1, #acked, 500 do
-    local to = math.min(from + 499, #acked)
-    redis.call("ZREM", queue.inflight, unpack(acked, from, to))
-    if deletes then
-      redis.call("HDEL", queue.messages, unpack(fields, 2 * from - 1, 2 * to))
-    end
-  end
-  return acked, known_of_acked
+  return count
 end
 
--- The results of the acknowledged messages. `packed` has one for each of the codes, which begin at `first`.
-local function results_of_acked(packed, codes, first)
-  local results = {}
-  for at, result in ipairs(cmsgpack.unpack(packed)) do
-    if codes[first + at - 1] == OK then
-      results[#results + 1] = result
-    end
+-- Returns a function for `acknowledge` that ends one message, given the record of its delivery and its number in the call. That
+-- function returns whether there is budget for another. `packed_results` has a result for each message of the call, or is empty.
+local function ack_ender(queue, packed_results)
+  local results = packed_results ~= "" and cmsgpack.unpack(packed_results)
+  return function(id, delivered, number)
+    local _, expires_at, key = attributes_of_delivery(delivered or "")
+    end_message(queue, id, "done", key, results and results[number], expires_at, not queue.config.has_jobs)
+    return has_read_budget(queue)
   end
-  return results
 end
 
--- Ends the messages that `acknowledge` returned, and wakes the consumers that they held up.
-local function settle(queue, acked, known_of_acked, results)
+-- Call this after acknowledgements in a queue that is more than a list. Wakes the consumers that these deliveries blocked.
+local function after_acks(queue)
   note_use(queue)
-  for at, delivered in ipairs(known_of_acked) do
-    local _, expires_at, key = attributes_of_delivery(delivered)
-    end_message(queue, acked[at], "done", key, results and results[at], expires_at, not queue.config.has_jobs)
-  end
   wake_consumers(queue)
 end
 

@@ -1,5 +1,5 @@
 -- How a message ends: it leaves the queue, or becomes a dead letter.
---- @use limits, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/record
+--- @use limits, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/read_budget, queue/lib/record
 
 -- Removes one subscription's use of a shared payload. A topic with subscriptions stores each payload once: in the hash
 -- `shared`, under the id. Under "\1" and the id it stores how many subscriptions still have the message. The records of these
@@ -40,10 +40,10 @@ local function end_message(queue, id, how, key, result, expires_at, is_deleted)
   end
 end
 
--- Ends a message, whatever its state. Returns how many bytes it had to read.
+-- Ends a message, whatever its state.
 local function discard(queue, id, how)
   local record, place = unpack(redis.call("HMGET", queue.messages, id, place_field .. id))
-  local priority, _, key = attributes_of(record or "")
+  local priority, _, key = attributes_of(count_read(queue, record))
   if queue.config.has_jobs and is_finished(queue.messages, id) then
     key = ""
   elseif place then
@@ -58,7 +58,6 @@ local function discard(queue, id, how)
     leave_behind(queue, id)
   end
   end_message(queue, id, how, key)
-  return #(record or "")
 end
 
 -- Makes a message that is in no other state any more a dead letter.

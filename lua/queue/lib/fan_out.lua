@@ -75,6 +75,8 @@ local function make_room(queues, excess)
     if not queue.shared then
       mark_special(queue)
     end
+    -- All queues of a call share one read budget.
+    queue.bytes_read = number > 1 and queues[number - 1].bytes_read or 0
     drop_oldest(queue, excess[number])
   end
 end

@@ -10,7 +10,7 @@
 --
 -- Nodes hear of jobs on one channel: `e` or `c`, the queue's key `ready`, <nul>, and the id of a message that has ended or the
 -- consumer whose message is being cancelled (simpul_server/queue/job_notices.py).
---- @use limits, queue/lib/due, queue/lib/message, queue/lib/record
+--- @use limits, queue/lib/due, queue/lib/message, queue/lib/read_budget, queue/lib/record
 
 local finished_band, cancelling_band = 281474976710656, 562949953421312
 local jobs_channel = ":jobs"
@@ -46,7 +46,7 @@ local function save_batch(queue, name, batch)
   local place = place_in_line(field, 0, id)
   if redis.call("ZREM", queue.ordering_queue, place) == 1 then
     local counts = string.format('"batch-total":"%d","batch-failed":"%d"', batch.total, batch.failed)
-    local record = with_headers(redis.call("HGET", messages, id), counts)
+    local record = with_headers(read_record(queue, id), counts)
     local priority, _, key = attributes_of(record)
     redis.call("HSET", messages, id, record)
     redis.call("HDEL", messages, place_field .. id)

@@ -1,5 +1,5 @@
 -- The states that a message goes through until it ends. Its stored form: queue/lib/record. Its end: queue/lib/ending.
---- @use limits, queue/lib/queue, queue/lib/record
+--- @use limits, queue/lib/queue, queue/lib/read_budget, queue/lib/record
 
 -- Ready messages of priority 0 are in a list; most queues have only these. The others are in a sorted set, with one band of
 -- scores for each priority, 9 first.
@@ -50,7 +50,7 @@ local function pass_turn(queue, key)
   local id = id_in_line(place)
   redis.call("ZREM", queue.ordering_queue, place)
   redis.call("HDEL", queue.messages, place_field .. id)
-  make_ready(queue, id, (attributes_of(redis.call("HGET", queue.messages, id) or "")))
+  make_ready(queue, id, (attributes_of(read_record(queue, id))))
 end
 
 -- Marks an id in the list of ready messages as removed. It is skipped when it reaches the head, because to search the list

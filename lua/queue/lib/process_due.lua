@@ -2,8 +2,8 @@
 -- are woken. One call does a limited amount of work; what is left is due again at once. `due` stays correct: nothing falls due
 -- before the time that it has.
 --- @use lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/last_errors, queue/lib/message
---- @use queue/lib/poison_messages, queue/lib/queue, queue/lib/rate, queue/lib/record, queue/lib/subscription
---- @use queue/lib/waiting_consumers
+--- @use queue/lib/poison_messages, queue/lib/queue, queue/lib/rate, queue/lib/read_budget, queue/lib/record
+--- @use queue/lib/subscription, queue/lib/waiting_consumers
 local batch_max, retry_ms = 100, 1000
 
 -- The first members of a sorted set whose time has come.
@@ -43,27 +43,33 @@ end
 local function end_deliveries(queue)
   local lapsed = redis.call("ZREVRANGEBYSCORE", queue.inflight, queue.now_ms, "-inf", "LIMIT", 0, consume_batch_max)
   local ended, died = 0, 0
-  while ended < #lapsed and died < batch_max do
-    local ids, marks = { unpack(lapsed, ended + 1, math.min(ended + batch_max, #lapsed)) }, {}
-    for at, id in ipairs(ids) do
-      marks[at] = delivery_field .. id
+  while ended < #lapsed and died < batch_max and has_read_budget(queue) do
+    local from, fields = ended + 1, {}
+    for at = from, math.min(ended + batch_max, #lapsed) do
+      fields[#fields + 1] = delivery_field .. lapsed[at]
     end
-    redis.call("ZREM", queue.inflight, unpack(ids))
-    for at, delivered in ipairs(redis.call("HMGET", queue.messages, unpack(marks))) do
-      died = died + (end_delivery(queue, ids[at], delivered or "") and 1 or 0)
+    for _, delivered in ipairs(redis.call("HMGET", queue.messages, unpack(fields))) do
+      if has_read_budget(queue) then
+        ended = ended + 1
+        died = died + (end_delivery(queue, lapsed[ended], delivered or "") and 1 or 0)
+      end
     end
-    ended = ended + #ids
+    redis.call("ZREM", queue.inflight, unpack(lapsed, from, ended))
   end
   return ended
 end
 
 local function end_delays(queue)
   local over_now = over(queue.delayed, queue.now_ms)
-  for _, id in ipairs(over_now) do
+  for number, id in ipairs(over_now) do
+    if not has_read_budget(queue) then
+      return number - 1
+    end
     local priority, key, was_claimed = 0, "", false
     if queue.packed_settings then
       local record, delivered, claim = unpack(redis.call("HMGET", queue.messages, id, delivery_field .. id, reason_field .. id))
-      priority, _, key = attributes_of(record or "")
+      local _
+      priority, _, key = attributes_of(count_read(queue, record))
       was_claimed = claim and redis.call("HDEL", queue.messages, reason_field .. id) == 1
       -- A message that was given back, or claimed while it was ready, already has its turn for its ordering key.
       key = (delivered or was_claimed) and "" or key
@@ -79,7 +85,10 @@ end
 local function end_expired(queue)
   local now_ms = queue.now_ms
   local ended = over(queue.expiring, now_ms)
-  for _, id in ipairs(ended) do
+  for number, id in ipairs(ended) do
+    if not has_read_budget(queue) then
+      return number - 1
+    end
     -- A message in flight may still be acknowledged. It expires when its delivery lapses or it is given back.
     if redis.call("ZSCORE", queue.inflight, id) then
       redis.call("ZREM", queue.expiring, id)

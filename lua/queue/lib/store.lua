@@ -3,10 +3,11 @@
 --   TOPIC_PAUSED: publishing is paused
 --   TOPIC_FULL length: the topic or a subscription has this many messages and is full
 --   BATCH_TOO_LARGE limit: so many messages never fit: one request can publish at most `limit`
---- @use queue/lib/due, queue/lib/ending, queue/lib/message, queue/lib/queue, queue/lib/record
+--- @use queue/lib/due, queue/lib/ending, queue/lib/message, queue/lib/queue, queue/lib/read_budget, queue/lib/record
 
 -- A publish may drop at most this many messages in addition to one for each that it stores, and may skip at most this many
--- removed ones. Later publishes drop the rest; until then the queue is longer than its max_length.
+-- removed ones. It also stops at the read budget. Later publishes drop the rest; until then the queue is longer than its
+-- max_length.
 local beyond_max = 100
 
 -- Stores messages without attributes or delay. One command for many is cheaper than one for each. `list` has id, delay_ms and
@@ -21,8 +22,8 @@ local function store_plainly(messages, ready, now_ms, list, first, step)
     is_named[id], ids[count], records[2 * count - 1], records[2 * count] = true, id, id, published .. list[at + 2]
   end
   -- Ids are looked up in groups of this size, because the look-up also reads the payloads of existing messages.
-  for from = 1, #ids, 50 do
-    for _, present in ipairs(redis.call("HMGET", messages, unpack(ids, from, math.min(from + 49, #ids)))) do
+  for from = 1, #ids, 25 do
+    for _, present in ipairs(redis.call("HMGET", messages, unpack(ids, from, math.min(from + 24, #ids)))) do
       if present then
         return false
       end
@@ -95,12 +96,14 @@ end
 
 local function drop_oldest(queue, excess)
   local dropped, passed = 0, 0
-  while dropped < excess and passed < beyond_max do
+  -- Records are read only for their ordering keys.
+  local has_keys = excess > 0 and redis.call("EXISTS", queue.keys_in_flight) == 1
+  while dropped < excess and passed < beyond_max and has_read_budget(queue) do
     local id = pop_lowest(queue)
     if not id then
       passed = passed + 1
     else
-      local _, _, key = attributes_of(redis.call("HGET", queue.messages, id) or "")
+      local _, _, key = attributes_of(has_keys and read_record(queue, id) or "")
       end_message(queue, id, "removed", key)
       dropped = dropped + 1
     end

@@ -3,11 +3,8 @@
 -- `asked` is the result of new_request. Both functions add the deliveries to `reply`. If an outcome is kept for repeats, they
 -- add the id and delivery of each message to `outcome`. Both return the number of deliveries.
 --- @use lib/clock, lib/memory, limits, queue/lib/delivery, queue/lib/due, queue/lib/ending, queue/lib/message
---- @use queue/lib/poison_messages, queue/lib/queue, queue/lib/rate, queue/lib/receipt, queue/lib/record, queue/lib/subscription
---- @use queue/lib/waiting_consumers
-
--- A call stops taking messages after this many bytes.
-local take_bytes_max = 4194304
+--- @use queue/lib/poison_messages, queue/lib/queue, queue/lib/rate, queue/lib/read_budget, queue/lib/receipt, queue/lib/record
+--- @use queue/lib/subscription, queue/lib/waiting_consumers
 
 -- `overrides`: visibility_ms applies even if the queue has its own visibility timeout.
 local function new_request(max, visibility_ms, overrides, consumer, generation)
@@ -50,7 +47,7 @@ local function take_plainly(queue, asked, reply, outcome)
   -- All first deliveries of a call have the same record.
   local first_delivered, first_delivery = begin_delivery(nil, asked.now_ms, asked.us, asked.consumer, generation)
   local first_receipt = receipt_of(generation, first_delivery, "")
-  while left > 0 and bytes <= take_bytes_max do
+  while left > 0 and bytes <= script_read_bytes_max do
     local ids = redis.call("LPOP", queue.ready, math.min(left, 25))
     if not ids then
       break
@@ -62,8 +59,8 @@ local function take_plainly(queue, asked, reply, outcome)
     end
     local found = read_messages(queue.messages, fields)
     for at, id in ipairs(ids) do
-      local record = bytes <= take_bytes_max and found[2 * at - 1]
-      if bytes > take_bytes_max then
+      local record = bytes <= script_read_bytes_max and found[2 * at - 1]
+      if bytes > script_read_bytes_max then
         for back = #ids, at, -1 do
           redis.call("LPUSH", queue.ready, ids[back])
         end
@@ -164,14 +161,16 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
   if not asked.overrides and config.visibility_ms then
     ends_at = now_ms + config.visibility_ms
   end
-  local left, passed, bytes, taken = share_of(queue, consumer_id, asked.max), 0, 0, 0
+  local left, passed, taken = share_of(queue, consumer_id, asked.max), 0, 0
+  -- Whatever this call has read before, there is budget for one message.
+  queue.bytes_read = math.min(queue.bytes_read or 0, script_read_bytes_max)
   if left == 0 then
     -- Otherwise the first write takes an id from its list, which needs no memory.
     ignore_maxmemory(queue.due)
   end
   -- The rate of a key, and the end of a job, can make the queue due earlier than `due_at`.
   local may_be_earlier = config.key_rate
-  while left > 0 and bytes <= take_bytes_max and passed < 1000 do
+  while left > 0 and has_read_budget(queue) and passed < 1000 do
     local ids, scores, removed_passed = next_ids(queue, math.min(left, 25))
     passed = passed + removed_passed
     if #ids == 0 and removed_passed == 0 then
@@ -180,16 +179,18 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
     local found = #ids > 0 and read_messages(queue.messages, fields_of(ids)) or {}
     local deliveries, ends = {}, {}
     for at, id in ipairs(ids) do
-      local record, before = bytes <= take_bytes_max and found[2 * at - 1], found[2 * at]
+      local has_budget = queue.bytes_read <= script_read_bytes_max
+      local record, before = has_budget and found[2 * at - 1], found[2 * at]
       local priority, expires_at, key = 0, 0, ""
       local comes_alone = before and has_vanished(before)
       if record and queue.packed_settings then
         priority, expires_at, key = attributes_of(record)
       end
       local payload = record and queue.shared and redis.call("HGET", queue.shared, id)
+      queue.bytes_read = queue.bytes_read + #(record or "") + #(payload or "")
       local is_lost = record and queue.shared and not payload -- there is nothing to deliver
       local has_expired = expires_at > 0 and expires_at <= now_ms
-      local is_last = bytes > take_bytes_max or left == 0 or (comes_alone and taken > 0)
+      local is_last = not has_budget or left == 0 or (comes_alone and taken > 0)
       local is_held = false
       if config.key_rate and key ~= "" and not (is_last or is_lost or has_expired) then -- rare
         is_held = is_held_back(queue, id, key)
@@ -203,7 +204,7 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
         passed = passed + 1
       elseif is_lost or has_expired then -- rare
         end_message(queue, id, is_lost and "removed" or "expired", key)
-        passed, may_be_earlier = passed + (is_lost and 1 or 0), true
+        passed, may_be_earlier = passed + 1, true
       elseif is_held then
         passed = passed + 4
       else
@@ -222,7 +223,7 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
           outcome[#outcome + 1] = id
           outcome[#outcome + 1] = delivery
         end
-        bytes, taken, left = bytes + #record, taken + 1, comes_alone and 0 or left - 1
+        taken, left = taken + 1, comes_alone and 0 or left - 1
       end
     end
     if #ends > 0 then

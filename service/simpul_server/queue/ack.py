@@ -27,9 +27,9 @@ from simpul_server.error_registry import (
 from simpul_server.errors import SimpulError
 from simpul_server.limits import ACK_BATCH_MAX, SMALL_RESULT_BYTES_MAX
 from simpul_server.queue import receipt_format
+from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.consume import ConsumeRequest, Deliveries, Taking, deliveries_of, take_back_if_unheard
 from simpul_server.queue.context import QueueContext
-from simpul_server.queue.dead_letter_moves import Identities
 from simpul_server.queue.fields import CONSUMER_DEFAULT, TOPIC_DEFAULT, ConsumeMax, Receipt, VisibilityMs, WaitMs
 from simpul_server.queue.outgoing import pack_texts
 from simpul_server.queue.receipt_format import ReceiptParts
@@ -175,7 +175,8 @@ async def _acknowledge(
     """Acknowledge, and take with these `arguments`. Returns the reply with a code for each delivery, and the
     identity of the last call.
 
-    A topic with jobs takes only some deliveries in one call. The others follow in parts, and only the last one takes.
+    With jobs or large messages, one call handles only some deliveries. The others follow in parts, and only the
+    last call consumes.
     """
     script, identity = ACK_CONSUME if request.then else ACK, _identity(request)
     results = [] if request.result is UNSET and not isinstance(request.results, list) else await _results_of(request)
@@ -185,10 +186,10 @@ async def _acknowledge(
         raise refusal(reply, request.topic, "", request.request_id)
     if len(reply.codes) == len(named):
         return reply, identity
-    codes, at_once, identities = reply.codes, len(reply.codes), Identities("queue.ack", request, request.request_id)
+    codes, at_once, identities = reply.codes, len(reply.codes), CallIdentities("queue.ack", request, request.request_id)
     with Changes(are_made=True):
         while len(codes) < len(named):
-            part, identity = slice(len(codes), len(codes) + at_once), identities.following()
+            part, identity = slice(len(codes), len(codes) + at_once), identities.next()
             called, more = (script, arguments) if part.stop >= len(named) else (ACK, {})
             items = [*chain(*named[part])]
             reply = await _call_with_results(queues, results[part], called, topic, identity, items=items, **more)

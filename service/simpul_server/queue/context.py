@@ -6,7 +6,7 @@ from hashlib import blake2b
 from itertools import count
 from typing import Any
 
-from simpul_server.api.names import identity_of
+from simpul_server.api.names import RequestIdentity, identity_of
 from simpul_server.keys import Keys, Partition
 from simpul_server.queue import receipt_format
 from simpul_server.queue.combined_calls import CombinedCalls
@@ -74,11 +74,16 @@ class QueueContext:
             if any(isinstance(getattr(message, field), int) for message in messages):
                 self.require_layout_4(field)
 
-    async def call(self, script: Script, request: Any, /, **arguments: Any) -> Reply:
-        """Call a script on the topic or subscription that a request names. Raises the refusals of the script."""
+    async def call(
+        self, script: Script, request: Any, identity: RequestIdentity | None = None, /, **arguments: Any
+    ) -> Reply:
+        """Call a script on the topic or subscription that a request names. Raises the refusals of the script.
+
+        Each further call of a request needs an `identity` of its own.
+        """
         topic = self.topics.get(request.topic, getattr(request, "subscription", None))
         request_id = getattr(request, "request_id", None)
-        identity = identity_of(script.name, request, request_id)
+        identity = identity or identity_of(script.name, request, request_id)
         reply = await self.topics.call_with_all(script, topic, identity, **arguments)
         if not reply.is_ok:
             raise refusal(reply, request.topic, arguments.get("id", ""), request_id)

@@ -16,7 +16,7 @@ from typing import Any, Literal, NamedTuple
 
 import msgspec
 
-from simpul_server.api.names import NOT_REPEATED, RequestIdentity, identity_of
+from simpul_server.api.names import NOT_REPEATED, RequestIdentity
 from simpul_server.api.scope import Access
 from simpul_server.error_registry import (
     BatchTooLarge,
@@ -28,6 +28,7 @@ from simpul_server.error_registry import (
 )
 from simpul_server.errors import SimpulError
 from simpul_server.limits import COPIED_AT_ONCE_MAX, NAME_BYTES_MAX
+from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.fan_out import FanOut
 from simpul_server.queue.message import Message
 from simpul_server.queue.outgoing import HEADERS_OF_DEAD_LETTERS, WHY_IT_DIED
@@ -88,6 +89,8 @@ class _Claim(NamedTuple):
     claimed: int
     """Number of letters that this request claimed. A repeated request gets the same number, even if the letters are
     gone."""
+    unexamined: int
+    """Number of the given ids that the script did not reach."""
     has_more: bool
     may_be_ready: bool
     """Whether there may be more dead letters among the ready messages."""
@@ -132,7 +135,7 @@ class DeadLetterMoves:
         to: str | None,
         most: int,
         ids: list[str],
-        identities: Identities,
+        identities: CallIdentities,
         *,
         access: Access,
         redriven: int = 0,
@@ -152,9 +155,10 @@ class DeadLetterMoves:
         with Changes(are_made=redriven > 0) as changes:
             async with AsyncExitStack() as at_the_end:
                 while has_more:
-                    asked, ids = ids[:COPIED_AT_ONCE_MAX], ids[COPIED_AT_ONCE_MAX:]
+                    asked = ids[:COPIED_AT_ONCE_MAX]
                     at_most = min(most - redriven, COPIED_AT_ONCE_MAX)
-                    claim = await self._claim(source, identities.following(), which, at_most, asked)
+                    claim = await self._claim(source, identities.next(), which, at_most, asked)
+                    ids = ids[max(len(asked) - claim.unexamined, 0) :]
                     staying = await self._move_each(source, claim, to, errors, access)
                     if staying:
                         at_the_end.push_async_callback(self._give_back, source, claim, staying)
@@ -217,7 +221,9 @@ class DeadLetterMoves:
             raise refusal(reply, source.name, request_id=identity.key_suffix.decode())
         letters = [_letter(one) for one in reply.letters]
         may_be_ready = reply.more == _OTHERS_MAY_BE_READY
-        return _Claim(reply.claimed_until, asked_at_s, reply.count, reply.more > 0, may_be_ready, letters)
+        return _Claim(
+            reply.claimed_until, asked_at_s, reply.count, reply.unexamined, reply.more > 0, may_be_ready, letters
+        )
 
     async def _move(self, source: Topic, claim: _Claim, to: Topic, moves: list[_Move]) -> _Refused | None:
         """Store the letters in the other topic and remove them here. If there is no room for all, move the first
@@ -292,23 +298,6 @@ def _is_in_vain(errors: dict[Topic, SimpulError], until_s: float) -> bool:
     """Whether to stop looking for letters to other topics: the time is up, or an error concerns more than one
     destination."""
     return steady_s() > until_s or not all(isinstance(error, _TAKES_NONE) for error in errors.values())
-
-
-class Identities:
-    """Identities for the calls that one request makes. A repeated request finds the outcome of each call."""
-
-    def __init__(self, operation: str, request: msgspec.Struct, request_id: str | None) -> None:
-        self._operation = operation
-        self._request = request
-        self._request_id = request_id
-        self._count = 0
-
-    def following(self) -> RequestIdentity:
-        if self._request_id is None:
-            return NOT_REPEATED
-        self._count += 1
-        name = blake2b(self._request_id.encode(), digest_size=16).hexdigest()
-        return identity_of(self._operation, self._request, f"{name}-{self._count}")
 
 
 def _letter(one: Record) -> _Letter:

@@ -19,6 +19,7 @@ from simpul_server.error_registry import (
     SubscriptionUnknown,
 )
 from simpul_server.limits import HEADERS_BYTES_MAX, PROGRESS_BYTES_MAX
+from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.export import EXAMPLE, ExportedMessage
 from simpul_server.queue.fields import TOPIC_DEFAULT
@@ -27,6 +28,7 @@ from simpul_server.queue.records import RESULT_DROPPED
 from simpul_server.runtime.clock import wall_s
 from simpul_server.runtime.loop_turns import Turn
 from simpul_server.store.congestion import Rank
+from simpul_server.store.joint_calls import Changes
 from simpul_server.store.script_call import Script
 
 IMPORT = Script("queue.import", needs_memory=True, rank=Rank.BEGINNING)
@@ -92,6 +94,11 @@ async def import_messages(queues: QueueContext, request: ImportRequest, caller: 
         if turn.is_over:
             await turn.pass_on()
     stored = list((await queues.call(IMPORT, request, messages=msgspec.msgpack.encode(messages))).stored)
+    identities = CallIdentities(IMPORT.name, request, request.request_id)
+    with Changes(are_made=True):
+        while rest := messages[len(stored) :]:  # the script stopped at its read budget
+            reply = await queues.call(IMPORT, request, identities.next(), messages=msgspec.msgpack.encode(rest))
+            stored += reply.stored
     taken = [one.id for one, outcome in zip(request.messages, stored, strict=True) if outcome == _TAKEN]
     return ImportedPage(stored.count(_STORED), stored.count(_PRESENT), stored.count(_OVER), taken)
 

@@ -8,9 +8,11 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import SubscriptionUnknown
 from simpul_server.limits import QUEUE_MOVE_MAX
+from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, Ids, MoveMax, checked_ids
 from simpul_server.queue.inspect import state_of
+from simpul_server.store.joint_calls import Changes
 from simpul_server.store.script_call import Script
 
 KICK = Script("queue.kick")
@@ -48,5 +50,26 @@ async def kick(queues: QueueContext, request: KickRequest) -> Kicked:
     """Make delayed messages ready now."""
     if request.ids == []:
         return Kicked(0, (await state_of(queues, request.topic, request.subscription)).delayed)
-    reply = await queues.call(KICK, request, items=checked_ids(request.ids), state="delayed", max=request.max)
-    return Kicked(reply.kicked, reply.left)
+    identities = CallIdentities("queue.kick", request, request.request_id)
+    return await make_ready(queues, request, identities, checked_ids(request.ids), request.max, state="delayed")
+
+
+async def make_ready(
+    queues: QueueContext,
+    request: msgspec.Struct,
+    identities: CallIdentities,
+    ids: list[str],
+    count: int,
+    **arguments: object,
+) -> Kicked:
+    """Make the messages with these ids ready; without ids, the first `count`. Large messages take several calls."""
+    reply = await queues.call(KICK, request, items=ids, max=count, **arguments)
+    kicked, offset = reply.kicked, 0
+    with Changes(are_made=True):
+        while count := reply.unexamined:
+            ids, offset = ids[-count:], offset + reply.skipped
+            reply = await queues.call(
+                KICK, request, identities.next(), items=ids, max=count, offset=offset, **arguments
+            )
+            kicked += reply.kicked
+    return Kicked(kicked, reply.left)

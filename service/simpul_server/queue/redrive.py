@@ -1,5 +1,7 @@
 """Redrive dead letters: send them to another topic, or back to the topic where each first died."""
 
+from functools import partial
+
 import msgspec
 from msgspec import UNSET, UnsetType
 
@@ -18,12 +20,12 @@ from simpul_server.error_registry import (
     TopicSubscribed,
 )
 from simpul_server.limits import QUEUE_MOVE_MAX
+from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.dead_groups import GroupName, ids_in_group
-from simpul_server.queue.dead_letter_moves import Identities
 from simpul_server.queue.fields import TOPIC_DEFAULT, Ids, MoveMax, checked_ids
 from simpul_server.queue.inspect import state_of
-from simpul_server.queue.kick import KICK
+from simpul_server.queue.kick import make_ready
 from simpul_server.store.joint_calls import Changes
 
 
@@ -71,22 +73,23 @@ async def redrive(queues: QueueContext, request: RedriveRequest, caller: Caller)
         if request.ids is not None:
             raise FieldInvalid(field="ids", reason="cannot be combined with group")
         ids = await ids_in_group(queues, queues.topics.get(request.topic, request.subscription), request.group, most)
+    identities = CallIdentities("queue.redrive", request, request.request_id)
+    revive = partial(make_ready, queues, request, identities, ids, request.max, state="dead")
     if request.to == request.topic and request.subscription is None:
         if not most:
             return Redriven(0, (await state_of(queues, request.topic)).dead)
-        reply = await queues.call(KICK, request, items=ids, state="dead", max=request.max)
-        return Redriven(reply.kicked, reply.left)
+        revived = await revive()
+        return Redriven(revived.kicked, revived.left)
     if request.to is not None:
         encode_name("to", request.to)
     elif most:
-        reply = await queues.call(KICK, request, items=ids, state="dead", max=request.max, leaves_sent=1)
-        made_ready = reply.kicked
+        made_ready = (await revive(leaves_sent=1)).kicked
     moved = await queues.moves.redrive(
         queues.topics.get(request.topic, request.subscription),
         request.to,
         most,
         ids,
-        Identities("queue.redrive", request, request.request_id),
+        identities,
         access=caller.access,
         redriven=made_ready,
     )

@@ -1,0 +1,259 @@
+"""No script reads enough bytes in one call to stall Redis, even with the largest messages and values.
+
+The scripts run behind a wrapper that counts the bytes that `redis.call` returns to them, so no test measures time.
+"""
+
+import hashlib
+from collections.abc import Callable
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from simpul_server.limits import ATOMIC_OPERATIONS_MAX, PAYLOAD_BYTES_MAX
+from simpul_server.queue.outgoing import pack_texts
+from simpul_server.store.bundle import LuaScript
+from tests.lua import groups
+from tests.lua import test_every_script as every
+from tests.lua.runner import Message, Runner, pack
+from tests.lua.test_queue_import import imported
+from tests.support import DEFAULT_FLAVOUR, RedisServer
+
+MIB = 1024 * 1024
+READ_BYTES_MAX = 32 * MIB
+"""A script needs 1 to 1.5 ms to read a MiB. This is the budget, plus one command that reads many records."""
+LARGEST = b"1" * PAYLOAD_BYTES_MAX
+IDS = [f"m{number:02}" for number in range(40)]
+"""Together, so many messages of the largest size exceed the limit."""
+
+_METER = """
+local bytes_read, server = 0, redis
+local function count(value)
+  if type(value) == "table" then
+    for _, item in ipairs(value) do count(item) end
+  elseif type(value) == "string" then
+    bytes_read = bytes_read + #value
+  end
+  return value
+end
+local redis = setmetatable({ call = function(...) return count(server.call(...)) end }, { __index = server })
+local reply = (function() %s end)()
+return { bytes_read, reply }
+"""
+
+pytestmark = [pytest.mark.slow, pytest.mark.parametrize("any_server", [DEFAULT_FLAVOUR], indirect=True)]
+
+
+class MeteredRunner(Runner):
+    """Fails the test when a call reads more than READ_BYTES_MAX."""
+
+    def evalsha(self, script: LuaScript, keys: list[bytes], argv: list[Any]) -> list[Any]:
+        source = _METER % script.source
+        self._script_name = script.name
+        sha = hashlib.sha1(source.encode(), usedforsecurity=False).hexdigest()
+        return super().evalsha(replace(script, source=source, sha=sha), keys, argv)
+
+    def _as_caller(self, keys: list[bytes], *command: Any) -> Any:
+        bytes_read, reply = super()._as_caller(keys, *command)
+        assert bytes_read <= READ_BYTES_MAX, f"{self._script_name} read {bytes_read // MIB} MiB"
+        return reply
+
+
+@pytest.fixture
+def run(any_server: RedisServer) -> Runner:
+    return MeteredRunner(any_server)
+
+
+def publish_large(run: Runner, *, with_keys: bool = False, **options: Any) -> None:
+    for name in IDS:
+        run.publish(Message(name, LARGEST, key=name if with_keys else "", **options))
+
+
+def bury_all(run: Runner) -> None:
+    while deliveries := run.consume(1_000):
+        for delivery in deliveries:
+            run.nack(delivery.receipt, reason="bad")
+
+
+def publish_small_before_large(run: Runner, **options: Any) -> None:
+    """The end of each small message makes the large one with its ordering key ready."""
+    run.publish(*(Message(f"small-{name}", key=name, **options) for name in IDS))
+    publish_large(run, with_keys=True)
+
+
+def process_all_due(run: Runner, after_ms: int) -> None:
+    run.pass_time(after_ms)
+    while run.process_due().fields[1] == 0:
+        pass
+
+
+def ack_all(run: Runner, receipts: list[str]) -> None:
+    while receipts:
+        codes = run.ack(*receipts)
+        assert set(codes) == {"ok"}
+        receipts = receipts[len(codes) :]
+
+
+def assert_large_are_ready(run: Runner) -> None:
+    assert sorted(run.redis.lrange(run.key("ready", "topic"), 0, -1)) == [name.encode() for name in IDS]
+
+
+def redrive(run: Runner) -> None:
+    publish_large(run, ttl_ms=60_000)
+    bury_all(run)
+    while run.kick("dead").fields[1]:
+        pass
+    assert_large_are_ready(run)
+
+
+def kick_delayed_by_id(run: Runner) -> None:
+    publish_large(run, delay_ms=60_000)
+    ids = IDS
+    while unexamined := run.kick("delayed", *ids).fields[2:3]:
+        ids = ids[-unexamined[0] :]
+    assert_large_are_ready(run)
+
+
+def move_dead_letters_by_id(run: Runner) -> None:
+    publish_large(run)
+    bury_all(run)
+    while (claim := run.claim("dead", *IDS)).letters:
+        run.end_claim(claim, has_moved=True)
+    assert run.counted()["dead"] == 0
+
+
+def end_delays(run: Runner) -> None:
+    publish_large(run, with_keys=True, delay_ms=50_000)
+    process_all_due(run, 50_002)
+    assert_large_are_ready(run)
+
+
+def expire(run: Runner) -> None:
+    publish_large(run, ttl_ms=50_000)
+    process_all_due(run, 50_002)
+    assert run.kinds() == set()
+
+
+def consume_behind_expired(run: Runner) -> None:
+    publish_large(run, ttl_ms=50_000)
+    run.publish("live")
+    run.pass_time(50_002)
+    assert any(run.consume_ids() == ["live"] for _ in IDS)
+
+
+def consume_behind_held_back(run: Runner) -> None:
+    run.configure(key_rate=1, per_ms=600_000, key_concurrency=100)
+    for name in IDS:
+        run.publish(Message(name, LARGEST, key="same"))
+    run.publish("other")
+    assert [name for _ in IDS for name in run.consume_ids(1_000)] == [IDS[0], "other"]
+
+
+def consume_large_behind_small(run: Runner) -> None:
+    run.publish("small")
+    publish_large(run)
+    assert [name for _ in IDS for name in run.consume_ids(1_000)] == ["small", *IDS]
+
+
+def ack_before_large(run: Runner) -> None:
+    publish_small_before_large(run)
+    ack_all(run, [delivery.receipt for delivery in run.consume(1_000)])
+    assert_large_are_ready(run)
+
+
+def ack_last_members_of_batches(run: Runner) -> None:
+    options = pack([(0, 0, "", ""), (0, 0, "", '{"batch":"b"}')])
+    for name in IDS:
+        texts = pack_texts([f"member-{name}".encode(), b"0", b"1", name.encode(), b"0", LARGEST])
+        run.call("queue.batch", "topic", name=name, is_new=1, open_ms=60_000, closes=1, batch=texts, options=options)
+    ack_all(run, [delivery.receipt for delivery in run.consume(1_000)])
+    assert_large_are_ready(run)
+
+
+def group_of_acks_before_large(run: Runner) -> None:
+    publish_small_before_large(run)
+    groups.apply(run, *(groups.ack(delivery.receipt) for delivery in run.consume(ATOMIC_OPERATIONS_MAX)))
+    assert run.counts() == (len(IDS), 0, 0)
+
+
+def last_deliveries_lapse_before_large(run: Runner) -> None:
+    run.configure(max_deliveries=1)
+    publish_small_before_large(run)
+    run.consume(1_000)
+    process_all_due(run, 60_002)
+    assert_large_are_ready(run)
+
+
+def undeliver_cancelled_before_large(run: Runner) -> None:
+    publish_small_before_large(run)
+    deliveries = run.consume(1_000)
+    for delivery in deliveries:
+        run.call("queue.cancel", "topic", id=delivery.id)
+    assert run.undeliver(*(delivery.receipt for delivery in deliveries)) == len(IDS)
+    process_all_due(run, 1)
+    assert_large_are_ready(run)
+
+
+def purge_small_before_large(run: Runner) -> None:
+    publish_small_before_large(run)
+    while run.purge("", *(f"small-{name}" for name in IDS)).fields[1]:
+        pass
+    assert run.counted()["waiting"] == 0
+    while run.purge("ready").fields[1]:
+        pass
+    assert run.counts() == (0, 0, 0)
+
+
+def drop_oldest(run: Runner) -> None:
+    run.configure(max_length=len(IDS), overflow="drop_oldest")
+    publish_large(run)
+    run.publish(*(f"new-{name}" for name in IDS))
+    assert run.counted()["dropped"] == len(IDS)
+
+
+def drop_oldest_with_ordering_keys(run: Runner) -> None:
+    run.configure(max_length=len(IDS), overflow="drop_oldest")
+    publish_large(run, with_keys=True)
+    run.publish(*(f"new-{name}" for name in IDS))
+    for name in IDS:
+        run.publish(f"later-{name}")
+    assert run.counts() == (len(IDS), 0, 0)
+
+
+def publish_duplicates(run: Runner) -> None:
+    publish_large(run)
+    assert run.publish(*IDS).fields == [0] * len(IDS)
+
+
+def import_duplicates(run: Runner) -> None:
+    publish_large(run)
+    results: list[int] = []
+    while len(results) < len(IDS):
+        results += imported(run, *({"id": name} for name in IDS[len(results) :])).fields
+    assert results == [-1] * len(IDS)
+
+
+SCENARIOS = [
+    *(redrive, kick_delayed_by_id, move_dead_letters_by_id, end_delays, expire, consume_behind_expired),
+    *(consume_behind_held_back, consume_large_behind_small, ack_before_large, ack_last_members_of_batches),
+    *(group_of_acks_before_large, last_deliveries_lapse_before_large, undeliver_cancelled_before_large),
+    *(purge_small_before_large, drop_oldest, drop_oldest_with_ordering_keys, publish_duplicates, import_duplicates),
+]
+
+
+@pytest.mark.parametrize("scenario", SCENARIOS)
+def test_work_on_the_largest_messages_is_split_into_calls_within_the_budget(
+    run: Runner, scenario: Callable[[Runner], None]
+) -> None:
+    scenario(run)
+
+
+def test_every_script_stays_within_the_budget_on_a_topic_of_the_largest_messages(run: Runner) -> None:
+    run.put("k", LARGEST)
+    publish_large(run)
+    bury_all(run)
+    for name in IDS:
+        run.publish(Message(f"delayed-{name}", LARGEST, delay_ms=600_000), Message(f"ready-{name}", LARGEST))
+    for name in (*every.READS, *every.STATES, *every.LINES, *every.MUTATIONS):
+        if not name.startswith(("lock.", "fence.")):  # locks have no payloads
+            every.call(run, name, request_id=name)
