@@ -10350,10 +10350,10 @@ paths:
                   value:
                     code: lock_lost
                     status: 409
-                    title: The lock is no longer held
-                    detail: '{owner} no longer holds {resource} with token {token}: its lease ended, an operator ended it,
-                      or Redis lost it and no node can vouch for it.'
-                    action: Stop the protected work now, then acquire again. Renew at a third of ttl_ms.
+                    title: Lock lost
+                    detail: '{owner} no longer holds {resource} with token {token}: the lease expired, an operator force-released
+                      it, or Redis lost it and no node could restore it.'
+                    action: Stop the protected work now, then acquire the lock again. Renew after a third of ttl_ms.
                     retry: 'no'
                     page: docs/reference/errors.md#lock_lost
         '400':
@@ -17297,12 +17297,11 @@ components:
       additionalProperties: true
       examples:
       - type: /problems/lock_held
-        title: The lock is held
+        title: Lock is held
         status: 409
         code: lock_held
-        detail: r1 is held by 1 other request(s), and 0 wait for it.
-        action: 'Wait longer with a larger timeout: requests that wait are served in order. Or try again when expires_in_ms
-          of the holders has passed.'
+        detail: r1 is held by 1 other request(s), with 0 waiting.
+        action: 'Retry with a larger timeout: waiting requests are served in order. Or retry after the holders'' expires_in_ms.'
         retry: later
         resource: r1
         holder_count: 1

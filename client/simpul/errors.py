@@ -11,7 +11,7 @@ from simpul.error import SimpulError
 
 
 class BodyNotJson(SimpulError):
-    """The body is not JSON."""
+    """Request body is not JSON."""
 
     code = "body_not_json"
     status = 400
@@ -20,7 +20,7 @@ class BodyNotJson(SimpulError):
 
 
 class EncodingUnsupported(SimpulError):
-    """The body is encoded."""
+    """Content-Encoding not supported."""
 
     code = "encoding_unsupported"
     status = 415
@@ -29,7 +29,7 @@ class EncodingUnsupported(SimpulError):
 
 
 class PathNotUnicode(SimpulError):
-    """The path is not UTF-8."""
+    """Path is not valid UTF-8."""
 
     code = "path_not_unicode"
     status = 400
@@ -37,7 +37,7 @@ class PathNotUnicode(SimpulError):
 
 
 class NotFound(SimpulError):
-    """No such endpoint."""
+    """Endpoint not found."""
 
     code = "not_found"
     status = 404
@@ -46,7 +46,7 @@ class NotFound(SimpulError):
 
 
 class MethodNotAllowed(SimpulError):
-    """Wrong method."""
+    """Method not allowed."""
 
     code = "method_not_allowed"
     status = 405
@@ -57,7 +57,7 @@ class MethodNotAllowed(SimpulError):
 
 
 class BodyTooLarge(SimpulError):
-    """The body is too large."""
+    """Request body too large."""
 
     code = "body_too_large"
     status = 413
@@ -66,7 +66,7 @@ class BodyTooLarge(SimpulError):
 
 
 class RequestMalformed(SimpulError):
-    """The request is not HTTP/1.1."""
+    """Malformed HTTP request."""
 
     code = "request_malformed"
     status = 400
@@ -75,7 +75,7 @@ class RequestMalformed(SimpulError):
 
 
 class PathEscaped(SimpulError):
-    """The path has an escape that it does not need."""
+    """Invalid percent-encoding in the path."""
 
     code = "path_escaped"
     status = 400
@@ -85,7 +85,7 @@ class PathEscaped(SimpulError):
 
 
 class OriginForeign(SimpulError):
-    """A web page of another origin asks."""
+    """Cross-origin request not allowed."""
 
     code = "origin_foreign"
     status = 403
@@ -94,7 +94,7 @@ class OriginForeign(SimpulError):
 
 
 class RequestTimeout(SimpulError):
-    """The request did not arrive in time."""
+    """Request timed out."""
 
     code = "request_timeout"
     status = 408
@@ -104,7 +104,7 @@ class RequestTimeout(SimpulError):
 
 
 class HostUnknown(SimpulError):
-    """This node does not go by that name."""
+    """Host header not allowed."""
 
     code = "host_unknown"
     status = 421
@@ -113,7 +113,7 @@ class HostUnknown(SimpulError):
 
 
 class HeadTooLarge(SimpulError):
-    """The head of the request is too large."""
+    """Request headers too large."""
 
     code = "head_too_large"
     status = 431
@@ -132,7 +132,7 @@ class ConnectionsFull(SimpulError):
 
 
 class BuffersFull(SimpulError):
-    """Too much is under way."""
+    """Request buffers are full."""
 
     code = "buffers_full"
     status = 503
@@ -141,7 +141,7 @@ class BuffersFull(SimpulError):
 
 
 class PayloadTooLarge(SimpulError):
-    """The payload is too large."""
+    """Payload too large."""
 
     code = "payload_too_large"
     status = 413
@@ -152,7 +152,7 @@ class PayloadTooLarge(SimpulError):
 
 
 class FieldInvalid(SimpulError):
-    """A field has a value that cannot be used."""
+    """Invalid field value."""
 
     code = "field_invalid"
     status = 422
@@ -162,7 +162,7 @@ class FieldInvalid(SimpulError):
 
 
 class FieldMissing(SimpulError):
-    """A required field is absent."""
+    """Required field missing."""
 
     code = "field_missing"
     status = 422
@@ -171,7 +171,7 @@ class FieldMissing(SimpulError):
 
 
 class FieldUnknown(SimpulError):
-    """A field is not known here."""
+    """Unknown field."""
 
     code = "field_unknown"
     status = 422
@@ -180,7 +180,7 @@ class FieldUnknown(SimpulError):
 
 
 class RequestIdReused(SimpulError):
-    """A request id was used for two different requests."""
+    """Request id reused for a different request."""
 
     code = "request_id_reused"
     status = 422
@@ -189,7 +189,7 @@ class RequestIdReused(SimpulError):
 
 
 class LockHeld(SimpulError):
-    """The lock is held."""
+    """Lock is held."""
 
     code = "lock_held"
     status = 409
@@ -204,7 +204,7 @@ class LockHeld(SimpulError):
 
 
 class Deadlock(SimpulError):
-    """Waiting for the lock would never end."""
+    """Deadlock detected."""
 
     code = "lock_deadlock"
     status = 409
@@ -217,7 +217,7 @@ class Deadlock(SimpulError):
 
 
 class LockNotHeld(SimpulError):
-    """The lock is not held by this owner."""
+    """Lock not held by this owner."""
 
     code = "lock_not_held"
     status = 409
@@ -227,7 +227,7 @@ class LockNotHeld(SimpulError):
 
 
 class NoSuchHold(SimpulError):
-    """No such hold."""
+    """Hold not found."""
 
     code = "no_such_hold"
     status = 409
@@ -237,7 +237,7 @@ class NoSuchHold(SimpulError):
 
 
 class LockLost(SimpulError):
-    """The lock is no longer held."""
+    """Lock lost."""
 
     code = "lock_lost"
     status = 409
@@ -248,7 +248,7 @@ class LockLost(SimpulError):
 
 
 class LeaseUnproven(SimpulError):
-    """No node can prove the lease just now."""
+    """Lease cannot be confirmed yet."""
 
     code = "lease_unproven"
     status = 409
@@ -259,7 +259,7 @@ class LeaseUnproven(SimpulError):
 
 
 class LockReleased(SimpulError):
-    """The lock granted to this request_id was released since."""
+    """Lock for this request_id already released."""
 
     code = "lock_released"
     status = 409
@@ -269,7 +269,7 @@ class LockReleased(SimpulError):
 
 
 class LockHoldersFull(SimpulError):
-    """The lock has too many shared holders."""
+    """Too many shared holders."""
 
     code = "lock_holders_full"
     status = 409
@@ -279,7 +279,7 @@ class LockHoldersFull(SimpulError):
 
 
 class LimitMismatch(SimpulError):
-    """The semaphore has another limit."""
+    """Semaphore limit mismatch."""
 
     code = "limit_mismatch"
     status = 409
@@ -289,7 +289,7 @@ class LimitMismatch(SimpulError):
 
 
 class LockModeMismatch(SimpulError):
-    """The lock is held in another mode."""
+    """Lock held in a different mode."""
 
     code = "lock_mode_mismatch"
     status = 409
@@ -301,7 +301,7 @@ class LockModeMismatch(SimpulError):
 
 
 class LockHoldExceeded(SimpulError):
-    """The lock was held for as long as it may be."""
+    """Maximum hold time reached."""
 
     code = "lock_hold_exceeded"
     status = 409
@@ -312,7 +312,7 @@ class LockHoldExceeded(SimpulError):
 
 
 class LockQuarantine(SimpulError):
-    """No lock is granted yet after a loss of data."""
+    """Lock quarantined after data loss."""
 
     code = "lock_quarantine"
     status = 409
@@ -322,7 +322,7 @@ class LockQuarantine(SimpulError):
 
 
 class LocksHeldBack(SimpulError):
-    """No new lock is granted yet after a loss of data."""
+    """New locks are quarantined after data loss."""
 
     code = "locks_held_back"
     status = 503
@@ -331,7 +331,7 @@ class LocksHeldBack(SimpulError):
 
 
 class NoDelegation(SimpulError):
-    """This node may not grant locks now."""
+    """Node cannot grant locks without a leader."""
 
     code = "no_delegation"
     status = 503
@@ -340,7 +340,7 @@ class NoDelegation(SimpulError):
 
 
 class LeaseNotCovered(SimpulError):
-    """So long a lease could not be announced."""
+    """Long lease could not be announced."""
 
     code = "lease_not_covered"
     status = 503
@@ -350,7 +350,7 @@ class LeaseNotCovered(SimpulError):
 
 
 class TokenStale(SimpulError):
-    """The token is not the one of the current hold."""
+    """Stale fencing token."""
 
     code = "token_stale"
     status = 409
@@ -361,7 +361,7 @@ class TokenStale(SimpulError):
 
 
 class LockWaitersFull(SimpulError):
-    """Too many requests wait."""
+    """Too many waiting requests."""
 
     code = "lock_waiters_full"
     status = 503
@@ -371,7 +371,7 @@ class LockWaitersFull(SimpulError):
 
 
 class WatchersFull(SimpulError):
-    """Too many clients watch."""
+    """Too many event streams."""
 
     code = "watchers_full"
     status = 503
@@ -380,7 +380,7 @@ class WatchersFull(SimpulError):
 
 
 class NodeStopping(SimpulError):
-    """This node is stopping."""
+    """Node is shutting down."""
 
     code = "node_stopping"
     status = 503
@@ -389,7 +389,7 @@ class NodeStopping(SimpulError):
 
 
 class LockIsShared(SimpulError):
-    """A token alone does not find the hold."""
+    """Owner required for a shared lock."""
 
     code = "lock_is_shared"
     status = 409
@@ -399,7 +399,7 @@ class LockIsShared(SimpulError):
 
 
 class AlreadyAcked(SimpulError):
-    """The message is not in the queue."""
+    """Message not in the queue."""
 
     code = "already_acked"
     status = 409
@@ -409,7 +409,7 @@ class AlreadyAcked(SimpulError):
 
 
 class MessageUnknown(SimpulError):
-    """There is no such message."""
+    """Message not found."""
 
     code = "message_unknown"
     status = 404
@@ -419,7 +419,7 @@ class MessageUnknown(SimpulError):
 
 
 class MessageNotKept(SimpulError):
-    """The end of this message cannot be waited for."""
+    """Message result is not retained."""
 
     code = "message_not_kept"
     status = 409
@@ -429,7 +429,7 @@ class MessageNotKept(SimpulError):
 
 
 class BatchUnknown(SimpulError):
-    """There is no such batch."""
+    """Batch not found."""
 
     code = "batch_unknown"
     status = 404
@@ -439,7 +439,7 @@ class BatchUnknown(SimpulError):
 
 
 class BatchClosed(SimpulError):
-    """The batch is closed."""
+    """Batch is closed."""
 
     code = "batch_closed"
     status = 409
@@ -449,7 +449,7 @@ class BatchClosed(SimpulError):
 
 
 class ReceiptExpired(SimpulError):
-    """The visibility timeout passed."""
+    """Visibility timeout expired."""
 
     code = "receipt_expired"
     status = 409
@@ -459,7 +459,7 @@ class ReceiptExpired(SimpulError):
 
 
 class ReceiptSuperseded(SimpulError):
-    """The message was delivered again since."""
+    """Message was redelivered."""
 
     code = "receipt_superseded"
     status = 409
@@ -469,7 +469,7 @@ class ReceiptSuperseded(SimpulError):
 
 
 class ExtensionTooLong(SimpulError):
-    """A delivery cannot be extended for ever."""
+    """Maximum delivery time exceeded."""
 
     code = "extension_too_long"
     status = 409
@@ -480,7 +480,7 @@ class ExtensionTooLong(SimpulError):
 
 
 class TopicFull(SimpulError):
-    """The topic is full."""
+    """Topic is full."""
 
     code = "topic_full"
     status = 429
@@ -490,7 +490,7 @@ class TopicFull(SimpulError):
 
 
 class BatchTooLarge(SimpulError):
-    """Too many messages for one request."""
+    """Too many messages in one request."""
 
     code = "batch_too_large"
     status = 413
@@ -500,7 +500,7 @@ class BatchTooLarge(SimpulError):
 
 
 class TopicPaused(SimpulError):
-    """The topic is paused."""
+    """Topic is paused."""
 
     code = "topic_paused"
     status = 409
@@ -509,7 +509,7 @@ class TopicPaused(SimpulError):
 
 
 class TopicInUse(SimpulError):
-    """Messages are under way."""
+    """Topic is in use."""
 
     code = "topic_in_use"
     status = 409
@@ -519,7 +519,7 @@ class TopicInUse(SimpulError):
 
 
 class TopicSubscribed(SimpulError):
-    """The topic has subscriptions."""
+    """Topic has subscriptions."""
 
     code = "topic_subscribed"
     status = 409
@@ -528,7 +528,7 @@ class TopicSubscribed(SimpulError):
 
 
 class SubscriptionUnknown(SimpulError):
-    """There is no such subscription."""
+    """Subscription not found."""
 
     code = "subscription_unknown"
     status = 404
@@ -538,7 +538,7 @@ class SubscriptionUnknown(SimpulError):
 
 
 class SubscriptionsFull(SimpulError):
-    """The topic has too many subscriptions."""
+    """Too many subscriptions."""
 
     code = "subscriptions_full"
     status = 409
@@ -548,7 +548,7 @@ class SubscriptionsFull(SimpulError):
 
 
 class TopicUnknown(SimpulError):
-    """There is no such topic."""
+    """Topic not found."""
 
     code = "topic_unknown"
     status = 404
@@ -557,7 +557,7 @@ class TopicUnknown(SimpulError):
 
 
 class ConsumersFull(SimpulError):
-    """Too many consumers wait."""
+    """Too many waiting consumers."""
 
     code = "consumers_full"
     status = 429
@@ -566,7 +566,7 @@ class ConsumersFull(SimpulError):
 
 
 class ClaimExpired(SimpulError):
-    """The dead letters took too long to move."""
+    """Moving dead letters timed out."""
 
     code = "claim_expired"
     status = 503
@@ -576,7 +576,7 @@ class ClaimExpired(SimpulError):
 
 
 class SchedulesFull(SimpulError):
-    """The topic has too many schedules."""
+    """Too many schedules."""
 
     code = "schedules_full"
     status = 409
@@ -586,7 +586,7 @@ class SchedulesFull(SimpulError):
 
 
 class ScheduleUnknown(SimpulError):
-    """There is no such schedule."""
+    """Schedule not found."""
 
     code = "schedule_unknown"
     status = 404
@@ -596,7 +596,7 @@ class ScheduleUnknown(SimpulError):
 
 
 class TopicKeysWanted(SimpulError):
-    """The topic uses more than its plain keys."""
+    """Topic script needs more Redis keys."""
 
     code = "topic_keys_wanted"
     status = 503
@@ -605,7 +605,7 @@ class TopicKeysWanted(SimpulError):
 
 
 class VersionMismatch(SimpulError):
-    """The value changed since it was read."""
+    """Version mismatch."""
 
     code = "version_mismatch"
     status = 412
@@ -616,7 +616,7 @@ class VersionMismatch(SimpulError):
 
 
 class KeyAbsent(SimpulError):
-    """The key has no value."""
+    """Cache key not found."""
 
     code = "key_absent"
     status = 404
@@ -625,7 +625,7 @@ class KeyAbsent(SimpulError):
 
 
 class ValueNotInteger(SimpulError):
-    """The value is no integer."""
+    """Value is not an integer."""
 
     code = "value_not_integer"
     status = 409
@@ -634,7 +634,7 @@ class ValueNotInteger(SimpulError):
 
 
 class FillSuperseded(SimpulError):
-    """Somebody else fills the key, or it was written since."""
+    """Fill lease superseded."""
 
     code = "fill_superseded"
     status = 412
@@ -643,7 +643,7 @@ class FillSuperseded(SimpulError):
 
 
 class ReadersFull(SimpulError):
-    """Too many readers wait."""
+    """Too many waiting readers."""
 
     code = "readers_full"
     status = 429
@@ -652,7 +652,7 @@ class ReadersFull(SimpulError):
 
 
 class TagNotShared(SimpulError):
-    """The names of a group have no common tag."""
+    """Names in a group have no common tag."""
 
     code = "tag_not_shared"
     status = 422
@@ -664,7 +664,7 @@ class TagNotShared(SimpulError):
 
 
 class OperationRefused(SimpulError):
-    """An operation of the group was refused."""
+    """Operation in a group refused."""
 
     code = "operation_refused"
     status = 409
@@ -677,7 +677,7 @@ class OperationRefused(SimpulError):
 
 
 class StoreUnavailable(SimpulError):
-    """Redis cannot be reached."""
+    """Redis is unreachable."""
 
     code = "store_unavailable"
     status = 503
@@ -687,7 +687,7 @@ class StoreUnavailable(SimpulError):
 
 
 class StoreBusy(SimpulError):
-    """Too many calls wait for Redis."""
+    """Redis is overloaded."""
 
     code = "store_busy"
     status = 503
@@ -712,7 +712,7 @@ class StoreOutOfMemory(SimpulError):
 
 
 class StoreNearlyFull(SimpulError):
-    """Redis has little memory left."""
+    """Redis is nearly full."""
 
     code = "store_nearly_full"
     status = 503
@@ -722,7 +722,7 @@ class StoreNearlyFull(SimpulError):
 
 
 class LongLeaseRefused(SimpulError):
-    """Redis has no memory left for long leases."""
+    """Redis is too full for long leases."""
 
     code = "long_lease_refused"
     status = 503
@@ -733,7 +733,7 @@ class LongLeaseRefused(SimpulError):
 
 
 class StoreReadOnly(SimpulError):
-    """Redis does not accept writes."""
+    """Redis is read-only."""
 
     code = "store_read_only"
     status = 503
@@ -750,7 +750,7 @@ class StoreTooFewReplicas(SimpulError):
 
 
 class StoreDiskFailed(SimpulError):
-    """Redis cannot save its data."""
+    """Redis is not saving to disk."""
 
     code = "store_disk_failed"
     status = 503
@@ -758,7 +758,7 @@ class StoreDiskFailed(SimpulError):
 
 
 class StoreUnsettled(SimpulError):
-    """Redis Cluster is rearranging itself."""
+    """Redis Cluster slot unavailable."""
 
     code = "store_unsettled"
     status = 503
@@ -776,7 +776,7 @@ class StoreRefused(SimpulError):
 
 
 class StoreRightsMissing(SimpulError):
-    """The Redis user lacks rights."""
+    """Redis user lacks permissions."""
 
     code = "store_rights_missing"
     status = 503
@@ -788,7 +788,7 @@ class StoreRightsMissing(SimpulError):
 
 
 class OutcomeUnknown(SimpulError):
-    """It is not known whether this took effect."""
+    """Outcome unknown."""
 
     code = "outcome_unknown"
     status = 504
@@ -797,7 +797,7 @@ class OutcomeUnknown(SimpulError):
 
 
 class StoreUnblessed(SimpulError):
-    """This Redis has not been accepted by the cluster."""
+    """Redis server not accepted by the cluster."""
 
     code = "store_unblessed"
     status = 503
@@ -808,7 +808,7 @@ class StoreUnblessed(SimpulError):
 
 
 class NodeRemoved(SimpulError):
-    """This node was removed from the cluster."""
+    """Node removed from the cluster."""
 
     code = "node_removed"
     status = 503
@@ -817,7 +817,7 @@ class NodeRemoved(SimpulError):
 
 
 class NodeMoved(SimpulError):
-    """This node has moved, and the others do not know where."""
+    """Node address changed."""
 
     code = "node_moved"
     status = 503
@@ -827,7 +827,7 @@ class NodeMoved(SimpulError):
 
 
 class ClusterForeign(SimpulError):
-    """This Redis holds the data of another cluster."""
+    """Redis belongs to another cluster."""
 
     code = "cluster_foreign"
     status = 503
@@ -838,7 +838,7 @@ class ClusterForeign(SimpulError):
 
 
 class GenerationDelayed(SimpulError):
-    """Redis loses its data again and again."""
+    """Redis keeps losing its data."""
 
     code = "generation_delayed"
     status = 503
@@ -847,7 +847,7 @@ class GenerationDelayed(SimpulError):
 
 
 class GenerationExhausted(SimpulError):
-    """There are no more generations."""
+    """Generation numbers exhausted."""
 
     code = "generation_exhausted"
     status = 503
@@ -856,7 +856,7 @@ class GenerationExhausted(SimpulError):
 
 
 class FenceMissing(SimpulError):
-    """Redis lost its data."""
+    """Redis lost data."""
 
     code = "fence_missing"
     status = 503
@@ -865,7 +865,7 @@ class FenceMissing(SimpulError):
 
 
 class FenceStale(SimpulError):
-    """This node is behind the cluster."""
+    """Node is behind the cluster."""
 
     code = "fence_stale"
     status = 503
@@ -875,7 +875,7 @@ class FenceStale(SimpulError):
 
 
 class KeyMissing(SimpulError):
-    """The request has no key."""
+    """API key required."""
 
     code = "key_missing"
     status = 401
@@ -883,7 +883,7 @@ class KeyMissing(SimpulError):
 
 
 class KeyUnknown(SimpulError):
-    """The key is not valid."""
+    """Invalid API key."""
 
     code = "key_unknown"
     status = 401
@@ -891,7 +891,7 @@ class KeyUnknown(SimpulError):
 
 
 class KeyExpired(SimpulError):
-    """The key has expired."""
+    """API key expired."""
 
     code = "key_expired"
     status = 401
@@ -901,7 +901,7 @@ class KeyExpired(SimpulError):
 
 
 class KeysUnconfirmed(SimpulError):
-    """This node cannot tell which keys are valid."""
+    """Node cannot verify API keys."""
 
     code = "keys_unconfirmed"
     status = 503
@@ -910,7 +910,7 @@ class KeysUnconfirmed(SimpulError):
 
 
 class ScopeMissing(SimpulError):
-    """The key does not allow this."""
+    """API key lacks the required scope."""
 
     code = "scope_missing"
     status = 403
@@ -921,7 +921,7 @@ class ScopeMissing(SimpulError):
 
 
 class QuotaExceeded(SimpulError):
-    """The tenant has used its quota."""
+    """Tenant quota exceeded."""
 
     code = "quota_exceeded"
     status = 429
@@ -932,7 +932,7 @@ class QuotaExceeded(SimpulError):
 
 
 class AccessKeyUnknown(SimpulError):
-    """No key has this id."""
+    """API key not found."""
 
     code = "access_key_unknown"
     status = 404
@@ -941,7 +941,7 @@ class AccessKeyUnknown(SimpulError):
 
 
 class AccessKeysFull(SimpulError):
-    """There are too many keys."""
+    """Too many API keys."""
 
     code = "access_keys_full"
     status = 409
@@ -950,7 +950,7 @@ class AccessKeysFull(SimpulError):
 
 
 class TenantUnknown(SimpulError):
-    """No tenant has this name."""
+    """Tenant not found."""
 
     code = "tenant_unknown"
     status = 404
@@ -959,7 +959,7 @@ class TenantUnknown(SimpulError):
 
 
 class NodeOutdated(SimpulError):
-    """A node does not know this decision yet."""
+    """A node does not support this change yet."""
 
     code = "node_outdated"
     status = 409
@@ -968,7 +968,7 @@ class NodeOutdated(SimpulError):
 
 
 class NotCommitted(SimpulError):
-    """The decision was not taken."""
+    """Raft proposal not committed."""
 
     code = "not_committed"
     status = 503
@@ -977,7 +977,7 @@ class NotCommitted(SimpulError):
 
 
 class DecisionUnknown(SimpulError):
-    """The decision may or may not have been taken."""
+    """Raft proposal outcome unknown."""
 
     code = "decision_unknown"
     status = 504
@@ -986,7 +986,7 @@ class DecisionUnknown(SimpulError):
 
 
 class DiskInUse(SimpulError):
-    """The node still runs."""
+    """Node may still be running."""
 
     code = "disk_in_use"
     status = 409
@@ -996,7 +996,7 @@ class DiskInUse(SimpulError):
 
 
 class DiskNotRegistered(SimpulError):
-    """The node is not registered with this disk."""
+    """Node not registered with this disk."""
 
     code = "disk_not_registered"
     status = 409
@@ -1006,7 +1006,7 @@ class DiskNotRegistered(SimpulError):
 
 
 class MemberUnknown(SimpulError):
-    """There is no such member."""
+    """Member not found."""
 
     code = "member_unknown"
     status = 409
@@ -1015,7 +1015,7 @@ class MemberUnknown(SimpulError):
 
 
 class MemberBehind(SimpulError):
-    """The node has not caught up yet."""
+    """Node has not caught up."""
 
     code = "member_behind"
     status = 409
@@ -1024,7 +1024,7 @@ class MemberBehind(SimpulError):
 
 
 class MemberNotMoved(SimpulError):
-    """This member is not moved."""
+    """Member cannot be moved."""
 
     code = "member_not_moved"
     status = 409
@@ -1035,7 +1035,7 @@ class MemberNotMoved(SimpulError):
 
 
 class MemberNotReplaced(SimpulError):
-    """This member is not replaced."""
+    """Member cannot be replaced."""
 
     code = "member_not_replaced"
     status = 409
@@ -1045,7 +1045,7 @@ class MemberNotReplaced(SimpulError):
 
 
 class QuorumAtRisk(SimpulError):
-    """Too few voters would be left that answer."""
+    """Change would lose the quorum."""
 
     code = "quorum_at_risk"
     status = 409
@@ -1054,7 +1054,7 @@ class QuorumAtRisk(SimpulError):
 
 
 class GenerationMoved(SimpulError):
-    """The generation was raised by somebody else."""
+    """Generation changed concurrently."""
 
     code = "generation_moved"
     status = 409
@@ -1064,7 +1064,7 @@ class GenerationMoved(SimpulError):
 
 
 class ScriptSetUnknown(SimpulError):
-    """No such script set."""
+    """Script set not found."""
 
     code = "script_set_unknown"
     status = 404
@@ -1074,7 +1074,7 @@ class ScriptSetUnknown(SimpulError):
 
 
 class ScriptSetNotInstalled(SimpulError):
-    """No node has this script set."""
+    """Script set not installed on any node."""
 
     code = "script_set_not_installed"
     status = 404
@@ -1083,7 +1083,7 @@ class ScriptSetNotInstalled(SimpulError):
 
 
 class ScriptSetFirst(SimpulError):
-    """There is no script set to go back to."""
+    """No earlier script set."""
 
     code = "script_set_first"
     status = 409
@@ -1092,7 +1092,7 @@ class ScriptSetFirst(SimpulError):
 
 
 class ScriptSetInvalid(SimpulError):
-    """Not a script set."""
+    """Invalid script set."""
 
     code = "script_set_invalid"
     status = 422
@@ -1101,7 +1101,7 @@ class ScriptSetInvalid(SimpulError):
 
 
 class ScriptSetNotLoaded(SimpulError):
-    """The script set is not ready on every node."""
+    """Script set not loaded on every node."""
 
     code = "script_set_not_loaded"
     status = 409
@@ -1111,7 +1111,7 @@ class ScriptSetNotLoaded(SimpulError):
 
 
 class ScriptSetStrandsData(SimpulError):
-    """The script set cannot read the data."""
+    """Script set cannot read the data."""
 
     code = "script_set_strands_data"
     status = 409
@@ -1122,7 +1122,7 @@ class ScriptSetStrandsData(SimpulError):
 
 
 class ScriptSetMoved(SimpulError):
-    """Another script set was activated meanwhile."""
+    """Active script set changed concurrently."""
 
     code = "script_set_moved"
     status = 409
@@ -1132,7 +1132,7 @@ class ScriptSetMoved(SimpulError):
 
 
 class ScriptAbsent(SimpulError):
-    """The active script set cannot do this."""
+    """Not supported by the active script set."""
 
     code = "script_absent"
     status = 503
@@ -1143,7 +1143,7 @@ class ScriptAbsent(SimpulError):
 
 
 class DutyStale(SimpulError):
-    """Another node does this partition's duties."""
+    """Partition has another owner."""
 
     code = "duty_stale"
     status = 409
@@ -1153,7 +1153,7 @@ class DutyStale(SimpulError):
 
 
 class RaftMessageInvalid(SimpulError):
-    """Not a message between nodes."""
+    """Invalid Raft message."""
 
     code = "raft_message_invalid"
     status = 400
@@ -1162,7 +1162,7 @@ class RaftMessageInvalid(SimpulError):
 
 
 class RaftStranger(SimpulError):
-    """The sender is not a member of this node's cluster."""
+    """Sender is not a member of this cluster."""
 
     code = "raft_stranger"
     status = 409
@@ -1172,7 +1172,7 @@ class RaftStranger(SimpulError):
 
 
 class RaftDiskReplaced(SimpulError):
-    """A known node came back with another disk."""
+    """Node returned with a different disk."""
 
     code = "raft_disk_replaced"
     status = 409
@@ -1183,7 +1183,7 @@ class RaftDiskReplaced(SimpulError):
 
 
 class InternalError(SimpulError):
-    """A defect in Simpul."""
+    """Internal error."""
 
     code = "internal_error"
     status = 500

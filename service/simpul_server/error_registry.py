@@ -6,16 +6,16 @@ from simpul_server.errors import SimpulError
 
 
 class BodyNotJson(SimpulError):
-    """The body is not JSON."""
+    """Request body is not JSON."""
 
     code = "body_not_json"
     status = 400
-    title = "The body is not JSON"
+    title = "Request body is not JSON"
     detail_template = (
         'The request body is not valid JSON: {reason}.'
     )
     action = (
-        'Send one JSON object in UTF-8.'
+        'Send one JSON object, encoded as UTF-8.'
     )
     retry = "no"
 
@@ -24,16 +24,16 @@ class BodyNotJson(SimpulError):
 
 
 class EncodingUnsupported(SimpulError):
-    """The body is encoded."""
+    """Content-Encoding not supported."""
 
     code = "encoding_unsupported"
     status = 415
-    title = "The body is encoded"
+    title = "Content-Encoding not supported"
     detail_template = (
-        'The request body has the Content-Encoding {encoding}, which is not read.'
+        'The request body has the Content-Encoding {encoding}, which is not supported.'
     )
     action = (
-        'Send the JSON as it is, without Content-Encoding.'
+        'Send uncompressed JSON, without a Content-Encoding header.'
     )
     retry = "no"
 
@@ -42,11 +42,11 @@ class EncodingUnsupported(SimpulError):
 
 
 class PathNotUnicode(SimpulError):
-    """The path is not UTF-8."""
+    """Path is not valid UTF-8."""
 
     code = "path_not_unicode"
     status = 400
-    title = "The path is not UTF-8"
+    title = "Path is not valid UTF-8"
     detail_template = (
         'The percent-encoded name in the path does not decode to UTF-8.'
     )
@@ -60,13 +60,13 @@ class PathNotUnicode(SimpulError):
 
 
 class NotFound(SimpulError):
-    """No such endpoint."""
+    """Endpoint not found."""
 
     code = "not_found"
     status = 404
-    title = "No such endpoint"
+    title = "Endpoint not found"
     detail_template = (
-        'Nothing answers at {path}.'
+        'There is no endpoint at {path}.'
     )
     action = (
         'GET /openapi.json lists every endpoint.'
@@ -78,16 +78,16 @@ class NotFound(SimpulError):
 
 
 class MethodNotAllowed(SimpulError):
-    """Wrong method."""
+    """Method not allowed."""
 
     code = "method_not_allowed"
     status = 405
-    title = "Wrong method"
+    title = "Method not allowed"
     detail_template = (
-        '{path} does not answer {method}; it answers {allowed}.'
+        '{path} does not support {method}; it supports {allowed}.'
     )
     action = (
-        'Use one of the methods named in the Allow header.'
+        'Use one of the methods in the Allow header.'
     )
     retry = "no"
 
@@ -96,16 +96,16 @@ class MethodNotAllowed(SimpulError):
 
 
 class BodyTooLarge(SimpulError):
-    """The body is too large."""
+    """Request body too large."""
 
     code = "body_too_large"
     status = 413
-    title = "The body is too large"
+    title = "Request body too large"
     detail_template = (
         'The request body exceeds {limit_bytes} bytes.'
     )
     action = (
-        'Send less in one request: split the batch, or store the payload elsewhere and send its address.'
+        'Split the batch, or store the payload elsewhere and send a reference to it.'
     )
     retry = "no"
 
@@ -114,16 +114,16 @@ class BodyTooLarge(SimpulError):
 
 
 class RequestMalformed(SimpulError):
-    """The request is not HTTP/1.1."""
+    """Malformed HTTP request."""
 
     code = "request_malformed"
     status = 400
-    title = "The request is not HTTP/1.1"
+    title = "Malformed HTTP request"
     detail_template = (
-        'What arrived is no HTTP/1.1 request: {reason}.'
+        'The request is not valid HTTP/1.1: {reason}.'
     )
     action = (
-        'Send it as RFC 9112 says. This connection is closed, because nobody can tell where the next request begins.'
+        'Send a request that follows RFC 9112. This connection is closed, because the start of the next request cannot be determined.'
     )
     retry = "no"
 
@@ -132,11 +132,11 @@ class RequestMalformed(SimpulError):
 
 
 class PathEscaped(SimpulError):
-    """The path has an escape that it does not need."""
+    """Invalid percent-encoding in the path."""
 
     code = "path_escaped"
     status = 400
-    title = "The path has an escape that it does not need"
+    title = "Invalid percent-encoding in the path"
     detail_template = (
         '{escape} in the path {reason}.'
     )
@@ -150,16 +150,16 @@ class PathEscaped(SimpulError):
 
 
 class OriginForeign(SimpulError):
-    """A web page of another origin asks."""
+    """Cross-origin request not allowed."""
 
     code = "origin_foreign"
     status = 403
-    title = "A web page of another origin asks"
+    title = "Cross-origin request not allowed"
     detail_template = (
-        'The request comes from a web page of {origin}, which is not this node.'
+        'The request comes from a web page at {origin}, which is not this node.'
     )
     action = (
-        'Ask from a program, or from a page of the node itself. If the page is yours and a proxy stands between, name its host in SIMPUL_HOSTS on every node.'
+        'Send it from a program, or from a page that this node serves. If the page is yours and is behind a proxy, add its host to SIMPUL_HOSTS on every node.'
     )
     retry = "no"
 
@@ -168,13 +168,13 @@ class OriginForeign(SimpulError):
 
 
 class RequestTimeout(SimpulError):
-    """The request did not arrive in time."""
+    """Request timed out."""
 
     code = "request_timeout"
     status = 408
-    title = "The request did not arrive in time"
+    title = "Request timed out"
     detail_template = (
-        'The {part} of the request was not complete after {limit_ms} ms.'
+        'The {part} of the request was not received within {limit_ms} ms.'
     )
     action = (
         'Send the whole request at once, on a new connection.'
@@ -186,16 +186,16 @@ class RequestTimeout(SimpulError):
 
 
 class HostUnknown(SimpulError):
-    """This node does not go by that name."""
+    """Host header not allowed."""
 
     code = "host_unknown"
     status = 421
-    title = "This node does not go by that name"
+    title = "Host header not allowed"
     detail_template = (
-        'The request is for the host {host}, which is no name of this cluster.'
+        'The request is for the host {host}, which is not a known name of this cluster.'
     )
     action = (
-        'Use an address or a name in SELF_URL or PEERS. If it is the name of your load balancer, add it to SIMPUL_HOSTS on every node.'
+        'Use an address or name from SELF_URL or PEERS. If this is the name of your load balancer, add it to SIMPUL_HOSTS on every node.'
     )
     retry = "no"
 
@@ -204,16 +204,16 @@ class HostUnknown(SimpulError):
 
 
 class HeadTooLarge(SimpulError):
-    """The head of the request is too large."""
+    """Request headers too large."""
 
     code = "head_too_large"
     status = 431
-    title = "The head of the request is too large"
+    title = "Request headers too large"
     detail_template = (
-        'The head of the request has more than {limit} {unit}.'
+        'The request line and headers exceed the limit of {limit} {unit}.'
     )
     action = (
-        'Send fewer and shorter headers; names of locks, topics and keys have at most 512 bytes.'
+        'Send fewer or shorter headers. Names of locks, topics and keys are limited to 512 bytes.'
     )
     retry = "no"
 
@@ -228,10 +228,10 @@ class ConnectionsFull(SimpulError):
     status = 503
     title = "Too many connections"
     detail_template = (
-        '{limit} connections are open on this node, and none of them is idle.'
+        'This node has {limit} open connections, and none is idle.'
     )
     action = (
-        'Try again after Retry-After, or ask another node. Keep connections and use them again.'
+        'Retry after Retry-After, or use another node. Reuse connections with keep-alive.'
     )
     retry = "later"
 
@@ -240,16 +240,16 @@ class ConnectionsFull(SimpulError):
 
 
 class BuffersFull(SimpulError):
-    """Too much is under way."""
+    """Request buffers are full."""
 
     code = "buffers_full"
     status = 503
-    title = "Too much is under way"
+    title = "Request buffers are full"
     detail_template = (
-        'Requests and answers that are under way hold {limit_bytes} bytes of this node already.'
+        'Requests and responses in flight already use {limit_bytes} bytes on this node.'
     )
     action = (
-        'Try again after Retry-After, or ask another node.'
+        'Retry after Retry-After, or use another node.'
     )
     retry = "later"
 
@@ -258,16 +258,16 @@ class BuffersFull(SimpulError):
 
 
 class PayloadTooLarge(SimpulError):
-    """The payload is too large."""
+    """Payload too large."""
 
     code = "payload_too_large"
     status = 413
-    title = "The payload is too large"
+    title = "Payload too large"
     detail_template = (
         '{field} has {size_bytes} bytes; the limit is {limit_bytes}.'
     )
     action = (
-        'Store the payload elsewhere and send its address.'
+        'Store the payload elsewhere and send a reference to it.'
     )
     retry = "no"
 
@@ -276,16 +276,16 @@ class PayloadTooLarge(SimpulError):
 
 
 class FieldInvalid(SimpulError):
-    """A field has a value that cannot be used."""
+    """Invalid field value."""
 
     code = "field_invalid"
     status = 422
-    title = "A field has a value that cannot be used"
+    title = "Invalid field value"
     detail_template = (
         '{field}: {reason}.'
     )
     action = (
-        'Correct the named field; nothing was changed.'
+        'Correct the field. Nothing was changed.'
     )
     retry = "no"
 
@@ -294,16 +294,16 @@ class FieldInvalid(SimpulError):
 
 
 class FieldMissing(SimpulError):
-    """A required field is absent."""
+    """Required field missing."""
 
     code = "field_missing"
     status = 422
-    title = "A required field is absent"
+    title = "Required field missing"
     detail_template = (
         '{field} is required.'
     )
     action = (
-        'Send the named field; nothing was changed.'
+        'Add the field. Nothing was changed.'
     )
     retry = "no"
 
@@ -312,16 +312,16 @@ class FieldMissing(SimpulError):
 
 
 class FieldUnknown(SimpulError):
-    """A field is not known here."""
+    """Unknown field."""
 
     code = "field_unknown"
     status = 422
-    title = "A field is not known here"
+    title = "Unknown field"
     detail_template = (
         '{field} is not a field of this request.'
     )
     action = (
-        'Correct its spelling or leave it out; nothing was changed.'
+        'Check its spelling, or remove it. Nothing was changed.'
     )
     retry = "no"
 
@@ -330,16 +330,16 @@ class FieldUnknown(SimpulError):
 
 
 class RequestIdReused(SimpulError):
-    """A request id was used for two different requests."""
+    """Request id reused for a different request."""
 
     code = "request_id_reused"
     status = 422
-    title = "A request id was used for two different requests"
+    title = "Request id reused for a different request"
     detail_template = (
-        'request_id {request_id} already names a request with other contents.'
+        'request_id {request_id} was already used for a request with different contents.'
     )
     action = (
-        'Use a new request_id for each new request, and the same one only to retry the very same request.'
+        'Use a new request_id for each new request. Reuse one only to retry an identical request.'
     )
     retry = "no"
 
@@ -348,16 +348,16 @@ class RequestIdReused(SimpulError):
 
 
 class LockHeld(SimpulError):
-    """The lock is held."""
+    """Lock is held."""
 
     code = "lock_held"
     status = 409
-    title = "The lock is held"
+    title = "Lock is held"
     detail_template = (
-        '{resource} is held by {holder_count} other request(s), and {waiters} wait for it.'
+        '{resource} is held by {holder_count} other request(s), with {waiters} waiting.'
     )
     action = (
-        'Wait longer with a larger timeout: requests that wait are served in order. Or try again when expires_in_ms of the holders has passed.'
+        "Retry with a larger timeout: waiting requests are served in order. Or retry after the holders' expires_in_ms."
     )
     retry = "later"
 
@@ -366,16 +366,16 @@ class LockHeld(SimpulError):
 
 
 class LockDeadlock(SimpulError):
-    """Waiting for the lock would never end."""
+    """Deadlock detected."""
 
     code = "lock_deadlock"
     status = 409
-    title = "Waiting for the lock would never end"
+    title = "Deadlock detected"
     detail_template = (
-        "{owner} waits for {resource} in a circle of {length} waits, each for a lock that the next one's owner has or waits for. This wait joined last and was ended; nothing else was changed."
+        '{owner} waits for {resource} in a cycle of {length} waits, each for a lock that the next owner holds or waits for. This wait was the newest and was aborted; nothing else was changed.'
     )
     action = (
-        'Release the locks that you hold, so that the others in `cycle` can go on, then begin anew. Take several locks in one order everywhere and this cannot happen.'
+        'Release the locks that you hold so that the others in `cycle` can continue, then retry. To prevent deadlocks, always acquire locks in the same order.'
     )
     retry = "no"
 
@@ -384,16 +384,16 @@ class LockDeadlock(SimpulError):
 
 
 class LockNotHeld(SimpulError):
-    """The lock is not held by this owner."""
+    """Lock not held by this owner."""
 
     code = "lock_not_held"
     status = 409
-    title = "The lock is not held by this owner"
+    title = "Lock not held by this owner"
     detail_template = (
-        '{owner} does not hold {resource}: it never did, released it, its lease ended, or an operator ended it.'
+        '{owner} does not hold {resource}: it was never acquired, was released, has expired, or was force-released by an operator.'
     )
     action = (
-        'Stop the work that the lock protected if it is still running; acquire again to continue.'
+        'Stop the work that the lock protected if it is still running. Acquire the lock again to continue.'
     )
     retry = "no"
 
@@ -402,16 +402,16 @@ class LockNotHeld(SimpulError):
 
 
 class NoSuchHold(SimpulError):
-    """No such hold."""
+    """Hold not found."""
 
     code = "no_such_hold"
     status = 409
-    title = "No such hold"
+    title = "Hold not found"
     detail_template = (
         '{resource} is not held by {named}.'
     )
     action = (
-        'Look who holds it (GET /lock/NAME) and name that hold, or leave owner and token out.'
+        'Check the holders with GET /lock/NAME and specify one of them, or omit owner and token.'
     )
     retry = "no"
 
@@ -420,16 +420,16 @@ class NoSuchHold(SimpulError):
 
 
 class LockLost(SimpulError):
-    """The lock is no longer held."""
+    """Lock lost."""
 
     code = "lock_lost"
     status = 409
-    title = "The lock is no longer held"
+    title = "Lock lost"
     detail_template = (
-        '{owner} no longer holds {resource} with token {token}: its lease ended, an operator ended it, or Redis lost it and no node can vouch for it.'
+        '{owner} no longer holds {resource} with token {token}: the lease expired, an operator force-released it, or Redis lost it and no node could restore it.'
     )
     action = (
-        'Stop the protected work now, then acquire again. Renew at a third of ttl_ms.'
+        'Stop the protected work now, then acquire the lock again. Renew after a third of ttl_ms.'
     )
     retry = "no"
 
@@ -438,16 +438,16 @@ class LockLost(SimpulError):
 
 
 class LeaseUnproven(SimpulError):
-    """No node can prove the lease just now."""
+    """Lease cannot be confirmed yet."""
 
     code = "lease_unproven"
     status = 409
-    title = "No node can prove the lease just now"
+    title = "Lease cannot be confirmed yet"
     detail_template = (
-        'Redis may have lost data, and a node is missing that may have changed the hold of {owner} on {resource} with token {token}.'
+        'Redis may have lost data, and an unreachable node may have changed the hold of {owner} on {resource} with token {token}.'
     )
     action = (
-        'Renew again until your lease ends by your own clock. Nobody else is granted the lock before that.'
+        'Keep retrying the renewal until your lease expires by your own clock. The lock is not granted to anyone else before then.'
     )
     retry = "later"
 
@@ -456,13 +456,13 @@ class LeaseUnproven(SimpulError):
 
 
 class LockReleased(SimpulError):
-    """The lock granted to this request_id was released since."""
+    """Lock for this request_id already released."""
 
     code = "lock_released"
     status = 409
-    title = "The lock granted to this request_id was released since"
+    title = "Lock for this request_id already released"
     detail_template = (
-        'This request_id was granted {resource} with token {token}, which has been released or has expired.'
+        'This request_id was granted {resource} with token {token}, which has since been released or has expired.'
     )
     action = (
         'Acquire again with a new request_id.'
@@ -474,16 +474,16 @@ class LockReleased(SimpulError):
 
 
 class LockHoldersFull(SimpulError):
-    """The lock has too many shared holders."""
+    """Too many shared holders."""
 
     code = "lock_holders_full"
     status = 409
-    title = "The lock has too many shared holders"
+    title = "Too many shared holders"
     detail_template = (
         '{resource} already has {limit} shared holders.'
     )
     action = (
-        'Try again when some have released it.'
+        'Retry after some holders have released the lock.'
     )
     retry = "later"
 
@@ -492,16 +492,16 @@ class LockHoldersFull(SimpulError):
 
 
 class LimitMismatch(SimpulError):
-    """The semaphore has another limit."""
+    """Semaphore limit mismatch."""
 
     code = "limit_mismatch"
     status = 409
-    title = "The semaphore has another limit"
+    title = "Semaphore limit mismatch"
     detail_template = (
-        '{resource} is held or waited for as a semaphore with a limit of {limit}.'
+        '{resource} is in use as a semaphore with a limit of {limit}.'
     )
     action = (
-        'Ask with that limit. It can be another one once nobody holds the lock or waits for it.'
+        'Use that limit. It can be changed only while the semaphore has no holders and no waiters.'
     )
     retry = "no"
 
@@ -510,13 +510,13 @@ class LimitMismatch(SimpulError):
 
 
 class LockModeMismatch(SimpulError):
-    """The lock is held in another mode."""
+    """Lock held in a different mode."""
 
     code = "lock_mode_mismatch"
     status = 409
-    title = "The lock is held in another mode"
+    title = "Lock held in a different mode"
     detail_template = (
-        '{owner} holds {resource} in the mode {held_mode}; only one in the mode {needed_mode} can be changed so.'
+        '{owner} holds {resource} in {held_mode} mode, and this operation requires {needed_mode} mode.'
     )
     action = (
         'Release the lock, and acquire it in the mode that you need.'
@@ -528,16 +528,16 @@ class LockModeMismatch(SimpulError):
 
 
 class LockHoldExceeded(SimpulError):
-    """The lock was held for as long as it may be."""
+    """Maximum hold time reached."""
 
     code = "lock_hold_exceeded"
     status = 409
-    title = "The lock was held for as long as it may be"
+    title = "Maximum hold time reached"
     detail_template = (
-        '{owner} may hold {resource} for {left_ms} ms yet, and no lease is that short: max_hold_ms of its acquire has passed.'
+        '{owner} may hold {resource} for only {left_ms} ms more under its max_hold_ms, which is less than the shortest lease.'
     )
     action = (
-        'Finish, and acquire again to continue.'
+        'Finish the work, or acquire the lock again to continue.'
     )
     retry = "no"
 
@@ -546,16 +546,16 @@ class LockHoldExceeded(SimpulError):
 
 
 class LockQuarantine(SimpulError):
-    """No lock is granted yet after a loss of data."""
+    """Lock quarantined after data loss."""
 
     code = "lock_quarantine"
     status = 409
-    title = "No lock is granted yet after a loss of data"
+    title = "Lock quarantined after data loss"
     detail_template = (
-        'Redis lost data, and a lease on {resource} that it forgot may still run for {left_ms} ms.'
+        'Redis lost data, and a lost lease on {resource} may still be valid for {left_ms} ms.'
     )
     action = (
-        'Wait longer with a larger timeout, or try again when left_ms has passed. simpul status names the cause: a missing node, or eviction.'
+        'Retry with a larger timeout, or after left_ms. `simpul status` shows the cause: a missing node, or eviction.'
     )
     retry = "later"
 
@@ -564,16 +564,16 @@ class LockQuarantine(SimpulError):
 
 
 class LocksHeldBack(SimpulError):
-    """No new lock is granted yet after a loss of data."""
+    """New locks are quarantined after data loss."""
 
     code = "locks_held_back"
     status = 503
-    title = "No new lock is granted yet after a loss of data"
+    title = "New locks are quarantined after data loss"
     detail_template = (
-        'Redis may have lost data, and leases that it forgot may still run for {left_ms} ms. Until then no new lock is granted. Messages and values that Redis lost are gone.'
+        'Redis may have lost data, and lost leases may still be valid for {left_ms} ms. No new lock is granted until then. Messages and values that Redis lost are gone.'
     )
     action = (
-        'Wait: requests that wait for a lock get it then. It ends sooner if a node that hangs, is cut off or was stopped cleanly comes back.'
+        'Wait: waiting requests get their locks when the quarantine ends. It ends sooner if the missing node returns after a hang, a network partition or a clean stop.'
     )
     retry = "later"
 
@@ -582,16 +582,16 @@ class LocksHeldBack(SimpulError):
 
 
 class NoDelegation(SimpulError):
-    """This node may not grant locks now."""
+    """Node cannot grant locks without a leader."""
 
     code = "no_delegation"
     status = 503
-    title = "This node may not grant locks now"
+    title = "Node cannot grant locks without a leader"
     detail_template = (
-        'This node has had no contact with a leader for {silent_ms} ms, and then grants and renews no locks. Nothing was granted.'
+        'This node has had no contact with a leader for {silent_ms} ms, so it cannot grant or renew locks. Nothing was granted.'
     )
     action = (
-        'Ask another node. If it lasts, see GET /raft/state: this node must reach a majority of the others.'
+        'Use another node. If this persists, check GET /raft/state: this node must reach a majority of the voters.'
     )
     retry = "later"
 
@@ -600,16 +600,16 @@ class NoDelegation(SimpulError):
 
 
 class LeaseNotCovered(SimpulError):
-    """So long a lease could not be announced."""
+    """Long lease could not be announced."""
 
     code = "lease_not_covered"
     status = 503
-    title = "So long a lease could not be announced"
+    title = "Long lease could not be announced"
     detail_template = (
-        'A lease of {ttl_ms} ms has to be announced to the cluster first, and that was not decided: {reason}.'
+        'A lease of {ttl_ms} ms must first be announced to the cluster, and the announcement was not committed: {reason}.'
     )
     action = (
-        'Try again after Retry-After, or ask for a lease of at most {cap_ms} ms.'
+        'Retry after Retry-After, or request a lease of at most {cap_ms} ms.'
     )
     retry = "later"
 
@@ -618,16 +618,16 @@ class LeaseNotCovered(SimpulError):
 
 
 class TokenStale(SimpulError):
-    """The token is not the one of the current hold."""
+    """Stale fencing token."""
 
     code = "token_stale"
     status = 409
-    title = "The token is not the one of the current hold"
+    title = "Stale fencing token"
     detail_template = (
-        '{owner} holds {resource} with another token than {token}.'
+        '{owner} holds {resource} with a token other than {token}.'
     )
     action = (
-        'Another process uses the same owner name, or this one acquired again: use the token of the latest grant.'
+        'Use the token of the latest grant. Either another process uses the same owner name, or this one acquired the lock again.'
     )
     retry = "no"
 
@@ -636,16 +636,16 @@ class TokenStale(SimpulError):
 
 
 class LockWaitersFull(SimpulError):
-    """Too many requests wait."""
+    """Too many waiting requests."""
 
     code = "lock_waiters_full"
     status = 503
-    title = "Too many requests wait"
+    title = "Too many waiting requests"
     detail_template = (
-        '{limit} requests already wait {where}.'
+        '{limit} requests are already waiting {where}.'
     )
     action = (
-        'Try again after Retry-After; if it is this node that is full, another one may do.'
+        "Retry after Retry-After. If this node's limit was reached, use another node."
     )
     retry = "later"
 
@@ -654,16 +654,16 @@ class LockWaitersFull(SimpulError):
 
 
 class WatchersFull(SimpulError):
-    """Too many clients watch."""
+    """Too many event streams."""
 
     code = "watchers_full"
     status = 503
-    title = "Too many clients watch"
+    title = "Too many event streams"
     detail_template = (
-        '{limit} streams of events are open on this node already.'
+        'This node already has {limit} open event streams.'
     )
     action = (
-        'Watch through another node, or try again after Retry-After. One stream can watch several locks.'
+        'Use another node, or retry after Retry-After. One stream can watch several locks.'
     )
     retry = "later"
 
@@ -672,16 +672,16 @@ class WatchersFull(SimpulError):
 
 
 class NodeStopping(SimpulError):
-    """This node is stopping."""
+    """Node is shutting down."""
 
     code = "node_stopping"
     status = 503
-    title = "This node is stopping"
+    title = "Node is shutting down"
     detail_template = (
-        'The node is shutting down and gave up waiting for {resource}. Nothing was granted.'
+        'The node is shutting down and stopped waiting for {resource}. Nothing was granted.'
     )
     action = (
-        'Ask another node.'
+        'Use another node.'
     )
     retry = "later"
 
@@ -690,16 +690,16 @@ class NodeStopping(SimpulError):
 
 
 class LockIsShared(SimpulError):
-    """A token alone does not find the hold."""
+    """Owner required for a shared lock."""
 
     code = "lock_is_shared"
     status = 409
-    title = "A token alone does not find the hold"
+    title = "Owner required for a shared lock"
     detail_template = (
-        '{resource} is held in the mode {mode}, by several, and no owner was named.'
+        '{resource} is held in {mode} mode, which allows several holders, and the request has no owner.'
     )
     action = (
-        'Name the owner beside the token.'
+        'Send the owner together with the token.'
     )
     retry = "no"
 
@@ -708,16 +708,16 @@ class LockIsShared(SimpulError):
 
 
 class AlreadyAcked(SimpulError):
-    """The message is not in the queue."""
+    """Message not in the queue."""
 
     code = "already_acked"
     status = 409
-    title = "The message is not in the queue"
+    title = "Message not in the queue"
     detail_template = (
-        'The topic "{topic}" has no message {id}: it was acknowledged already, or it was never there.'
+        'The topic "{topic}" has no message {id}: it was already acknowledged, or never existed.'
     )
     action = (
-        'Nothing needs to be done if this is a repeated ack. Otherwise send the `topic` and `subscription` that you consumed from: a request without `topic` goes to the topic "default".'
+        'No action is needed if this is a repeated ack. Otherwise send the `topic` and `subscription` that you consumed from: a request without `topic` goes to the topic "default".'
     )
     retry = "no"
 
@@ -726,16 +726,16 @@ class AlreadyAcked(SimpulError):
 
 
 class MessageUnknown(SimpulError):
-    """There is no such message."""
+    """Message not found."""
 
     code = "message_unknown"
     status = 404
-    title = "There is no such message"
+    title = "Message not found"
     detail_template = (
         'Topic {topic} has no message {id}.'
     )
     action = (
-        'Check topic, subscription and id. If they are right, the message was acknowledged, has expired or was removed.'
+        'Check the topic, subscription and id. If they are correct, the message was acknowledged, has expired or was removed.'
     )
     retry = "no"
 
@@ -744,16 +744,16 @@ class MessageUnknown(SimpulError):
 
 
 class MessageNotKept(SimpulError):
-    """The end of this message cannot be waited for."""
+    """Message result is not retained."""
 
     code = "message_not_kept"
     status = 409
-    title = "The end of this message cannot be waited for"
+    title = "Message result is not retained"
     detail_template = (
-        'Message {id} of topic {topic} is not kept after its end, so there is nothing to wait for.'
+        'Message {id} of topic {topic} is not retained after it finishes, so its result cannot be awaited.'
     )
     action = (
-        'Publish it with keep_finished_ms, or give the topic that setting. Or ask without wait_ms.'
+        'Publish it with keep_finished_ms, or set that on the topic. Or omit wait_ms.'
     )
     retry = "no"
 
@@ -762,16 +762,16 @@ class MessageNotKept(SimpulError):
 
 
 class BatchUnknown(SimpulError):
-    """There is no such batch."""
+    """Batch not found."""
 
     code = "batch_unknown"
     status = 404
-    title = "There is no such batch"
+    title = "Batch not found"
     detail_template = (
         'Topic {topic} has no batch {batch}. Nothing was changed.'
     )
     action = (
-        'Check topic and batch. An open batch is forgotten after its open_ms, a finished one after an hour.'
+        'Check the topic and batch. An open batch expires after its open_ms, and a finished one after an hour.'
     )
     retry = "no"
 
@@ -780,16 +780,16 @@ class BatchUnknown(SimpulError):
 
 
 class BatchClosed(SimpulError):
-    """The batch is closed."""
+    """Batch is closed."""
 
     code = "batch_closed"
     status = 409
-    title = "The batch is closed"
+    title = "Batch is closed"
     detail_template = (
         'Batch {batch} of topic {topic} was closed by a request with `then`. Nothing was published.'
     )
     action = (
-        'Open another batch. Send `then` only with the last request of a batch.'
+        'Open a new batch. Send `then` only with the last request of a batch.'
     )
     retry = "no"
 
@@ -798,16 +798,16 @@ class BatchClosed(SimpulError):
 
 
 class ReceiptExpired(SimpulError):
-    """The visibility timeout passed."""
+    """Visibility timeout expired."""
 
     code = "receipt_expired"
     status = 409
-    title = "The visibility timeout passed"
+    title = "Visibility timeout expired"
     detail_template = (
-        'Message {id} of topic {topic} is no longer in flight for this receipt: its visibility timeout passed.'
+        'Message {id} of topic {topic} is no longer in flight for this receipt: its visibility timeout expired.'
     )
     action = (
-        'Discard this delivery: the message goes to the next consumer. Extend earlier, or consume with a larger visibility_ms.'
+        'Discard this delivery: the message goes to the next consumer. Extend it earlier, or consume with a larger visibility_ms.'
     )
     retry = "no"
 
@@ -816,16 +816,16 @@ class ReceiptExpired(SimpulError):
 
 
 class ReceiptSuperseded(SimpulError):
-    """The message was delivered again since."""
+    """Message was redelivered."""
 
     code = "receipt_superseded"
     status = 409
-    title = "The message was delivered again since"
+    title = "Message was redelivered"
     detail_template = (
-        'Message {id} of topic {topic} was delivered again after this receipt, or Redis lost this delivery.'
+        'Message {id} of topic {topic} was redelivered after this receipt was issued, or Redis lost this delivery.'
     )
     action = (
-        'Discard this delivery: only the latest receipt counts.'
+        'Discard this delivery: only the latest receipt is valid.'
     )
     retry = "no"
 
@@ -834,16 +834,16 @@ class ReceiptSuperseded(SimpulError):
 
 
 class ExtensionTooLong(SimpulError):
-    """A delivery cannot be extended for ever."""
+    """Maximum delivery time exceeded."""
 
     code = "extension_too_long"
     status = 409
-    title = "A delivery cannot be extended for ever"
+    title = "Maximum delivery time exceeded"
     detail_template = (
-        'Message {id} of topic {topic} was delivered so long ago that it can be extended by {most_ms} ms at the most.'
+        'The delivery of message {id} of topic {topic} can be extended by at most {most_ms} ms more.'
     )
     action = (
-        'Finish, or give the message back with /queue/nack; a delivery lasts 12 hours at the most.'
+        'Finish the work, or requeue the message with /queue/nack. A delivery lasts at most 12 hours.'
     )
     retry = "no"
 
@@ -852,16 +852,16 @@ class ExtensionTooLong(SimpulError):
 
 
 class TopicFull(SimpulError):
-    """The topic is full."""
+    """Topic is full."""
 
     code = "topic_full"
     status = 429
-    title = "The topic is full"
+    title = "Topic is full"
     detail_template = (
-        'Topic {topic} has {length} messages, and takes no more than its max_length. Nothing was published.'
+        'Topic {topic} has {length} messages, and this publish would exceed its max_length. Nothing was published.'
     )
     action = (
-        'Publish again later; consume faster, or raise max_length with /queue/settings.'
+        'Retry later, consume faster, or raise max_length with /queue/settings.'
     )
     retry = "later"
 
@@ -870,16 +870,16 @@ class TopicFull(SimpulError):
 
 
 class BatchTooLarge(SimpulError):
-    """Too many messages for one request."""
+    """Too many messages in one request."""
 
     code = "batch_too_large"
     status = 413
-    title = "Too many messages for one request"
+    title = "Too many messages in one request"
     detail_template = (
-        'One request publishes at most {limit} messages to topic {topic}, because of its max_length or the number of its subscriptions. Nothing was published.'
+        'One request can publish at most {limit} messages to topic {topic}, because of its max_length or its number of subscriptions. Nothing was published.'
     )
     action = (
-        'Publish the messages in several requests of at most {limit}.'
+        'Split the messages into requests of at most {limit}.'
     )
     retry = "no"
 
@@ -888,16 +888,16 @@ class BatchTooLarge(SimpulError):
 
 
 class TopicPaused(SimpulError):
-    """The topic is paused."""
+    """Topic is paused."""
 
     code = "topic_paused"
     status = 409
-    title = "The topic is paused"
+    title = "Topic is paused"
     detail_template = (
-        'Topic {topic} takes no messages for now: an operator paused it. Nothing was published.'
+        'An operator paused publishing to topic {topic}. Nothing was published.'
     )
     action = (
-        'Publish again once it is resumed with /queue/pause.'
+        'Retry after the topic has been resumed with /queue/pause.'
     )
     retry = "later"
 
@@ -906,16 +906,16 @@ class TopicPaused(SimpulError):
 
 
 class TopicInUse(SimpulError):
-    """Messages are under way."""
+    """Topic is in use."""
 
     code = "topic_in_use"
     status = 409
-    title = "Messages are under way"
+    title = "Topic is in use"
     detail_template = (
-        'Topic {topic} has messages that this would harm: {reason}.'
+        'Topic {topic} has messages that this request would affect: {reason}.'
     )
     action = (
-        'Wait until they are done, or purge them, and try again; nothing was changed.'
+        'Wait until they are processed, or purge them, and retry. Nothing was changed.'
     )
     retry = "later"
 
@@ -924,16 +924,16 @@ class TopicInUse(SimpulError):
 
 
 class TopicSubscribed(SimpulError):
-    """The topic has subscriptions."""
+    """Topic has subscriptions."""
 
     code = "topic_subscribed"
     status = 409
-    title = "The topic has subscriptions"
+    title = "Topic has subscriptions"
     detail_template = (
-        'Topic {topic} has subscriptions, which changed during this publish, or the publish is one of a group. Nothing was changed.'
+        'The subscriptions of topic {topic} changed during this publish, or it has subscriptions and the publish is part of a group. Nothing was changed.'
     )
     action = (
-        'Publish again with /queue/publish; a group publishes only to topics without subscriptions.'
+        'Retry with /queue/publish. A group can publish only to topics without subscriptions.'
     )
     retry = "later"
 
@@ -942,16 +942,16 @@ class TopicSubscribed(SimpulError):
 
 
 class SubscriptionUnknown(SimpulError):
-    """There is no such subscription."""
+    """Subscription not found."""
 
     code = "subscription_unknown"
     status = 404
-    title = "There is no such subscription"
+    title = "Subscription not found"
     detail_template = (
         'Topic {topic} has no subscription {subscription}. Nothing was changed.'
     )
     action = (
-        'Make it with /queue/subscribe, or check the names; GET /queue/{topic} lists those there are.'
+        'Create it with /queue/subscribe, or check the names. GET /queue/{topic} lists the subscriptions.'
     )
     retry = "no"
 
@@ -960,13 +960,13 @@ class SubscriptionUnknown(SimpulError):
 
 
 class SubscriptionsFull(SimpulError):
-    """The topic has too many subscriptions."""
+    """Too many subscriptions."""
 
     code = "subscriptions_full"
     status = 409
-    title = "The topic has too many subscriptions"
+    title = "Too many subscriptions"
     detail_template = (
-        'Topic {topic} has {limit} subscriptions, the most there may be. Nothing was changed.'
+        'Topic {topic} already has the maximum of {limit} subscriptions. Nothing was changed.'
     )
     action = (
         'Remove one with /queue/unsubscribe, or use another topic.'
@@ -978,16 +978,16 @@ class SubscriptionsFull(SimpulError):
 
 
 class TopicUnknown(SimpulError):
-    """There is no such topic."""
+    """Topic not found."""
 
     code = "topic_unknown"
     status = 404
-    title = "There is no such topic"
+    title = "Topic not found"
     detail_template = (
-        'Topic {topic} has no messages, and nothing was set for it.'
+        'Topic {topic} has no messages and no settings.'
     )
     action = (
-        'Check the name. If it was deleted before, nothing needs to be done.'
+        'Check the name. No action is needed if the topic was already deleted.'
     )
     retry = "no"
 
@@ -996,16 +996,16 @@ class TopicUnknown(SimpulError):
 
 
 class ConsumersFull(SimpulError):
-    """Too many consumers wait."""
+    """Too many waiting consumers."""
 
     code = "consumers_full"
     status = 429
-    title = "Too many consumers wait"
+    title = "Too many waiting consumers"
     detail_template = (
-        '{limit} requests wait for messages on this node already.'
+        '{limit} requests are already waiting for messages on this node.'
     )
     action = (
-        'Ask another node, or consume without wait_ms.'
+        'Use another node, or consume without wait_ms.'
     )
     retry = "later"
 
@@ -1014,16 +1014,16 @@ class ConsumersFull(SimpulError):
 
 
 class ClaimExpired(SimpulError):
-    """The dead letters took too long to move."""
+    """Moving dead letters timed out."""
 
     code = "claim_expired"
     status = 503
-    title = "The dead letters took too long to move"
+    title = "Moving dead letters timed out"
     detail_template = (
-        'Dead letters of topic {topic} were not stored in their new topic within {limit_ms} ms, and stay where they are. Nothing was changed.'
+        'Dead letters of topic {topic} were not stored in their new topic within {limit_ms} ms, and remain in the old one. Nothing was changed.'
     )
     action = (
-        'Try again. If it lasts, Redis or this node is overloaded.'
+        'Retry. If this persists, Redis or this node is overloaded.'
     )
     retry = "later"
 
@@ -1032,16 +1032,16 @@ class ClaimExpired(SimpulError):
 
 
 class SchedulesFull(SimpulError):
-    """The topic has too many schedules."""
+    """Too many schedules."""
 
     code = "schedules_full"
     status = 409
-    title = "The topic has too many schedules"
+    title = "Too many schedules"
     detail_template = (
-        'Topic {topic} has {limit} schedules, and that is the most. Nothing was changed.'
+        'Topic {topic} already has the maximum of {limit} schedules. Nothing was changed.'
     )
     action = (
-        'Take one away with /queue/unschedule, or schedule in another topic.'
+        'Remove one with /queue/unschedule, or use another topic.'
     )
     retry = "no"
 
@@ -1050,16 +1050,16 @@ class SchedulesFull(SimpulError):
 
 
 class ScheduleUnknown(SimpulError):
-    """There is no such schedule."""
+    """Schedule not found."""
 
     code = "schedule_unknown"
     status = 404
-    title = "There is no such schedule"
+    title = "Schedule not found"
     detail_template = (
         'Topic {topic} has no schedule {name}.'
     )
     action = (
-        'Check topic and name: GET /schedules lists the schedules of a topic.'
+        'Check the topic and name. GET /schedules lists the schedules of a topic.'
     )
     retry = "no"
 
@@ -1068,16 +1068,16 @@ class ScheduleUnknown(SimpulError):
 
 
 class TopicKeysWanted(SimpulError):
-    """The topic uses more than its plain keys."""
+    """Topic script needs more Redis keys."""
 
     code = "topic_keys_wanted"
     status = 503
-    title = "The topic uses more than its plain keys"
+    title = "Topic script needs more Redis keys"
     detail_template = (
-        'Topic {topic} was called with its plain keys only, and then with all of them in vain.'
+        'A script for topic {topic} asked for more Redis keys, although it was retried with all keys that this node knows.'
     )
     action = (
-        'Try again; if it stays, nodes of another release have changed the topic.'
+        'Retry. If this persists, a node of another release has changed the topic.'
     )
     retry = "later"
 
@@ -1086,16 +1086,16 @@ class TopicKeysWanted(SimpulError):
 
 
 class VersionMismatch(SimpulError):
-    """The value changed since it was read."""
+    """Version mismatch."""
 
     code = "version_mismatch"
     status = 412
-    title = "The value changed since it was read"
+    title = "Version mismatch"
     detail_template = (
         '{key} has version {version}, not {if_version}.'
     )
     action = (
-        'Read the key again, decide again, and put with the new version.'
+        'Read the key again, and retry the put with the new version if it still applies.'
     )
     retry = "no"
 
@@ -1104,16 +1104,16 @@ class VersionMismatch(SimpulError):
 
 
 class KeyAbsent(SimpulError):
-    """The key has no value."""
+    """Cache key not found."""
 
     code = "key_absent"
     status = 404
-    title = "The key has no value"
+    title = "Cache key not found"
     detail_template = (
         '{key} has no value.'
     )
     action = (
-        'Put one; who makes values that are missing reads with POST /cache/get and fill_ms.'
+        'Put a value first. To compute missing values, read with POST /cache/get and fill_ms.'
     )
     retry = "no"
 
@@ -1122,13 +1122,13 @@ class KeyAbsent(SimpulError):
 
 
 class ValueNotInteger(SimpulError):
-    """The value is no integer."""
+    """Value is not an integer."""
 
     code = "value_not_integer"
     status = 409
-    title = "The value is no integer"
+    title = "Value is not an integer"
     detail_template = (
-        '{key} has a value that is no integer, or the sum would have more than 53 bits.'
+        'The value of {key} is not an integer, or the result would exceed 53 bits.'
     )
     action = (
         'Put an integer first, or use another key.'
@@ -1140,16 +1140,16 @@ class ValueNotInteger(SimpulError):
 
 
 class FillSuperseded(SimpulError):
-    """Somebody else fills the key, or it was written since."""
+    """Fill lease superseded."""
 
     code = "fill_superseded"
     status = 412
-    title = "Somebody else fills the key, or it was written since"
+    title = "Fill lease superseded"
     detail_template = (
-        'The lease with which {key} was to be filled is not its latest any more: it is over, or the key was written or removed since it was granted.'
+        'The fill lease for {key} is no longer valid: it expired, or the key was written or removed after the lease was granted.'
     )
     action = (
-        'Nothing was stored: what was computed may be out of date. Read the key again.'
+        'Read the key again. The computed value may be stale, and was not stored.'
     )
     retry = "no"
 
@@ -1158,16 +1158,16 @@ class FillSuperseded(SimpulError):
 
 
 class ReadersFull(SimpulError):
-    """Too many readers wait."""
+    """Too many waiting readers."""
 
     code = "readers_full"
     status = 429
-    title = "Too many readers wait"
+    title = "Too many waiting readers"
     detail_template = (
-        '{limit} requests wait for values on this node already.'
+        '{limit} requests are already waiting for values on this node.'
     )
     action = (
-        'Ask another node, or read without wait_ms.'
+        'Use another node, or read without wait_ms.'
     )
     retry = "later"
 
@@ -1176,16 +1176,16 @@ class ReadersFull(SimpulError):
 
 
 class TagNotShared(SimpulError):
-    """The names of a group have no common tag."""
+    """Names in a group have no common tag."""
 
     code = "tag_not_shared"
     status = 422
-    title = "The names of a group have no common tag"
+    title = "Names in a group have no common tag"
     detail_template = (
-        '{field} ({name}) does not have the tag of {other_field} ({other_name}), so the two may live in different partitions.'
+        '{field} ({name}) does not have the tag of {other_field} ({other_name}), so they may be in different partitions.'
     )
     action = (
-        'Write the same part in braces into every name of the group, as in {example}. Nothing was changed.'
+        'Put the same tag in braces into every name of the group, as in {example}. Nothing was changed.'
     )
     retry = "no"
 
@@ -1194,16 +1194,16 @@ class TagNotShared(SimpulError):
 
 
 class OperationRefused(SimpulError):
-    """An operation of the group was refused."""
+    """Operation in a group refused."""
 
     code = "operation_refused"
     status = 409
-    title = "An operation of the group was refused"
+    title = "Operation in a group refused"
     detail_template = (
-        'operations[{index}] ({operation}) was refused: {reason} Nothing of the group was done.'
+        'operations[{index}] ({operation}) was refused: {reason} No operation of the group was applied.'
     )
     action = (
-        'Do what `refusal`, the problem of that operation, says.'
+        'Follow the action in `refusal`, which is the error of that operation.'
     )
     retry = "no"
 
@@ -1212,16 +1212,16 @@ class OperationRefused(SimpulError):
 
 
 class StoreUnavailable(SimpulError):
-    """Redis cannot be reached."""
+    """Redis is unreachable."""
 
     code = "store_unavailable"
     status = 503
-    title = "Redis cannot be reached"
+    title = "Redis is unreachable"
     detail_template = (
         'This node has no connection to Redis at {address}: {reason}. The request was not sent.'
     )
     action = (
-        'Try again after Retry-After; if it lasts, check that Redis runs and that REDIS_URL is right.'
+        'Retry after Retry-After. If this persists, check that Redis is running and that REDIS_URL is correct.'
     )
     retry = "later"
 
@@ -1230,16 +1230,16 @@ class StoreUnavailable(SimpulError):
 
 
 class StoreBusy(SimpulError):
-    """Too many calls wait for Redis."""
+    """Redis is overloaded."""
 
     code = "store_busy"
     status = 503
-    title = "Too many calls wait for Redis"
+    title = "Redis is overloaded"
     detail_template = (
-        'Redis is slower than its callers: {limit} calls already wait for it on this node. The request was not sent.'
+        'Redis is not keeping up: {limit} calls are already waiting for it on this node. The request was not sent.'
     )
     action = (
-        'Try again after Retry-After.'
+        'Retry after Retry-After.'
     )
     retry = "later"
 
@@ -1254,10 +1254,10 @@ class StoreLoading(SimpulError):
     status = 503
     title = "Redis is loading its data"
     detail_template = (
-        'Redis is reading its data from disk after a restart. Nothing was changed.'
+        'Redis is loading its data from disk after a restart. Nothing was changed.'
     )
     action = (
-        'Try again after Retry-After.'
+        'Retry after Retry-After.'
     )
     retry = "later"
 
@@ -1272,10 +1272,10 @@ class StoreOutOfMemory(SimpulError):
     status = 503
     title = "Redis is out of memory"
     detail_template = (
-        'Redis refused the write because maxmemory is reached. Nothing was changed.'
+        'Redis refused the write because it has reached maxmemory. Nothing was changed.'
     )
     action = (
-        'Raise maxmemory, or let consumers and cache lifetimes free some; keep maxmemory-policy noeviction.'
+        'Raise maxmemory, or wait until consumers and expiring cache values free memory. Keep maxmemory-policy noeviction.'
     )
     retry = "later"
 
@@ -1284,16 +1284,16 @@ class StoreOutOfMemory(SimpulError):
 
 
 class StoreNearlyFull(SimpulError):
-    """Redis has little memory left."""
+    """Redis is nearly full."""
 
     code = "store_nearly_full"
     status = 503
-    title = "Redis has little memory left"
+    title = "Redis is nearly full"
     detail_template = (
-        'Redis was {limit_percent} % full and is not below {resumes_percent} % yet: what is left is for locks and consumers. Nothing was changed.'
+        'Redis reached {limit_percent} % of its memory and is not yet below {resumes_percent} %. The rest is reserved for locks and consumers. Nothing was changed.'
     )
     action = (
-        'Consume or purge messages, invalidate cache values, or raise maxmemory. Locks, consume and ack go on meanwhile.'
+        'Consume or purge messages, invalidate cache values, or raise maxmemory. Locks, consume and ack keep working.'
     )
     retry = "later"
 
@@ -1302,16 +1302,16 @@ class StoreNearlyFull(SimpulError):
 
 
 class LongLeaseRefused(SimpulError):
-    """Redis has no memory left for long leases."""
+    """Redis is too full for long leases."""
 
     code = "long_lease_refused"
     status = 503
-    title = "Redis has no memory left for long leases"
+    title = "Redis is too full for long leases"
     detail_template = (
-        'Redis was {limit_percent} % full and is not below {resumes_percent} % yet: what is left is for leases of up to {lease_ms} ms. Nothing was changed.'
+        'Redis reached {limit_percent} % of its memory and is not yet below {resumes_percent} %. The rest is reserved for leases of up to {lease_ms} ms. Nothing was changed.'
     )
     action = (
-        'Ask for a shorter lease and renew it, release locks that are not needed, or raise maxmemory.'
+        'Request a shorter lease and renew it, release locks that you do not need, or raise maxmemory.'
     )
     retry = "later"
 
@@ -1320,16 +1320,16 @@ class LongLeaseRefused(SimpulError):
 
 
 class StoreReadOnly(SimpulError):
-    """Redis does not accept writes."""
+    """Redis is read-only."""
 
     code = "store_read_only"
     status = 503
-    title = "Redis does not accept writes"
+    title = "Redis is read-only"
     detail_template = (
         'The Redis server refused the write ({reason}). Nothing was changed.'
     )
     action = (
-        'Try again after Retry-After; if it lasts, point REDIS_URL at the primary.'
+        'Retry after Retry-After. If this persists, point REDIS_URL at the primary.'
     )
     retry = "later"
 
@@ -1344,10 +1344,10 @@ class StoreTooFewReplicas(SimpulError):
     status = 503
     title = "Redis has too few replicas to accept writes"
     detail_template = (
-        'Writes are refused: fewer replicas keep up with the Redis primary than must have each write. Nothing was changed.'
+        'Writes are refused because too few replicas are in sync with the Redis primary. Nothing was changed.'
     )
     action = (
-        'Start the missing replica: writes go on as soon as it has caught up. Where min-replicas-to-write or SIMPUL_IN_SYNC_MIN is 1, run two replicas, so that one is left after a failover.'
+        'Start the missing replica: writes resume once it has caught up. If min-replicas-to-write or SIMPUL_IN_SYNC_MIN is 1, run two replicas, so that one remains after a failover.'
     )
     retry = "later"
 
@@ -1356,11 +1356,11 @@ class StoreTooFewReplicas(SimpulError):
 
 
 class StoreDiskFailed(SimpulError):
-    """Redis cannot save its data."""
+    """Redis is not saving to disk."""
 
     code = "store_disk_failed"
     status = 503
-    title = "Redis cannot save its data"
+    title = "Redis is not saving to disk"
     detail_template = (
         'Writes are refused because Redis is not saving them to disk. Nothing was changed.'
     )
@@ -1374,16 +1374,16 @@ class StoreDiskFailed(SimpulError):
 
 
 class StoreUnsettled(SimpulError):
-    """Redis Cluster is rearranging itself."""
+    """Redis Cluster slot unavailable."""
 
     code = "store_unsettled"
     status = 503
-    title = "Redis Cluster is rearranging itself"
+    title = "Redis Cluster slot unavailable"
     detail_template = (
-        'Redis Cluster did not run the call within the time that a call may take: {reason}. Nothing was changed.'
+        'Redis Cluster did not run the call before the timeout: {reason}. Nothing was changed.'
     )
     action = (
-        'Try again after Retry-After; if it lasts, look at CLUSTER INFO: a slot half moved, or a primary without a replica.'
+        'Retry after Retry-After. If this persists, check CLUSTER INFO for an unfinished slot migration, or a failed primary without a replica.'
     )
     retry = "later"
 
@@ -1398,10 +1398,10 @@ class StoreRefused(SimpulError):
     status = 503
     title = "Redis refused the call"
     detail_template = (
-        'Redis answered: {reason}. Nothing was changed.'
+        'Redis returned an error: {reason}. Nothing was changed.'
     )
     action = (
-        "An operator must look: at the Redis user's password and rights, and whether this server is a Redis 6.2 or later."
+        'Check the password and permissions of the Redis user, and that the server is Redis 6.2 or later.'
     )
     retry = "no"
 
@@ -1410,16 +1410,16 @@ class StoreRefused(SimpulError):
 
 
 class StoreRightsMissing(SimpulError):
-    """The Redis user lacks rights."""
+    """Redis user lacks permissions."""
 
     code = "store_rights_missing"
     status = 503
-    title = "The Redis user lacks rights"
+    title = "Redis user lacks permissions"
     detail_template = (
-        'The Redis user {user} at {address} may not use {missing}. This gives it the right: ACL SETUSER {user} {rules}. Nothing was changed.'
+        'The Redis user {user} at {address} may not use {missing}. To grant access, run: ACL SETUSER {user} {rules}. Nothing was changed.'
     )
     action = (
-        'An operator gives the user its rights on every Redis server and saves them there. Nodes go on within seconds.'
+        'Grant the permissions on every Redis server, and save them there. Nodes resume within seconds.'
     )
     retry = "later"
 
@@ -1428,16 +1428,16 @@ class StoreRightsMissing(SimpulError):
 
 
 class OutcomeUnknown(SimpulError):
-    """It is not known whether this took effect."""
+    """Outcome unknown."""
 
     code = "outcome_unknown"
     status = 504
-    title = "It is not known whether this took effect"
+    title = "Outcome unknown"
     detail_template = (
         'The request was sent, but {reason}. It may or may not have taken effect.'
     )
     action = (
-        'Repeat it with the same request_id, which never does it twice; without one, read the state first.'
+        'Retry with the same request_id, so that it is applied at most once. Without one, read the current state first.'
     )
     retry = "same-id"
 
@@ -1446,16 +1446,16 @@ class OutcomeUnknown(SimpulError):
 
 
 class StoreUnblessed(SimpulError):
-    """This Redis has not been accepted by the cluster."""
+    """Redis server not accepted by the cluster."""
 
     code = "store_unblessed"
     status = 503
-    title = "This Redis has not been accepted by the cluster"
+    title = "Redis server not accepted by the cluster"
     detail_template = (
-        'The Redis at {address} is another than the one the cluster last used ({incarnation}): {reason}. Nothing was changed.'
+        'The Redis at {address} is not the one that the cluster last used ({incarnation}): {reason}. Nothing was changed.'
     )
     action = (
-        'Try again after Retry-After while the leader accepts it; if it lasts, check that every node has the same REDIS_URL and that a leader is elected (GET /raft/state).'
+        'Retry after Retry-After, while the leader accepts it. If this persists, check that every node has the same REDIS_URL and that there is a leader (GET /raft/state).'
     )
     retry = "later"
 
@@ -1464,16 +1464,16 @@ class StoreUnblessed(SimpulError):
 
 
 class NodeRemoved(SimpulError):
-    """This node was removed from the cluster."""
+    """Node removed from the cluster."""
 
     code = "node_removed"
     status = 503
-    title = "This node was removed from the cluster"
+    title = "Node removed from the cluster"
     detail_template = (
-        'The cluster no longer counts {url} as a member. This node does not use Redis any more. Nothing was changed.'
+        '{url} is no longer a member of the cluster, and has stopped using Redis. Nothing was changed.'
     )
     action = (
-        'Send requests to another node, and stop this one. To bring it back, start it with an empty SIMPUL_DATA and with SIMPUL_JOIN.'
+        'Send requests to another node, and stop this one. To add it again, start it with an empty SIMPUL_DATA and with SIMPUL_JOIN.'
     )
     retry = "later"
 
@@ -1482,16 +1482,16 @@ class NodeRemoved(SimpulError):
 
 
 class NodeMoved(SimpulError):
-    """This node has moved, and the others do not know where."""
+    """Node address changed."""
 
     code = "node_moved"
     status = 503
-    title = "This node has moved, and the others do not know where"
+    title = "Node address changed"
     detail_template = (
-        'The other nodes look for this one at {known}, and it is at {url}. It does not use Redis until they find it. Nothing was changed.'
+        'The cluster knows this node as {known}, but it runs at {url}. It does not use Redis until the other nodes reach it. Nothing was changed.'
     )
     action = (
-        'If it was moved for good, run: simpul members move {known} {url}. Otherwise set SELF_URL back.'
+        'If the move is permanent, run: simpul members move {known} {url}. Otherwise restore SELF_URL.'
     )
     retry = "later"
 
@@ -1500,16 +1500,16 @@ class NodeMoved(SimpulError):
 
 
 class ClusterForeign(SimpulError):
-    """This Redis holds the data of another cluster."""
+    """Redis belongs to another cluster."""
 
     code = "cluster_foreign"
     status = 503
-    title = "This Redis holds the data of another cluster"
+    title = "Redis belongs to another cluster"
     detail_template = (
-        'Redis at {address} belongs to the cluster with the id {cluster_id}, and this one is {ours}. Nothing was changed.'
+        'Redis at {address} belongs to the cluster with the id {cluster_id}, and this cluster is {ours}. Nothing was changed.'
     )
     action = (
-        'Give this cluster a CLUSTER_NAME or a Redis of its own. If the other cluster is gone for good, adopt its data with simpul adopt.'
+        'Give this cluster its own CLUSTER_NAME or its own Redis. If the other cluster is permanently gone, adopt its data with `simpul adopt`.'
     )
     retry = "no"
 
@@ -1518,16 +1518,16 @@ class ClusterForeign(SimpulError):
 
 
 class GenerationDelayed(SimpulError):
-    """Redis loses its data again and again."""
+    """Redis keeps losing its data."""
 
     code = "generation_delayed"
     status = 503
-    title = "Redis loses its data again and again"
+    title = "Redis keeps losing its data"
     detail_template = (
-        'Redis was restarted, replaced or emptied {limit} times within an hour. The cluster now accepts it again only once a minute. Nothing was changed.'
+        'Redis was restarted, replaced or emptied {limit} times within an hour. The cluster now accepts it at most once a minute. Nothing was changed.'
     )
     action = (
-        'Try again after Retry-After. An operator must find out what restarts or empties Redis: simpul status shows when and why each generation began.'
+        'Retry after Retry-After. Find out what restarts or empties Redis: `simpul status` shows when and why each generation began.'
     )
     retry = "later"
 
@@ -1536,16 +1536,16 @@ class GenerationDelayed(SimpulError):
 
 
 class GenerationExhausted(SimpulError):
-    """There are no more generations."""
+    """Generation numbers exhausted."""
 
     code = "generation_exhausted"
     status = 503
-    title = "There are no more generations"
+    title = "Generation numbers exhausted"
     detail_template = (
         'Generation {number} would make tokens larger than 2^53. Nothing was changed.'
     )
     action = (
-        'Start a new cluster under another CLUSTER_NAME.'
+        'Start a new cluster with another CLUSTER_NAME.'
     )
     retry = "no"
 
@@ -1554,16 +1554,16 @@ class GenerationExhausted(SimpulError):
 
 
 class FenceMissing(SimpulError):
-    """Redis lost its data."""
+    """Redis lost data."""
 
     code = "fence_missing"
     status = 503
-    title = "Redis lost its data"
+    title = "Redis lost data"
     detail_template = (
         'The fence or a counter of partition {partition} is missing: Redis has lost data. Nothing was changed.'
     )
     action = (
-        'Try again after Retry-After while the leader begins a new generation; if it lasts, a leader is missing: see GET /raft/state.'
+        'Retry after Retry-After, while the leader starts a new generation. If this persists, there is no leader: check GET /raft/state.'
     )
     retry = "later"
 
@@ -1572,16 +1572,16 @@ class FenceMissing(SimpulError):
 
 
 class FenceStale(SimpulError):
-    """This node is behind the cluster."""
+    """Node is behind the cluster."""
 
     code = "fence_stale"
     status = 503
-    title = "This node is behind the cluster"
+    title = "Node is behind the cluster"
     detail_template = (
-        'Redis has the fence {seen}; this node works with {fence}. Nothing was changed.'
+        'Redis has the fence {seen}, and this node uses {fence}. Nothing was changed.'
     )
     action = (
-        'Try again after Retry-After or ask another node; if it lasts, this node does not reach the leader: see GET /raft/state.'
+        'Retry after Retry-After, or use another node. If this persists, this node cannot reach the leader: check GET /raft/state.'
     )
     retry = "later"
 
@@ -1590,16 +1590,16 @@ class FenceStale(SimpulError):
 
 
 class KeyMissing(SimpulError):
-    """The request has no key."""
+    """API key required."""
 
     code = "key_missing"
     status = 401
-    title = "The request has no key"
+    title = "API key required"
     detail_template = (
-        'This node answers only those who send a key, and the request has none in its Authorization header.'
+        'This node requires an API key, and the request has none in its Authorization header.'
     )
     action = (
-        'Send the header `Authorization: Bearer simpul_...`. Whoever runs the cluster makes a key with `simpul keys create`.'
+        'Send the header `Authorization: Bearer simpul_...`. An operator creates a key with `simpul keys create`.'
     )
     retry = "no"
 
@@ -1608,16 +1608,16 @@ class KeyMissing(SimpulError):
 
 
 class KeyUnknown(SimpulError):
-    """The key is not valid."""
+    """Invalid API key."""
 
     code = "key_unknown"
     status = 401
-    title = "The key is not valid"
+    title = "Invalid API key"
     detail_template = (
-        'The Authorization header of the request holds no key of this cluster: it was revoked, belongs to another cluster, or is not complete.'
+        'The Authorization header has no valid key of this cluster: the key was revoked, belongs to another cluster, or is incomplete.'
     )
     action = (
-        'Compare it with what `simpul keys create` printed, or have a new one made.'
+        'Compare it with the output of `simpul keys create`, or ask an operator for a new key.'
     )
     retry = "no"
 
@@ -1626,16 +1626,16 @@ class KeyUnknown(SimpulError):
 
 
 class KeyExpired(SimpulError):
-    """The key has expired."""
+    """API key expired."""
 
     code = "key_expired"
     status = 401
-    title = "The key has expired"
+    title = "API key expired"
     detail_template = (
-        'The key {key_id} was valid until {expired_at}.'
+        'The key {key_id} expired at {expired_at}.'
     )
     action = (
-        'Have a new one made with `simpul keys rotate {key_id}`.'
+        'Ask an operator to replace it with `simpul keys rotate {key_id}`.'
     )
     retry = "no"
 
@@ -1644,16 +1644,16 @@ class KeyExpired(SimpulError):
 
 
 class KeysUnconfirmed(SimpulError):
-    """This node cannot tell which keys are valid."""
+    """Node cannot verify API keys."""
 
     code = "keys_unconfirmed"
     status = 503
-    title = "This node cannot tell which keys are valid"
+    title = "Node cannot verify API keys"
     detail_template = (
-        'This node has heard of no leader for {silent_s} s, and the key may have been revoked since.'
+        'This node has had no contact with a leader for {silent_s} s, so the key may have been revoked.'
     )
     action = (
-        'Ask another node. If it lasts, see GET /raft/state: this node must reach a majority of the others.'
+        'Use another node. If this persists, check GET /raft/state: this node must reach a majority of the voters.'
     )
     retry = "later"
 
@@ -1662,16 +1662,16 @@ class KeysUnconfirmed(SimpulError):
 
 
 class ScopeMissing(SimpulError):
-    """The key does not allow this."""
+    """API key lacks the required scope."""
 
     code = "scope_missing"
     status = 403
-    title = "The key does not allow this"
+    title = "API key lacks the required scope"
     detail_template = (
         'The key {key_id} has no scope {scope} that covers {name}.'
     )
     action = (
-        'Use another key, or have one made that allows it: `simpul keys create NAME --allow {allow}`.'
+        'Use another key, or ask an operator for one with that scope: `simpul keys create NAME --allow {allow}`.'
     )
     retry = "no"
 
@@ -1680,16 +1680,16 @@ class ScopeMissing(SimpulError):
 
 
 class QuotaExceeded(SimpulError):
-    """The tenant has used its quota."""
+    """Tenant quota exceeded."""
 
     code = "quota_exceeded"
     status = 429
-    title = "The tenant has used its quota"
+    title = "Tenant quota exceeded"
     detail_template = (
-        'The tenant {tenant} may have {limit} {what}, and has them.'
+        'The tenant {tenant} has reached its limit of {limit} {what}.'
     )
     action = (
-        'Try again after Retry-After, with a growing pause. GET /tenants shows the quota.'
+        'Retry after Retry-After, with exponential backoff. GET /tenants shows the quota.'
     )
     retry = "later"
 
@@ -1698,11 +1698,11 @@ class QuotaExceeded(SimpulError):
 
 
 class AccessKeyUnknown(SimpulError):
-    """No key has this id."""
+    """API key not found."""
 
     code = "access_key_unknown"
     status = 404
-    title = "No key has this id"
+    title = "API key not found"
     detail_template = (
         'The cluster has no key with the id {key_id}.'
     )
@@ -1716,16 +1716,16 @@ class AccessKeyUnknown(SimpulError):
 
 
 class AccessKeysFull(SimpulError):
-    """There are too many keys."""
+    """Too many API keys."""
 
     code = "access_keys_full"
     status = 409
-    title = "There are too many keys"
+    title = "Too many API keys"
     detail_template = (
-        'The cluster has {limit} keys already.'
+        'The cluster already has the maximum of {limit} keys.'
     )
     action = (
-        'Revoke those that nobody uses: `simpul keys list` shows them.'
+        'Revoke unused keys. `simpul keys list` shows all keys.'
     )
     retry = "no"
 
@@ -1734,16 +1734,16 @@ class AccessKeysFull(SimpulError):
 
 
 class TenantUnknown(SimpulError):
-    """No tenant has this name."""
+    """Tenant not found."""
 
     code = "tenant_unknown"
     status = 404
-    title = "No tenant has this name"
+    title = "Tenant not found"
     detail_template = (
         'The cluster has no tenant {tenant}.'
     )
     action = (
-        'GET /tenants shows all.'
+        'GET /tenants lists all tenants.'
     )
     retry = "no"
 
@@ -1752,16 +1752,16 @@ class TenantUnknown(SimpulError):
 
 
 class NodeOutdated(SimpulError):
-    """A node does not know this decision yet."""
+    """A node does not support this change yet."""
 
     code = "node_outdated"
     status = 409
-    title = "A node does not know this decision yet"
+    title = "A node does not support this change yet"
     detail_template = (
-        '{node} runs an earlier release or does not answer, and a node ends that finds an unknown decision in its log.'
+        '{node} runs an earlier release or is unreachable, and a node exits if it finds an unknown command in its Raft log.'
     )
     action = (
-        'Upgrade or start the node, and try again.'
+        'Upgrade or start that node, and retry.'
     )
     retry = "later"
 
@@ -1770,16 +1770,16 @@ class NodeOutdated(SimpulError):
 
 
 class NotCommitted(SimpulError):
-    """The decision was not taken."""
+    """Raft proposal not committed."""
 
     code = "not_committed"
     status = 503
-    title = "The decision was not taken"
+    title = "Raft proposal not committed"
     detail_template = (
-        'The command is certainly not in the log: {reason}.'
+        'The command was not added to the Raft log: {reason}.'
     )
     action = (
-        'Send it again after Retry-After; if it lasts, see GET /raft/state: a majority of the voters must run and reach each other. If half of the voters are gone for good, found the cluster anew with its data: docs/operate/change.md#a-lost-majority.'
+        'Retry after Retry-After. If this persists, check GET /raft/state: a majority of the voters must be running and able to reach each other. If half of the voters are permanently gone, recreate the cluster with its data: docs/operate/change.md#a-lost-majority.'
     )
     retry = "later"
 
@@ -1788,16 +1788,16 @@ class NotCommitted(SimpulError):
 
 
 class DecisionUnknown(SimpulError):
-    """The decision may or may not have been taken."""
+    """Raft proposal outcome unknown."""
 
     code = "decision_unknown"
     status = 504
-    title = "The decision may or may not have been taken"
+    title = "Raft proposal outcome unknown"
     detail_template = (
-        'The command was handed to a leader, but {reason}. It may yet be committed.'
+        'The command was sent to a leader, but {reason}. It may yet be committed.'
     )
     action = (
-        'Send it again with the same request_id, which never applies it twice.'
+        'Retry with the same request_id, so that it is applied at most once.'
     )
     retry = "same-id"
 
@@ -1806,16 +1806,16 @@ class DecisionUnknown(SimpulError):
 
 
 class DiskInUse(SimpulError):
-    """The node still runs."""
+    """Node may still be running."""
 
     code = "disk_in_use"
     status = 409
-    title = "The node still runs"
+    title = "Node may still be running"
     detail_template = (
-        'The leader has missed {url} for {heard_ms} ms only, so its disk may be in use. Nothing was changed.'
+        '{url} has been out of contact with the leader for only {heard_ms} ms, so its disk may be in use. Nothing was changed.'
     )
     action = (
-        'If the disk is lost, send this again once the node has taken no part in the cluster for 10 s.'
+        'If the disk is lost, retry after the node has been absent from the cluster for 10 s.'
     )
     retry = "later"
 
@@ -1824,16 +1824,16 @@ class DiskInUse(SimpulError):
 
 
 class DiskNotRegistered(SimpulError):
-    """The node is not registered with this disk."""
+    """Node not registered with this disk."""
 
     code = "disk_not_registered"
     status = 409
-    title = "The node is not registered with this disk"
+    title = "Node not registered with this disk"
     detail_template = (
         '{url} is not registered with disk {lost}. Nothing was changed.'
     )
     action = (
-        'Read url and disk from GET /cluster. If the disk was declared lost already, start the node.'
+        'Take url and disk from GET /cluster. If the disk was already declared lost, start the node.'
     )
     retry = "no"
 
@@ -1842,16 +1842,16 @@ class DiskNotRegistered(SimpulError):
 
 
 class MemberUnknown(SimpulError):
-    """There is no such member."""
+    """Member not found."""
 
     code = "member_unknown"
     status = 409
-    title = "There is no such member"
+    title = "Member not found"
     detail_template = (
         '{url} is not the URL of a member. Nothing was changed.'
     )
     action = (
-        'Read the URLs from GET /nodes. A node becomes a member when it is started with SIMPUL_JOIN.'
+        'GET /nodes lists the URLs. A node becomes a member when it is started with SIMPUL_JOIN.'
     )
     retry = "no"
 
@@ -1860,16 +1860,16 @@ class MemberUnknown(SimpulError):
 
 
 class MemberBehind(SimpulError):
-    """The node has not caught up yet."""
+    """Node has not caught up."""
 
     code = "member_behind"
     status = 409
-    title = "The node has not caught up yet"
+    title = "Node has not caught up"
     detail_template = (
-        '{url} lacks too much of what the cluster has decided, or does not answer the leader. Nothing was changed.'
+        '{url} is too far behind the Raft log, or is unreachable from the leader. Nothing was changed.'
     )
     action = (
-        'Send this again in a moment. If it lasts, see the log of the node.'
+        'Retry in a moment. If this persists, check the log of that node.'
     )
     retry = "later"
 
@@ -1878,16 +1878,16 @@ class MemberBehind(SimpulError):
 
 
 class MemberNotMoved(SimpulError):
-    """This member is not moved."""
+    """Member cannot be moved."""
 
     code = "member_not_moved"
     status = 409
-    title = "This member is not moved"
+    title = "Member cannot be moved"
     detail_template = (
-        'The address of {url} does not change to {to}: {reason}. Nothing was changed.'
+        'The address of {url} cannot be changed to {to}: {reason}. Nothing was changed.'
     )
     action = (
-        'Stop the node at its earlier address before it is moved. Each member needs an address of its own.'
+        'Stop the node at its old address before you move it. Each member needs its own address.'
     )
     retry = "no"
 
@@ -1896,16 +1896,16 @@ class MemberNotMoved(SimpulError):
 
 
 class MemberNotReplaced(SimpulError):
-    """This member is not replaced."""
+    """Member cannot be replaced."""
 
     code = "member_not_replaced"
     status = 409
-    title = "This member is not replaced"
+    title = "Member cannot be replaced"
     detail_template = (
-        '{url} is not replaced by another node: {reason}. Nothing was changed.'
+        '{url} cannot be replaced by another node: {reason}. Nothing was changed.'
     )
     action = (
-        'Name a voter that is gone for good. To replace one that runs, first promote the new node, and then remove the old one.'
+        'Specify a voter that is permanently gone. To replace a running voter, promote the new node first, then remove the old one.'
     )
     retry = "no"
 
@@ -1914,16 +1914,16 @@ class MemberNotReplaced(SimpulError):
 
 
 class QuorumAtRisk(SimpulError):
-    """Too few voters would be left that answer."""
+    """Change would lose the quorum."""
 
     code = "quorum_at_risk"
     status = 409
-    title = "Too few voters would be left that answer"
+    title = "Change would lose the quorum"
     detail_template = (
-        'Without {url}, or with its vote, no majority of the voters would answer the leader. Nothing was changed.'
+        'After this change to {url}, the leader would not reach a majority of the voters. Nothing was changed.'
     )
     action = (
-        'Start the voters that do not answer, or remove those first that are gone for good. If {url} is the only voter, first promote another node.'
+        'Start the unreachable voters, or first remove those that are permanently gone. If {url} is the only voter, first promote another node.'
     )
     retry = "later"
 
@@ -1932,16 +1932,16 @@ class QuorumAtRisk(SimpulError):
 
 
 class GenerationMoved(SimpulError):
-    """The generation was raised by somebody else."""
+    """Generation changed concurrently."""
 
     code = "generation_moved"
     status = 409
-    title = "The generation was raised by somebody else"
+    title = "Generation changed concurrently"
     detail_template = (
         'The generation is {generation}, not {expected}. Nothing was changed.'
     )
     action = (
-        'Look at GET /cluster and decide again.'
+        'Check GET /cluster, and retry if the change is still needed.'
     )
     retry = "no"
 
@@ -1950,16 +1950,16 @@ class GenerationMoved(SimpulError):
 
 
 class ScriptSetUnknown(SimpulError):
-    """No such script set."""
+    """Script set not found."""
 
     code = "script_set_unknown"
     status = 404
-    title = "No such script set"
+    title = "Script set not found"
     detail_template = (
         'The cluster has no script set {version}; it has {known}.'
     )
     action = (
-        'Stage it first, with simpul scripts stage.'
+        'Stage it first with `simpul scripts stage`.'
     )
     retry = "no"
 
@@ -1968,16 +1968,16 @@ class ScriptSetUnknown(SimpulError):
 
 
 class ScriptSetNotInstalled(SimpulError):
-    """No node has this script set."""
+    """Script set not installed on any node."""
 
     code = "script_set_not_installed"
     status = 404
-    title = "No node has this script set"
+    title = "Script set not installed on any node"
     detail_template = (
-        'No node of the cluster that can be reached was installed with script set {version}. Nothing was changed.'
+        'No reachable node has script set {version} installed. Nothing was changed.'
     )
     action = (
-        'Install the release that has it on one of the nodes, then stage it again.'
+        'Install the release that contains it on one of the nodes, then stage it again.'
     )
     retry = "no"
 
@@ -1986,16 +1986,16 @@ class ScriptSetNotInstalled(SimpulError):
 
 
 class ScriptSetFirst(SimpulError):
-    """There is no script set to go back to."""
+    """No earlier script set."""
 
     code = "script_set_first"
     status = 409
-    title = "There is no script set to go back to"
+    title = "No earlier script set"
     detail_template = (
         'Script set {version} is the first that this cluster activated. Nothing was changed.'
     )
     action = (
-        'Nothing needs to be done; to run another set, stage and activate it.'
+        'There is nothing to roll back to. To run another set, stage and activate it.'
     )
     retry = "no"
 
@@ -2004,16 +2004,16 @@ class ScriptSetFirst(SimpulError):
 
 
 class ScriptSetInvalid(SimpulError):
-    """Not a script set."""
+    """Invalid script set."""
 
     code = "script_set_invalid"
     status = 422
-    title = "Not a script set"
+    title = "Invalid script set"
     detail_template = (
         'The script set cannot be used: {reason}.'
     )
     action = (
-        'Stage it with simpul scripts stage, from an installation whose lua/ is unchanged.'
+        'Stage it with `simpul scripts stage`, from an installation whose lua/ is unmodified.'
     )
     retry = "no"
 
@@ -2022,16 +2022,16 @@ class ScriptSetInvalid(SimpulError):
 
 
 class ScriptSetNotLoaded(SimpulError):
-    """The script set is not ready on every node."""
+    """Script set not loaded on every node."""
 
     code = "script_set_not_loaded"
     status = 409
-    title = "The script set is not ready on every node"
+    title = "Script set not loaded on every node"
     detail_template = (
         'Script set {version} cannot be activated: {reason}. Nothing was changed.'
     )
     action = (
-        'Wait until GET /scripts shows it loaded on every live node, or mend what it says there.'
+        'Wait until GET /scripts shows it as loaded on every live node, or fix the problem that it reports.'
     )
     retry = "later"
 
@@ -2040,11 +2040,11 @@ class ScriptSetNotLoaded(SimpulError):
 
 
 class ScriptSetStrandsData(SimpulError):
-    """The script set cannot read the data."""
+    """Script set cannot read the data."""
 
     code = "script_set_strands_data"
     status = 409
-    title = "The script set cannot read the data"
+    title = "Script set cannot read the data"
     detail_template = (
         'Script set {version} reads data of layouts {reads}, and the data has layout {layout}. Nothing was changed.'
     )
@@ -2058,16 +2058,16 @@ class ScriptSetStrandsData(SimpulError):
 
 
 class ScriptSetMoved(SimpulError):
-    """Another script set was activated meanwhile."""
+    """Active script set changed concurrently."""
 
     code = "script_set_moved"
     status = 409
-    title = "Another script set was activated meanwhile"
+    title = "Active script set changed concurrently"
     detail_template = (
         'The active script set is {active}, not {expected}. Nothing was changed.'
     )
     action = (
-        'Look at GET /scripts and decide again.'
+        'Check GET /scripts, and retry if the change is still needed.'
     )
     retry = "no"
 
@@ -2076,16 +2076,16 @@ class ScriptSetMoved(SimpulError):
 
 
 class ScriptAbsent(SimpulError):
-    """The active script set cannot do this."""
+    """Not supported by the active script set."""
 
     code = "script_absent"
     status = 503
-    title = "The active script set cannot do this"
+    title = "Not supported by the active script set"
     detail_template = (
-        '{script} is not in the active script set {version}, or takes no {argument} there.'
+        '{script} is not in the active script set {version}, or does not support {argument} there.'
     )
     action = (
-        'Try again once an operator has activated a newer set: simpul scripts list, then simpul scripts activate VERSION. Until then, ask a node of the earlier release.'
+        'Retry after an operator has activated a newer set: `simpul scripts list`, then `simpul scripts activate VERSION`. Until then, use a node of the earlier release.'
     )
     retry = "later"
 
@@ -2094,16 +2094,16 @@ class ScriptAbsent(SimpulError):
 
 
 class DutyStale(SimpulError):
-    """Another node does this partition's duties."""
+    """Partition has another owner."""
 
     code = "duty_stale"
     status = 409
-    title = "Another node does this partition's duties"
+    title = "Partition has another owner"
     detail_template = (
-        'Partition {partition} is worked on by {duty}; this node was assigned earlier.'
+        "The background tasks of partition {partition} belong to {duty}; this node's assignment is outdated."
     )
     action = (
-        'Nothing: the node stops by itself.'
+        'No action is needed: this node stops those tasks by itself.'
     )
     retry = "no"
 
@@ -2112,16 +2112,16 @@ class DutyStale(SimpulError):
 
 
 class RaftMessageInvalid(SimpulError):
-    """Not a message between nodes."""
+    """Invalid Raft message."""
 
     code = "raft_message_invalid"
     status = 400
-    title = "Not a message between nodes"
+    title = "Invalid Raft message"
     detail_template = (
-        'The body cannot be used: {reason}.'
+        'The message cannot be used: {reason}.'
     )
     action = (
-        'Nothing but another node should call this; if one did, run the same version on all nodes.'
+        'Only nodes may call this endpoint. If a node did, run the same release on all nodes.'
     )
     retry = "no"
 
@@ -2130,16 +2130,16 @@ class RaftMessageInvalid(SimpulError):
 
 
 class RaftStranger(SimpulError):
-    """The sender is not a member of this node's cluster."""
+    """Sender is not a member of this cluster."""
 
     code = "raft_stranger"
     status = 409
-    title = "The sender is not a member of this node's cluster"
+    title = "Sender is not a member of this cluster"
     detail_template = (
         'A message from {sender} was refused: {reason}.'
     )
     action = (
-        'Give all founders the same CLUSTER_NAME and PEERS, and to each its own SELF_URL as the others have it in PEERS. A node that was removed comes back with SIMPUL_JOIN and an empty SIMPUL_DATA folder.'
+        "Give all founding nodes the same CLUSTER_NAME and PEERS, and set each SELF_URL to that node's entry in PEERS. A removed node rejoins with SIMPUL_JOIN and an empty SIMPUL_DATA folder."
     )
     retry = "no"
 
@@ -2148,16 +2148,16 @@ class RaftStranger(SimpulError):
 
 
 class RaftDiskReplaced(SimpulError):
-    """A known node came back with another disk."""
+    """Node returned with a different disk."""
 
     code = "raft_disk_replaced"
     status = 409
-    title = "A known node came back with another disk"
+    title = "Node returned with a different disk"
     detail_template = (
-        '{sender} has disk {disk}, but this cluster knows it with disk {known}: it may have lost votes and entries it had promised to keep.'
+        '{sender} has disk {disk}, but is registered with disk {known}: it may have lost Raft votes and log entries.'
     )
     action = (
-        'Give it back its own SIMPUL_DATA folder. If that is gone for good, follow docs/operate/change.md#a-lost-disk.'
+        'Restore its own SIMPUL_DATA folder. If that is permanently lost, follow docs/operate/change.md#a-lost-disk.'
     )
     retry = "no"
 
@@ -2166,16 +2166,16 @@ class RaftDiskReplaced(SimpulError):
 
 
 class InternalError(SimpulError):
-    """A defect in Simpul."""
+    """Internal error."""
 
     code = "internal_error"
     status = 500
-    title = "A defect in Simpul"
+    title = "Internal error"
     detail_template = (
-        'The request failed in a way that is not foreseen. It may or may not have taken effect.'
+        'The request failed because of a bug in Simpul. It may or may not have taken effect.'
     )
     action = (
-        'Please report the line that this node logged, with its reference {reference}.'
+        'Please report the error that this node logged, with its reference {reference}.'
     )
     retry = "same-id"
 

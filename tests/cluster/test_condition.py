@@ -70,7 +70,7 @@ def test_while_redis_refuses_writes_the_status_begins_with_why_and_what_to_do(
         assert parts(node) == dict.fromkeys(("locks", "queues", "caches"), code)
         assert {status_of_part(node, part) for part in ("locks", "queues", "caches")} == {503}
         shown = summary(node)
-        assert shown.startswith("wrong       locks, queues, caches: Writes are refused: fewer replicas keep up")
+        assert shown.startswith("wrong       locks, queues, caches: Writes are refused because too few replicas")
         assert "Start the missing replica" in shown
         assert shown.endswith("/docs/operate/runbook.md#redis-does-not-accept-writes")
     finally:
@@ -88,9 +88,7 @@ def test_while_locks_are_held_back_queues_and_caches_are_said_to_work(node: Node
     assert node.post("/lock/acquire", {"resource": "r", "owner": "o", "timeout": 0}).json["code"] == "lock_quarantine"
     assert parts(node) == {"locks": "locks_held_back", "queues": None, "caches": None}
     assert [status_of_part(node, part) for part in ("any", "locks", "queues")] == [200, 503, 200]
-    assert summary(node).startswith(
-        "wrong       locks: Redis may have lost data, and leases that it forgot may still run"
-    )
+    assert summary(node).startswith("wrong       locks: Redis may have lost data, and lost leases may still be valid")
     for value in (0, 1):
         node.post("/cluster/settings", {"name": "quarantine", "value": value})
         wait_until(lambda: parts(node)["locks"] is None, "the end of the quarantine")

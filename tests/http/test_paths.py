@@ -84,5 +84,5 @@ def test_a_typo_in_a_path_is_not_found_and_the_nearest_endpoint_is_named(
         wire.send(f"{request_line} HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\n{{}}".encode())
         status, _, document = wire.answer()
     assert (status, document["code"], document.get("nearest")) == (404, "not_found", nearest)
-    assert (nearest or "Nothing") in document["detail"]
+    assert (nearest or "no endpoint") in document["detail"]
     assert len(document["detail"]) < 1_000

@@ -38,7 +38,7 @@ def decode_name(raw: str) -> str:
 class Misspelt(NotFound):
     """Like `not_found`, but for a path that is similar to an existing one."""
 
-    detail_template = "Nothing answers at {path}. The nearest endpoint is {nearest}."
+    detail_template = "There is no endpoint at {path}. The nearest endpoint is {nearest}."
 
 
 def not_found(path: str, endpoints: Iterable[str]) -> NotFound:
