@@ -48,7 +48,7 @@ def test_a_fast_publisher_is_looked_at_sooner_and_refused_even_before_redis_answ
 
 @pytest.mark.parametrize(
     ("percent_max", "used", "excess_bytes", "has_room"),
-    [(85, 750, 0, True), (85, 760, 30, True), (85, 790, 60, False), (85, 900, 170, False), (10, 51, 21, False)],
+    [(85, 750, 0, True), (85, 760, 30, True), (85, 791, 61, False), (85, 900, 170, False), (10, 51, 21, False)],
 )
 def test_evictable_values_give_way_before_publishes_are_refused(
     percent_max: int, used: int, excess_bytes: int, has_room: bool
@@ -58,3 +58,15 @@ def test_evictable_values_give_way_before_publishes_are_refused(
     assert (limit.excess_bytes, limit.has_room_for_evictable(10)) == (excess_bytes, has_room)
     limit.heard(b"used_memory:%d\r\nmaxmemory:0\r\n" % used)
     assert (limit.excess_bytes, limit.has_room_for_evictable(10), limit.points_above) == (0, True, None)
+
+
+def test_evictable_writes_in_flight_count_although_a_poll_does_not_show_them() -> None:
+    polls: list[None] = []
+    limit, info = MemoryLimit(85, lambda: polls.append(None)), b"used_memory:730\r\nmaxmemory:1000\r\n"
+    limit.heard(info)
+    with limit.writing_evictable(40):
+        limit.heard(info)
+        assert not limit.has_room_for_evictable(1), "the rest of the room is for the other nodes"
+    assert (limit.has_room_for_evictable(1), limit.refusal, len(polls)) == (False, None, 1)
+    limit.heard(info)
+    assert limit.has_room_for_evictable(70)

@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 from msgspec import Meta
 
 from simpul_server.cache.context import CacheContext
-from simpul_server.error_registry import StoreNearlyFull, StoreOutOfMemory
+from simpul_server.error_registry import StoreOutOfMemory
 from simpul_server.keys import Partition
 from simpul_server.store.script_call import Script
 from simpul_server.store.script_reply import Reply
@@ -17,16 +17,26 @@ Skipped = Annotated[
     Meta(description="Redis had no room for this evictable value. The key has no value now, and `version` is 0."),
 ]
 
+_OUTCOME_BYTES = 400
+"""About what the outcome of a request takes in Redis, with its member of the eviction index."""
+
+
+def stored_size(entry_key: bytes, value: bytes) -> int:
+    """About what an evictable value takes in Redis. The allocator rounds sizes up by as much as a quarter."""
+    return len(value) * 5 // 4 + 2 * len(entry_key) + 200
+
 
 async def write_or_skip(
     caches: CacheContext, script: Script, partition: Partition, size_bytes: int, call: Callable[..., Awaitable[Reply]]
 ) -> Reply:
-    """Write evictable values of this total size. `call(script, **arguments)` calls the script that stores them. With
+    """Write evictable values of this total `stored_size`. `call(script, **arguments)` calls the script that stores them. With
     `skip`, it need not send the values.
     """
     if not caches.scripts.accepts(script, "evictable"):
         return await call(script)  # the scripts of 0.4.0 are active, and store ordinary values
-    if caches.evictor.has_room(partition, size_bytes):
-        with suppress(StoreNearlyFull, StoreOutOfMemory):
+    script, memory = script._replace(needs_memory=False), caches.scripts.memory_limit(partition)
+    size_bytes += _OUTCOME_BYTES
+    if memory.has_room_for_evictable(size_bytes):
+        with suppress(StoreOutOfMemory), memory.writing_evictable(size_bytes):
             return await call(script, evictable=1)
-    return await call(script._replace(needs_memory=False), skip=1)
+    return await call(script, skip=1)

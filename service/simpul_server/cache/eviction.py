@@ -74,10 +74,6 @@ class Evictor:
         for task in list(self._tasks.values()):
             await background.stop(task)
 
-    def has_room(self, partition: Partition, size_bytes: int) -> bool:
-        """Whether evictable values of this size may be written to the partition now."""
-        return self._scripts.memory_limit(partition).has_room_for_evictable(size_bytes)
-
     def wrote(self, partition: Partition) -> None:
         """Count an evictable value that this node has written."""
         if self._scripts.has(EVICT):

@@ -13,7 +13,7 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
-from simpul_server.cache.evictable_writes import Skipped, write_or_skip
+from simpul_server.cache.evictable_writes import Skipped, stored_size, write_or_skip
 from simpul_server.cache.fields import FOR_EVER_MS, Lifetime, Tags, Version, tag_keys
 from simpul_server.error_registry import (
     FieldInvalid,
@@ -107,7 +107,8 @@ async def put(caches: CacheContext, request: PutRequest) -> PutDone:
         given["keys"] = tag_keys(partition, request.tags)
         call = partial(_call, caches, place, identity, given)
         if is_evictable:
-            reply = await write_or_skip(caches, PUT_WITH_OPTIONS, partition, len(value), call)
+            size_bytes = stored_size(partition.cache + key, value)
+            reply = await write_or_skip(caches, PUT_WITH_OPTIONS, partition, size_bytes, call)
         else:
             reply = await call(PUT_WITH_OPTIONS)
     if reply.is_ok and is_evictable:

@@ -13,7 +13,7 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
 from simpul_server.api.scope import Need, NeedOfEach
 from simpul_server.cache.context import CacheContext
-from simpul_server.cache.evictable_writes import Skipped, write_or_skip
+from simpul_server.cache.evictable_writes import Skipped, stored_size, write_or_skip
 from simpul_server.cache.fields import FOR_EVER_MS, Lifetime, Version
 from simpul_server.error_registry import FieldInvalid, PayloadTooLarge, RequestIdReused, StoreNearlyFull
 from simpul_server.keys import Partition
@@ -112,7 +112,8 @@ async def put_many(caches: CacheContext, request: PutManyRequest) -> PutManyDone
             return caches.scripts.call(script, partition, identity, keys=keys, items=[*chain(*rows)], **mode)
 
         if is_evictable:
-            reply = await write_or_skip(caches, PUT_MANY, partition, sum(len(item.value) for item in items), call)
+            size_bytes = sum(stored_size(item.entry_key, item.value) for item in items)
+            reply = await write_or_skip(caches, PUT_MANY, partition, size_bytes, call)
         else:
             reply = await call(PUT_MANY)
         if not reply.is_ok:

@@ -12,7 +12,8 @@ the data grow before that point. It asks Redis for its memory use once a second,
 """
 
 import math
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 
 from simpul_server.error_registry import LongLeaseRefused, StoreNearlyFull
 from simpul_server.errors import SimpulError
@@ -26,6 +27,8 @@ EVICTS_POINTS_BELOW = 10
 """Eviction begins this many percentage points below the limit, but not before half of the limit is reached."""
 EVICTED_POINTS = 2
 """How many percentage points eviction frees beyond that, so that it works in batches."""
+_WRITING_NODES = 3
+"""So many nodes can write evictable values at full speed between two polls without reaching the limit."""
 _REFRESH_EVERY = 0.01
 LOCK_BYTES = 512
 """About how many bytes a lock needs besides its name, owner and metadata."""
@@ -56,8 +59,10 @@ class MemoryLimit:
         """How many more bytes may be sent; infinite without `maxmemory`."""
         self._until_refresh = math.inf
         self._evicts_percent = max(percent_max - EVICTS_POINTS_BELOW, percent_max / 2)
-        self._reserved = 0.0
-        """The part of `_left` that evictable values may not take."""
+        self._evictable_room = self._evictable_share = math.inf
+        """The room for evictable values at the last poll, and how much of it this node may begin to fill before the
+        next."""
+        self._evictable_in_flight = self._evictable_since_poll = 0
         self.points_above: float | None = None
         """Percentage points by which memory use was above the limit at the last poll: negative below it, None without
         `maxmemory`."""
@@ -74,7 +79,24 @@ class MemoryLimit:
         return None if self._left > 0 else self._refuse(self._percent_max, self._resumes_percent)
 
     def has_room_for_evictable(self, size: int) -> bool:
-        return self._left - size > self._reserved
+        unseen = self._evictable_in_flight + self._evictable_since_poll
+        if unseen < self._evictable_share and unseen + size <= self._evictable_room:
+            return True
+        if self._evictable_since_poll:
+            self._poll()
+        return False
+
+    @contextmanager
+    def writing_evictable(self, size: int) -> Iterator[None]:
+        """Count an evictable write during its call and afterwards. A poll that is answered in between may not show
+        it."""
+        self._evictable_in_flight += size
+        try:
+            yield
+        finally:
+            self._evictable_in_flight -= size
+            self._evictable_since_poll += size
+            self.count(size)
 
     def take(self, size: int) -> None:
         """Call this before sending `size` bytes that Redis will keep. Raises `refusal`."""
@@ -87,18 +109,23 @@ class MemoryLimit:
         self._left -= size
         self._until_refresh -= size
         if self._until_refresh < 0:
-            self._until_refresh = math.inf  # only one request at a time
+            self._poll()
+
+    def _poll(self) -> None:
+        if self._until_refresh < math.inf:  # only one request at a time
+            self._until_refresh = math.inf
             self._request_info()
 
     def heard(self, info: bytes) -> None:
         found = fields_of(info)
         maxmemory = int(found.get("maxmemory") or 0)
+        self._evictable_since_poll = 0
         if maxmemory:
             # This uses the same rule as Redis: buffers for replicas and for the AOF do not count.
             used = int(found.get("used_memory") or 0) - int(found.get("mem_not_counted_for_evict") or 0)
             self._update(used, maxmemory)
         else:
-            self._left = self._until_refresh = math.inf
+            self._left = self._until_refresh = self._evictable_room = self._evictable_share = math.inf
             self.points_above, self.excess_bytes, self.is_eviction_near = None, 0.0, False
         self.on_update()
 
@@ -106,7 +133,8 @@ class MemoryLimit:
         point = maxmemory / 100
         percent = self._percent_max if self._left > 0 else self._resumes_percent
         self._left = maxmemory * percent / 100 - used
-        self._reserved = (percent - self._resumes_percent) * point
+        self._evictable_room = self._resumes_percent * point - used
+        self._evictable_share = (self._percent_max * point - used) / _WRITING_NODES
         self._until_refresh = maxmemory * _REFRESH_EVERY
         self.points_above = 100 * used / maxmemory - self._percent_max
         evicts_from = self._evicts_percent * point
