@@ -62,7 +62,7 @@ def test_what_threads_publish_while_a_request_is_under_way_shares_the_next_one(
     for number, thread in enumerate(threads, 1):
         thread.start()
         wait_until(lambda: len(requests) >= min(number, 2), "a request")  # noqa: B023 - it is called at once
-    wait_until(lambda: len(sp._state.publishers[topic.name]._waiting) == 18, "the others to wait")
+    wait_until(lambda: len(sp._state.publishers[False][topic.name]._waiting) == 18, "the others to wait")
     for node in nodes:
         node.signal(signal.SIGCONT)
     for thread in threads:
@@ -88,7 +88,7 @@ def test_a_thread_that_is_interrupted_while_it_publishes_fails_no_other(
         with pytest.raises(KeyboardInterrupt):
             topic.publish("never sent")
         others = [pool.submit(topic.publish, number) for number in range(8)]
-        publisher = sp._state.publishers[topic.name]
+        publisher = sp._state.publishers[False][topic.name]
         wait_until(lambda: publisher._alone.locked() and publisher._sending.locked(), "requests under way")
 
         def interrupt() -> None:
@@ -133,8 +133,8 @@ async def test_a_program_that_publishes_to_ever_new_topics_does_not_keep_them(
     for topic in topics:
         sp.topic(topic).publish(1)
     await asyncio.gather(*(asp.topic(topic).publish(2) for topic in topics))
-    assert len(sp._state.publishers) <= 2
-    assert len(asp._loop_state().publishers) <= 2
+    assert len(sp._state.publishers[False]) <= 2
+    assert len(asp._loop_state().publishers[False]) <= 2
     assert [len(sp.topic(topic).consume(2)) for topic in topics] == [2] * 5
 
 
