@@ -79,3 +79,5 @@ def worker(
         )
     except NoWorkers as error:
         raise click.UsageError(str(error)) from None
+    except ChildProcessError as error:
+        raise click.ClickException(str(error)) from None
