@@ -89,7 +89,7 @@ def test_durability_fsync_waits_for_the_disk_or_says_that_it_cannot(
             ok(node.post("/queue/publish", {"topic": "t", "data": 1}))
             assert {*risks(node)} == (set() if can_wait else {"crash_loses", "fsync_absent"})
             assert f'simpul_store_risk{{risk="fsync_absent"}} {int(not can_wait)}' in node.get("/metrics").body.decode()
-            assert node.log.read_text().count("answers do not wait for the disk") == int(not can_wait)
+            assert node.log.read_text().count("responses do not wait for the disk") == int(not can_wait)
             if can_wait:
                 assert ask(server, "INFO", "commandstats")["cmdstat_waitaof"]["calls"] > 2, "more than the two trials"
     finally:

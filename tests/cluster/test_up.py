@@ -182,7 +182,7 @@ def test_ctrl_c_stops_everything_in_order_and_leaves_no_process(trio: Up) -> Non
     before = len(up.said)
     assert up.end(signal.SIGINT) == 0
     assert all_gone(children)
-    assert "carries no traffic" not in up.said[before:], "a node outlived Redis"
+    assert "is not in use" not in up.said[before:], "a node outlived Redis"
     assert "killed" not in up.said
     assert not (up.data / "redis-url").exists()
     assert not (up.data / "node-url").exists()

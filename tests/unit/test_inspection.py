@@ -22,7 +22,7 @@ def offers(appendfsync=b"always", **fields):
         ({"aof_enabled": "0", "appendfsync": b"everysec"}, "appendonly no", False),
         ({"appendfsync": b"everysec"}, "appendfsync everysec", False),
         ({"appendfsync": b"no"}, "appendfsync no", False),
-        ({"appendfsync": b""}, "it does not show how it saves", False),
+        ({"appendfsync": b""}, "its persistence settings are not visible", False),
         ({"connected_slaves": "1"}, "it has replicas", False),
         ({"maxmemory_policy": "allkeys-lfu"}, "maxmemory-policy allkeys-lfu", True),
         ({"maxmemory_policy": "volatile-ttl"}, "maxmemory-policy volatile-ttl", False),

@@ -41,7 +41,7 @@ def done_after_an_outage(*requests: tuple[str, bool]) -> list[str]:
 @pytest.fixture(autouse=True)
 def room_for_three(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(withdrawals, "PENDING_MAX", 3)
-    monkeypatch.setattr(withdrawals, "AGAIN_S", 0)
+    monkeypatch.setattr(withdrawals, "RETRY_S", 0)
 
 
 def test_the_places_of_one_request_are_given_up_once_however_often_it_was_sent() -> None:
@@ -50,4 +50,4 @@ def test_the_places_of_one_request_are_given_up_once_however_often_it_was_sent()
 
 def test_withdrawals_beyond_the_limit_are_dropped_with_one_warning(caplog: pytest.LogCaptureFixture) -> None:
     assert done_after_an_outage(*((name, False) for name in "abcde")) == ["a", "b", "c"]
-    assert caplog.text.count("are not tried again") == 1
+    assert caplog.text.count("are not retried") == 1

@@ -18,7 +18,7 @@ async def scanned(primaries: Primaries, pattern: bytes) -> AsyncIterator[list[by
 
     Raises the store's errors, and StoreUnsettled at the end if primaries changed in the meantime.
     """
-    before = _places(primaries)
+    before = _run_ids(primaries)
     for link in primaries.links:
         cursor = 0
         while True:
@@ -29,8 +29,8 @@ async def scanned(primaries: Primaries, pattern: bytes) -> AsyncIterator[list[by
             cursor = int(reply[0])
             if not cursor:
                 break
-    if _places(primaries) != before:
-        raise StoreUnsettled(reason="Redis was restarted or rearranged while its keys were looked at")
+    if _run_ids(primaries) != before:
+        raise StoreUnsettled(reason="Redis was restarted or resharded during the key scan")
 
 
 async def how_many(primaries: Primaries) -> int:
@@ -45,7 +45,7 @@ async def how_many(primaries: Primaries) -> int:
     return total
 
 
-def _places(primaries: Primaries) -> list[tuple[str, str]]:
+def _run_ids(primaries: Primaries) -> list[tuple[str, str]]:
     """The run id of the primary for each partition: SCAN is complete only within one run."""
     found = []
     for link in primaries.table:

@@ -1,4 +1,4 @@
-"""Holds answers back until the in-sync replicas have everything that the primary had when it gave them.
+"""Delays responses until the in-sync replicas have everything that the primary had when it replied.
 
 WAIT blocks its connection, so the barrier has one of its own. One round serves all callers that came before it began.
 It writes, reads the primary's offset, waits, and reads the offsets of the replicas. Only these offsets decide, because
@@ -32,8 +32,8 @@ log = logging.getLogger("simpul.store")
 PATIENCE_S = 4.0
 """How long a caller waits. The leader takes a replica that hangs out of the set in less time."""
 WAIT_MS = 100
-AGAIN_S = 0.1
-"""The pause after a round without an answer."""
+RETRY_S = 0.1
+"""The pause after a round without a reply."""
 LAST_ROUNDS_S = 0.1
 """After the link has ended, callers wait this long for a sign of a planned failover."""
 FSYNC_WAIT_MS = 2_500
@@ -90,15 +90,15 @@ class Barrier:
         self._fsync_is_late = False
         """Whether the last round ended without an fsync."""
         self._is_demoted = False
-        self._closed_because = ""
+        self._close_reason = ""
         self._refused_writes = 0
         self._multiplexer: Multiplexer | None = None
         self._rounds: asyncio.Task[None] | None = None
 
     @property
     def refusal(self) -> SimpulError | None:
-        """The error for new calls while their answers could not pass."""
-        if self._closed_because:
+        """The error for new calls while their responses could not pass."""
+        if self._close_reason:
             return None
         if len(self.copies.replicas) < self.copies.minimum:
             return StoreTooFewReplicas()
@@ -111,7 +111,7 @@ class Barrier:
 
         With `is_disabled`, Redis is known not to fsync, and calls are refused until this write has passed.
         """
-        if self._closed_because or not self._keys():
+        if self._close_reason or not self._keys():
             return
         self._batches.append(_Batch([], -1, self._loop.time()))
         if is_disabled:
@@ -121,8 +121,8 @@ class Barrier:
 
     def passed(self) -> "asyncio.Future[None]":
         """Wait until all that the primary has done so far is copied. Raises OutcomeUnknown."""
-        if self._closed_because:
-            raise OutcomeUnknown(reason=self._closed_because)
+        if self._close_reason:
+            raise OutcomeUnknown(reason=self._close_reason)
         future = self._loop.create_future()
         self._callers.append(future)
         self._start_rounds()
@@ -132,9 +132,9 @@ class Barrier:
         if self._rounds is None:
             self._rounds = background.finite(self._run(), "waiting for replicas")
 
-    def close(self, because: str) -> None:
+    def close(self, reason: str) -> None:
         """The connection to the primary has ended. The callers that wait get a last chance."""
-        self._closed_because = because
+        self._close_reason = reason
         if self._rounds is None or (self._multiplexer is None and not self._is_demoted):
             self._end()
         else:
@@ -149,13 +149,13 @@ class Barrier:
             self._end()
 
     def _end(self) -> None:
-        because = self._closed_because
+        reason = self._close_reason
         if self._rounds is not None:
             self._rounds.cancel()
         if self._multiplexer is not None:
-            self._multiplexer.close(because)
+            self._multiplexer.close(reason)
         for callers in (self._callers, *(batch.callers for batch in self._batches)):
-            _fail(callers, because)
+            _fail(callers, reason)
 
     async def _run(self) -> None:
         behind: Replication | None = None
@@ -164,9 +164,9 @@ class Barrier:
                 try:
                     behind = await self._round(behind)
                 except (DialError, SimpulError, TimeoutError) as error:
-                    log.debug("the barrier did not get an answer: %s", error)
-                    await asyncio.sleep(AGAIN_S)
-                self._give_up_on_late()
+                    log.debug("the barrier got no reply: %s", error)
+                    await asyncio.sleep(RETRY_S)
+                self._time_out_overdue()
         finally:
             self._rounds = None
 
@@ -176,10 +176,10 @@ class Barrier:
             self._batches.append(_Batch(self._callers, -1, self._loop.time()))
             self._callers = []
         multiplexer, copies = self._multiplexer or await self._connect(), self.copies
-        # After a round in vain, WAIT must not return at once again.
+        # After a round that left callers waiting, WAIT must not return at once again.
         count = len(copies.replicas) if behind is None else self._count_after(behind)
         calls = [self._write(), _INFO, _pack(("WAIT", count, WAIT_MS))]
-        sent = [multiplexer.send(one) for one in (*calls, *[_WAIT_FOR_FSYNC] * copies.is_on_disk, _INFO)]
+        sent = [multiplexer.send(call) for call in (*calls, *[_WAIT_FOR_FSYNC] * copies.is_on_disk, _INFO)]
         _, _, wait, *_ = sent
         wait.add_done_callback(self._note_demotion)
         written, first, waited, *synced, last = await asyncio.gather(*sent)
@@ -187,8 +187,8 @@ class Barrier:
         if before is None or after is None:
             self._is_demoted = isinstance(last, bytes) and after is None
             if copies.is_on_disk or not has_handed_over(last, self._incarnation.replication_id):
-                raise DialError("the server is no primary any more")
-            self._pass_up_to(inf)
+                raise DialError("the server is no longer a primary")
+            self._release_up_to(inf)
             return None
         self._refused_writes = self._refused_writes + 1 if isinstance(written, hiredis.ReplyError) else 0
         for at in range(len(self._batches) - 1, -1, -1):
@@ -197,7 +197,7 @@ class Barrier:
             self._batches[at] = self._batches[at]._replace(offset=before.offset)
         self._fsync_is_late = bool(synced) and (not _is_synced(synced[0]) or "MISCONF" in str(written))
         if not synced or not (self._refused_writes or self._fsync_is_late):
-            self._let_pass(after)
+            self._release_confirmed(after)
         if self._batches and (self._refused_writes or isinstance(waited, hiredis.ReplyError) or synced):
             await asyncio.sleep(WAIT_MS / 10_000)
         return after if self._batches else None
@@ -224,12 +224,12 @@ class Barrier:
             return _pack(("EVAL", "return redis.error_reply('no slot')", 0))
         return _pack(("EVAL", _WRITE, 1, keys[self._refused_writes % len(keys)]))
 
-    def _let_pass(self, now: Replication) -> None:
+    def _release_confirmed(self, now: Replication) -> None:
         replicas = self.copies.replicas
         if len(replicas) >= self.copies.minimum:
-            self._pass_up_to(min((now.copied.get(address, -1) for address in replicas), default=now.offset))
+            self._release_up_to(min((now.copied.get(address, -1) for address in replicas), default=now.offset))
 
-    def _pass_up_to(self, offset: float) -> None:
+    def _release_up_to(self, offset: float) -> None:
         batches = self._batches
         while batches and batches[0].offset <= offset:
             for caller in batches.popleft().callers:
@@ -239,7 +239,7 @@ class Barrier:
                 self._is_stalled = False
                 log.info("writes to Redis at %s are confirmed again", self._server().address)
 
-    def _give_up_on_late(self) -> None:
+    def _time_out_overdue(self) -> None:
         """Fails the callers that have waited too long. The last batch stays, to show when the stall ends."""
         late_s, batches = self._loop.time() - PATIENCE_S, self._batches
         while batches and batches[0].since_s < late_s:
@@ -278,7 +278,7 @@ class Barrier:
         try:
             info = await line.execute("INFO")
             if not isinstance(info, bytes) or not self._is_ours(info):
-                raise DialError("another server answers")
+                raise DialError("another server is at that address")
             timeout_s = self._timeout_s + (WAIT_MS + FSYNC_WAIT_MS * self.copies.is_on_disk) / 1000
             multiplexer = Multiplexer(address=server.address, in_flight_max=100, timeout_s=timeout_s, on_lost=forget)
             multiplexer.attach(line.let_go())
@@ -293,8 +293,8 @@ def _is_synced(reply: Any) -> bool:
     return isinstance(reply, list) and reply[0] == 1
 
 
-def _fail(callers: list["asyncio.Future[None]"], because: str) -> None:
+def _fail(callers: list["asyncio.Future[None]"], reason: str) -> None:
     for caller in callers:
         if not caller.done():
-            caller.set_exception(OutcomeUnknown(reason=because))
+            caller.set_exception(OutcomeUnknown(reason=reason))
     callers.clear()

@@ -31,7 +31,7 @@ from simpul_server.store.lua_replies import check_replies
 UNPACKED_BYTES_MAX = 4 << 20
 """Maximum size of an unpacked script set. A set that claims to be larger is not one of ours."""
 _TABLES = {"KEYS", "ARGV", "FIRST"}
-_CHECK_OF_FENCE = """--- @use lib/fence
+_FENCE_CHECK = """--- @use lib/fence
 if redis.call("GET", KEYS.fence) ~= ARGV.fence then
   return refuse_fence(redis.call("GET", KEYS.fence), ARGV.fence)
 end
@@ -77,10 +77,10 @@ def sources_dir() -> Path:
 def shipped() -> ScriptSet:
     """The script set of this installation."""
     found = build(sources_dir())
-    return _begun_with(movable_time.BEGINNING, found) if movable_time.IS_ON else found
+    return _with_prelude(movable_time.BEGINNING, found) if movable_time.IS_ON else found
 
 
-def _begun_with(lua: str, found: ScriptSet) -> ScriptSet:
+def _with_prelude(lua: str, found: ScriptSet) -> ScriptSet:
     scripts = {
         name: replace(script, source=lua + script.source, sha=_sha_of(lua + script.source))
         for name, script in found.scripts.items()
@@ -102,7 +102,7 @@ def build(root: Path) -> ScriptSet:
 
 def _set_of(scripts: dict[str, LuaScript], layout: int, reads: tuple[int, ...]) -> ScriptSet:
     # This includes the declarations in the headers, because callers depend on them.
-    lines = (f"{one.name} {one.sha} {one.keys} {one.args} {one.replies}\n" for _, one in sorted(scripts.items()))
+    lines = (f"{s.name} {s.sha} {s.keys} {s.args} {s.replies}\n" for _, s in sorted(scripts.items()))
     contents = f"{layout} {reads}\n" + "".join(lines)
     return ScriptSet(hashlib.sha256(contents.encode()).hexdigest()[:12], scripts, layout, reads)
 
@@ -125,7 +125,9 @@ def pack(script_set: ScriptSet) -> bytes:
     """The set in the form for the Raft log, with everything that is needed to run and to call it."""
     # Scripts of the same noun and of similar length have many parts in common. They compress best next to each other,
     # because zlib finds repetitions only within 32 KB.
-    scripts = sorted(script_set.scripts.values(), key=lambda one: (one.name.partition(".")[0], len(one.source)))
+    scripts = sorted(
+        script_set.scripts.values(), key=lambda script: (script.name.partition(".")[0], len(script.source))
+    )
     packed = _Packed(script_set.layout, script_set.reads, scripts)
     return zlib.compress(msgspec.msgpack.encode(packed), 9)
 
@@ -154,16 +156,16 @@ def _script(library: Library, path: Path) -> LuaScript:
     name = f"{path.parent.name}.{path.stem}"
     lines, body = split_header(path)
     if " KEYS: fence" in "\n".join(lines) and not ("KEYS.fence" in body and "ARGV.fence" in body):
-        body = _CHECK_OF_FENCE + body
+        body = _FENCE_CHECK + body
     header = read_header(name, lines, library.vocabulary, set(re.findall(r"\bARGV\.(\w+)", without_texts(body))))
     linked = library.link(name, body)
     replies = _all_replies(name, header.replies, linked)
     # Functions of a script may build parts of a reply.
-    outside = "".join(one for one in statements(without_texts(body)) if not re.match(r"\s*(local )?function ", one))
+    outside = "".join(text for text in statements(without_texts(body)) if not re.match(r"\s*(local )?function ", text))
     check_replies(name, outside, {reply.code: reply for reply in replies})
-    code = _Places(header, library.vocabulary).put_into(linked.text)
+    code = _NameResolver(header, library.vocabulary).resolve(linked.text)
     source = f"-- {name}: made from lua/{path.parent.name}/{path.name}\n{code}"
-    parts = {one.name: getattr(header, one.name) for one in fields(header)}
+    parts = {field.name: getattr(header, field.name) for field in fields(header)}
     parts["replies"] = replies
     return LuaScript(**parts, source=source, sha=_sha_of(source))
 
@@ -186,26 +188,26 @@ _NAMED = re.compile(
 )
 
 
-class _Places:
+class _NameResolver:
     """The values for the names of a header: `KEYS.hold` becomes `KEYS[4]`, `FIRST.id` the position of the first id, and
     `LOCK_HELD` the text "lock_held"."""
 
     def __init__(self, header: Header, known: Vocabulary) -> None:
         self._header = header
-        self._groups = {name: {one.name for one in group} for name, group in known.groups.items()}
+        self._groups = {name: {key.name for key in group} for name, group in known.groups.items()}
         self._tables = {"KEYS": header.keys, "ARGV": header.args}
         self._used: set[tuple[str, str]] = set()
 
-    def put_into(self, code: str) -> str:
+    def resolve(self, code: str) -> str:
         """Replace the names in the code. Raises BundleError."""
-        placed = _NAMED.sub(self._place, code)
+        resolved = _NAMED.sub(self._replacement, code)
         for table, declared in self._tables.items():
             for argument in declared:
                 if not argument.repeats and (table, argument.name) not in self._used:
                     raise BundleError(f"{self._header.name}: never uses {table}.{argument.name}")
-        return placed
+        return resolved
 
-    def _place(self, found: re.Match[str]) -> str:
+    def _replacement(self, found: re.Match[str]) -> str:
         text, table, name, by_number, code = found.groups()
         if text is not None:
             return str(text)
@@ -217,10 +219,10 @@ class _Places:
             return str(self._first(name))
         if table == "KEYS" and name in self._groups:
             keys = [key.name for key in self._header.keys if key.name in self._groups[name]]
-            return "{ " + ", ".join(f"{key} = {self._one('KEYS', key)}" for key in keys) + " }"
-        return self._one(table, name)
+            return "{ " + ", ".join(f"{key} = {self._position('KEYS', key)}" for key in keys) + " }"
+        return self._position(table, name)
 
-    def _one(self, table: str, name: str) -> str:
+    def _position(self, table: str, name: str) -> str:
         for number, argument in enumerate(self._tables[table], 1):
             if argument.name == name and not argument.repeats:
                 self._used.add((table, name))

@@ -1,4 +1,4 @@
-"""Finds the server that an operator must use, and the options with which redis-cli reaches it."""
+"""Finds the primary of a partition for manual commands, and the redis-cli options that connect to it."""
 
 from collections.abc import Sequence
 from functools import partial
@@ -16,7 +16,7 @@ _CLIENT_NAME = "simpul-command"
 
 
 async def holder_of(partition: Partition, url: RedisUrl, timeout_s: float) -> Server:
-    """The primary that has a partition now. Raises DialError."""
+    """The current primary of a partition. Raises DialError."""
     return (await holders_of((partition,), url, timeout_s))[partition]
 
 
@@ -40,14 +40,14 @@ async def holders_of(partitions: Sequence[Partition], url: RedisUrl, timeout_s: 
 
 
 def redis_cli(url: RedisUrl, address: str | None) -> list[str]:
-    """The words of the redis-cli line up to the command. A password is left out, so that it does not get into the
+    """The redis-cli arguments before the command. A password is left out, so that it does not get into the
     shell's history.
 
     Without an address, the line gets one from which redis-cli finds the server: a seed of a cluster with the option -c,
     or a placeholder that says to ask a sentinel.
     """
     if url.topology is Topology.STANDALONE:
-        return ["redis-cli", *_from_url(url)]
+        return ["redis-cli", *_standalone_options(url)]
     options = dict(url.options)
     words = ["redis-cli"]
     if url.topology is Topology.CLUSTER:
@@ -69,7 +69,7 @@ def how_to_ask_a_sentinel(url: RedisUrl) -> str:
     return f"redis-cli -h {host} -p {port} SENTINEL GET-MASTER-ADDR-BY-NAME {url.service}"
 
 
-def _from_url(url: RedisUrl) -> list[str]:
+def _standalone_options(url: RedisUrl) -> list[str]:
     database = dict(url.options).get("db", "")
     if url.scheme == "unix":
         return ["-s", url.seeds[0], *(["-n", database] if database else [])]

@@ -1,4 +1,4 @@
-"""Tries whether Simpul would work on a Redis, without a node.
+"""Tests whether Simpul would work on a Redis, without a node.
 
 It examines each primary as a node does, and then writes and publishes from a script. Every key is removed by the script
 that made it. No data of a cluster or of another program is changed.
@@ -41,7 +41,15 @@ end
 return redis.call("PUBLISH", ARGV[1], "-")
 """
 """Uses what the real scripts need besides commands: several keys, the clock before a write, and the Lua libraries."""
-_SILENCE = ("timeout", "no answer", "did not answer within", "reset by peer", "closed", "wrong version", "connect call")
+_CONNECTION_ERRORS = (
+    "timeout",
+    "no response",
+    "did not respond",
+    "reset by peer",
+    "closed",
+    "wrong version",
+    "connect call",
+)
 """Parts of the errors that a wrong address or a wrong choice about TLS causes."""
 _Failure = DialError | SimpulError | TimeoutError | OSError
 
@@ -83,9 +91,9 @@ class Check:
         try:
             holders = await holders_of(self._keys.partitions, self._url, self._timeout_s)
         except DialError as error:
-            return [Finding(", ".join(self._url.seeds), self._in_words(error))]
+            return [Finding(", ".join(self._url.seeds), self._describe(error))]
         one_partition_at = {server: partition for partition, server in holders.items()}
-        return await asyncio.gather(*(self._primary(*one) for one in sorted(one_partition_at.items())))
+        return await asyncio.gather(*(self._primary(*entry) for entry in sorted(one_partition_at.items())))
 
     async def _primary(self, server: Server, partition: Partition) -> Finding:
         timeout_s = self._timeout_s
@@ -99,7 +107,7 @@ class Check:
                 info = await read_info(line, timeout_s)
                 shared.attach(line.let_go())
                 offers = await examine(send, server, info, self._rights)
-                await self._write_and_hear(send, server, partition)
+                await self._write_and_publish(send, server, partition)
                 memory = MemoryLimit(self._memory_percent_max, lambda: None)
                 memory.heard(info)
                 memory.take(0)
@@ -113,7 +121,7 @@ class Check:
                     prober = ReplicaProber(self._url.server, send, client_name=_CLIENT_NAME)
                     probes = await prober.probe(replication.copied, replication, found.replication_id, wait_s=None)
         except (DialError, SimpulError, TimeoutError, OSError) as error:
-            return Finding(server.address, self._in_words(error))
+            return Finding(server.address, self._describe(error))
         finally:
             shared.close("the check is over")
         can_wait = found.is_complete and offers.allows("WAIT")
@@ -137,25 +145,25 @@ class Check:
         finally:
             barrier.close("the check is over")
 
-    async def _write_and_hear(self, send: Send, server: Server, partition: Partition) -> None:
+    async def _write_and_publish(self, send: Send, server: Server, partition: Partition) -> None:
         own = f":check:{system_calls.token()}".encode()
         channel, key = self._keys.trial_channel + own, partition.fence + own
-        with closing(await dial(server, client_name=_CLIENT_NAME, timeout_s=self._timeout_s)) as ear:
-            await ear.execute("SUBSCRIBE", channel)
+        with closing(await dial(server, client_name=_CLIENT_NAME, timeout_s=self._timeout_s)) as subscriber:
+            await subscriber.execute("SUBSCRIBE", channel)
             reply = await send("EVAL", _WRITE_AND_PUBLISH, 2, key + b":1", key + b":2", channel)
             if isinstance(reply, hiredis.ReplyError):
                 raise refusal(str(reply), server.address)
             try:
-                await ear.read()
+                await subscriber.read()
             except DialError:
-                raise DialError("what a script publishes does not reach a subscriber") from None
+                raise DialError("messages that scripts publish do not reach subscribers") from None
 
-    def _in_words(self, error: _Failure) -> str:
+    def _describe(self, error: _Failure) -> str:
         if isinstance(error, SimpulError):
             detail = error.detail.removesuffix(" Nothing was changed.").removesuffix(" The request was not sent.")
             return f"{detail} {error.advice}"
-        reason = str(error).rstrip(".") or f"no answer within {self._timeout_s:g} s"
-        if not any(words in reason.lower() for words in _SILENCE):
+        reason = str(error).rstrip(".") or f"no response within {self._timeout_s:g} s"
+        if not any(words in reason.lower() for words in _CONNECTION_ERRORS):
             return f"{reason}."
-        other = "has no TLS, write redis for rediss" if self._url.is_tls else "wants TLS, write rediss for redis"
+        other = "has no TLS, write redis for rediss" if self._url.is_tls else "requires TLS, write rediss for redis"
         return f"{reason}. Check the address and the firewall. If the server {other}."

@@ -25,29 +25,29 @@ log = logging.getLogger("simpul.store")
 REDIRECTIONS_MAX = 8
 """Maximum number of redirections in a row. A longer chain means that nodes send the call back and forth."""
 
-NODES_ASKED_MAX = 16
-"""How many nodes are asked for the map at once. A majority of them must answer."""
+NODES_QUERIED_MAX = 16
+"""How many nodes are queried for the map at once. A majority of them must respond."""
 
-ASK_TIMEOUT_S = 0.5
-"""How many seconds one round of questions waits, but never longer than the store's own timeout."""
+QUERY_TIMEOUT_S = 0.5
+"""The timeout for one round of queries. It is capped at the store's own timeout."""
 
 REFRESH_EVERY_S = 0.2
-"""The pause in seconds between two readings of the map while a primary is missing: a replica will soon take over."""
+"""The pause in seconds between two refreshes of the map while a primary is missing: a replica will soon take over."""
 
 REFRESH_PAUSE_S = 0.01
 
 PAUSE_FIRST_S = 0.005
-PAUSE_MOST_S = 0.05
+PAUSE_MAX_S = 0.05
 
 
 class Hop(NamedTuple):
-    """The next destination of a call. `asks` is true if that primary is still importing the slot."""
+    """The next destination of a call. `needs_asking` is true if that primary is still importing the slot."""
 
     link: Link
-    asks: bool
+    needs_asking: bool
 
 
-class Trip:
+class Redirection:
     """One call that is being redirected. It is limited in time and in the number of redirections in a row."""
 
     def __init__(self, cluster: "Cluster", partition: Partition) -> None:
@@ -67,8 +67,8 @@ class Trip:
                 raise StoreUnsettled(reason=f"{own_words(error)}, after {REDIRECTIONS_MAX} redirections")
             address = _target(rest, refused_by)
             if kind == "ASK":
-                return Hop(await self._up(self._routes.guest(address), error), True)
-            await self._moved(refused_by, address, error)
+                return Hop(await self._wait_until_up(self._routes.guest(address), error), True)
+            await self._follow_moved(refused_by, address, error)
         elif kind in ("TRYAGAIN", "CLUSTERDOWN"):
             self._redirections = 0
             if kind == "CLUSTERDOWN":
@@ -76,9 +76,9 @@ class Trip:
             await self._pause(error)
         else:
             return None
-        return Hop(await self._owner_up(error), False)
+        return Hop(await self._wait_for_owner(error), False)
 
-    async def _moved(self, refused_by: Link, address: str, error: str) -> None:
+    async def _follow_moved(self, refused_by: Link, address: str, error: str) -> None:
         """Follows a MOVED. If the primary is connected already, this happens at once. Otherwise the map is read first,
         so that the new connection is admitted for all partitions of that primary."""
         self._cluster.look_again()
@@ -89,29 +89,29 @@ class Trip:
             await self._pause(error)
 
     async def _pause(self, error: str) -> None:
-        self._check_time(error)
+        self._check_deadline(error)
         await asyncio.sleep(self._pause_s)
-        self._pause_s = min(self._pause_s * 2, PAUSE_MOST_S)
+        self._pause_s = min(self._pause_s * 2, PAUSE_MAX_S)
 
-    async def _owner_up(self, error: str) -> Link:
+    async def _wait_for_owner(self, error: str) -> Link:
         while not (owner := self._routes.owner_of(self._partition)).is_up:
             await self._until_changed(error)
         return owner
 
-    async def _up(self, link: Link, error: str) -> Link:
+    async def _wait_until_up(self, link: Link, error: str) -> Link:
         while not link.is_up:
             await self._until_changed(error)
         return link
 
     async def _until_changed(self, error: str) -> None:
-        left_s = self._check_time(error)
+        left_s = self._check_deadline(error)
         try:
             async with asyncio.timeout(left_s):
                 await self._routes.changed()
         except TimeoutError:
-            self._check_time(error)
+            self._check_deadline(error)
 
-    def _check_time(self, error: str) -> float:
+    def _check_deadline(self, error: str) -> float:
         left_s = self._deadline - asyncio.get_running_loop().time()
         if left_s <= 0:
             raise StoreUnsettled(reason=own_words(error))
@@ -128,11 +128,11 @@ class Cluster(background.Daemon, work="redis cluster map"):
         self._redis_url = redis_url
         self._client_name = f"{client_name}-map"
         self.timeout_s = timeout_s
-        self._ask_timeout_s = min(timeout_s, ASK_TIMEOUT_S)
+        self._query_timeout_s = min(timeout_s, QUERY_TIMEOUT_S)
         self._slots = {partition.number: slot_of(partition) for partition in routes.partitions}
         self._addresses = redis_url.seeds
         self._outdated = asyncio.Event()
-        self._said = ""
+        self._logged = ""
 
     def sharing_slot(self, partition: Partition) -> list[int]:
         """Numbers of the partitions in the same slot, which move together with this one."""
@@ -144,41 +144,43 @@ class Cluster(background.Daemon, work="redis cluster map"):
 
     async def _run(self) -> None:
         while True:
-            # A burst of refused calls causes only one reading.
+            # A burst of refused calls causes only one refresh.
             await asyncio.sleep(REFRESH_PAUSE_S)
             self._outdated.clear()
             await self._read_map()
-            is_whole = all(self.routes.owner_of(partition).is_up for partition in self.routes.partitions)
+            all_up = all(self.routes.owner_of(partition).is_up for partition in self.routes.partitions)
             try:
-                async with asyncio.timeout(GUEST_KEEP_S if is_whole else REFRESH_EVERY_S):
+                async with asyncio.timeout(GUEST_KEEP_S if all_up else REFRESH_EVERY_S):
                     await self._outdated.wait()
             except TimeoutError:
-                if is_whole:
+                if all_up:
                     # Nothing has moved recently. A call or a link reports when the map is outdated.
                     self.routes.settle()
                     await self._outdated.wait()
 
     async def _read_map(self) -> None:
         links = [link.address for link in self.routes.links]
-        asked = tuple(dict.fromkeys((*links, *self._addresses, *self._redis_url.seeds)))[:NODES_ASKED_MAX]
-        views, failures = await survey([self._redis_url.server(one) for one in asked], self._ask, self._ask_timeout_s)
+        queried = tuple(dict.fromkeys((*links, *self._addresses, *self._redis_url.seeds)))[:NODES_QUERIED_MAX]
+        views, failures = await survey(
+            [self._redis_url.server(at) for at in queried], self._query, self._query_timeout_s
+        )
         if not views:
-            self._say(f"no node of the cluster tells its map: {'; '.join(failures)}")
+            self._report(f"no node of the cluster returned its slot map: {'; '.join(failures)}")
             return
         found = owners(self.routes.partitions, views)
         missing = sum(address is None for address in found.values())
-        self._say(f"{missing} partitions are in slots that no primary serves" if missing else "")
-        self._addresses = tuple(dict.fromkeys(address for one in views for address in one.addresses))
+        self._report(f"{missing} partitions are in slots that no primary serves" if missing else "")
+        self._addresses = tuple(dict.fromkeys(address for report in views for address in report.addresses))
         self.routes.point(found)
 
-    def _say(self, trouble: str) -> None:
-        if trouble and trouble != self._said:
-            log.warning("Redis Cluster: %s", trouble)
-        self._said = trouble
-        self.routes.explain(trouble or "its map is being read")
+    def _report(self, problem: str) -> None:
+        if problem and problem != self._logged:
+            log.warning("Redis Cluster: %s", problem)
+        self._logged = problem
+        self.routes.explain(problem or "the slot map is being read")
 
-    async def _ask(self, server: Server) -> View:
-        return await ask_for_map(server, client_name=self._client_name, timeout_s=self._ask_timeout_s)
+    async def _query(self, server: Server) -> View:
+        return await ask_for_map(server, client_name=self._client_name, timeout_s=self._query_timeout_s)
 
 
 async def ask_for_map(server: Server, *, client_name: str, timeout_s: float) -> View:
@@ -189,12 +191,12 @@ async def ask_for_map(server: Server, *, client_name: str, timeout_s: float) -> 
             slots, nodes = await line.execute("CLUSTER", "SLOTS"), await line.execute("CLUSTER", "NODES")
             return view(server.address, slots, nodes)
     except (ValueError, IndexError, TypeError, AttributeError) as error:
-        raise DialError(f"{server.address} gave no map of a cluster") from error
+        raise DialError(f"{server.address} returned no valid slot map") from error
     finally:
         line.close()
 
 
 def _target(rest: str, refused_by: Link) -> str:
-    """Parses `<slot> <host>:<port>`. Without a host, it means the node that answered."""
+    """Parses `<slot> <host>:<port>`. Without a host, it means the node that replied."""
     host, _, port = rest.partition(" ")[2].rpartition(":")
     return join(host.strip("[]") or split(refused_by.address)[0], port)

@@ -27,7 +27,7 @@ class View(NamedTuple):
 
     claims: tuple[Claim, ...]
     addresses: tuple[str, ...]
-    """The addresses of all nodes with slots, primaries first. They are asked the next time."""
+    """The addresses of all nodes with slots, primaries first. They are queried the next time."""
 
 
 def slot_of(partition: Partition) -> int:
@@ -38,25 +38,25 @@ def slot_of(partition: Partition) -> int:
 def view(seen_from: str, slots: list[Any], nodes: bytes) -> View:
     """Parses the replies of CLUSTER SLOTS (addresses for clients) and CLUSTER NODES (config epochs).
 
-    An address without a host means the node that was asked. Raises ValueError for other replies.
+    An address without a host means the node that was queried. Raises ValueError for other replies.
     """
-    host_asked = split(seen_from)[0]
+    queried_host = split(seen_from)[0]
     epochs = {}
     for line in nodes.decode().splitlines():
         words = line.split(" ")
         epochs[words[0]] = int(words[6])
     claims, primaries, replicas = [], [], []
     for first, last, primary, *others in slots:
-        address = _address(primary, host_asked)
+        address = _address(primary, queried_host)
         claims.append(Claim(epochs.get(primary[2].decode(), 0), first, last, address))
         primaries.append(address)
-        replicas += [_address(other, host_asked) for other in others]
+        replicas += [_address(other, queried_host) for other in others]
     return View(tuple(claims), tuple(dict.fromkeys((*primaries, *replicas))))
 
 
 def owners(partitions: Iterable[Partition], views: Iterable[View]) -> dict[int, str | None]:
     """The address of each partition's primary by the partition's number; None if no primary claims its slot."""
-    claims = [claim for one in views for claim in one.claims]
+    claims = [claim for report in views for claim in report.claims]
     found: dict[int, str | None] = {}
     for partition in partitions:
         slot = slot_of(partition)
@@ -65,6 +65,6 @@ def owners(partitions: Iterable[Partition], views: Iterable[View]) -> dict[int, 
     return found
 
 
-def _address(node: list[Any], host_asked: str) -> str:
+def _address(node: list[Any], queried_host: str) -> str:
     host = (node[0] or b"").decode()
-    return join(host if host not in ("", "?") else host_asked, node[1])
+    return join(host if host not in ("", "?") else queried_host, node[1])

@@ -1,23 +1,23 @@
-"""Limits how many calls may be on their way to Redis at a time, so that each is answered soon.
+"""Limits how many calls may be in flight to Redis, to keep their latency low.
 
-Redis answers in order, so each call waits for all calls before it. More calls at once make every caller wait longer,
-and none is answered faster. The window adapts to the speed of Redis, like that of TCP adapts to the network. It doubles
-after each round of fast answers. Otherwise it shrinks to the number of calls that Redis answered within ROUND_S_MAX.
-The node's own calls are not limited by it. Calls that end something have twice the room of those that begin something.
+Redis replies in order, so each call waits for all calls before it. More concurrent calls add latency for every caller,
+and no throughput. The window adapts to the speed of Redis, like that of TCP adapts to the network. It doubles
+after each round of fast replies. Otherwise it shrinks to the number of calls that Redis completed within ROUND_S_MAX.
+The node's own calls are not limited by it. Calls that finish work get twice the window of those that start work.
 
-A call that was sent cannot be taken back, and Redis may become slow at any moment. So the window never grows beyond
-what keeps Redis busy over its distance, however fast it answers.
+A call that was sent cannot be cancelled, and Redis may become slow at any moment. So the window never grows beyond
+what keeps Redis busy over its distance, however fast it replies.
 """
 
 from enum import IntEnum
 
 ROUND_S_MAX = 0.2
-"""The longest acceptable time from a call to its answer when Redis is fully loaded, in seconds."""
+"""The longest acceptable time from a call to its reply when Redis is fully loaded, in seconds."""
 LONG_ROUND_S = ROUND_S_MAX / 2
 """From this time on, Redis may be fully loaded."""
 CALLS_MIN = 4
 CALLS_NEARBY_MAX = 40
-"""The largest window for a Redis nearby. One that slows to 50 calls a second answers twice as many within 2 s."""
+"""The largest window for a Redis nearby. One that slows to 50 calls a second completes twice as many within 2 s."""
 CALLS_PER_S = 20_000
 """A distant Redis gets a window that allows this rate."""
 USED_S = 1.0
@@ -31,9 +31,9 @@ class Rank(IntEnum):
     OWN = 0
     """The node needs the call for its work in the cluster, or to finish a request that has begun."""
     ENDING = 1
-    """A client gives something back, or keeps it. To refuse the call would cause more work."""
+    """A client releases, acknowledges or renews something. Refusing the call would cause more work."""
     BEGINNING = 2
-    """A client wants something new. If the call is refused, the client can come back later."""
+    """A client wants something new. If the call is refused, the client can retry later."""
 
 
 class CongestionWindow:
@@ -41,12 +41,12 @@ class CongestionWindow:
         self._calls_max = calls_max
         self._size = CALLS_MIN
         self.round_trip_s = _UNKNOWN
-        """The shortest time in which Redis has answered a call."""
+        """The lowest latency measured so far."""
         self._used = 0
         self._used_until_s = 0.0
         self._per_s = _UNKNOWN
         self.room = self._room()
-        """By rank: how many calls may be on their way before the next one is held back."""
+        """By rank: how many calls may be in flight before the next one is held back."""
 
     @property
     def is_full(self) -> bool:
@@ -54,7 +54,7 @@ class CongestionWindow:
         return self._per_s < _UNKNOWN
 
     def measured(self, calls: int, took_s: float, now_s: float) -> None:
-        """Adapt the window at the end of a round, in which Redis answered `calls` calls."""
+        """Adapt the window at the end of a round, in which Redis completed `calls` calls."""
         if 2 * calls < self._size and took_s <= LONG_ROUND_S and now_s <= self._used_until_s:
             self._per_s = _UNKNOWN
             self._used = max(self._used, calls)
@@ -73,10 +73,10 @@ class CongestionWindow:
             self._size = size
             self.room = self._room()
 
-    def answered_in(self, seconds: float) -> float:
-        """How many calls Redis answers in this time if it is fully loaded. Otherwise there is no limit."""
+    def capacity_in(self, seconds: float) -> float:
+        """How many calls Redis completes in this time if it is fully loaded. Otherwise there is no limit."""
         return self._per_s * seconds
 
     def _room(self) -> tuple[int, int, int]:
-        most = self._calls_max
-        return most, min(2 * self._size, most), min(self._size, most)
+        limit = self._calls_max
+        return limit, min(2 * self._size, limit), min(self._size, limit)

@@ -40,19 +40,19 @@ class Line:
 
     async def execute(self, *parts: Any) -> Any:
         """Make one call before the connection is passed on. Raises DialError or StoreRightsMissing."""
-        with _failures(self._server):
+        with _translated_errors(self._server):
             await self._connection.send_command(*parts)
             return await self._connection.read_response()
 
     async def read(self) -> Any:
-        """Wait for what Redis sends without a call. Raises DialError."""
-        with _failures(self._server):
+        """Wait for a pushed message. Raises DialError."""
+        with _translated_errors(self._server):
             return await self._connection.read_response()
 
     def let_go(self) -> asyncio.Transport:
-        """Take the connection from redis-py. It must get another protocol in the same turn of the event loop. Raises
-        DialError if the connection has ended: the event loop has already told redis-py, and would never tell the new
-        protocol."""
+        """Take the connection from redis-py. It must get another protocol in the same event-loop iteration. Raises
+        DialError if the connection has ended: the event loop has already notified redis-py, and would never notify the
+        new protocol."""
         writer, reader = self._connection._writer, self._connection._reader
         if writer is None or writer.transport.is_closing() or reader.at_eof():
             raise DialError("Redis closed the connection")
@@ -76,7 +76,7 @@ async def prepare(server: Server) -> None:
 
     Raises DialError.
     """
-    with _failures(server):
+    with _translated_errors(server):
         await tls.prepare(_connection(server))
 
 
@@ -84,11 +84,11 @@ async def dial(server: Server, *, client_name: str, timeout_s: float) -> Line:
     """Connect and authenticate. Raises DialError, StoreLoading or StoreRightsMissing."""
     connection = _connection(server, socket_connect_timeout=HANDSHAKE_S_MAX, socket_timeout=timeout_s)
     line = Line(connection, server)
-    with _failures(server):
+    with _translated_errors(server):
         await tls.prepare(connection)
         async with asyncio.timeout(timeout_s):
             await look_up(getattr(connection, "host", ""))  # a Unix socket has no host
-            await _not_cut_short(line, _let_in(connection, client_name))
+            await _finish_despite_cancel(line, _handshake(connection, client_name))
     return line
 
 
@@ -97,7 +97,7 @@ def _connection(server: Server, **options: Any) -> Any:
     return pool.make_connection()
 
 
-async def _let_in(connection: Any, client_name: str) -> None:
+async def _handshake(connection: Any, client_name: str) -> None:
     # redis-py would give up on a server that refuses the name, which only helps people who read CLIENT LIST.
     name, connection.client_name = connection.client_name or client_name, None
     try:
@@ -109,10 +109,10 @@ async def _let_in(connection: Any, client_name: str) -> None:
         raise StoreLoading from None
 
 
-async def _not_cut_short(line: Line, letting_in: Coroutine[Any, Any, None]) -> None:
+async def _finish_despite_cancel(line: Line, handshake: Coroutine[Any, Any, None]) -> None:
     """Lets a connection attempt finish after its caller has given up, and then closes the connection. uvloop logs an
     error if a connection is closed during its TLS handshake."""
-    connecting = asyncio.ensure_future(letting_in)
+    connecting = asyncio.ensure_future(handshake)
     try:
         await shielded(connecting)
     except BaseException:
@@ -124,7 +124,7 @@ async def _not_cut_short(line: Line, letting_in: Coroutine[Any, Any, None]) -> N
 
 
 @contextmanager
-def _failures(server: Server) -> Iterator[None]:
+def _translated_errors(server: Server) -> Iterator[None]:
     """Turns the errors of redis-py and of the event loop into ours."""
     try:
         yield

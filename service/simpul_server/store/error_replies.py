@@ -28,8 +28,8 @@ from simpul_server.error_registry import (
 from simpul_server.errors import SimpulError
 from simpul_server.store.redis_error_texts import own_words
 
-Meaning = Callable[[str, str], SimpulError]
-"""Makes the error for the caller, from the text of the reply and the server's address."""
+ErrorFactory = Callable[[str, str], SimpulError]
+"""Creates the error for the caller, from the text of the reply and the server's address."""
 
 
 def _read_only(text: str, _: str) -> SimpulError:
@@ -44,7 +44,7 @@ def _refused(text: str, address: str) -> SimpulError:
     return StoreRefused(reason=f"{own_words(text)} ({address})")
 
 
-_AT_THE_FIRST_WRITE: dict[str, Meaning] = {
+_AT_THE_FIRST_WRITE: dict[str, ErrorFactory] = {
     "OOM": lambda _, __: StoreOutOfMemory(),
     "READONLY": _read_only,
     "NOREPLICAS": lambda _, __: StoreTooFewReplicas(),
@@ -52,7 +52,7 @@ _AT_THE_FIRST_WRITE: dict[str, Meaning] = {
 }
 """Errors at the first write of a script, by the first word of the reply."""
 
-_BEFORE_THE_SCRIPT: dict[str, Meaning] = {
+_BEFORE_THE_SCRIPT: dict[str, ErrorFactory] = {
     "LOADING": lambda _, __: StoreLoading(),
     "MASTERDOWN": _read_only,
     "BUSY": lambda text, address: StoreUnavailable(address=address, reason=own_words(text)),
@@ -82,7 +82,7 @@ def typed_error(text: str, address: str) -> SimpulError:
     if meaning is None and _PLACE not in text:
         meaning = _BEFORE_THE_SCRIPT.get(word)
     if meaning is None:
-        return OutcomeUnknown(reason=f"Redis stopped it, perhaps when a part of it was done: {own_words(bare)}")
+        return OutcomeUnknown(reason=f"Redis aborted it, possibly after some of its writes: {own_words(bare)}")
     return meaning(bare, address)
 
 

@@ -1,4 +1,4 @@
-"""Finds out whether Simpul can work on a server: for every new connection of a node, and for `simpul check`."""
+"""Checks whether Simpul can work on a server: for every new connection of a node, and for `simpul check`."""
 
 import asyncio
 
@@ -54,8 +54,8 @@ async def write_refusal(send: Send, rights: Rights) -> SimpulError | None:
 
 async def _redirects(send: Send, rights: Rights) -> bool:
     """Whether another server has a partition. A cluster with one shard, or behind a proxy, works like one server."""
-    replies = await asyncio.gather(*(send("EXISTS", one.fence) for one in rights.keys.partitions))
-    return any(isinstance(one, hiredis.ReplyError) and str(one).startswith("MOVED") for one in replies)
+    replies = await asyncio.gather(*(send("EXISTS", partition.fence) for partition in rights.keys.partitions))
+    return any(isinstance(reply, hiredis.ReplyError) and str(reply).startswith("MOVED") for reply in replies)
 
 
 def _url(server: Server, topology: str) -> str:

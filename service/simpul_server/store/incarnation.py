@@ -9,7 +9,7 @@ _NONE = "0" * 40
 
 class Incarnation(NamedTuple):
     """The identity of a primary. `run_id` changes with every start of the process. `replication_id` changes when its
-    data may have been replaced (design: incarnation). Each id may be UNKNOWN."""
+    data may have been replaced. Each id may be UNKNOWN."""
 
     run_id: str
     replication_id: str
@@ -44,7 +44,7 @@ class Incarnation(NamedTuple):
 
 
 def is_still(known: Incarnation, info: bytes) -> bool:
-    """Whether a later reply of INFO shows the same incarnation."""
+    """Whether a later reply of INFO shows the same identity."""
     now = parse(info)
     return now.role == known.role and now.is_same(known.run_id, known.replication_id)
 

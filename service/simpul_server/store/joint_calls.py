@@ -18,7 +18,7 @@ Value = TypeVar("Value")
 
 
 class Changes:
-    """Notes whether a request has changed something. Its calls are made one after the other, in a `with` block of this
+    """Tracks whether a request has changed something. Its calls are made one after the other, in a `with` block of this
     object.
     """
 
@@ -63,17 +63,17 @@ def promises_no_change(failure: BaseException | None) -> bool:
 
 def _partly_done(failure: BaseException | None) -> OutcomeUnknown:
     assert isinstance(failure, SimpulError)  # noqa: S101 - others promise nothing
-    return OutcomeUnknown(reason=f"only a part of it was done: {failure.detail.rstrip('.')}")
+    return OutcomeUnknown(reason=f"it was only partly applied: {failure.detail.rstrip('.')}")
 
 
 async def few_at_a_time(calls: Iterable[Coroutine[Any, Any, Value]], at_once_max: int) -> list[Value]:
     """Makes calls that only read, at most `at_once_max` at a time, and returns their replies in order. Raises the first
     error.
     """
-    slots = asyncio.Semaphore(at_once_max)
+    semaphore = asyncio.Semaphore(at_once_max)
 
-    async def in_turn(call: Coroutine[Any, Any, Value]) -> Value:
-        async with slots:
+    async def limited(call: Coroutine[Any, Any, Value]) -> Value:
+        async with semaphore:
             return await call
 
-    return await asyncio.gather(*(in_turn(call) for call in calls))
+    return await asyncio.gather(*(limited(call) for call in calls))

@@ -1,5 +1,5 @@
-"""Keeps one checked connection to Redis. It connects, identifies the server, asks for admission and carries traffic,
-and begins again when the connection ends.
+"""Maintains a verified connection to Redis. It connects, identifies the server, asks for admission and carries traffic,
+and starts over when the connection ends.
 """
 
 import asyncio
@@ -33,9 +33,9 @@ BACKOFF_FIRST_S = 0.05
 BACKOFF_MOST_S = 0.5
 LOCATE_AGAIN_S = 0.2
 VERIFY_EVERY_S = 1.0
-TOKENS_SPREAD_S = 2.5
-"""After this many seconds, a node knows the highest tokens of all others: it takes one report to the leader and one
-answer."""
+TOKEN_PROPAGATION_S = 2.5
+"""After this many seconds, a node knows the highest tokens of all others: it takes a report to the leader and its
+response."""
 
 _ASKING = b"*1\r\n$6\r\nASKING\r\n"
 _INFO_MEMORY = b"*2\r\n$4\r\nINFO\r\n$6\r\nmemory\r\n"
@@ -68,7 +68,7 @@ class LinkSettings(NamedTuple):
 
 
 class Link(background.Daemon, work="redis link"):
-    """The node's connection to one primary. `send` can be called at any time, and raises an error at once if Redis is
+    """The node's connection to a primary. `send` can be called at any time, and raises an error at once if Redis is
     not available.
     """
 
@@ -93,19 +93,19 @@ class Link(background.Daemon, work="redis link"):
         self._multiplexer: Multiplexer | None = None
         self._refusal: SimpulError = StoreUnavailable(address=address, reason="not connected yet")
         self._logged_refusal = ""
-        self._hurry = asyncio.Event()
-        self.memory = MemoryLimit(settings.memory_percent_max, self._look_at_memory)
-        self.lease_memory = MemoryLimit(settings.lease_memory_percent_max, self._look_at_memory, refuse_long_lease)
-        self._doubts_rights = False
+        self._reconnect_now = asyncio.Event()
+        self.memory = MemoryLimit(settings.memory_percent_max, self._refresh_memory)
+        self.lease_memory = MemoryLimit(settings.lease_memory_percent_max, self._refresh_memory, refuse_long_lease)
+        self._must_check_rights = False
         self.incarnation: Incarnation | None = None
         """The identity of the connected server; None while there is no connection."""
         self.offers: Offers | None = None
-        """What the server of the latest connection offers; None before the first one."""
+        """What the server of the latest connection offers; None before the first connection."""
         self.may_evict = False
-        self._admitted_last: Incarnation | None = None
+        self._last_admitted: Incarnation | None = None
         self.connects = 0
         self.barrier: Barrier | None = None
-        """What answers must pass; None while they need not wait."""
+        """What responses wait for; None while they need not wait."""
         self._barrier: Barrier | None = None
         self.barrier_keys: Callable[[], Sequence[bytes]] = tuple
         """Returns keys in slots of this primary."""
@@ -128,7 +128,7 @@ class Link(background.Daemon, work="redis link"):
         """The error that callers get while the link is down."""
         return type(self._refusal)(**self._refusal.fields)
 
-    def excuse(self, reason: str) -> None:
+    def set_unavailable(self, reason: str) -> None:
         """Set the reason that callers get, for a link that stands for an unknown primary."""
         self._refusal = StoreUnavailable(address=self.address, reason=reason.rstrip("."))
 
@@ -138,14 +138,14 @@ class Link(background.Daemon, work="redis link"):
         if isinstance(error, SimpulError) and not isinstance(error, OutcomeUnknown):
             refusal = error
         else:
-            # Only one of our own calls was lost while connecting. Requests of callers are not sent before the
+            # Only a call of this node was lost while connecting. Requests of callers are not sent before the
             # connection is ready.
             reason = error.fields["reason"] if isinstance(error, OutcomeUnknown) else str(error)
-            reason = reason.rstrip(".") or f"no answer within {self._settings.timeout_s:g} s"
+            reason = reason.rstrip(".") or f"no response within {self._settings.timeout_s:g} s"
             refusal = StoreUnavailable(address=self.address, reason=reason)
         if str(refusal) != self._logged_refusal:
             self._logged_refusal = str(refusal)
-            log.warning("Redis at %s carries no traffic: %s", self.address, refusal.detail)
+            log.warning("Redis at %s is not in use: %s", self.address, refusal.detail)
         self._refusal = refusal
 
     @property
@@ -156,7 +156,7 @@ class Link(background.Daemon, work="redis link"):
         return self._multiplexer is not None and self._multiplexer.has_room(rank)
 
     def send(self, packed: bytes, rank: Rank = Rank.OWN) -> "asyncio.Future[Any]":
-        """Send one packed command. It is never sent twice. Raises StoreUnavailable, StoreLoading, StoreReadOnly or
+        """Send a packed command. It is never sent twice. Raises StoreUnavailable, StoreLoading, StoreReadOnly or
         StoreBusy.
         """
         if self._multiplexer is None:
@@ -175,7 +175,7 @@ class Link(background.Daemon, work="redis link"):
         return self.send(packed)
 
     async def execute(self, *parts: Any) -> Any:
-        """Make one call, which also works during admission. Error replies are returned like any other. This is not for
+        """Make a call, which also works during admission. Error replies are returned like any other. This is not for
         the hot path.
         """
         if self._attached is None:
@@ -192,15 +192,15 @@ class Link(background.Daemon, work="redis link"):
                 sent.append(self._attached.send(hiredis.pack_command(tuple(parts))))
             return await asyncio.gather(*sent)
         except SimpulError:
-            for one in sent:
-                one.cancel()
+            for call in sent:
+                call.cancel()
             raise
 
     def reconnect(self, because: str) -> None:
-        """End the current connection, because its server is no longer the one that was admitted. Without a connection,
+        """End the current connection, because its server is no longer the admitted one. Without a connection,
         connect at once.
         """
-        self._hurry.set()
+        self._reconnect_now.set()
         if self._attached is not None:
             self._attached.close(because)
 
@@ -220,29 +220,29 @@ class Link(background.Daemon, work="redis link"):
         """Check the permissions of the Redis user again soon, because a script was refused something that it was
         allowed before.
         """
-        self._doubts_rights = True
+        self._must_check_rights = True
 
     async def _run(self) -> None:
         backoff_s = BACKOFF_FIRST_S
         while True:
             try:
-                await self._carry_one_connection()
+                await self._run_connection()
                 backoff_s = BACKOFF_FIRST_S
             except (DialError, SimpulError, TimeoutError, OSError) as error:
                 self.explain(error)
                 backoff_s = min(backoff_s * 2, BACKOFF_MOST_S)
             await self._pause(backoff_s * system_calls.rng.uniform(0.5, 1.0))
 
-    async def _pause(self, most_s: float) -> None:
-        """Waits between two attempts. If `reconnect` was called during the last one, that is the shortest time."""
-        if self._hurry.is_set():
-            await asyncio.sleep(min(most_s, BACKOFF_FIRST_S))
+    async def _pause(self, max_s: float) -> None:
+        """Waits between two attempts. If `reconnect` was called during the last attempt, the pause is minimal."""
+        if self._reconnect_now.is_set():
+            await asyncio.sleep(min(max_s, BACKOFF_FIRST_S))
         else:
             with contextlib.suppress(TimeoutError):
-                await asyncio.wait_for(self._hurry.wait(), most_s)
-        self._hurry.clear()
+                await asyncio.wait_for(self._reconnect_now.wait(), max_s)
+        self._reconnect_now.clear()
 
-    async def _carry_one_connection(self) -> None:
+    async def _run_connection(self) -> None:
         settings, server = self._settings, await self._locate()
         self.address = server.address
         line = await self._dial(server)
@@ -266,10 +266,10 @@ class Link(background.Daemon, work="redis link"):
             found = identity.parse(info)
             multiplexer.attach(line.let_go())
             await self._examine(lambda *words: multiplexer.send(hiredis.pack_command(words)), server, info)
-            if not found.is_complete and found == self._admitted_last:
-                # It may have restarted or failed over, and only the counters of tokens can show that. A grant through
+            if not found.is_complete and found == self._last_admitted:
+                # It may have restarted or failed over, and only the token counters can show that. A grant through
                 # this node would raise a counter, and so hide the loss of another node's grant.
-                await asyncio.sleep(TOKENS_SPREAD_S)
+                await asyncio.sleep(TOKEN_PROPAGATION_S)
             self._barrier = Barrier(
                 partial(self._server_at, server.address),
                 found,
@@ -278,8 +278,8 @@ class Link(background.Daemon, work="redis link"):
                 timeout_s=settings.timeout_s,
             )
             self._attached, self.incarnation = multiplexer, found
-            await self._admitted(lost)
-            self._up(multiplexer, found)
+            await self._wait_for_admission(lost)
+            self._mark_up(multiplexer, found)
             cause = await self._until_lost(lost, found, server)
             self._refusal = cause or StoreUnavailable(address=self.address, reason=lost.result())
             log.warning("Redis at %s lost: %s", self.address, lost.result())
@@ -292,8 +292,8 @@ class Link(background.Daemon, work="redis link"):
     async def _examine(self, send: Send, server: Server, info: bytes) -> None:
         """Examines the server of a new connection. Raises the errors of `examine`."""
         cause = await write_refusal(send, self._rights)
-        self._hear_of(await examine(send, server, info, self._rights))
-        self._hear_of_memory(info)
+        self._update_offers(await examine(send, server, info, self._rights))
+        self._update_memory(info)
         # These reasons are outdated now. If Redis refuses writes, that is what callers need to know during admission.
         if cause is not None and isinstance(self._refusal, StoreUnavailable | StoreReadOnly | StoreLoading):
             self._refusal = cause
@@ -305,7 +305,7 @@ class Link(background.Daemon, work="redis link"):
         try:
             while not (await asyncio.wait([dialing], timeout=LOCATE_AGAIN_S))[0]:
                 if await self._is_replaced(server):
-                    self._hurry.set()
+                    self._reconnect_now.set()
                     raise DialError("another server has become the primary")
         except BaseException:
             dialing.add_done_callback(_close_line)
@@ -319,7 +319,7 @@ class Link(background.Daemon, work="redis link"):
         except DialError:
             return False
 
-    def _hear_of(self, offers: Offers) -> None:
+    def _update_offers(self, offers: Offers) -> None:
         """Logs the guards that are newly off."""
         known = self.guards_off
         self.offers, self.may_evict = offers, offers.maxmemory_policy != "noeviction"
@@ -327,7 +327,7 @@ class Link(background.Daemon, work="redis link"):
             if risk not in known:
                 log.warning("Redis at %s: %s", self.address, risk)
 
-    async def _admitted(self, lost: "asyncio.Future[str]") -> None:
+    async def _wait_for_admission(self, lost: "asyncio.Future[str]") -> None:
         """Asks the gate for admission. This ends when the connection ends."""
         asking = asyncio.ensure_future(self._settings.gate.admit(self))
         try:
@@ -369,41 +369,41 @@ class Link(background.Daemon, work="redis link"):
         except SimpulError:
             return None  # the connection is ending or has too many calls, so this check shows nothing
         if isinstance(info, bytes) and self.offers is not None:
-            self._hear_of_memory(info)
-            self._hear_of(self.offers.with_info(info))
+            self._update_memory(info)
+            self._update_offers(self.offers.with_info(info))
             if not identity.is_still(found, info):
                 return identity.parse(info)
         if self._barrier is not None:
             self.wait_for(self._barrier.copies.replicas, self._barrier.copies.minimum)  # `appendonly` may have changed
         if isinstance(published, hiredis.ReplyError):
-            self._doubts_rights = True
+            self._must_check_rights = True
         await self._verify_rights(server)
         return None
 
-    def _look_at_memory(self) -> None:
+    def _refresh_memory(self) -> None:
         with contextlib.suppress(SimpulError):
-            self.send(_INFO_MEMORY).add_done_callback(self._heard_of_memory)
+            self.send(_INFO_MEMORY).add_done_callback(self._on_memory_info)
 
-    def _hear_of_memory(self, info: bytes) -> None:
+    def _update_memory(self, info: bytes) -> None:
         self.memory.heard(info)
         self.lease_memory.heard(info)
 
-    def _heard_of_memory(self, reply: "asyncio.Future[Any]") -> None:
-        # Without an answer, the earlier values stay valid until the next check.
+    def _on_memory_info(self, reply: "asyncio.Future[Any]") -> None:
+        # Without a reply, the earlier values stay valid until the next check.
         if not reply.cancelled() and reply.exception() is None and isinstance(reply.result(), bytes):
-            self._hear_of_memory(reply.result())
+            self._update_memory(reply.result())
 
     async def _verify_rights(self, server: Server) -> None:
-        if self._doubts_rights:
-            self._doubts_rights = False
+        if self._must_check_rights:
+            self._must_check_rights = False
             try:
                 await self._rights.check(self.execute, server, carries_traffic=True)
             except StoreBusy:
-                self._doubts_rights = True
+                self._must_check_rights = True
 
-    def _up(self, multiplexer: Multiplexer, found: Incarnation) -> None:
+    def _mark_up(self, multiplexer: Multiplexer, found: Incarnation) -> None:
         log.info("Redis at %s is up: %s", self.address, found)
-        self._multiplexer, self._admitted_last = multiplexer, found
+        self._multiplexer, self._last_admitted = multiplexer, found
         self._logged_refusal = ""
         self.connects += 1
         self._on_change()

@@ -33,7 +33,7 @@ class Argument(NamedTuple):
 
 def may_be_missing(args: Sequence[Argument]) -> int:
     """How many of the last arguments are not sent if they have no value."""
-    required = [number for number, one in enumerate(args, 1) if not one.is_optional or one.repeats]
+    required = [number for number, arg in enumerate(args, 1) if not arg.is_optional or arg.repeats]
     return 0 if args[-1].repeats else len(args) - max(required)
 
 
@@ -92,7 +92,7 @@ def read_vocabulary(path: Path) -> Vocabulary:
     document = tomllib.loads(path.read_text(encoding="utf-8")) if path.exists() else {}
     keys = document.get("keys", {})
     groups = {name: _keys(path.name, words.split(), keys) for name, words in document.get("groups", {}).items()}
-    return Vocabulary(keys, groups, tuple(_named(*one) for one in document.get("arguments", {}).items()))
+    return Vocabulary(keys, groups, tuple(_named(*entry) for entry in document.get("arguments", {}).items()))
 
 
 def split_header(path: Path) -> tuple[list[str], str]:
@@ -106,17 +106,17 @@ def read_header(name: str, lines: list[str], known: Vocabulary, used: Collection
     """Read a header. `used` are the names of the arguments that the script uses. Raises BundleError."""
     sections = _sections(name, lines)
     words, _, own = sections["KEYS"].partition("\n")
-    about = {**known.keys, **{one.name: one.about for one in _arguments(name, own)}}
+    about = {**known.keys, **{key.name: key.about for key in _arguments(name, own)}}
     keys: list[Argument] = []
     for word in words.split():
         if word not in known.groups:
             keys += _keys(name, [word], about)
             continue
         # If some keys of a group were named before, a plain topic needs only those.
-        before = {one.name for one in keys}
-        group = [one for one in known.groups[word] if one.name not in before]
-        keys += group if len(group) == len(known.groups[word]) else [one._replace(default="") for one in group]
-    has_outcome = any(one.name == "outcome" for one in keys)
+        before = {key.name for key in keys}
+        group = [key for key in known.groups[word] if key.name not in before]
+        keys += group if len(group) == len(known.groups[word]) else [key._replace(default="") for key in group]
+    has_outcome = any(key.name == "outcome" for key in keys)
     return Header(
         name=name,
         summary=sections["summary"],
@@ -131,13 +131,13 @@ def read_header(name: str, lines: list[str], known: Vocabulary, used: Collection
 
 def _with_common(own: Sequence[Argument], common: Iterable[Argument], used: Collection[str]) -> tuple[Argument, ...]:
     """The arguments in the order in which they are sent. The last ones are those that a call can leave out."""
-    declared = {one.name for one in own}
-    added = [one for one in common if one.name in used and one.name not in declared]
+    declared = {arg.name for arg in own}
+    added = [arg for arg in common if arg.name in used and arg.name not in declared]
     return (
-        *(one for one in added if not one.is_optional),
-        *(one for one in own if not one.repeats),
-        *(one for one in added if one.is_optional),
-        *(one for one in own if one.repeats),
+        *(arg for arg in added if not arg.is_optional),
+        *(arg for arg in own if not arg.repeats),
+        *(arg for arg in added if arg.is_optional),
+        *(arg for arg in own if arg.repeats),
     )
 
 
@@ -156,7 +156,7 @@ def _sections(name: str, lines: list[str]) -> dict[str, str]:
             found[current][-1] += f" {line.strip()}"
         else:
             found[current].append(line)
-    if tuple(found) != ("summary", *(one for one in _SECTIONS if one in found or one not in _OPTIONAL)):
+    if tuple(found) != ("summary", *(part for part in _SECTIONS if part in found or part not in _OPTIONAL)):
         raise BundleError(f"{name}: the header has, in order, {', '.join(_SECTIONS)}")
     return {
         part: ("\n" if part in _LISTS else " ").join(line.strip() for line in found.get(part, ()))

@@ -17,7 +17,7 @@ from simpul_server.store.lua_header import BundleError, Reply, read_vocabulary, 
 from simpul_server.store.lua_replies import check_replies
 
 LIMITS = "limits"
-"""The module with the numbers of simpul_server/limits.py. Their names are in small letters."""
+"""The module with the numbers of simpul_server/limits.py. Their names are in lower case."""
 _USE = re.compile(r"^--- @use (.+)\n?", re.MULTILINE)
 TEXT_OR_COMMENT = re.compile(r"""--[^\n]*|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'""")
 _WORD = re.compile(r"(?<![\w.:])[A-Za-z_]\w*")
@@ -67,26 +67,26 @@ class Library:
         self._linked: dict[Definition, tuple[list[str], str]] = {}
         """The names in a definition, and its text with the values of constants."""
 
-    def module(self, name: str, asker: str) -> Module:
+    def module(self, name: str, user: str) -> Module:
         """Read a module. Raises BundleError."""
         if name not in self._modules:
             path = self._root / f"{name}.lua"
             if not path.is_file():
-                raise BundleError(f"{asker}: uses {name}.lua, which does not exist")
+                raise BundleError(f"{user}: uses {name}.lua, which does not exist")
             module = self._modules[name] = _read_module(name, path.read_text(encoding="utf-8"))
             check_replies(name, without_texts(module.code), self._replies_of(module.uses, name) | module.replies)
         return self._modules[name]
 
-    def link(self, asker: str, body: str) -> Linked:
+    def link(self, user: str, body: str) -> Linked:
         """The body of a script with everything that it needs. Raises BundleError."""
         uses, code = split_uses(body)
-        names = self._visible(uses, asker, code)
-        return Linked(self._link_block(code, names, set()), self._replies_of(uses, asker))
+        names = self._visible(uses, user, code)
+        return Linked(self._link_block(code, names, set()), self._replies_of(uses, user))
 
-    def _replies_of(self, uses: Iterable[str], asker: str) -> dict[str, Reply]:
+    def _replies_of(self, uses: Iterable[str], user: str) -> dict[str, Reply]:
         found: dict[str, Reply] = {}
         for name in uses:
-            module = self.module(name, asker)
+            module = self.module(name, user)
             found |= self._replies_of(module.uses, name) | module.replies
         return found
 
@@ -104,20 +104,20 @@ class Library:
                 text += [_with_values(head, names), textwrap.indent(inner, "  ")]
         return "".join(text)
 
-    def _visible(self, uses: Iterable[str], asker: str, code: str) -> dict[str, Definition]:
+    def _visible(self, uses: Iterable[str], user: str, code: str) -> dict[str, Definition]:
         """The functions and constants of the modules that a file uses. Raises BundleError if it needs none of a module,
         or if a name has two meanings.
         """
         found: dict[str, Definition] = {}
         needed, own = set(words_of(code)), _names_made_in(code)
         for module in uses:
-            definitions = self.module(module, asker).definitions
+            definitions = self.module(module, user).definitions
             if not needed & set(definitions):
-                raise BundleError(f"{asker}: never uses {module}")
+                raise BundleError(f"{user}: never uses {module}")
             for name in needed & set(definitions):
                 if name in own or name in found:
                     other = found[name].module if name in found else "this file"
-                    raise BundleError(f"{asker}: {name} is defined in {module} and in {other}")
+                    raise BundleError(f"{user}: {name} is defined in {module} and in {other}")
             found |= definitions
         return found
 

@@ -25,7 +25,7 @@ def check_replies(name: str, code: str, declared: Mapping[str, Reply]) -> None:
 
 
 def _count(text: str) -> tuple[int, bool]:
-    """Counts the values between the code and the brace that ends the reply, and tells whether the last ones are
+    """Counts the values between the code and the brace that ends the reply, and returns whether the last ones are
     unpacked.
     """
     depth, count, last = 0, 0, 0

@@ -18,7 +18,11 @@ def store_metrics(scripts: Scripts, primaries: Primaries, subscriber: Subscriber
         ("simpul_store_in_flight", "Script calls that wait for a reply of Redis.", primaries.in_flight),
         ("simpul_store_up", "1 while the primaries of all partitions are connected.", int(primaries.is_up)),
         ("simpul_subscription_up", "1 while this node receives invalidations and wake-ups.", int(subscriber.is_up)),
-        ("simpul_replicas_in_sync", "The fewest replicas that any primary's answers wait for.", _in_sync(primaries)),
+        (
+            "simpul_replicas_in_sync",
+            "The fewest replicas that responses wait for, over all primaries.",
+            _in_sync(primaries),
+        ),
     )
     yield from counters(("simpul_store_connects", "Connections to Redis that were established.", primaries.connects))
     yield _risks(primaries)

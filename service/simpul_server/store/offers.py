@@ -1,6 +1,6 @@
 """What a Redis server offers beyond what Simpul requires, and which risks follow from what it lacks.
 
-Providers block commands, leave fields out of INFO and evict keys. A node works there all the same. Its log, its
+Providers block commands, leave fields out of INFO and evict keys. A node still works there. Its log, its
 metrics, `simpul status` and `simpul check` all take the risks from here.
 """
 
@@ -20,7 +20,7 @@ OPTIONAL: dict[str, tuple[Any, ...]] = {
     "WAIT": ("WAIT", 0, 1),
     "WAITAOF": ("WAITAOF", 0, 0, 1),
 }
-"""The commands that a node can do without, each with a call that changes nothing and does not block."""
+"""The optional commands, each with a call that changes nothing and does not block."""
 
 GUARDS = (
     *("evicts_any_key", "evicts_expiring_keys", "eviction_unknown"),
@@ -61,7 +61,7 @@ class Risk(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Offers:
-    """What one server says about itself."""
+    """What one server reports about itself."""
 
     info: Mapping[str, str]
     """The fields of INFO."""
@@ -108,7 +108,7 @@ class Offers:
     @property
     def fsync_off(self) -> list[Risk]:
         """The further risk for a node that is set to wait for the disk, if it cannot."""
-        cause, effect = "SIMPUL_DURABILITY=fsync cannot be had here", "answers do not wait for the disk"
+        cause, effect = "SIMPUL_DURABILITY=fsync is not supported here", "responses do not wait for the disk"
         action = "Use Redis 7.2 or later with appendonly yes, and allow WAITAOF"
         return [] if self.can_fsync else [Risk("fsync_absent", cause, effect, action, (Promise.MESSAGES_KEPT,))]
 
@@ -134,17 +134,17 @@ class Offers:
             yield Risk("evicts_expiring_keys", cause, effect, action, (Promise.NOTHING_EVICTED,))
         elif policy != "noeviction":
             effect = "it is not known whether Redis evicts held locks. If it does, one holder of a lock is not promised"
-            action = "See to it at the provider that the eviction policy is noeviction"
+            action = "Make sure that the eviction policy is noeviction at the provider"
             yield Risk("eviction_unknown", cause, effect, action, _BY_EVICTION)
 
     def _identity(self) -> Iterator[Risk]:
         if absent := self._absent("run_id", "master_replid"):
             effect = (
                 "the guard against replaced data is partly off. A restart or failover that changes no id is noticed "
-                "only by the counters of tokens. If it loses a grant, and breaks no connection or takes the granting "
+                "only by the token counters. If it loses a grant, and breaks no connection or takes the granting "
                 "node with it, one holder of a lock is not promised"
             )
-            action = "Let the resource check the fencing token"
+            action = "Check the fencing token at the protected resource"
             yield Risk("identity_incomplete", f"INFO lacks {absent}", effect, action, (Promise.ONE_HOLDER,))
 
     def _memory(self) -> Iterator[Risk]:
@@ -166,9 +166,13 @@ class Offers:
                 "crash_loses", "appendfsync no", "a crash loses what the system had not written yet", always, kept
             )
         elif UNKNOWN in (self.appendfsync, self.appendonly):
-            effect = "what a crash loses is not known"
+            effect = "it is unknown what a crash loses"
             yield Risk(
-                "crash_unknown", "it does not show how it saves", effect, "See the provider's documentation", kept
+                "crash_unknown",
+                "its persistence settings are not visible",
+                effect,
+                "See the provider's documentation",
+                kept,
             )
         if self.replicas and not self.allows("WAIT"):
             yield Risk(
@@ -184,4 +188,6 @@ class Offers:
 async def ask_offers(send: Send, info: bytes) -> Offers:
     """Try the optional commands on the server whose reply to INFO this is. Raises the errors of `send`."""
     replies = zip(OPTIONAL, await asyncio.gather(*(send(*words) for words in OPTIONAL.values())), strict=True)
-    return Offers(fields_of(info), {name: one for name, one in replies if not isinstance(one, hiredis.ReplyError)})
+    return Offers(
+        fields_of(info), {name: reply for name, reply in replies if not isinstance(reply, hiredis.ReplyError)}
+    )

@@ -11,7 +11,7 @@ from simpul_server.keys import Keys, Partition
 from simpul_server.runtime import system_calls
 from simpul_server.settings.redis_url import RedisUrl, Server, Topology, parse
 from simpul_server.store import incarnation
-from simpul_server.store.cluster import Cluster, Trip
+from simpul_server.store.cluster import Cluster, Redirection
 from simpul_server.store.dial import DialError, Line
 from simpul_server.store.examination import read_info
 from simpul_server.store.link import Link, LinkSettings
@@ -31,11 +31,11 @@ class Finder(Protocol):
 class Primaries(Routes):
     """The current primaries. `links` and `table` change while the node runs: see `on_change`."""
 
-    def __init__(self, redis_url: RedisUrl, keys: Keys, nowhere: Link, make: Callable[[str], Link]) -> None:
-        super().__init__(keys.partitions, nowhere, make)
+    def __init__(self, redis_url: RedisUrl, keys: Keys, placeholder: Link, make: Callable[[str], Link]) -> None:
+        super().__init__(keys.partitions, placeholder, make)
         self.finder: Finder | None = None
         self._redis_url = redis_url
-        self._was_whole = False
+        self._all_were_up = False
         self._subscribers: list[Subscriber] = []
 
     @property
@@ -47,8 +47,8 @@ class Primaries(Routes):
     def serves(self) -> bool:
         """Whether the node should get requests. After all primaries were connected once, one connected primary is
         enough. So during the failover of one primary, requests for the partitions of the others still work."""
-        self._was_whole = self._was_whole or self.is_up
-        return self._was_whole and any(link.is_up for link in self.table)
+        self._all_were_up = self._all_were_up or self.is_up
+        return self._all_were_up and any(link.is_up for link in self.table)
 
     @property
     def refusal(self) -> SimpulError:
@@ -69,33 +69,35 @@ class Primaries(Routes):
 
     def subscriber(self, *, client_name: str, timeout_s: float, on_up: Callable[[], None]) -> Subscriber:
         """A subscriber that stays at the server of one of the links, wherever their addresses lead."""
-        vet = partial(self._vet_subscription, timeout_s)
-        made = Subscriber(self.heard_at, client_name=client_name, timeout_s=timeout_s, on_up=on_up, vet=vet)
-        self._subscribers.append(made)
-        return made
+        validate = partial(self._validate_subscription, timeout_s)
+        subscriber = Subscriber(
+            self.heard_at, client_name=client_name, timeout_s=timeout_s, on_up=on_up, validate=validate
+        )
+        self._subscribers.append(subscriber)
+        return subscriber
 
     def settle(self) -> None:
         super().settle()
         for subscriber in self._subscribers:
             subscriber.follow()
 
-    async def _vet_subscription(self, timeout_s: float, server: Server, line: Line) -> Callable[[], bool]:
+    async def _validate_subscription(self, timeout_s: float, server: Server, line: Line) -> Callable[[], bool]:
         link = next((link for link in self.links if link.address == server.address and link.is_up), None)
         if link is None or link.incarnation is None:
-            raise DialError("it is no primary of ours any more")
+            raise DialError("it is no longer a primary of this cluster")
         known, connects = link.incarnation, link.connects
         if incarnation.parse(await read_info(line, timeout_s)).run_id != known.run_id:
             if link.connects == connects:
-                link.reconnect("its address leads to another server now")
-            raise DialError("it is another server than that of the link")
+                link.reconnect("its address now resolves to another server")
+            raise DialError("it is not the server that the link is connected to")
 
-        def is_in_place() -> bool:
+        def is_current() -> bool:
             if link not in self.links or link.address != server.address:
                 return False
             now = link.incarnation
             return now is None or link.connects == connects or (now.is_complete and now.run_id == known.run_id)
 
-        return is_in_place
+        return is_current
 
     async def heard_at(self) -> Server:
         """A primary at which to subscribe. In a cluster, any one works, because publications are sent to all its nodes.
@@ -109,9 +111,9 @@ class Primaries(Routes):
         """The server at an address that a primary names, with the credentials and options of REDIS_URL."""
         return self._redis_url.server(address)
 
-    def trip(self, partition: Partition) -> Trip | None:
+    def trip(self, partition: Partition) -> Redirection | None:
         """The redirection of a refused call; None if Redis is not a cluster."""
-        return Trip(self.finder, partition) if isinstance(self.finder, Cluster) else None
+        return Redirection(self.finder, partition) if isinstance(self.finder, Cluster) else None
 
     def heed(self, error: str) -> None:
         """Handle an error reply that another part received. If it says that the map is outdated, the map is read again.

@@ -12,29 +12,29 @@ LOGGED_EVERY_S = 60.0
 _LOGGED_MAX = 100
 """How many different errors are remembered as logged. Beyond that, all of them are logged again."""
 _MEANINGS = {
-    "ASK": "a slot of its cluster moves to another server",
-    "BUSY": "it is busy with a script that runs for too long",
+    "ASK": "a cluster slot is migrating to another server",
+    "BUSY": "it is busy with a long-running script",
     "CLUSTERDOWN": "its cluster is down",
-    "LOADING": "it is still reading its data",
+    "LOADING": "it is still loading its data",
     "MASTERDOWN": "it is a replica that lost its primary",
-    "MISCONF": "it cannot save its data to its disk",
-    "MOVED": "a slot of its cluster is at another server now",
-    "NOAUTH": "it requires a password, and REDIS_URL has none for it",
+    "MISCONF": "it cannot save its data to disk",
+    "MOVED": "a cluster slot has moved to another server",
+    "NOAUTH": "it requires a password, and REDIS_URL has none",
     "NOPERM": "the user of REDIS_URL lacks a right",
     "NOREPLICAS": "too few replicas are connected to it",
-    "OOM": "it has no memory left",
+    "OOM": "it is out of memory",
     "READONLY": "it is a replica",
-    "TRYAGAIN": "a slot of its cluster moves to another server",
+    "TRYAGAIN": "a cluster slot is migrating to another server",
     "WRONGPASS": "it does not accept the user and password in REDIS_URL",
 }
 """Explanations by the first word of the error."""
 _PHRASES = {
-    "cluster support disabled": "it is no Redis Cluster: write REDIS_URL without +cluster",
+    "cluster support disabled": "it is not a Redis Cluster: write REDIS_URL without +cluster",
     "select is not allowed in cluster mode": "it is a Redis Cluster: write REDIS_URL with redis+cluster:// and no db",
     "db index is out of range": "it has no database with the number in REDIS_URL",
-    "unknown command 'sentinel'": "it is no sentinel: name the sentinels in REDIS_URL, or write it without +sentinel",
+    "unknown command 'sentinel'": "it is not a sentinel: list the sentinels in REDIS_URL, or remove +sentinel",
     "unknown command 'info'": "it has no command INFO, which Simpul needs",
-    "max number of clients": "it has as many clients as it allows",
+    "max number of clients": "it has reached maxclients",
 }
 """Explanations of errors that begin with ERR, by a part of their text."""
 _logged: dict[str, float] = {}
@@ -49,7 +49,7 @@ def own_words(text: str) -> str:
         if len(_logged) >= _LOGGED_MAX:
             _logged.clear()
         _logged[text] = now
-        log.warning("Redis answered: %s", text)
+        log.warning("Redis returned an error: %s", text)
     known = next((meaning for word, meaning in _MEANINGS.items() if word in text.split()), "")
     plain = text.lower().replace("`", "'")
     known = known or next((meaning for phrase, meaning in _PHRASES.items() if phrase in plain), "")

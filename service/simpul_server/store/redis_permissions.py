@@ -54,13 +54,13 @@ _WHILE_CONNECTING = ("info",)
 _FOR_THE_CLUSTER_MAP = ("cluster|nodes", "cluster|slots")
 """These are sent before the test, so a missing permission for them is noticed anyway."""
 WELCOME = ("client|setname", "wait")
-"""The user of the manual has these too. A node does without them. One of release 0.1.0 needs the first, and answers
+"""The documented user also has these, but they are optional. A node of release 0.1.0 needs the first, and responses
 wait for replicas only with the second."""
 
 OF_SENTINEL = ("&+switch-master", "+client|setname", "+ping", "+sentinel|master", "+subscribe")
 """What the user of a node on a sentinel must be allowed to do."""
 
-_TRIAL = """
+_TRY_COMMANDS = """
 local failed = {}
 for _, call in ipairs(ARGV) do
   local words = {}
@@ -78,8 +78,8 @@ for _, call in ipairs(ARGV) do
 end
 return failed
 """
-_SMALLEST = "return 0"
-_SMALLEST_SHA = hashlib.sha1(_SMALLEST.encode(), usedforsecurity=False).hexdigest()
+_NOOP_SCRIPT = "return 0"
+_NOOP_SHA = hashlib.sha1(_NOOP_SCRIPT.encode(), usedforsecurity=False).hexdigest()
 
 _NAMED_COMMAND = re.compile("run the '([^']+)' command")
 _UNKNOWN_COMMAND = re.compile("unknown (redis )?command", re.IGNORECASE)
@@ -103,9 +103,9 @@ class Rights:
         self.publication = ("PUBLISH", words["channel"], "-")
         """Shows whether scripts can publish."""
         self._direct: list[tuple[Any, ...]] = [
-            ("EVAL", _TRIAL, 0, *self._calls),
-            ("SCRIPT", "LOAD", _SMALLEST),
-            ("EVALSHA", _SMALLEST_SHA, 0),
+            ("EVAL", _TRY_COMMANDS, 0, *self._calls),
+            ("SCRIPT", "LOAD", _NOOP_SCRIPT),
+            ("EVALSHA", _NOOP_SHA, 0),
             ("PING",),
             ("SCAN", 0, "COUNT", 1),
         ]
@@ -136,8 +136,10 @@ class Rights:
         direct = [*self._direct, *([] if carries_traffic else self._only_without_traffic)]
         replies = await asyncio.gather(*(send(*words) for words in direct))
         errors = {words[0]: str(reply) for words, reply in zip(direct, replies, strict=True) if _is_error(reply)}
-        if isinstance(trial := replies[0], list):
-            errors.update((name.decode(), error.decode()) for name, error in zip(trial[::2], trial[1::2], strict=True))
+        if isinstance(failures := replies[0], list):
+            errors.update(
+                (name.decode(), error.decode()) for name, error in zip(failures[::2], failures[1::2], strict=True)
+            )
         if refusal := self._refusal(errors, server):
             raise refusal
 

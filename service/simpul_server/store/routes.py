@@ -1,8 +1,8 @@
 """A table with the link of each partition, for the hot path, and the rules by which it changes.
 
 When a partition moves, its calls go to the new primary only after that one is connected. Until then, the old primary
-answers MOVED, and the call waits for the move instead of failing. A link is closed when no partition needs it any more
-and its last call has been answered.
+replies MOVED, and the call waits for the move instead of failing. A link is closed when no partition needs it any more
+and its last call has its reply.
 """
 
 import asyncio
@@ -23,17 +23,17 @@ GUEST_KEEP_S = 5.0
 
 
 class Routes:
-    def __init__(self, partitions: tuple[Partition, ...], nowhere: Link, make: Callable[[str], Link]) -> None:
-        """`nowhere` is the link of a partition without a known primary; it is never started. `make` creates the
+    def __init__(self, partitions: tuple[Partition, ...], placeholder: Link, make: Callable[[str], Link]) -> None:
+        """`placeholder` is the link of a partition without a known primary; it is never started. `make` creates the
         others.
         """
         self.partitions = partitions
-        self.table: list[Link] = [nowhere] * len(partitions)
+        self.table: list[Link] = [placeholder] * len(partitions)
         """The links by the number of the partition. It is always the same list object, so that the hot path can keep
         it."""
         self.links: tuple[Link, ...] = ()
-        self._nowhere = nowhere
-        self._make = make
+        self._placeholder = placeholder
+        self._create_link = make
         self._owners: list[Link] = list(self.table)
         self._by_address: dict[str, Link] = {}
         self._guests: dict[Link, float] = {}
@@ -56,7 +56,7 @@ class Routes:
         return self._owners[partition.number]
 
     def partitions_of(self, link: Link) -> tuple[Partition, ...]:
-        return tuple(one for one in self.partitions if self._owners[one.number] is link)
+        return tuple(partition for partition in self.partitions if self._owners[partition.number] is link)
 
     def knows(self, address: str) -> bool:
         return address in self._by_address
@@ -71,7 +71,7 @@ class Routes:
     def point(self, addresses: Mapping[int, str | None]) -> None:
         """Assign partitions, given by number, to the primaries at these addresses, or to none."""
         for number, address in addresses.items():
-            self._owners[number] = self._nowhere if address is None else self._link_at(address)
+            self._owners[number] = self._placeholder if address is None else self._link_at(address)
         self.settle()
 
     def settle(self) -> None:
@@ -91,7 +91,7 @@ class Routes:
 
     def explain(self, reason: str) -> None:
         """Set the reason why partitions have no primary. Refused calls get it."""
-        self._nowhere.excuse(reason)
+        self._placeholder.set_unavailable(reason)
 
     def start(self) -> None:
         self._is_started = True
@@ -110,7 +110,7 @@ class Routes:
     def _link_at(self, address: str) -> Link:
         link = self._by_address.get(address)
         if link is None:
-            link = self._by_address[address] = self._make(address)
+            link = self._by_address[address] = self._create_link(address)
             link.barrier_keys = partial(self._barrier_keys, link)
             if self._is_started:
                 link.start()
@@ -118,13 +118,13 @@ class Routes:
 
     def _barrier_keys(self, link: Link) -> list[bytes]:
         """Two are enough, because slots move one after the other."""
-        return list(islice((one.barrier for one in self.partitions if self._owners[one.number] is link), 2))
+        return list(islice((p.barrier for p in self.partitions if self._owners[p.number] is link), 2))
 
     def _close_unused(self) -> None:
         needed = {*self._owners, *self.table}
         if self._guests:
             oldest = asyncio.get_running_loop().time() - GUEST_KEEP_S
-            self._guests = {link: asked_at for link, asked_at in self._guests.items() if asked_at > oldest}
+            self._guests = {link: used_at for link, used_at in self._guests.items() if used_at > oldest}
             needed.update(self._guests)
         for address, link in list(self._by_address.items()):
             if link not in needed:
@@ -136,7 +136,7 @@ class Routes:
 
     async def _retire(self, link: Link) -> None:
         try:
-            # Replies come in order, so all earlier calls have been answered, too.
+            # Replies come in order, so all earlier calls have their replies, too.
             await link.execute("PING")
         except SimpulError as error:
             log.debug("the link to %s ended before it was closed: %s", link.address, error)

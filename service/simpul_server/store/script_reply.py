@@ -56,11 +56,11 @@ def readers_of(own: LuaScript, active: LuaScript) -> dict[bytes, ReadReply]:
 def _reader(code: str, wanted: tuple[Value, ...] | None, sent: tuple[Value, ...]) -> ReadReply:
     wanted = sent if wanted is None else wanted
     names: dict[str, Any] = {"made": _class(code, wanted, Reply, {"code": code, "is_ok": code == OK})}
-    sources = {one.name: f"reply[{at}]" for at, one in enumerate(sent, 1)}
+    sources = {value.name: f"reply[{at}]" for at, value in enumerate(sent, 1)}
     if sent and sent[-1].is_list:
         sources[sent[-1].name] = _REST  # its values are in the reply itself, one after the other
     read: ReadReply = eval(f"lambda reply: {_call('made', wanted, sent, sources, names)}", names)  # noqa: S307 - made of checked names
-    absent = [0 if one.kind == "" else b"" for one in sent if one.is_optional]
+    absent = [0 if value.kind == "" else b"" for value in sent if value.is_optional]
     if not absent:
         return read
     least = 1 + len(sent) - sent[-1].is_list - len(absent)
@@ -74,19 +74,19 @@ def _call(
     made: str, wanted: tuple[Value, ...], sent: tuple[Value, ...], sources: Mapping[str, str], names: dict[str, Any]
 ) -> str:
     """Python source that makes an object of the sent values. `names` gets the classes of records."""
-    by_name = {one.name: one for one in sent}
+    by_name = {value.name: value for value in sent}
     arguments = []
-    for one in wanted:
-        found = by_name.get(one.name)
-        if found is None and one.is_optional:
-            arguments.append('""' if one.kind == "text" else "b''" if one.kind == "bytes" else "0")
-        elif found is None or found.is_list != one.is_list:
-            raise Unfit(f"the value {one.name} of its reply")
+    for value in wanted:
+        found = by_name.get(value.name)
+        if found is None and value.is_optional:
+            arguments.append('""' if value.kind == "text" else "b''" if value.kind == "bytes" else "0")
+        elif found is None or found.is_list != value.is_list:
+            raise Unfit(f"the value {value.name} of its reply")
         elif found.is_list:
-            source = sources[one.name]
-            arguments.append(_list(one, found, source, len(sent) if source == _REST else 0, names))
+            source = sources[value.name]
+            arguments.append(_list(value, found, source, len(sent) if source == _REST else 0, names))
         else:
-            arguments.append(_READ[found.kind].format(sources[one.name]))
+            arguments.append(_READ[found.kind].format(sources[value.name]))
     return f"{made}({', '.join(arguments)})"
 
 
@@ -98,15 +98,15 @@ def _list(wanted: Value, sent: Value, source: str, first: int, names: dict[str, 
     elif _READ[sent.kind] == "{}":
         return f"{source}[{first}:]"
 
-    def one(at: str) -> str:
+    def element(at: str) -> str:
         if not sent.items:
             return _READ[sent.kind].format(f"{source}[{at}]")
         places = {item.name: f"{source}[{at} + {number}]" for number, item in enumerate(sent.items)}
         return _call(record, wanted.items, sent.items, places, names)
 
     # Most lists have one element. For that, a loop would cost more than everything else here.
-    every = f"[{one('at')} for at in range({first}, len({source}), {size})]"
-    return f"[{one(str(first))}] if len({source}) == {first + size} else {every}"
+    every = f"[{element('at')} for at in range({first}, len({source}), {size})]"
+    return f"[{element(str(first))}] if len({source}) == {first + size} else {every}"
 
 
 def _class(name: str, values: tuple[Value, ...], base: type, namespace: dict[str, Any]) -> type:

@@ -1,8 +1,8 @@
-"""Finds the primary of a service by its sentinels, and learns from them when it changes.
+"""Finds the primary of a service through its sentinels, and subscribes to their failover notifications.
 
-A sentinel that was cut off still names the old primary. So a majority is asked, and the answer with the newest failover
-(the highest config epoch) counts. This gives only an address: the server there is identified and must be admitted like
-every other.
+A sentinel that was cut off still names the old primary. So a majority is queried, and the response with the newest
+failover (the highest config epoch) counts. This gives only an address: the server there is identified and must be
+admitted like any other.
 """
 
 import asyncio
@@ -19,13 +19,13 @@ from simpul_server.store.subscriber import Subscriber
 log = logging.getLogger("simpul.store")
 
 SENTINEL_TIMEOUT_S = 0.5
-"""How many seconds one round of questions waits for a majority, but never longer than the store's own timeout."""
+"""The timeout for one round of queries. It is capped at the store's own timeout."""
 
 _SWITCHED = b"+switch-master"
 
 
-class _Named(NamedTuple):
-    """A sentinel's answer. Answers are ordered by how new they are."""
+class _Response(NamedTuple):
+    """A sentinel's response. Newer responses compare greater."""
 
     config_epoch: int
     is_final: bool
@@ -38,7 +38,7 @@ class Sentinels:
         self._redis_url = redis_url
         self._client_name = client_name
         self._timeout_s = min(timeout_s, SENTINEL_TIMEOUT_S)
-        self._ears = [
+        self._subscribers = [
             Subscriber(
                 partial(self._sentinel, seed),
                 client_name=f"{client_name}-sentinel",
@@ -47,20 +47,20 @@ class Sentinels:
             )
             for seed in redis_url.seeds
         ]
-        """One for each sentinel, because the one that leads a failover tells of it last."""
+        """One for each sentinel, because the one that leads a failover announces it last."""
 
     @property
     def name(self) -> str:
-        """The name that people see before the primary is known."""
+        """The name shown in messages before the primary is known."""
         return f"{self._redis_url.service} (sentinels {', '.join(self._redis_url.seeds)})"
 
     async def primary(self) -> Server:
         """The current address of the primary, according to a majority of the sentinels. Raises DialError."""
         sentinels = [self._redis_url.sentinel(seed) for seed in self._redis_url.seeds]
-        answers, failures = await survey(sentinels, self._ask, self._timeout_s)
-        if not answers:
+        responses, failures = await survey(sentinels, self._query, self._timeout_s)
+        if not responses:
             raise DialError(f"no sentinel names the primary of {self._redis_url.service!r}: {'; '.join(failures)}")
-        return self._redis_url.server(max(answers).address)
+        return self._redis_url.server(max(responses).address)
 
     def on_switch(self, callback: Callable[[str], None]) -> None:
         """Register a function that gets the new address after every failover of the service. Call this only before
@@ -73,27 +73,27 @@ class Sentinels:
             if service == self._redis_url.service:
                 callback(join(host, port))
 
-        for ear in self._ears:
-            ear.hear(_SWITCHED, switched)
+        for subscriber in self._subscribers:
+            subscriber.hear(_SWITCHED, switched)
 
     def start(self) -> None:
-        for ear in self._ears:
-            ear.start()
+        for subscriber in self._subscribers:
+            subscriber.start()
 
     async def stop(self) -> None:
-        await asyncio.gather(*(ear.stop() for ear in self._ears))
+        await asyncio.gather(*(subscriber.stop() for subscriber in self._subscribers))
 
     async def _sentinel(self, seed: str) -> Server:
         return self._redis_url.sentinel(seed)
 
-    async def _ask(self, sentinel: Server) -> _Named:
+    async def _query(self, sentinel: Server) -> _Response:
         line = await dial(sentinel, client_name=self._client_name, timeout_s=self._timeout_s)
         try:
             async with asyncio.timeout(self._timeout_s):
                 flat = await line.execute("SENTINEL", "MASTER", self._redis_url.service)
             fields = dict(zip(flat[::2], flat[1::2], strict=True))
             is_final = b"failover_in_progress" not in fields[b"flags"]
-            return _Named(
+            return _Response(
                 int(fields[b"config-epoch"]), is_final, join(fields[b"ip"].decode(), fields[b"port"].decode())
             )
         except DialError as error:

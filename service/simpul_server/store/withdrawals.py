@@ -2,8 +2,8 @@
 received.
 
 A remaining place would keep others from a free lock, or a message from its consumers. It exists for as long as the
-session of its node, which lasts while any request waits on this node in that partition. So if Redis does not answer,
-the withdrawal is repeated.
+session of its node, which lasts while any request waits on this node in that partition. So if Redis does not respond,
+the withdrawal is retried.
 """
 
 import asyncio
@@ -17,11 +17,11 @@ from simpul_server.runtime import background
 
 log = logging.getLogger("simpul.store")
 
-AGAIN_S = 1.0
-"""The pause in seconds before a withdrawal is repeated."""
+RETRY_S = 1.0
+"""The pause in seconds before a withdrawal is retried."""
 PENDING_MAX = 10_000
-"""Beyond this number, a withdrawal is not repeated. Then places end with the session, and grants and deliveries when
-their time is over."""
+"""Beyond this number, a withdrawal is not retried. Then places end with the session, and grants and deliveries when
+they expire."""
 
 Withdraw = Callable[[], Awaitable[object]]
 """One call of a script that can safely be repeated. Raises the store's errors."""
@@ -48,67 +48,67 @@ class Withdrawals:
         await background.stop(self._task)
 
     async def run(self, partition: Partition, waiter: bytes, withdraw: Withdraw, *, only_places: bool = False) -> bool:
-        """Withdraw a request. Returns False if Redis did not answer.
+        """Withdraw a request. Returns False if Redis did not respond.
 
         The withdrawal is then tried again once a second, also if this call is cancelled because the client leaves. It
-        pauses while the client's repeat of the request waits on this node, because both have the same place. It is
+        pauses while the client's retry of the request waits on this node, because both have the same place. It is
         given up when the node stops, or beyond PENDING_MAX.
 
         `only_places` says that the withdrawal ends no grant. Only one such withdrawal is kept for each waiter, so that
-        repeats of a request cannot fill the list.
+        retries of a request cannot fill the list.
         """
         key = waiter if only_places else withdraw
         try:
-            if await _is_done(withdraw):
+            if await _try_withdraw(withdraw):
                 return True
         except asyncio.CancelledError:
-            self._repeat_later(partition, key, _Pending(waiter, withdraw))
+            self._retry_later(partition, key, _Pending(waiter, withdraw))
             raise
         if self._task is None:
-            log.info("Redis did not answer when a request left its place or gave something back: trying again")
-        self._repeat_later(partition, key, _Pending(waiter, withdraw))
+            log.info("Redis did not respond to the cleanup of an abandoned request: retrying")
+        self._retry_later(partition, key, _Pending(waiter, withdraw))
         return False
 
-    def _repeat_later(self, partition: Partition, key: Hashable, withdrawal: _Pending) -> None:
+    def _retry_later(self, partition: Partition, key: Hashable, withdrawal: _Pending) -> None:
         if self._is_stopped:
             return
         self._on_postponed()
         if sum(map(len, self._pending.values())) >= PENDING_MAX:
             if not self._has_dropped:
                 log.warning(
-                    "%d withdrawals wait for Redis, and further ones are not tried again. Locks and messages of "
-                    "clients that left may stay blocked until their time ends. Check Redis with `simpul status`",
+                    "%d withdrawals wait for Redis, and further ones are not retried. Locks and messages of "
+                    "disconnected clients may stay blocked until they expire. Check Redis with `simpul status`",
                     PENDING_MAX,
                 )
             self._has_dropped = True
             return
         self._pending.setdefault(partition, {})[key] = withdrawal
         if self._task is None:
-            self._task = background.finite(self._repeat(), "withdrawing what requests have left in Redis")
+            self._task = background.finite(self._retry_loop(), "cleaning up abandoned requests")
 
-    async def _repeat(self) -> None:
+    async def _retry_loop(self) -> None:
         while self._pending:
-            await asyncio.sleep(AGAIN_S)
-            await asyncio.gather(*(self._repeat_in(partition) for partition in list(self._pending)))
+            await asyncio.sleep(RETRY_S)
+            await asyncio.gather(*(self._retry_partition(partition) for partition in list(self._pending)))
         self._task, self._has_dropped = None, False
 
-    async def _repeat_in(self, partition: Partition) -> None:
-        """Repeats withdrawals up to the first that fails. So while Redis is unavailable, each partition costs one call
+    async def _retry_partition(self, partition: Partition) -> None:
+        """Retries withdrawals until one fails. So while Redis is unavailable, each partition costs one call
         a second.
         """
         pending = self._pending[partition]
         for key in list(pending):
-            one = pending.pop(key)
-            if self._is_waiting(one.waiter):
-                pending[key] = one
-            elif not await _is_done(one.withdraw):
-                pending[key] = one
+            withdrawal = pending.pop(key)
+            if self._is_waiting(withdrawal.waiter):
+                pending[key] = withdrawal
+            elif not await _try_withdraw(withdrawal.withdraw):
+                pending[key] = withdrawal
                 return
         if not pending:
             del self._pending[partition]
 
 
-async def _is_done(withdraw: Withdraw) -> bool:
+async def _try_withdraw(withdraw: Withdraw) -> bool:
     try:
         await withdraw()
     except SimpulError:

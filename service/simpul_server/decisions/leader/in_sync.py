@@ -1,9 +1,9 @@
 """The leader's work on the in-sync replicas of each primary: which ones join the set, and which ones leave it.
 
-A replica joins in two steps. First all nodes begin to wait for it. When they have said so, and the replica has all that
-the primary had by then, it has every acknowledged write. Then it is *complete*, and a failover to it loses nothing. A
-replica that is in the set from the beginning of a generation is complete at once, because no node works under the new
-fence without knowing the set.
+A replica joins in two steps. First all nodes begin to wait for it. When they have reported that, and the replica has
+all that the primary had by then, it has every acknowledged write. Then it is *complete*, and a failover to it loses
+nothing. A replica that is in the set from the beginning of a generation is complete at once, because no node works
+under the new fence without knowing the set.
 
 A *backup* is a replica that reports `replica-priority 0`. Sentinel never promotes it, so it stays out of the set unless
 the minimum needs it. It leaves by the same decision as a replica that lags, and promoting it counts as a possible loss.
@@ -37,7 +37,7 @@ log = logging.getLogger("simpul.decisions")
 LAG_S = 1.5
 """A replica lags if it lacks what the primary had so many seconds ago. An idle replica confirms once a second."""
 PROMOTED_S = 15.0
-"""How long a replica stays in the set after it has become a primary. A failover to it is probably under way, and the
+"""How long a replica stays in the set after it has become a primary. A failover to it is probably in progress, and the
 old primary must acknowledge nothing meanwhile."""
 _MINIMUM_SHOWS = "min_slaves_good_slaves"
 """INFO has this field only if `min-replicas-to-write` is set."""
@@ -94,8 +94,8 @@ class InSyncControl:
 
     @property
     def is_possible(self) -> bool:
-        """Whether every node can read these decisions. A node of an earlier release would end. A founder that has never
-        run does not count."""
+        """Whether every node can read these decisions. A node of an earlier release would exit. A founder that has
+        never run does not count."""
         state, heard = self._machine.state, self._node_statuses.heard
         return bool(state.in_sync_index) or all(
             heard[node].report.log_version >= SINCE[KeepInSync] if node in heard else node not in state.nodes
@@ -105,47 +105,51 @@ class InSyncControl:
     def has_all_writes(self, promoted: Incarnation) -> bool:
         """Whether this new primary was a complete replica of an accepted one, and continues its data."""
         return promoted.is_complete and any(
-            one.replication_id == promoted.earlier_replication_id
-            and any(replica.is_complete and replica.run_id == promoted.run_id for replica in one.replicas)
-            for one in self._machine.state.in_sync
+            in_sync.replication_id == promoted.earlier_replication_id
+            and any(replica.is_complete and replica.run_id == promoted.run_id for replica in in_sync.replicas)
+            for in_sync in self._machine.state.in_sync
         )
 
-    async def for_new_generation(self, there: Mapping[Link, Incarnation], kept: Collection[str]) -> tuple[InSync, ...]:
+    async def for_new_generation(
+        self, connected: Mapping[Link, Incarnation], kept: Collection[str]
+    ) -> tuple[InSync, ...]:
         """The first sets of a generation. `kept`: the run ids of all its primaries. Raises the store's errors."""
-        sets = await self._sets(there, kept, there)
-        reached = {incarnation.run_id for incarnation in there.values()}
-        return tuple(_completed(one, one.replicas) if one.primary in reached else one for one in sets)
+        sets = await self._sets(connected, kept, connected)
+        reached = {incarnation.run_id for incarnation in connected.values()}
+        return tuple(_completed(new, new.replicas) if new.primary in reached else new for new in sets)
 
     async def settle(self) -> None:
         """Decide the sets anew if they have changed. Raises the errors of the store and of decisions."""
         state = self._machine.state
         generation, index, before = state.generation, state.in_sync_index, state.in_sync
         links = {link: link.incarnation for link in self._primaries.links if link.incarnation is not None}
-        there = {link: one for link, one in links.items() if is_blessed(one, state.primaries)}
+        connected = {link: primary for link, primary in links.items() if is_blessed(primary, state.primaries)}
         if not self.is_possible:
             return
         # Most servers have no replicas, as each link sees once a second. They need not be asked.
         asked = [
             link
-            for link, one in there.items()
-            if self._policy.minimum or state.in_sync_of(one.run_id) or _has_replicas(link)
+            for link, primary in connected.items()
+            if self._policy.minimum or state.in_sync_of(primary.run_id) or _has_replicas(link)
         ]
-        sets = await self._sets(there, [primary.run_id for primary in state.primaries], asked)
+        sets = await self._sets(connected, [primary.run_id for primary in state.primaries], asked)
         if sets != before:
             await self._decisions.propose(KeepInSync(generation, index, sets))
             _log_changes(before, sets)
 
     async def _sets(
-        self, there: Mapping[Link, Incarnation], kept: Collection[str], asked: Iterable[Link]
+        self, connected: Mapping[Link, Incarnation], kept: Collection[str], asked: Iterable[Link]
     ) -> tuple[InSync, ...]:
-        self._watched = {primary: self._watched.get(primary) or self._watch(link) for link, primary in there.items()}
+        self._watched = {
+            primary: self._watched.get(primary) or self._watch(link) for link, primary in connected.items()
+        }
         sets: dict[str, InSync | None] = {
-            one.primary: one for one in self._machine.state.in_sync if one.primary in kept
+            old.primary: old for old in self._machine.state.in_sync if old.primary in kept
         }
         for link in asked:
-            primary = there[link]
+            primary = connected[link]
             sets[primary.run_id] = await self._set_of(link, primary, sets.get(primary.run_id))
-        return tuple(one for _, one in sorted(sets.items()) if one is not None and (one.replicas or one.minimum))
+        return tuple(new for _, new in sorted(sets.items()) if new is not None and (new.replicas or new.minimum))
 
     def _watch(self, link: Link) -> _Watched:
         return _Watched(ReplicaProber(self._primaries.server, link.execute, client_name=self._policy.client_name))
@@ -163,14 +167,16 @@ class InSyncControl:
         replication_id = fields.get("master_replid", "")
         members = before.replicas if before else ()
         if before is not None and before.replication_id != replication_id:
-            members = tuple(Replica(one.address, "") for one in members)
+            members = tuple(Replica(replica.address, "") for replica in members)
         replicas = await self._replicas(watched, found, members, replication_id, minimum)
         if len(replicas) < minimum:
             # Those that lag still have every acknowledged write, because nothing is acknowledged without them.
-            staying = {one.address for one in replicas}
-            replicas += [one for one in members if one.address not in staying]
-        made = InSync(primary.run_id, replication_id, tuple(sorted(replicas, key=lambda one: one.address)), minimum)
-        return _completed(made, self._caught_up(watched, found, members))
+            staying = {replica.address for replica in replicas}
+            replicas += [replica for replica in members if replica.address not in staying]
+        in_sync = InSync(
+            primary.run_id, replication_id, tuple(sorted(replicas, key=lambda replica: replica.address)), minimum
+        )
+        return _completed(in_sync, self._caught_up(watched, found, members))
 
     async def _replicas(
         self, watched: _Watched, found: Replication, members: Collection[Replica], replication_id: str, minimum: int
@@ -187,7 +193,7 @@ class InSyncControl:
         probes, promoted = await asyncio.gather(
             watched.prober.probe(keeping_up, found, replication_id), _promoted(watched, gone, now)
         )
-        replicas, backups = promoted, []
+        replicas, backups = promoted, list[Replica]()
         for address, probe in probes.items():
             member = known.get(address)
             is_same = member is not None and (member.run_id == probe.run_id or probe.problem is Problem.UNREACHABLE)
@@ -205,12 +211,15 @@ class InSyncControl:
             return []
         if watched.known_to_all[1] < 0:
             watched.known_to_all = state.in_sync_index, found.offset
-        return [one for one in members if found.copied.get(one.address, -1) >= watched.known_to_all[1]]
+        return [replica for replica in members if found.copied.get(replica.address, -1) >= watched.known_to_all[1]]
 
 
-def _completed(made: InSync, complete: Collection[Replica]) -> InSync:
-    replicas = (Replica(one.address, one.run_id, bool(one.run_id)) if one in complete else one for one in made.replicas)
-    return msgspec.structs.replace(made, replicas=tuple(replicas))
+def _completed(in_sync: InSync, complete: Collection[Replica]) -> InSync:
+    replicas = (
+        Replica(replica.address, replica.run_id, bool(replica.run_id)) if replica in complete else replica
+        for replica in in_sync.replicas
+    )
+    return msgspec.structs.replace(in_sync, replicas=tuple(replicas))
 
 
 def _has_replicas(link: Link) -> bool:
