@@ -14,7 +14,8 @@ export PATH := $(CURDIR)/$(BIN):$(CURDIR)/build/node/bin:$(PATH)
 export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
-.PHONY: help run redis servers test check lint types imports lua node js js-lint generate simulate-raft simulate mutants model fuzz chaos install-test upgrade-test celery-test django-test clients bench load clean
+.NOTPARALLEL:
+.PHONY: help run redis servers test test-slow test-all check lint types imports lua node js js-lint generate simulate-raft simulate mutants model fuzz chaos install-test upgrade-test celery-test django-test clients bench load clean
 
 help:  ## Show this list
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | awk -F '\t' '{printf "  make %-14s %s\n", $$1, $$2}'
@@ -22,8 +23,14 @@ help:  ## Show this list
 run: $(VENV)/.run $(if $(findstring --redis-url,$(ARGS)),,redis)  ## Start Redis and three nodes on 8001-8003 and follow their logs; ARGS="--nodes 1" goes to simpul up
 	@$(BIN)/simpul up $(ARGS)
 
-test: $(VENV)/.test redis js  ## Run the tests; ARGS="tests/lua -k fence" chooses some
-	@$(BIN)/python -m pytest -q -n 4 --dist loadfile --no-loadscope-reorder $(ARGS)
+PYTEST := $(BIN)/python -m pytest -q -n 4 --dist loadfile --no-loadscope-reorder
+test: $(VENV)/.test redis js  ## The quick tests of every capability; ARGS="tests/lua -k fence" chooses some
+	@$(PYTEST) -m "not slow" $(ARGS)
+
+test-slow: $(VENV)/.test redis js  ## The other tests: long ones, and repeats on other versions of Redis; takes ARGS, too
+	@$(PYTEST) -m slow $(ARGS)
+
+test-all: test test-slow install-test  ## All tests
 
 redis: | $(BIN)/python
 	@tools/get-redis $(VENV)
@@ -41,9 +48,7 @@ build/servers/%:
 	@micromamba create -y -q -p $@ --override-channels -c conda-forge $(subst -,-server=,$*) > build/servers.log 2>&1 \
 	|| { cat build/servers.log; rm -rf $@; exit 1; }
 
-# Mypy and pip use one core, so they run beside the tests.
-check: lint imports lua js  ## What CI runs: lint, imports, lua, js, then types, js-lint and install-test beside test
-	@$(MAKE) --no-print-directory -j 2 test types js-lint install-test
+check: lint imports lua types js-lint test-all  ## What CI runs
 
 lint: $(VENV)/.test  ## ruff check and ruff format --check
 	@echo "lint"; $(BIN)/ruff check --quiet --output-format concise . && $(BIN)/ruff format --check --quiet .

@@ -1,6 +1,8 @@
 """Servers shared by the tests of one process: starting one costs more than emptying it."""
 
 import gc
+import os
+import shutil
 import signal
 from collections import Counter
 from collections.abc import Generator, Iterator
@@ -11,9 +13,10 @@ from hypothesis import HealthCheck, settings
 
 from simpul_server.decisions.node import fence_scripts
 from simpul_server.store import scripts
+from tests import server_flavours
 from tests.file_order import rank_of
 from tests.script_replies import kept_commands_of
-from tests.support import EXTREMES, FLAVOURS, RedisServer, redis_server, require, server_binaries
+from tests.support import EXTREMES, FLAVOURS, RedisServer, redis_server, server_binaries
 
 collect_ignore = ["chaos/test_nemeses.py"]
 """It checks the faults of `make chaos`, which runs it."""
@@ -25,6 +28,11 @@ settings.load_profile("any machine")
 # A shell lets what it starts in the background ignore Ctrl-C, which tests send to themselves and to programs.
 if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
     signal.signal(signal.SIGINT, signal.default_int_handler)
+
+# Nodes and Redis flush their files. On a disk that is busy, as after an installation, one flush can take seconds.
+_MEMORY = Path("/dev/shm")
+if _MEMORY.is_dir() and shutil.disk_usage(_MEMORY).free > 4 << 30 and not os.statvfs(_MEMORY).f_flag & os.ST_NOEXEC:
+    os.environ.setdefault("PYTEST_DEBUG_TEMPROOT", str(_MEMORY))
 
 
 @pytest.hookimpl(wrapper=True)
@@ -38,8 +46,10 @@ def pytest_collection() -> Generator[None, object, object]:
         gc.enable()
 
 
-@pytest.hookimpl(trylast=True)
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+@pytest.hookimpl(wrapper=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Generator[None, None, None]:
+    server_flavours.select(items)
+    yield
     for item in items:
         if item.get_closest_marker("speed") and config.pluginmanager.hasplugin("rerunfailures"):
             item.add_marker(pytest.mark.flaky(reruns=3, reruns_delay=3))
@@ -52,6 +62,8 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     reports = terminalreporter.stats.get("skipped", [])
     for reason, count in Counter(report.longrepr[2].removeprefix("Skipped: ") for report in reports).most_common():
         terminalreporter.line(f"{count} skipped: {reason}", yellow=True)
+    if missing := server_flavours.missing():
+        terminalreporter.line(f"not tested with {', '.join(missing)}: `make servers` installs other versions")
 
 
 @pytest.fixture(scope="session")
@@ -85,7 +97,6 @@ def servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, Redi
 @pytest.fixture(params=EXTREMES)
 def any_server(request: pytest.FixtureRequest, servers: dict[str, RedisServer]) -> RedisServer:
     """An emptied server, the oldest and the newest in turn."""
-    require(request.param)
     server = servers[request.param]
     server.kept_client().flushall()
     return server

@@ -151,6 +151,7 @@ def agree_on_the_epoch(redis: RedisCluster) -> bool:
     return len({re.findall(rb"current_epoch:(\d+)", ask(one, "CLUSTER", "INFO"))[0] for one in redis.servers}) == 1
 
 
+@pytest.mark.needs_server("redis-7")
 def test_a_planned_failover_is_followed_by_moved(tmp_path: Path) -> None:
     with (
         redis_cluster(tmp_path / "redis", "redis-7", replicas=1) as redis,

@@ -68,6 +68,7 @@ def settings_of_the_manual() -> tuple[str, ...]:
     return tuple(word for name, value in lines for word in (f"--{name}", value))
 
 
+@pytest.mark.needs_server("redis-7")
 def test_with_the_settings_of_the_manual_writes_go_on_after_the_primary_died(tmp_path: Path) -> None:
     options = settings_of_the_manual()
     assert "--min-replicas-to-write" in options

@@ -16,8 +16,12 @@ from simpul_server.store.dial import dial
 from tests.cluster.test_check import checked
 from tests.cluster.traffic import use_every_operation
 from tests.redis_servers import ask, redis_cluster, watched
-from tests.support import DEADLINE_S, NodeProcess, RedisServer, cluster, free_port, server_binaries
+from tests.support import DEADLINE_S, NodeProcess, RedisServer, cluster, free_port
 
+pytestmark = [
+    pytest.mark.needs_server("redis-7"),  # Debian's is built with TLS
+    pytest.mark.skipif(not shutil.which("openssl"), reason="no openssl to make a certificate with"),
+]
 GIVEN_UP = 100
 
 
@@ -30,15 +34,7 @@ def certificate(folder: Path) -> tuple[Path, Path]:
     return key, crt
 
 
-def skip_without_tls() -> None:
-    if "redis-7" not in server_binaries():
-        pytest.skip("no Redis built with TLS on this machine (Debian's redis-server is)")
-    if not shutil.which("openssl"):
-        pytest.skip("no openssl to make a certificate with")
-
-
 def test_every_primary_of_a_cluster_is_reached_over_tls_as_the_user_of_the_url(tmp_path: Path) -> None:
-    skip_without_tls()
     key, crt = certificate(tmp_path)
     files = {"--tls-cert-file": crt, "--tls-key-file": key, "--tls-ca-cert-file": crt}
     options = [part for option, file in files.items() for part in (option, str(file))]
@@ -69,7 +65,6 @@ def test_every_primary_of_a_cluster_is_reached_over_tls_as_the_user_of_the_url(t
 
 def test_a_connection_that_is_given_up_while_it_is_made_is_no_defect(tmp_path: Path) -> None:
     """Of three sentinels the slowest is not waited for."""
-    skip_without_tls()
     key, crt = certificate(tmp_path)
     server = RedisServer(tmp_path / "redis", "redis-7", "--tls-auth-clients", "no")
     port = free_port()
@@ -100,7 +95,6 @@ def test_a_connection_that_is_given_up_while_it_is_made_is_no_defect(tmp_path: P
 
 
 def test_certificates_are_read_once_and_again_when_their_file_was_replaced(tmp_path: Path) -> None:
-    skip_without_tls()
     _, crt = certificate(tmp_path)
 
     def context() -> Any:
@@ -115,7 +109,6 @@ def test_certificates_are_read_once_and_again_when_their_file_was_replaced(tmp_p
 
 
 def test_a_node_serves_over_tls_and_refuses_a_certificate_it_does_not_know(tmp_path: Path) -> None:
-    skip_without_tls()
     key, crt = certificate(tmp_path)
     server = RedisServer(tmp_path / "redis", "redis-7", "--requirepass", "secret", "--tls-auth-clients", "no")
     port, server.port = server.port, 0
@@ -145,7 +138,6 @@ def test_a_node_serves_over_tls_and_refuses_a_certificate_it_does_not_know(tmp_p
 
 
 def test_sentinels_are_found_over_tls_however_long_the_certificates_take_to_read(tmp_path: Path) -> None:
-    skip_without_tls()
     key, crt = certificate(tmp_path)
     files = ("--tls-cert-file", str(crt), "--tls-key-file", str(key), "--tls-ca-cert-file", str(crt))
     many = tmp_path / "many.pem"

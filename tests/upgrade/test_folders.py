@@ -37,6 +37,7 @@ def test_simpul_up_opens_the_folder_of_the_first_release_with_its_flag(tmp_path:
 
 
 @pytest.mark.parametrize("flavour", ["redis-6.2", "redis-7"])
+@pytest.mark.needs_server("valkey-9")
 def test_a_server_that_cannot_read_the_files_is_not_used(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, flavour: str
 ) -> None:
