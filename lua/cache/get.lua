@@ -11,26 +11,13 @@
 --   FENCE_MISSING: the version counter was lost
 -- Complexity: O(n) with n entries, at most 1000
 -- Retry: read-only
---- @use cache/lib/entry, lib/clock, lib/fence
+--- @use cache/lib/entry, lib/fence
 
 -- The counter and the entries are read by one command: a second one would cost more than everything else here.
 local found = redis.call("MGET", KEYS.fence, KEYS.versions, unpack(KEYS, FIRST.entry))
 local refusal = refuse_fence(found[1], ARGV.fence) or not found[2] and { FENCE_MISSING }
 if refusal then
   return refusal
-end
-
--- Reads an entry with marks. Returns nothing if it is not fresh, or holds only a lease.
-local function marked_left_ms(entry, key)
-  local fresh_until, _, _, _, absent, at = parse_marks(entry)
-  if absent == "0" and at > #entry then
-    return
-  end
-  if fresh_until == 0 then
-    return redis.call("PTTL", key)
-  end
-  local left_ms = fresh_until - redis_now_ms()
-  return left_ms > 0 and left_ms or nil
 end
 
 local reply = { OK, found[2] }
@@ -42,7 +29,7 @@ for at = FIRST.entry, #KEYS do
     elseif string.find(entry, "^%d+ ") then
       left_ms = redis.call("PTTL", KEYS[at])
     else
-      left_ms = marked_left_ms(entry, KEYS[at])
+      left_ms = fresh_left_ms(entry, KEYS[at])
       if left_ms and entry_version(entry) == known then
         entry, left_ms = "=", -1
       end

@@ -42,6 +42,20 @@ local function fresh_value(stored, now_ms)
   end
 end
 
+-- The remaining lifetime in ms (-1 = it does not expire) of an entry, given whole or by its head. Returns nothing if it is not
+-- fresh, or holds only a lease.
+local function fresh_left_ms(stored, entry)
+  local fresh_until, _, _, _, absent, value_at = parse_marks(stored)
+  if absent == "0" and value_at > #stored then
+    return
+  end
+  if not fresh_until or fresh_until == 0 then
+    return redis.call("PTTL", entry)
+  end
+  local left_ms = fresh_until - redis_now_ms()
+  return left_ms > 0 and left_ms or nil
+end
+
 -- Reads the version and the marks without the value: they never take more bytes than this.
 local function read_head(entry)
   return redis.call("GETRANGE", entry, 0, 159)

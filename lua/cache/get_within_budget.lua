@@ -1,0 +1,34 @@
+--- cache.get_within_budget: read many values of a partition, but only as many bytes as one script may read.
+-- Promises: the same as cache.get, for the values that it sends. A caller that repeats the call with the versions that it has
+--   received, until none is left out, has all values as they were at the moment of the last call.
+-- KEYS: fence versions entry+
+-- ARGV:
+--   known?+: version of the caller's copy of this entry, empty = it has none
+-- Replies:
+--   OK counter:digits entries[entry:bytes left_ms]: as for cache.get; the entry "?" = left out, because the budget is spent
+--   FENCE_MISSING: the version counter was lost
+-- Complexity: O(n) with n entries, at most 1000
+-- Retry: read-only
+--- @use cache/lib/entry, lib/fence, limits
+local found = redis.call("MGET", KEYS.fence, KEYS.versions)
+local refusal = refuse_fence(found[1], ARGV.fence) or not found[2] and { FENCE_MISSING }
+if refusal then
+  return refusal
+end
+local reply, read_bytes = { OK, found[2] }, 0
+for at = FIRST.entry, #KEYS do
+  local key, entry = KEYS[at], ""
+  local head = read_head(key)
+  local left_ms = head ~= "" and fresh_left_ms(head, key) or nil
+  if left_ms and entry_version(head) == ARGV[FIRST.known + at - FIRST.entry] then
+    entry, left_ms = "=", -1
+  elseif left_ms and read_bytes >= script_read_bytes_max then
+    entry = "?"
+  elseif left_ms then
+    entry = redis.call("GET", key)
+    read_bytes = read_bytes + #entry
+  end
+  reply[#reply + 1] = entry
+  reply[#reply + 1] = left_ms or -1
+end
+return reply
