@@ -15,6 +15,7 @@ from itertools import count
 from pathlib import Path
 
 from simpul import AsyncSimpul
+
 from tests.redis_servers import ask
 from tests.support import NodeProcess, RedisServer, cluster, redis_server
 
@@ -33,7 +34,7 @@ class Outcome:
     hot_keys_lost: set[str] = field(default_factory=set)
     publishes_and_locks: int = 0
     refusals: Counter[str] = field(default_factory=Counter)
-    """Responses with a status of 400 or more by endpoint, as the nodes count them. Clients would retry and hide them."""
+    """Responses with a status of 400 or more by endpoint, as the nodes count them. Retries would hide them."""
     peak_percent: float = 0.0
     """The highest memory use of a primary that was sampled, as a share of its `maxmemory`."""
 

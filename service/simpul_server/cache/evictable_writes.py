@@ -29,8 +29,8 @@ def stored_size(entry_key: bytes, value: bytes) -> int:
 async def write_or_skip(
     caches: CacheContext, script: Script, partition: Partition, size_bytes: int, call: Callable[..., Awaitable[Reply]]
 ) -> Reply:
-    """Write evictable values of this total `stored_size`. `call(script, **arguments)` calls the script that stores them. With
-    `skip`, it need not send the values.
+    """Write evictable values of this total `stored_size`. `call(script, **arguments)` calls the script that
+    stores them. With `skip`, it need not send the values.
     """
     if not caches.scripts.accepts(script, "evictable"):
         return await call(script)  # the scripts of 0.4.0 are active, and store ordinary values

@@ -15,6 +15,7 @@ that are gone.
 import asyncio
 import logging
 import math
+from collections import defaultdict
 from collections.abc import Sequence
 from functools import partial
 from typing import Any
@@ -38,6 +39,8 @@ RECORD_READS = Script("cache.record_reads")
 PAGE_MIN, PAGE_MAX = 8, 256
 """How many members of one eviction index a call lists or evicts."""
 READS_PER_CALL = 1000
+CALLS_AT_ONCE_MAX = 16
+"""Calls of one primary's maintenance in flight. Requests of clients wait behind them."""
 RECORD_READS_EVERY_S = 0.2
 """The shortest time between two reports of reads to one primary."""
 MEMBERS_PER_WRITE = 2
@@ -55,6 +58,8 @@ class Evictor:
         self._near = near
         self._tasks: dict[Link, asyncio.Task[None]] = {}
         """One task for each primary with work, so that a slow primary does not delay the others."""
+        self._slots: defaultdict[str, asyncio.Semaphore] = defaultdict(partial(asyncio.Semaphore, CALLS_AT_ONCE_MAX))
+        """By the address of the primary."""
         self._is_running = False
         self._reads_recorded_at = [-math.inf] * PARTITIONS
         self._page_size = [PAGE_MIN] * PARTITIONS
@@ -114,6 +119,10 @@ class Evictor:
                 await all_at_once(self._sweep(partition) for partition in due)
                 has_work = True
 
+    async def _call(self, script: Script, partition: Partition, **arguments: Any) -> Any:
+        async with self._slots[self._primaries.table[partition.number].address]:
+            return await self._scripts.call(script, partition, **arguments)
+
     # -- reads
 
     def _has_reads(self, partition: Partition) -> bool:
@@ -126,7 +135,7 @@ class Evictor:
         reads.clear()
         self._reads_recorded_at[partition.number] = asyncio.get_running_loop().time()
         for start in range(0, len(keys), READS_PER_CALL):
-            await self._scripts.call(RECORD_READS, partition, keys=keys[start : start + READS_PER_CALL])
+            await self._call(RECORD_READS, partition, keys=keys[start : start + READS_PER_CALL])
 
     # -- eviction
 
@@ -160,7 +169,7 @@ class Evictor:
         return any(unlisted)
 
     async def _list(self, partition: Partition, count: int, offset: int = 0) -> list[Member]:
-        reply = await self._scripts.call(LIST_EVICTABLE, partition, offset=offset, max=count)
+        reply = await self._call(LIST_EVICTABLE, partition, offset=offset, max=count)
         return list(reply.members)
 
     async def _evict(self, partition: Partition, members: Sequence[Member], used_until_ms: int) -> int:
@@ -170,7 +179,7 @@ class Evictor:
             tags = member.tags.splitlines()
             keys += (partition.prefix + member.member, *(partition.tag + tag for tag in tags))
             tag_counts.append(len(tags))
-        reply = await self._scripts.call(EVICT, partition, used_until_ms=used_until_ms, keys=keys, items=tag_counts)
+        reply = await self._call(EVICT, partition, used_until_ms=used_until_ms, keys=keys, items=tag_counts)
         self.evicted += reply.evicted
         return int(reply.unlisted)
 
