@@ -56,6 +56,11 @@ OTHER_WORDS = {
     "SIMPUL_ONLY_WITH_FIXTURE",
     # what Django calls things, and its command
     *("cache_page", "get_or_set", "run_after", "simpul_worker", "KEY_PREFIX", "TEST_RUNNER"),
+    *("ENQUEUE_ON_COMMIT", "INSTALLED_APPS", "SESSION_ENGINE", "cache_key_prefix", "delete_many", "set_many"),
+    # what django-redis and django-environ call things
+    *("delete_pattern", "expire_at", "get_redis_connection", "ignore_key_check", "iter_keys", "pexpire_at"),
+    *("key_prefix", "replace_ttl", "CACHE_URL", "IGNORE_EXCEPTIONS"),
+    "SIMPUL_WORKER_CHILD",  # what a worker sets for its children
     "TYPE_CHECKING",  # of Python
     "SSL_CERT_FILE",  # of OpenSSL
     # what Celery, redis-py and boto3 call things
@@ -70,6 +75,8 @@ OTHER_WORDS = {
         "result_expires",
         "task_acks_late",
     ),
+    *("accept_content", "broker_transport", "queue_order_strategy", "revoke_expires", "round_robin"),
+    *("task_publish_retry", "worker_pool_restarts"),
     *("first_priority", "visibility_timeout", "worker_disable_prefetch", "worker_prefetch_multiplier"),
     *("blocking_timeout", "send_message", "receive_message", "delete_message", "update_state"),
     # the TypeScript client's own error codes
