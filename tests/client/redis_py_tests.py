@@ -1,4 +1,4 @@
-"""Redis-py's own tests of its `Lock`, fetched and run against the client.
+"""Redis-py's own tests of its `Lock`, fetched and run against `simpul.redis_lock`.
 
     python -m tests.client.redis_py_tests
 
@@ -19,9 +19,9 @@ from typing import Any
 import pytest
 import redis
 from simpul import Simpul
+from simpul.redis_lock import Lock
 
 from simpul_server.limits import CLOCK_DRIFT_MAX
-from tests.client.redis_py_lock import Lock
 from tests.support import ROOT, call, cluster, redis_server
 
 NO_END = "a lock without a timeout has no end in Redis; here it is a lease that is renewed"

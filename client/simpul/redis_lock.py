@@ -1,0 +1,176 @@
+"""A lock of the cluster with the interface of redis-py's `Lock`. Django's `cache.lock` returns it."""
+
+from __future__ import annotations
+
+import secrets
+import threading
+from types import SimpleNamespace
+from typing import Any, Self
+
+from simpul.api_types import ReleaseRequest, RenewRequest
+from simpul.blocking import Held, Simpul
+from simpul.errors import LockHeld, LockLost, LockNotHeld, LockQuarantine, OperationRefused, TokenStale
+from simpul.lock.hold import Hold, LockOptions
+from simpul.seconds import to_ms
+from simpul.transport.call import call
+
+try:
+    # Code that was written for Redis catches these.
+    from redis.exceptions import LockError, LockNotOwnedError
+except ImportError:
+
+    class LockError(ValueError):  # type: ignore[no-redef]
+        """The lock could not be acquired, or was not acquired before."""
+
+    class LockNotOwnedError(LockError):  # type: ignore[no-redef]
+        """The lock has expired, or has another owner."""
+
+
+__all__ = ["Lock", "LockError", "LockNotOwnedError"]
+
+_LEASE_S_MIN, _LEASE_S_MAX = 0.05, 24 * 60 * 60
+
+
+class Lock:
+    """As in Redis, the lock lasts for `timeout` seconds unless it is extended or released, even if its process ends.
+
+    Without a timeout, or with one above a day, it is renewed for as long as its process lives.
+    """
+
+    def __init__(  # noqa: PLR0917 - the signature of redis-py
+        self,
+        client: Simpul,
+        name: str,
+        timeout: float | None = None,
+        sleep: float = 0.1,
+        blocking: bool = True,
+        blocking_timeout: float | None = None,
+        thread_local: bool = True,
+    ) -> None:
+        self.name = name
+        self.timeout = timeout
+        self.sleep = sleep
+        self.blocking = blocking
+        self.blocking_timeout = blocking_timeout
+        self.local: Any = threading.local() if thread_local else SimpleNamespace()
+        """Its `token` is the lock's owner. Set it to release a lock that another process has acquired."""
+        self.local.token = None
+        self._client = client
+        self._holds: dict[str, Hold] = {}
+        """The latest hold of this object, by its owner."""
+
+    def acquire(
+        self,
+        sleep: float | None = None,
+        blocking: bool | None = None,
+        blocking_timeout: float | None = None,
+        token: str | bytes | None = None,
+    ) -> bool:
+        """Returns whether the lock was acquired. Waiters get it in the order of their arrival."""
+        wait = self.blocking_timeout if blocking_timeout is None else blocking_timeout
+        may_wait = (self.blocking if blocking is None else blocking) and (wait is None or wait > 0)
+        owner = secrets.token_hex(16) if token is None else _owner(token)
+        # The first request does not wait, so that an outage raises an error after the client's timeout.
+        hold = self._request(owner, 0) or (self._request(owner, wait) if may_wait else None)
+        if hold is None:
+            return False
+        self._holds = {owner: hold}
+        self.local.token = owner.encode()
+        return True
+
+    def _request(self, owner: str, wait: float | None) -> Hold | None:
+        try:
+            if not self.timeout or self.timeout > _LEASE_S_MAX:
+                return self._client.lock(self.name, wait=wait, owner=owner).acquire()
+            options = LockOptions((self.name,), ttl=_lease_s(self.timeout), wait=wait, owner=owner)
+            return Hold(options, owner, self._client._run(options.acquire(owner, "", "thread", ())))
+        except (LockHeld, LockQuarantine):
+            return None
+
+    def locked(self) -> bool:
+        """Whether anybody holds the lock."""
+        return self._client.lock(self.name).locked()
+
+    def owned(self) -> bool:
+        """Whether this object holds the lock."""
+        hold = self._holds.get(_owner(getattr(self.local, "token", None) or ""))
+        if hold is None:
+            return False
+        try:
+            with self._client.atomic() as group:
+                group.check(hold)
+        except OperationRefused:
+            return False
+        return True
+
+    def release(self) -> None:
+        """Raises LockError if the lock was not acquired, and LockNotOwnedError if it has expired."""
+        token = self._token("release")
+        try:
+            self.do_release(token)
+        except LockNotOwnedError:
+            self._forget(token)
+            raise
+        self._forget(token)
+
+    def do_release(self, expected_token: str | bytes) -> None:
+        """Releases the lock of the owner with this token, whichever process has acquired it."""
+        owner = _owner(expected_token)
+        hold = self._holds.get(owner)
+        try:
+            if isinstance(hold, Held):
+                hold.release()
+            else:
+                self._client._call(call(ReleaseRequest(resource=self.name, owner=owner, token=hold and hold.token)))
+        except (LockLost, LockNotHeld, TokenStale) as error:
+            if not error.is_repeat:  # otherwise the first attempt has released it
+                raise self._not_owned("release") from error
+
+    def extend(self, additional_time: float, replace_ttl: bool = False) -> bool:
+        """Adds seconds to the remaining time. `replace_ttl` replaces that time instead, but never shortens it."""
+        hold = self._holds.get(_owner(self._token("extend")))
+        if self.timeout is None:
+            raise LockError(f"Cannot extend {self.name}: it has no timeout")
+        if hold is None:
+            raise self._not_owned("extend")
+        ttl_ms = to_ms(_lease_s(additional_time + (0 if replace_ttl else hold.left)))
+        request = RenewRequest(resource=self.name, owner=hold.owner, token=hold.token, ttl_ms=ttl_ms)
+        try:
+            hold._apply_renewal(self._client._call(call(request)))
+        except LockLost as error:
+            raise self._not_owned("extend") from error
+        return True
+
+    def reacquire(self) -> bool:
+        """Starts the timeout again."""
+        return self.extend(self.timeout or 0, replace_ttl=True)
+
+    def __enter__(self) -> Self:
+        if not self.acquire():
+            raise LockError(f"Could not acquire {self.name} in time")
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self.release()
+
+    def _token(self, action: str) -> str | bytes:
+        token: str | bytes | None = getattr(self.local, "token", None)
+        if token is None:
+            raise LockError(f"Cannot {action} {self.name}: it was not acquired here")
+        return token
+
+    def _forget(self, token: str | bytes) -> None:
+        # Without `thread_local`, the next holder may have stored its own token already.
+        if self.local.token == token:
+            self.local.token = None
+
+    def _not_owned(self, action: str) -> Exception:
+        return LockNotOwnedError(f"Cannot {action} {self.name}: it has expired, or has another owner")
+
+
+def _owner(token: str | bytes) -> str:
+    return token.decode(errors="backslashreplace") if isinstance(token, bytes) else str(token)
+
+
+def _lease_s(seconds: float) -> float:
+    return min(max(seconds, _LEASE_S_MIN), _LEASE_S_MAX)
