@@ -3,18 +3,24 @@
 from __future__ import annotations
 
 import os
+import sys
 from collections.abc import Iterator
+from contextlib import ExitStack
 from typing import TYPE_CHECKING
 
 import pytest
 
 if TYPE_CHECKING:
     from simpul.testing import SimpulFixture
+    from simpul.testing.isolation import SharedNamespace
 
 REAL = "simpul_real"
 """Marks a test that may use the nodes that the program names. As a pytest setting, this applies to all tests."""
 _GUARD, _ALLOWED = "SIMPUL_ONLY_WITH_FIXTURE", "0"
 """The same as in simpul.transport.real_node_guard. That is not imported here: most tests need no client."""
+_CLIENT_MODULES = frozenset({"simpul.transport", "simpul.django", "simpul.celery"})
+_SHARED: pytest.StashKey[SharedNamespace] = pytest.StashKey()
+_HAS_FIXTURE: pytest.StashKey[bool] = pytest.StashKey()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -36,23 +42,60 @@ def pytest_runtest_protocol(item: pytest.Item) -> Iterator[None]:
         yield
 
 
-@pytest.fixture(scope="session")
-def simpul_url(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    """The address of the node that tests use: SIMPUL_TEST_URL, or a node that is started for this session."""
-    given = os.environ.get("SIMPUL_TEST_URL")
-    if given:
-        _check(given)
-        yield given
+@pytest.hookimpl(hookwrapper=True)
+def pytest_fixture_setup(fixturedef: pytest.FixtureDef[object], request: pytest.FixtureRequest) -> Iterator[None]:
+    """Fixtures with a wider scope than one test use the test server, in their setup and in their teardown."""
+    shared = _shared_namespace(request.session) if request.scope != "function" else None
+    if shared is None:
+        yield
         return
-    from simpul.testing.server import NotStarted, server  # noqa: PLC0415
+    teardown = ExitStack()
+    # Finalizers run in reverse order, so these two enclose those of the fixture.
+    request.addfinalizer(teardown.close)
+    with shared.active():
+        yield
+    request.addfinalizer(lambda: teardown.enter_context(shared.active()))
 
+
+def _shared_namespace(session: pytest.Session) -> SharedNamespace | None:
+    """None if nothing suggests that the tests use Simpul: then they do not pay for importing the client."""
+    stash = session.config.stash
+    if _SHARED not in stash:
+        if os.environ.get(_GUARD) == _ALLOWED or not _uses_simpul(session):
+            return None
+        from simpul.testing.isolation import SharedNamespace  # noqa: PLC0415
+
+        stash[_SHARED] = SharedNamespace()
+        session.config.add_cleanup(stash[_SHARED].close)
+    return stash[_SHARED]
+
+
+def _uses_simpul(session: pytest.Session) -> bool:
+    if _HAS_FIXTURE not in session.stash:
+        session.stash[_HAS_FIXTURE] = any("simpul" in getattr(item, "fixturenames", ()) for item in session.items)
+    return session.stash[_HAS_FIXTURE] or not _CLIENT_MODULES.isdisjoint(sys.modules)
+
+
+@pytest.fixture(autouse=True)
+def _simpul_first(request: pytest.FixtureRequest) -> None:
+    """Sets up `simpul` before the test's other fixtures, whatever their order, so that they use the test server too."""
+    if "simpul" in request.fixturenames:
+        request.getfixturevalue("simpul")
+
+
+@pytest.fixture(scope="session")
+def simpul_url() -> str:
+    """The address of the node that tests use: SIMPUL_TEST_URL, or a node that is started for this process."""
+    from simpul.testing.isolation import server_url  # noqa: PLC0415
+    from simpul.testing.server import NotStarted  # noqa: PLC0415
+
+    if given := os.environ.get("SIMPUL_TEST_URL"):
+        _check(given)
     try:
-        with server(tmp_path_factory.mktemp("simpul")) as url:
-            yield url
-            return
+        return server_url()
     except NotStarted as error:
-        why = str(error)
-    pytest.fail(why, pytrace=False)
+        reason = str(error)
+    pytest.fail(reason, pytrace=False)
 
 
 def _check(url: str) -> None:

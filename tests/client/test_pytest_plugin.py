@@ -159,6 +159,54 @@ def test_a_test_that_forgets_the_fixture_reaches_no_other_server(
     suite.runpytest_subprocess("test_forgetful.py", "--strict-markers").assert_outcomes(passed=3)
 
 
+FIXTURES = """
+import pytest, shop
+from simpul import SimpulError
+from simpul.testing.isolation import isolated
+
+@pytest.fixture(scope="session")
+def catalog():
+    shop.sp.put("catalog", 1)
+    yield
+    assert shop.sp.invalidate("catalog") == 1
+
+@pytest.fixture(scope="module")
+def price(catalog):
+    return shop.sp.get("catalog", strong=True)
+
+@pytest.fixture
+def cart():
+    shop.sp.put("cart", 2)
+    yield
+    assert shop.sp.invalidate("cart") == 1
+
+@pytest.fixture(scope="class")
+def own_namespace():
+    with isolated():
+        yield
+
+def test_without_the_fixture(price):
+    assert price == 1
+    with pytest.raises(SimpulError, match="Nothing was sent to http://production"):
+        shop.sp.get("catalog")
+
+class TestInOwnNamespace:
+    def test_it_outlasts_the_setup(self, own_namespace):
+        assert shop.sp.increment("own") == 1
+
+def test_named_before_simpul(cart, catalog, simpul):
+    assert simpul.get_many(["cart", "catalog", "own"], strong=True) == {"cart": 2}
+"""
+
+
+def test_other_fixtures_of_any_scope_use_the_test_server(
+    suite: pytest.Pytester, urls: list[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setenv("SIMPUL_TEST_URL", urls[0])
+    suite.makepyfile(test_fixtures=FIXTURES)
+    suite.runpytest_subprocess("test_fixtures.py").assert_outcomes(passed=3)
+
+
 def test_a_module_that_publishes_when_it_is_imported_is_told_so(
     suite: pytest.Pytester, urls: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -183,7 +231,8 @@ def test_a_server_is_started_when_none_is_named_and_ends_however_the_tests_end(
 ) -> None:
     monkeypatch.delenv("SIMPUL_TEST_URL", raising=False)
     suite.makepyfile(test_long="def test_long(simpul):\n    print('ready', flush=True)\n    input()\n")
-    command = [sys.executable, "-m", "pytest", "-s", "test_long.py", "--basetemp", "temp"]
+    command = [sys.executable, "-m", "pytest", "-s", "test_long.py"]
+    monkeypatch.setenv("TMPDIR", str(suite.mkdir("temp")))
     with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, cwd=suite.path) as tests:
         assert tests.stdout
         while "ready" not in tests.stdout.readline():

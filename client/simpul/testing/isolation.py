@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 import os
+import threading
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import AbstractContextManager, ExitStack, contextmanager
 from functools import cache
 from multiprocessing.util import Finalize
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from simpul.testing import SimpulFixture
-from simpul.testing.namespace import namespace
+from simpul.testing.namespace import Namespace, namespace, redirected
 from simpul.testing.server import server
 from simpul.transport.real_node_guard import ALLOWED, GUARD
 
@@ -22,13 +23,42 @@ def isolated(url: str | None = None) -> Iterator[SimpulFixture]:
 
     The server is at `url` or SIMPUL_TEST_URL. Without them, one is started, and ends with this process.
     """
-    url = url or os.environ.get("SIMPUL_TEST_URL") or _own_server(os.getpid())
+    url = url or server_url()
     # SIMPUL_URL is for programs that the test starts.
     with _variables({"SIMPUL_URL": url, GUARD: ALLOWED}), namespace(url), SimpulFixture(url) as client:
         try:
             yield client
         finally:
             client.end_test()
+
+
+def server_url() -> str:
+    """SIMPUL_TEST_URL, or the address of a server that is started for this process. Raises NotStarted."""
+    return os.environ.get("SIMPUL_TEST_URL") or _own_server(os.getpid())
+
+
+class SharedNamespace:
+    """Names on the test server for code that several tests share, such as session fixtures and migrations."""
+
+    def __init__(self) -> None:
+        self._names: Namespace | None = None
+        self._starting = threading.Lock()
+
+    def active(self) -> AbstractContextManager[None]:
+        """In this block, requests that the guard would refuse use these names. The first one starts the server."""
+        return redirected(self._provide)
+
+    def _provide(self) -> Namespace | None:
+        if os.environ.get(GUARD, ALLOWED) == ALLOWED:
+            return None
+        with self._starting:
+            if self._names is None:
+                self._names = Namespace(server_url())
+            return self._names
+
+    def close(self) -> None:
+        if self._names is not None:
+            self._names.remove()
 
 
 @contextmanager

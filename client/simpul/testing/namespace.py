@@ -1,5 +1,5 @@
 """Separate names for each test: every request of every client in the process gets a prefix, which is removed from the
-answers.
+responses.
 """
 
 from __future__ import annotations
@@ -23,6 +23,7 @@ from simpul.errors import TopicUnknown
 from simpul.queue.topic_settings import read_topic
 from simpul.transport.call import Call, Reply, Steps, call, read
 from simpul.transport.nodes import Nodes, addresses
+from simpul.transport.real_node_guard import redirected_to
 
 _TOPICS = frozenset({"topic", "to", "dead_letter_topic"})
 _NAMES = frozenset({"resource", "prefix", "tag"})
@@ -35,57 +36,91 @@ _Fields = dict[str, msgspec.Raw]
 moving_time = threading.RLock()
 """Held while the time moves, first for the server and then for this process. Replies wait for the end of that, so that
 a client sees how much of a lease is left."""
+_active: list[Callable[[], Namespace | None]] = []
+"""What provides the namespace of a request. The last one that returns a namespace wins."""
+_own_nodes: list[tuple[Any, Nodes]] = []
+"""Redirected clients, with the nodes that they had before."""
+_blocking_call, _async_call = BaseClient._call, AsyncBaseClient._call
 
 
 @contextmanager
 def namespace(url: str) -> Iterator[None]:
     """In this context, all clients use the node at `url`, whatever their own addresses."""
-    names = _Namespace(f"{secrets.token_hex(5)}.", Nodes(addresses(url)))
-    blocking_call, async_call = BaseClient._call, AsyncBaseClient._call
+    names = Namespace(url)
+    try:
+        with redirected(lambda: names):
+            yield
+    finally:
+        names.remove()
 
-    def call_blocking(self: BaseClient, call: Call, *, timeout_s: float | None = None) -> Reply:
-        with names.used_by(self):
-            reply = blocking_call(self, names.added(call), timeout_s=timeout_s)
-        with moving_time:
-            return names.without(reply)
 
-    async def call_async(self: AsyncBaseClient, call: Call, *, timeout_s: float | None = None) -> Reply:
-        with names.used_by(self):
-            reply = await async_call(self, names.added(call), timeout_s=timeout_s)
-        with moving_time:
-            return names.without(reply)
-
-    BaseClient._call, AsyncBaseClient._call = call_blocking, call_async  # type: ignore[method-assign]
-    _forget_settings()
+@contextmanager
+def redirected(provide: Callable[[], Namespace | None]) -> Iterator[None]:
+    """In this context, each request uses the namespace that `provide` returns. Contexts may end in any order."""
+    _active.append(provide)
+    _reset_clients()
     try:
         yield
     finally:
-        BaseClient._call, AsyncBaseClient._call = blocking_call, async_call  # type: ignore[method-assign]
-        _forget_settings()
-        names.give_back()
-        with suppress(SimpulError), blocking.Simpul(url, timeout=_REMOVAL_S) as client:
-            client._run(names.removed())
+        _active.remove(provide)
+        _reset_clients()
 
 
-def _forget_settings() -> None:
-    """Makes clients send the declared settings of topics again: with the new names, the topics have no settings yet."""
-    for declared in [one._declared for one in clients] + [one._declared for one in async_clients]:
-        declared.forget_sent()
+def _reset_clients() -> None:
+    calls = (_call_blocking, _call_async) if _active else (_blocking_call, _async_call)
+    BaseClient._call, AsyncBaseClient._call = calls  # type: ignore[method-assign, assignment]
+    while _own_nodes:
+        client, nodes = _own_nodes.pop()
+        client._nodes = nodes
+    # With other names, topics have no settings yet, so clients must send the declared ones again.
+    for client in [*clients, *async_clients]:
+        client._declared.forget_sent()
 
 
-class _Namespace:
-    def __init__(self, prefix: str, nodes: Nodes) -> None:
-        self._prefix = prefix
-        self._nodes = nodes
-        self._before: list[tuple[Any, Nodes]] = []
+def _current() -> Namespace | None:
+    return next(filter(None, (provide() for provide in _active[::-1])), None)
+
+
+def _call_blocking(self: BaseClient, call: Call, *, timeout_s: float | None = None) -> Reply:
+    if (names := _current()) is None:
+        return _blocking_call(self, call, timeout_s=timeout_s)
+    with names.used_by(self):
+        reply = _blocking_call(self, names.added(call), timeout_s=timeout_s)
+    with moving_time:
+        return names.without(reply)
+
+
+async def _call_async(self: AsyncBaseClient, call: Call, *, timeout_s: float | None = None) -> Reply:
+    if (names := _current()) is None:
+        return await _async_call(self, call, timeout_s=timeout_s)
+    with names.used_by(self):
+        reply = await _async_call(self, names.added(call), timeout_s=timeout_s)
+    with moving_time:
+        return names.without(reply)
+
+
+class _DirectClient(blocking.Simpul):
+    """A client that no namespace redirects."""
+
+    _call = _blocking_call
+
+
+class Namespace:
+    """A new prefix for names on the test server at `url`."""
+
+    def __init__(self, url: str) -> None:
+        self._url = url
+        self._prefix = f"{secrets.token_hex(5)}."
+        self._nodes = Nodes(addresses(url))
         self._topics: set[str] = set()
         self._keys: set[str] = set()
 
     @contextmanager
     def used_by(self, client: Any) -> Iterator[None]:
         if client._nodes is not self._nodes:
-            self._before.append((client, client._nodes))
+            _own_nodes.append((client, client._nodes))
             client._nodes = self._nodes
+        token = redirected_to.set(self._nodes)
         try:
             yield
         except SimpulError as error:
@@ -94,10 +129,18 @@ class _Namespace:
             detail, action = (text.replace(self._prefix, "") for text in (error.detail, error.action))
             SimpulError.__init__(error, detail, action, fields)
             raise
+        finally:
+            with suppress(ValueError):  # an abandoned coroutine is closed in another context
+                redirected_to.reset(token)
 
-    def give_back(self) -> None:
-        for client, nodes in reversed(self._before):
-            client._nodes = nodes
+    def remove(self) -> None:
+        """Removes what was left under these names, because others may use this server afterwards."""
+        token = redirected_to.set(self._nodes)
+        try:
+            with suppress(SimpulError), _DirectClient(self._url, timeout=_REMOVAL_S) as client:
+                client._run(self._removal())
+        finally:
+            redirected_to.reset(token)
 
     def added(self, call: Call) -> Call:
         if call.is_background:
@@ -118,8 +161,7 @@ class _Namespace:
         named = "topic" if "topic" in fields else "prefix"
         return read(path, **{**fields, named: self._add(fields.get(named, ""))}).path
 
-    def removed(self) -> Steps[None]:
-        """Removes what the test has left, because others may use this server afterwards."""
+    def _removal(self) -> Steps[None]:
         for topic in sorted(self._topics):
             yield from _without_topic(topic)
         keys = sorted(self._keys)
@@ -144,14 +186,14 @@ class _Namespace:
             elif name == "key" and is_cache:
                 fields[name] = _changed(value, str, self._add_key)
             elif name == "keys":
-                fields[name] = _changed(value, list[str], lambda keys: [self._add_key(one) for one in keys])
+                fields[name] = _changed(value, list[str], lambda keys: [self._add_key(key) for key in keys])
             elif name in _NAMES:
                 fields[name] = _changed(value, str, self._add)
             elif name in _LISTS:
-                fields[name] = _changed(value, list[str], lambda names: [self._add(one) for one in names])
+                fields[name] = _changed(value, list[str], lambda names: [self._add(name) for name in names])
             elif name == "tokens":
                 fields[name] = _changed(
-                    value, dict[str, int], lambda tokens: {self._add(one): token for one, token in tokens.items()}
+                    value, dict[str, int], lambda tokens: {self._add(lock): token for lock, token in tokens.items()}
                 )
             elif name in _ITEMS:
                 fields[name] = _changed(value, list[_Fields], self._named_items)
