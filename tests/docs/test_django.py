@@ -1,60 +1,35 @@
 """The page on Django in a project that `startproject` has made, with the app of tests/django/project beside it."""
 
-import os
 import select
-import shlex
 import socket
-import subprocess
 import sys
 from collections.abc import Iterator
 from pathlib import Path
 
-import django
 import pytest
 from simpul import Simpul
 from simpul.testing.server import server
 
-from tests.docs.pages import page
-from tests.support import DEADLINE_S, ROOT
-
-SETTINGS, TASKS, VIEWS, WORKER, TESTS = (block.text for block in page("docs/guide/django.md").blocks)
-ENQUEUE = """
-from probe.tasks import connect, die_once
-from shop.views import pay
-
-pay(None, 17)
-print(die_once.enqueue("died").id, *(connect.enqueue().id for _ in range(3)))
-"""
+from tests.django.guide_project import ENVIRON, create_project, manage, run
 
 
 @pytest.fixture(scope="module")
 def url(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
-    with server(tmp_path_factory.mktemp("node")) as found:
-        yield found
+    with server(tmp_path_factory.mktemp("node")) as address:
+        yield address
 
 
 @pytest.fixture(scope="module")
 def project(tmp_path_factory: pytest.TempPathFactory) -> Path:
-    folder = tmp_path_factory.mktemp("project")
-    subprocess.run([sys.executable, "-m", "django", "startproject", "shop", folder], check=True)
-    with (folder / "shop/settings.py").open("a") as settings:
-        settings.write("import os\n" + SETTINGS.replace(SETTINGS.splitlines()[0], 'NODES = os.environ["SIMPUL_URL"]'))
-    tasks = TASKS if django.VERSION >= (6,) else TASKS.replace("django.tasks", "django_tasks")
-    for name, text in {"tasks": tasks, "views": VIEWS, "tests": TESTS}.items():
-        (folder / f"shop/{name}.py").write_text(text)
-    return folder
+    return create_project(tmp_path_factory.mktemp("project"))
 
 
-def environment(**variables: str) -> dict[str, str]:
-    own = {name: value for name, value in os.environ.items() if not name.startswith("SIMPUL_")}
-    return {**own, "PYTHONPATH": str(ROOT / "tests/django/project"), **variables}
-
-
-def manage(project: Path, *words: str, **variables: str) -> str:
-    command, env = [sys.executable, "manage.py", *words], environment(**variables)
-    done = subprocess.run(command, cwd=project, env=env, capture_output=True, text=True, check=False)
-    assert done.returncode == 0, done.stdout + done.stderr
-    return done.stdout + done.stderr
+@pytest.fixture
+def production() -> Iterator[str]:
+    """An address to which nothing may connect."""
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        yield f"127.0.0.1:{listener.getsockname()[1]}"
+        assert not select.select([listener], [], [], 0)[0]
 
 
 @pytest.mark.parametrize(
@@ -62,14 +37,13 @@ def manage(project: Path, *words: str, **variables: str) -> str:
     [
         ("probe.unguarded --testrunner django.test.runner.DiscoverRunner --parallel 2", 2),
         ("probe.tests.WithTheRunner shop --parallel 2", 3),
-        ("probe.tests", 6),
+        ("probe.tests", 9),
     ],
 )
-def test_the_tests_of_a_project_leave_its_cluster_alone(project: Path, url: str, words: str, count: int) -> None:
-    with socket.create_server(("127.0.0.1", 0)) as production:
-        named = f"127.0.0.1:{production.getsockname()[1]}"
-        assert f"Ran {count} tests" in manage(project, "test", *words.split(), SIMPUL_URL=named, SIMPUL_TEST_URL=url)
-        assert not select.select([production], [], [], 0)[0]
+def test_the_tests_of_a_project_leave_its_cluster_alone(
+    project: Path, url: str, production: str, words: str, count: int
+) -> None:
+    assert f"Ran {count} tests" in manage(project, "test", *words.split(), SIMPUL_URL=production, SIMPUL_TEST_URL=url)
 
 
 @pytest.mark.parametrize("module", ["simpul.celery", "simpul.django"])
@@ -78,15 +52,92 @@ def test_programs_that_tests_start_are_guarded_before_any_client_is_used(module:
     assert [manage(tmp_path, command).strip() for command in ("test", "shell")] == ["django", "None"]
 
 
-def test_the_worker_runs_tasks_with_new_connections_and_survives_its_children(project: Path, url: str) -> None:
-    dying, *connecting = manage(project, "shell", "-v0", "-c", ENQUEUE, SIMPUL_URL=url).split()
-    command = [sys.executable, *shlex.split(WORKER)[1:]]
+CLIENT_ONLY = """
+import django.conf, simpul
+django.conf.settings.configure({})
+try:
+    for _ in range(2):
+        simpul.Simpul().increment("tests")
+except simpul.SimpulError as error:
+    print(error)
+"""
+
+
+def test_a_project_without_an_integration_may_test_against_its_own_node(tmp_path: Path, url: str) -> None:
+    (tmp_path / "manage.py").write_text(CLIENT_ONLY.format(""))
+    assert manage(tmp_path, "test", SIMPUL_URL=url).count("Tests are sending requests to") == 1
     with Simpul(url) as sp:
-        (receipt,) = (one.id for one in sp.topic("django:default").peek() if one.id not in (dying, *connecting))
-        with subprocess.Popen(command, cwd=project, env=environment(SIMPUL_URL=url)) as worker:
-            try:
-                results = [sp.job("django:default", one).result(DEADLINE_S) for one in (receipt, dying, *connecting)]
-            finally:
-                worker.terminate()
-        assert results == ["a mail about order 17", None, False, False, False]
-        assert (worker.returncode, sp.job("django:default", dying).status().attempts) == (0, 2)
+        assert sp.get("tests", strong=True) == 2
+
+
+@pytest.mark.parametrize(
+    "setting", ["CACHES={'default': {'BACKEND': 'simpul.django.cache.SimpulCache'}}", "CELERY_BROKER_URL='simpul://'"]
+)
+def test_an_integration_that_only_the_settings_name_keeps_the_guard(
+    tmp_path: Path, production: str, setting: str
+) -> None:
+    (tmp_path / "manage.py").write_text(CLIENT_ONLY.format(setting))
+    assert "Nothing was sent" in manage(tmp_path, "test", SIMPUL_URL=production)
+
+
+WITHOUT_TASK_API = """
+import sys
+sys.modules["django_tasks"] = sys.modules["django.tasks"] = None
+import django, django.conf, django.core.management, celery
+django.conf.settings.configure(INSTALLED_APPS=["simpul.django"])
+django.setup()
+celery.Celery().autodiscover_tasks(["simpul.django"], force=True)
+assert "simpul.django.tasks" in sys.modules
+try:
+    django.core.management.call_command("simpul_worker")
+except django.core.management.CommandError as error:
+    print(error)
+"""
+
+
+def test_celery_can_autodiscover_tasks_without_a_task_api(tmp_path: Path) -> None:
+    assert "Install the package django-tasks" in run(tmp_path, sys.executable, "-c", WITHOUT_TASK_API)
+
+
+def test_django_environ_reads_a_cache_url(tmp_path: Path, url: str) -> None:
+    program = f"""{ENVIRON}
+from django.conf import settings
+from django.core.cache import cache
+settings.configure(CACHES=CACHES)
+cache.set("visits", 7)
+"""
+    node = url.removeprefix("http://")
+    run(tmp_path, sys.executable, "-c", program, CACHE_URL=f"simpul://{node},{node}?key_prefix=shop&strong=False")
+    with Simpul(url) as sp:
+        assert sp.get("django:shop:1:visits", strong=True) == 7
+
+
+WITH_PYTEST = """
+import pytest
+from django.core.cache import cache
+from django.db.models.signals import post_migrate
+from simpul import Simpul
+
+migrated, sp = [], Simpul()
+post_migrate.connect(lambda **_: migrated.append(cache.clear()), weak=False)
+
+@sp.task
+def add(x, y):
+    return x + y
+
+@pytest.mark.django_db
+def test_migrations_use_the_cache():
+    assert migrated
+
+def test_a_job_leaves_the_blocked_database_alone(simpul):
+    add.enqueue(1, 2)
+    assert simpul.drain() == 1
+"""
+
+
+@pytest.mark.slow
+def test_migrations_of_pytest_django_use_the_test_server(project: Path, url: str, production: str) -> None:
+    (project / "test_shop.py").write_text(WITH_PYTEST)
+    command = [sys.executable, "-m", "pytest", "-p", "pytest_django.plugin", "-p", "simpul.pytest_plugin"]
+    variables = {"SIMPUL_URL": production, "SIMPUL_TEST_URL": url, "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+    assert "2 passed" in run(project, *command, "--ds", "shop.settings", "test_shop.py", **variables)

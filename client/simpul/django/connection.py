@@ -25,11 +25,11 @@ def options_of(given: Mapping[str, Any] | None, defaults: Mapping[str, Any]) -> 
             f"Simpul has no option {', '.join(unknown)}. Leave that out of OPTIONS, which takes {', '.join(known)}."
         )
     lower = {name.lower(): value for name, value in (given or {}).items()}
-    return known | {name: _read(name, value, known[name]) for name, value in lower.items()}
+    return known | {name: parse_setting(name, value, known[name]) for name, value in lower.items()}
 
 
-def _read(name: str, value: Any, default: Any) -> Any:
-    """Settings often come from the environment, as texts. An empty one stands for the default."""
+def parse_setting(name: str, value: Any, default: Any) -> Any:
+    """Settings often come from the environment, as strings. An empty one stands for the default."""
     if isinstance(value, timedelta):
         return value.total_seconds()
     if not isinstance(value, str) or not (name in _TIMES or isinstance(default, bool)):
@@ -40,7 +40,7 @@ def _read(name: str, value: Any, default: Any) -> Any:
         return float(value) if name in _TIMES else _SWITCHES[value.strip().lower()]
     except (KeyError, ValueError):
         problem = "no number of seconds" if name in _TIMES else "neither True nor False"
-        raise ImproperlyConfigured(f"OPTIONS of Simpul: {name}: {value!r} is {problem}") from None
+        raise ImproperlyConfigured(f"Settings of Simpul: {name}: {value!r} is {problem}") from None
 
 
 def client_at(location: str | Sequence[str] | None, options: Mapping[str, Any], user: str = "") -> Simpul:

@@ -1,4 +1,7 @@
-"""The backend for TASKS. A queue is a topic, and an enqueued task is a job that calls it by its path."""
+"""The backend for TASKS. A queue is a topic, and an enqueued task is a job that calls it by its path.
+
+Celery's `autodiscover_tasks` imports this module for its name alone, so the import must work without a task API.
+"""
 
 from __future__ import annotations
 
@@ -6,22 +9,23 @@ import re
 import secrets
 import threading
 import time
+import types
 from bisect import bisect_right
-from collections.abc import Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
-from functools import partial
+from functools import cache, partial
 from traceback import format_exception
-from typing import Any
+from typing import Any, NoReturn, Self
 
 from django.conf import settings
-from django.db import connections
+from django.db import transaction
 from django.utils import timezone
 from django.utils.module_loading import import_string
 
-from simpul import JobFailed, JobStatus, MessageUnknown, Reject, Retry, Simpul, TaskCall, current_job
-from simpul.django.connection import client_at, options_of
-from simpul.django.task_api import BaseTaskBackend, base, exceptions, normalize_json, signals, task_backends
+from simpul import JobFailed, JobStatus, MessageUnknown, Reject, Retry, Simpul, TaskCall, around_every_job, current_job
+from simpul.django.connection import client_at, options_of, parse_setting
+from simpul.django.database import JobConnections
+from simpul.django.task_api import TaskApi, api_of, calling_api
 
 _OPTIONS = {"prefix": "django", "keep": 24 * 60 * 60, "time_limit": None}
 _PRIORITY_STEPS = (-99, -49, -9, 0, 1, 2, 10, 50, 100)
@@ -29,16 +33,15 @@ _PRIORITY_STEPS = (-99, -49, -9, 0, 1, 2, 10, 50, 100)
 _PRIORITY, _RUN_AFTER = "django-priority", "django-run-after"
 """Headers of a job."""
 _RESULT_ID = re.compile(r"(.+)\.[0-9a-f]{24}")
-"""It begins with the queue, because `get_result` is told nothing else."""
+"""It begins with the queue, because `get_result` gets nothing else."""
 _RAISED = re.compile(r"([^\s:]+\.\w+):")
 """The reason of a dead letter whose task has raised an error begins with the path of the error's class."""
 _BEFORE_REJECT = "\nThe above exception was the direct cause of the following exception:\n"
-_STATUS = base.TaskResultStatus
 _STATUS_OF = {
-    **dict.fromkeys(("ready", "delayed", "waiting"), _STATUS.READY),
-    **dict.fromkeys(("dead", "cancelled", "expired"), _STATUS.FAILED),
-    "inflight": _STATUS.RUNNING,
-    "done": _STATUS.SUCCESSFUL,
+    **dict.fromkeys(("ready", "delayed", "waiting"), "READY"),
+    **dict.fromkeys(("dead", "cancelled", "expired"), "FAILED"),
+    "inflight": "RUNNING",
+    "done": "SUCCESSFUL",
 }
 
 _served: set[tuple[Simpul, str]] = set()
@@ -46,7 +49,7 @@ _served: set[tuple[Simpul, str]] = set()
 _serving = threading.Lock()
 
 
-class SimpulBackend(BaseTaskBackend):
+class SimpulBackend:
     """Tasks as jobs in a Simpul cluster. LOCATION names the nodes, and `manage.py simpul_worker` runs the tasks."""
 
     supports_async_task = True
@@ -54,9 +57,20 @@ class SimpulBackend(BaseTaskBackend):
     supports_get_result = True
     supports_priority = True
 
+    _api: TaskApi
+    _sender: type[SimpulBackend]
+    """The class that TASKS names, which sends the signals."""
+    alias: str
+    queues: set[str]
+
+    def __new__(cls, *_args: Any, **_kwargs: Any) -> Self:
+        """The instance also inherits from the BaseTaskBackend of the package that creates it."""
+        return object.__new__(cls if hasattr(cls, "_api") else _backend_class(cls, calling_api()))
+
     def __init__(self, alias: str, params: Mapping[str, Any]) -> None:
-        super().__init__(alias, params)
+        super().__init__(alias, params)  # type: ignore[call-arg]
         self.options = options_of(params.get("OPTIONS"), _OPTIONS)
+        self.enqueue_on_commit = parse_setting("ENQUEUE_ON_COMMIT", params.get("ENQUEUE_ON_COMMIT"), False)
         self.client = client_at(params.get("LOCATION"), self.options, f"tasks {alias}")
 
     def topic_of(self, queue: str) -> str:
@@ -67,6 +81,7 @@ class SimpulBackend(BaseTaskBackend):
         """Let the workers of the client run the tasks of this queue. This starts none."""
         topic = self.topic_of(queue)
         with _serving:
+            around_every_job(JobConnections)  # also without the app in INSTALLED_APPS
             if (self.client, topic) not in _served:
                 self.client.fallback_task(topic, time_limit=self.options["time_limit"])(
                     partial(_run, self.alias, queue)
@@ -74,12 +89,21 @@ class SimpulBackend(BaseTaskBackend):
                 _served.add((self.client, topic))
 
     def enqueue(self, task: Any, args: Sequence[Any], kwargs: Mapping[str, Any]) -> Any:
-        self.validate_task(task)
+        self.validate_task(task)  # type: ignore[attr-defined]
         self.serve(task.queue_name)  # for `drain()` in tests
-        result = self._result(task, f"{task.queue_name}.{secrets.token_hex(12)}", args, kwargs, time.time())
+        result = self._result(task, f"{task.queue_name}.{secrets.token_hex(12)}", args, kwargs, None)
+        if self.enqueue_on_commit and transaction.get_connection().in_atomic_block:
+            transaction.on_commit(partial(self._publish, result))
+        else:
+            self._publish(result)
+        return result
+
+    def _publish(self, result: Any) -> None:
+        task = result.task
         at, headers = task.run_after, {_PRIORITY: str(int(task.priority))}
         if at is not None:
             headers[_RUN_AFTER] = at.isoformat()
+        _change(result, enqueued_at=timezone.now())
         self.client.enqueue(
             self.topic_of(task.queue_name),
             task.module_path,
@@ -91,64 +115,67 @@ class SimpulBackend(BaseTaskBackend):
             keep=self.options["keep"],
             headers=headers,
         )
-        signals.task_enqueued.send(type(self), task_result=result)
-        return result
+        self._api.signals.task_enqueued.send(self._sender, task_result=result)
 
     def get_result(self, result_id: str) -> Any:
-        named = _RESULT_ID.fullmatch(str(result_id))
-        if named is None or not named[1].isprintable() or len(named[1]) > 100:
-            raise exceptions.TaskResultDoesNotExist(result_id)
-        job = self.client.job(self.topic_of(named[1]), named[0])
+        """The result can be read even if its task has been removed from the code."""
+        match = _RESULT_ID.fullmatch(str(result_id))
+        if match is None or not match[1].isprintable() or len(match[1]) > 100:
+            raise self._api.exceptions.TaskResultDoesNotExist(result_id)
+        queue = match[1]
+        job = self.client.job(self.topic_of(queue), match[0])
         try:
-            found = job.status()
-            if found.state == "done" and found.result is None:
-                job.result(wait=0)  # only this tells None from a result that was dropped
+            status = job.status()
+            if status.state == "done" and status.result is None:
+                job.result(wait=0)  # only this distinguishes None from a result that was dropped
         except (MessageUnknown, JobFailed) as error:
-            raise exceptions.TaskResultDoesNotExist(result_id) from error
-        task = self._task(found.task or "", named[1], found.headers)
-        result = self._result(task, job.id, found.args, found.kwargs, found.enqueued_at)
-        if found.attempts:
-            _begin(result, found.attempts, found.worker or "", found.started_at)
-        _change(result, status=_STATUS_OF[found.state], finished_at=_moment(found.finished_at))
-        _change(
-            result, _return_value=found.result, errors=[_error_of(found)] if result.status == _STATUS.FAILED else []
-        )
+            raise self._api.exceptions.TaskResultDoesNotExist(result_id) from error
+        try:
+            task, _ = _import_task(status.task or "")
+        except ImportError as error:
+            task = self._api.base.task(_missing(status.task or "", error), backend=self.alias, queue_name=queue)
+        task = self._as_enqueued(task, queue, status.headers)
+        result = self._result(task, job.id, status.args, status.kwargs, status.enqueued_at)
+        if status.attempts:
+            _begin(result, status.attempts, status.worker or "", status.started_at)
+        self._set_status(result, _STATUS_OF[status.state])
+        _change(result, finished_at=_moment(status.finished_at), _return_value=status.result)
+        if result.status == "FAILED":
+            result.errors.append(self._api.base.TaskError(**_error_fields(status)))
         return result
 
     def run(self, queue: str, call: TaskCall) -> Any:
-        """Runs the current job. An error ends it as a dead letter, because Django's tasks are not tried again."""
-        job = current_job()
-        try:
-            task = self._task(call.task, queue, job.headers)
-        except ImportError as error:
-            raise Reject(f"unknown task {call.task}: {error}") from error
+        """Runs the current job. An error ends it as a dead letter, because Django's tasks are not retried."""
+        job, base = current_job(), self._api.base
+        task = self._as_enqueued(_import_task(call.task)[0], queue, job.headers)
         result = self._result(task, job.id, call.args, call.kwargs, job.message.published_at)
         _begin(result, job.attempt, job.worker, time.time())
+        self._set_status(result, "RUNNING")
         # A receiver that fails is logged. It must not make the task run again.
-        signals.task_started.send_robust(type(self), task_result=result)
+        self._api.signals.task_started.send_robust(self._sender, task_result=result)
         context = [base.TaskContext(task_result=result)] if task.takes_context else []
         try:
-            value = normalize_json(task.call(*context, *result.args, **result.kwargs))
+            value = self._api.normalize_json(task.call(*context, *result.args, **result.kwargs))
         except Retry:
             raise
         except (Exception, SystemExit) as error:
             path = f"{type(error).__module__}.{type(error).__qualname__}"
             result.errors.append(base.TaskError(exception_class_path=path, traceback="".join(format_exception(error))))
-            self._finish(result, _STATUS.FAILED)
+            self._finish(result, "FAILED")
             raise Reject(f"{path}: {error}") from error
         _change(result, _return_value=value)
-        self._finish(result, _STATUS.SUCCESSFUL)
+        self._finish(result, "SUCCESSFUL")
         return value
 
-    def _finish(self, result: Any, status: Any) -> None:
-        _change(result, status=status, finished_at=timezone.now())
-        signals.task_finished.send_robust(type(self), task_result=result)
+    def _set_status(self, result: Any, status: str) -> None:
+        _change(result, status=self._api.base.TaskResultStatus[status])
 
-    def _task(self, path: str, queue: str, headers: Mapping[str, str]) -> Any:
-        """The task as it was enqueued. Raises ImportError for any other object: no job may call a mere function."""
-        task = import_string(path)
-        if not isinstance(task, base.Task):
-            raise ImportError(f"{path} is no task")  # noqa: TRY004
+    def _finish(self, result: Any, status: str) -> None:
+        self._set_status(result, status)
+        _change(result, finished_at=timezone.now())
+        self._api.signals.task_finished.send_robust(self._sender, task_result=result)
+
+    def _as_enqueued(self, task: Any, queue: str, headers: Mapping[str, str]) -> Any:
         return task.using(
             backend=self.alias,
             queue_name=queue,
@@ -156,12 +183,14 @@ class SimpulBackend(BaseTaskBackend):
             run_after=datetime.fromisoformat(headers[_RUN_AFTER]) if _RUN_AFTER in headers else None,
         )
 
-    def _result(self, task: Any, id: str, args: Sequence[Any], kwargs: Mapping[str, Any], enqueued_at: float) -> Any:
-        """The result of a task that has not begun."""
-        return base.TaskResult(
+    def _result(
+        self, task: Any, id: str, args: Sequence[Any], kwargs: Mapping[str, Any], enqueued_at: float | None
+    ) -> Any:
+        """The result of a task that has not started."""
+        return self._api.base.TaskResult(
             task=task,
             id=id,
-            status=_STATUS.READY,
+            status=self._api.base.TaskResultStatus.READY,
             enqueued_at=_moment(enqueued_at),
             started_at=None,
             last_attempted_at=None,
@@ -174,32 +203,44 @@ class SimpulBackend(BaseTaskBackend):
         )
 
 
+@cache
+def _backend_class(backend: Any, api: TaskApi) -> Any:
+    attributes = {"_api": api, "_sender": backend, "__module__": backend.__module__}
+    return types.new_class(backend.__name__, (backend, api.BaseTaskBackend), {}, lambda body: body.update(attributes))
+
+
 def _run(alias: str, queue: str, call: TaskCall) -> Any:
-    with _as_in_a_request():
-        return task_backends[alias].run(queue, call)
-
-
-@contextmanager
-def _as_in_a_request() -> Iterator[None]:
-    """Closes old and broken database connections before and after. One in the transaction of a test stays open."""
-
-    def close() -> None:
-        for connection in connections.all(initialized_only=True):
-            if not connection.in_atomic_block:
-                connection.close_if_unusable_or_obsolete()
-
-    close()
+    """Runs a task with the backend of its own package, which sends that package's signals."""
     try:
-        yield
-    finally:
-        close()
+        _, api = _import_task(call.task)
+    except ImportError as error:
+        raise Reject(f"unknown task {call.task}: {error}") from error
+    return api.task_backends[alias].run(queue, call)
+
+
+def _import_task(path: str) -> tuple[Any, TaskApi]:
+    """Raises ImportError for any object but a task: no job may call a plain function."""
+    task = import_string(path)
+    if (api := api_of(task)) is None:
+        raise ImportError(f"{path} is no task")
+    return task, api
+
+
+def _missing(path: str, cause: ImportError) -> Any:
+    """A function that stands in for a task that cannot be imported, under the same path."""
+
+    def missing(*_args: Any, **_kwargs: Any) -> NoReturn:
+        raise ImportError(f"The task {path} was removed or renamed: {cause}")
+
+    missing.__module__, _, missing.__name__ = path.rpartition(".")
+    missing.__qualname__ = missing.__name__
+    return missing
 
 
 def _begin(result: Any, attempts: int, worker: str, started_at: float | None) -> None:
     """Django counts attempts by their workers, and a job knows only its last one."""
     began = _moment(started_at)
-    workers = [""] * (attempts - 1) + [worker]
-    _change(result, status=_STATUS.RUNNING, started_at=began, last_attempted_at=began, worker_ids=workers)
+    _change(result, started_at=began, last_attempted_at=began, worker_ids=[""] * (attempts - 1) + [worker])
 
 
 def _change(result: Any, **fields: Any) -> None:
@@ -214,9 +255,9 @@ def _moment(seconds: float | None) -> datetime | None:
     return datetime.fromtimestamp(seconds, UTC if settings.USE_TZ else None)
 
 
-def _error_of(job: JobStatus) -> Any:
+def _error_fields(job: JobStatus) -> dict[str, str]:
     if job.traceback and (raised := _RAISED.match(job.reason or "")):
-        return base.TaskError(exception_class_path=raised[1], traceback=job.traceback.rsplit(_BEFORE_REJECT, 1)[0])
+        return {"exception_class_path": raised[1], "traceback": job.traceback.rsplit(_BEFORE_REJECT, 1)[0]}
     path = "simpul.JobCancelled" if job.state == "cancelled" else "simpul.JobFailed"
-    why = ": ".join(filter(None, (path, job.reason or job.state, job.error)))
-    return base.TaskError(exception_class_path=path, traceback=job.traceback or why)
+    summary = ": ".join(filter(None, (path, job.reason or job.state, job.error)))
+    return {"exception_class_path": path, "traceback": job.traceback or summary}

@@ -1,4 +1,4 @@
-"""What `simpul_worker` runs. Each of its child processes loads this before Django is set up."""
+"""What `simpul_worker` runs. A child process that cannot rerun `manage.py` loads this before Django is set up."""
 
 from __future__ import annotations
 
@@ -6,15 +6,14 @@ import django
 from django.apps import apps
 
 from simpul import Simpul
+from simpul.django.task_api import default_api
 
 
 def client(alias: str, *queues: str) -> Simpul:
     """The client of a backend in TASKS, with a function for each of the queues."""
     if not apps.ready:
         django.setup()
-    from simpul.django.task_api import task_backends  # noqa: PLC0415 - the apps decide which package that is
-
-    backend = task_backends[alias]
+    backend = default_api().task_backends[alias]
     for queue in queues:
         backend.serve(queue)
     found: Simpul = backend.client

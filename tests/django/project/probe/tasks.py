@@ -1,3 +1,4 @@
+import builtins
 import os
 
 import django
@@ -38,3 +39,8 @@ def connect():
     was_open = connection.connection is not None
     connection.ensure_connection()
     return was_open
+
+
+@task
+def preparation():
+    return getattr(builtins, "PREPARED", None)

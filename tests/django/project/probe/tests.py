@@ -1,13 +1,18 @@
 """Run by the runner of the manual."""
 
 from datetime import timedelta
+from unittest import mock
 
+from django.conf import settings
+from django.core import checks
 from django.core.cache import cache
+from django.db import transaction
 from django.http import HttpResponse
-from django.test import RequestFactory, TestCase
+from django.test import RequestFactory, TestCase, TransactionTestCase, override_settings
 from django.utils import timezone
 from django.views.decorators.cache import cache_page
 from simpul.django.task_api import exceptions, signals, task_backends
+from simpul.django.tasks import SimpulBackend
 from simpul.django.testing import SimpulMixin
 
 from probe import sp, tasks
@@ -56,19 +61,19 @@ class Tasks(SimpulMixin, TestCase):
         self.assertEqual((later.return_value, later.attempts), ("later", 1))
         self.assertLess(later.enqueued_at + timedelta(hours=1), later.finished_at)
 
-    def test_an_error_ends_a_task_and_is_told(self):
-        told = []
+    def test_an_error_ends_a_task_and_sends_signals(self):
+        statuses = []
 
         def receive(task_result, **_):
-            told.append(task_result.status)
+            statuses.append(task_result.status)
 
         for signal in (signals.task_enqueued, signals.task_started, signals.task_finished):
-            signal.connect(receive)
+            signal.connect(receive, sender=SimpulBackend)
         result = tasks.fail.enqueue()
         with self.assertLogs(signals.logger, "ERROR"):
             self.simpul.drain()
         result.refresh()
-        self.assertEqual(told, ["READY", "RUNNING", "RUNNING", "FAILED"])
+        self.assertEqual(statuses, ["READY", "RUNNING", "RUNNING", "FAILED"])
         self.assertEqual((result.status, result.attempts), ("FAILED", 2))
         (error,) = result.errors
         self.assertIs(error.exception_class, LookupError)
@@ -84,3 +89,38 @@ class Tasks(SimpulMixin, TestCase):
         for result_id in ("", "123", f"default.{'0' * 24}", f"\0.{'0' * 24}"):
             with self.assertRaises(exceptions.TaskResultDoesNotExist):
                 task_backends["default"].get_result(result_id)
+
+    def test_the_result_of_a_removed_task_can_be_read(self):
+        result = tasks.note.using(priority=3).enqueue("done")
+        self.simpul.drain()
+        with mock.patch.dict(vars(tasks)):
+            del tasks.note
+            found = task_backends["default"].get_result(result.id)
+        self.assertEqual((found.return_value, found.task.module_path), ("done", "probe.tasks.note"))
+        with self.assertRaisesRegex(ImportError, "probe.tasks.note was removed or renamed"):
+            found.task.call()
+
+    def test_ignored_settings_are_check_warnings(self):
+        misspelt = {"default": {**settings.TASKS["default"], "ENQUEUE_ON_COMIT": True}}
+        left_over = {"default": {**settings.CACHES["default"], "REVERSE_KEY_FUNCTION": ""}}
+        self.assertEqual(checks.run_checks(), [])
+        with self.settings(TASKS=misspelt, CACHES=left_over, DJANGO_REDIS_IGNORE_EXCEPTIONS=True):
+            cache_warning, task_warning, ignored = checks.run_checks()
+        self.assertIn("REVERSE_KEY_FUNCTION", cache_warning.msg)
+        self.assertEqual((task_warning.hint, ignored.id), ("Did you mean ENQUEUE_ON_COMMIT?", "simpul.W002"))
+
+
+@override_settings(TASKS={"default": {**settings.TASKS["default"], "ENQUEUE_ON_COMMIT": True}})
+class OnCommit(SimpulMixin, TransactionTestCase):
+    def test_tasks_are_enqueued_at_commit_and_dropped_at_rollback(self):
+        tasks.ran.clear()
+        with transaction.atomic():
+            result = tasks.note.enqueue("committed")
+            with transaction.atomic():
+                tasks.note.enqueue("rolled back")
+                transaction.set_rollback(True)
+            self.assertEqual((self.simpul.drain(), result.enqueued_at), (0, None))
+        self.assertIsNotNone(result.enqueued_at)
+        tasks.note.enqueue("outside")
+        self.simpul.drain()
+        self.assertEqual(tasks.ran, ["committed", "outside"])

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import os
 from argparse import ArgumentParser, ArgumentTypeError
 from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError
 
 from simpul import run_worker
-from simpul.django.task_api import task_backends
+from simpul.django.task_api import default_api
 from simpul.django.tasks import SimpulBackend
 
 
@@ -25,7 +26,16 @@ class Command(BaseCommand):
         how.add_argument("--concurrency", type=_count, help="Run them in so many threads for each queue. Default: 1.")
         parser.add_argument("--max-jobs", type=_count, help="Replace a child process after so many tasks.")
 
+    def execute(self, *args: Any, **options: Any) -> Any:
+        if "SIMPUL_WORKER_CHILD" in os.environ:  # the parent has reported all this
+            options |= {"skip_checks": True, "verbosity": 0}
+        return super().execute(*args, **options)
+
     def handle(self, *, backend: str, queue: list[str], verbosity: int, **options: Any) -> None:
+        try:
+            task_backends = default_api().task_backends
+        except ModuleNotFoundError as error:
+            raise CommandError(str(error)) from error
         tasks = task_backends[backend] if backend in task_backends.settings else None
         if not isinstance(tasks, SimpulBackend):
             raise CommandError(f'TASKS["{backend}"] needs the BACKEND "simpul.django.tasks.SimpulBackend".')
@@ -39,13 +49,18 @@ class Command(BaseCommand):
         if verbosity:
             self.stdout.write(f"Running the tasks of {', '.join(queues)}. Stop with Ctrl-C or SIGTERM.")
             self.stdout.flush()
-        run_worker(
-            "simpul.django.worker:client",
-            backend,
-            *queues,
-            topics=[tasks.topic_of(name) for name in queues],
-            **{name: options[name] for name in ("processes", "concurrency", "max_jobs")},
-        )
+        try:
+            run_worker(
+                "simpul.django.worker:client",
+                backend,
+                *queues,
+                topics=[tasks.topic_of(name) for name in queues],
+                # A program that uses call_command may do other things first, which must not be repeated.
+                rerun=self._called_from_command_line,
+                **{name: options[name] for name in ("processes", "concurrency", "max_jobs")},
+            )
+        except ChildProcessError as error:
+            raise CommandError(str(error)) from error
 
 
 def _count(text: str) -> int:

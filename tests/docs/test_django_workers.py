@@ -1,0 +1,162 @@
+"""The workers of a project that follows the pages on Django and Celery, on three real nodes."""
+
+import os
+import shlex
+import shutil
+import subprocess
+import sys
+from collections.abc import Iterator
+from contextlib import closing, contextmanager
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+import psycopg2
+import pytest
+from simpul import Simpul
+
+from tests.django.guide_project import WORKER, create_project, environment, manage
+from tests.docs.pages import page
+from tests.support import START_MOST_S, cluster, free_port, redis_server
+
+pytestmark = pytest.mark.slow
+DJANGO_WORKER = shlex.split(WORKER)[1:]
+
+
+@pytest.fixture(scope="module")
+def nodes(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
+    folder = tmp_path_factory.mktemp("cluster")
+    with redis_server(folder / "redis") as redis, cluster(folder, redis.url) as running:
+        yield ",".join(node.url.removeprefix("http://") for node in running)
+
+
+@contextmanager
+def worker(project: Path, nodes: str, *arguments: str) -> Iterator[None]:
+    with subprocess.Popen([sys.executable, *arguments], cwd=project, env=environment(SIMPUL_URL=nodes)) as process:
+        try:
+            yield
+        finally:
+            process.terminate()
+    assert process.returncode == 0
+
+
+def shell(project: Path, nodes: str, program: str) -> list[str]:
+    return manage(project, "shell", "-v0", "-c", program, SIMPUL_URL=nodes).split()
+
+
+CELERY_TASK = """
+from celery import shared_task
+from django.core.cache import cache
+
+@shared_task
+def count(key):
+    with cache.lock(key, timeout=60):
+        return cache.incr(key)
+"""
+SEND_BOTH = f"""
+from django.core.cache import cache
+from shop.celery import add
+from shop.tasks import count, send_receipt
+from shop.views import pay
+
+cache.set("visits", 6)
+pay(None, 17)
+print((add.s(1, 2) | add.s(4)).delay().get({START_MOST_S}), count.delay("visits").get({START_MOST_S}))
+"""
+
+
+def test_a_project_that_follows_both_guides_runs_its_django_and_celery_tasks(tmp_path: Path, nodes: str) -> None:
+    project = create_project(tmp_path, 'INSTALLED_APPS += ["shop"]\nTASKS["default"]["OPTIONS"] = {"prefix": "shop"}\n')
+    app = page("docs/guide/celery.md").blocks[0].text.replace("localhost:8001,localhost:8002,localhost:8003", nodes)
+    (project / "shop/celery.py").write_text(
+        f'import os\nos.environ.setdefault("DJANGO_SETTINGS_MODULE", "shop.settings")\n{app}app.autodiscover_tasks()\n'
+    )
+    (project / "shop/__init__.py").write_text("from shop.celery import app\n")
+    with (project / "shop/tasks.py").open("a") as tasks:
+        tasks.write(CELERY_TASK)
+    with worker(project, nodes, "-m", "celery", "-A", "shop", "worker", "--concurrency", "2"):
+        assert shell(project, nodes, SEND_BOTH) == ["7", "7"]
+    with Simpul(nodes) as sp:
+        (receipt,) = sp.topic("shop:default").peek()
+        with worker(project, nodes, *DJANGO_WORKER):
+            assert sp.job("shop:default", receipt.id).result(START_MOST_S) == "a mail about order 17"
+
+
+ENQUEUE = """
+from probe.tasks import connect, die_once, preparation
+print(preparation.enqueue().id, die_once.enqueue("died").id, *(connect.enqueue().id for _ in range(3)))
+"""
+ONLY_ONCE = 'import os, sys\nif "simpul_worker" in sys.argv: os.mkdir("pid")\n'
+
+
+@pytest.mark.parametrize(
+    ("preparation", "in_settings", "expected"),
+    [('import builtins\nbuiltins.PREPARED = "yes"\n', "PREPARED\n", "yes"), (ONLY_ONCE, "", None)],
+    ids=["needed by children", "not repeatable"],
+)
+def test_children_run_tasks_whatever_manage_py_prepares(
+    tmp_path: Path, nodes: str, preparation: str, in_settings: str, expected: str | None
+) -> None:
+    project = create_project(tmp_path, in_settings)
+    (project / "manage.py").write_text(preparation + (project / "manage.py").read_text())
+    ids = shell(project, nodes, ENQUEUE)
+    with Simpul(nodes) as sp, worker(project, nodes, *DJANGO_WORKER):
+        jobs = [sp.job("django:default", job_id) for job_id in ids]
+        assert [job.result(START_MOST_S) for job in jobs] == [expected, None, False, False, False]
+        assert jobs[1].status().attempts == 2
+
+
+@pytest.fixture
+def postgres_port() -> Iterator[int]:
+    initdb = shutil.which("initdb") or next(Path("/usr/lib/postgresql").glob("*/bin/initdb"), None)
+    if initdb is None:
+        pytest.skip("no PostgreSQL on this machine")
+    user, port = "postgres" if os.getuid() == 0 else None, free_port()  # it refuses to run as root
+    with TemporaryDirectory() as folder:
+        if user:
+            shutil.chown(folder, user)
+        subprocess.run([initdb, "-N", "-A", "trust", "-U", "postgres", folder], user=user, cwd=folder, check=True)
+        pg_ctl = [Path(initdb).with_name("pg_ctl"), "-D", folder, "-o", f"-p {port} -k {folder}", "-m", "immediate"]
+        subprocess.run([*pg_ctl, "start"], user=user, cwd=folder, check=True)
+        yield port
+        subprocess.run([*pg_ctl, "stop"], user=user, cwd=folder, check=True)
+
+
+ORM_JOBS = """
+import os
+os.environ["DJANGO_SETTINGS_MODULE"] = "shop.settings"
+import django
+django.setup()
+from asgiref.sync import sync_to_async
+from django.db import connection
+from simpul import AsyncSimpul, Simpul
+
+sp, asp = Simpul(), AsyncSimpul()
+
+@sp.task("blocking")
+def query():
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT pg_backend_pid()")
+        return cursor.fetchone()[0]
+
+@asp.task("async", name="query")
+async def query_async():
+    return await sync_to_async(lambda: query())()
+"""
+
+
+def test_jobs_reconnect_after_the_database_has_dropped_their_connection(
+    tmp_path: Path, nodes: str, postgres_port: int
+) -> None:
+    database = {"NAME": "postgres", "USER": "postgres", "HOST": "127.0.0.1", "PORT": postgres_port}
+    persistent = {"ENGINE": "django.db.backends.postgresql", "CONN_MAX_AGE": None, **database}
+    project = create_project(tmp_path, f"DATABASES = {{'default': {persistent}}}\n")
+    (project / "jobs.py").write_text(ORM_JOBS)
+    with (
+        Simpul(nodes) as sp,
+        worker(project, nodes, "-m", "simpul", "worker", "jobs"),
+        closing(psycopg2.connect(host="127.0.0.1", port=postgres_port, user="postgres")) as admin,
+    ):
+        for topic in ("blocking", "async"):
+            before = sp.enqueue(topic, "query", keep=60).result(START_MOST_S)
+            admin.cursor().execute("SELECT pg_terminate_backend(%s)", [before])
+            assert sp.enqueue(topic, "query", keep=60).result(START_MOST_S) != before
