@@ -121,7 +121,8 @@ class Lock:
             if isinstance(hold, Held):
                 hold.release()
             else:
-                self._client._call(call(ReleaseRequest(resource=self.name, owner=owner, token=hold and hold.token)))
+                token = None if hold is None else hold.token
+                self._client._call(call(ReleaseRequest(resource=self.name, owner=owner, token=token)))
         except (LockLost, LockNotHeld, TokenStale) as error:
             if not error.is_repeat:  # otherwise the first attempt has released it
                 raise self._not_owned("release") from error

@@ -14,7 +14,7 @@ class JobConnections:
     """The hook for `around_every_job`, for both blocking and async jobs."""
 
     def __init__(self, job: RunningJob) -> None:
-        self._own_thread = ThreadSensitiveContext()  # type: ignore[no-untyped-call]
+        self._own_thread = ThreadSensitiveContext()
 
     def __enter__(self) -> None:
         _close_old_connections()

@@ -65,7 +65,9 @@ class SimpulBackend:
 
     def __new__(cls, *_args: Any, **_kwargs: Any) -> Self:
         """The instance also inherits from the BaseTaskBackend of the package that creates it."""
-        return object.__new__(cls if hasattr(cls, "_api") else _backend_class(cls, calling_api()))
+        backend: Any = cls
+        instance: Self = object.__new__(cls if hasattr(cls, "_api") else _backend_class(backend, calling_api()))
+        return instance
 
     def __init__(self, alias: str, params: Mapping[str, Any]) -> None:
         super().__init__(alias, params)  # type: ignore[call-arg]

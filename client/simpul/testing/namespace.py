@@ -68,13 +68,13 @@ def redirected(provide: Callable[[], Namespace | None]) -> Iterator[None]:
 
 def _reset_clients() -> None:
     calls = (_call_blocking, _call_async) if _active else (_blocking_call, _async_call)
-    BaseClient._call, AsyncBaseClient._call = calls  # type: ignore[method-assign, assignment]
+    BaseClient._call, AsyncBaseClient._call = calls  # type: ignore[method-assign]
     while _own_nodes:
         client, nodes = _own_nodes.pop()
         client._nodes = nodes
     # With other names, topics have no settings yet, so clients must send the declared ones again.
-    for client in [*clients, *async_clients]:
-        client._declared.forget_sent()
+    for declared in [client._declared for client in clients] + [client._declared for client in async_clients]:
+        declared.forget_sent()
 
 
 def _current() -> Namespace | None:
