@@ -1,11 +1,17 @@
 """Redis hiccups, and keeps its data."""
 
+import asyncio
 import random
+import re
 import time
 
 from tests.chaos.nemeses.commands import command
 from tests.chaos.nemeses.registry import FAULT_S, nemesis
 from tests.chaos.world import World
+from tests.cluster.full_cache import overfill
+from tests.redis_servers import ask
+
+CACHE_ROOM_BYTES = 12_000_000
 
 
 @nemesis("redis hiccups")
@@ -37,3 +43,15 @@ def redis_hangs(world: World, _: random.Random) -> None:
     world.primary.pause()
     time.sleep(FAULT_S)
     world.primary.resume()
+
+
+@nemesis("redis hiccups")
+def cache_is_full(world: World, _: random.Random) -> None:
+    """Evictable values overflow `maxmemory`. The locks, messages and values of the other clients must stay."""
+    used = ask(world.primary, "INFO", "memory")["used_memory"]
+    command(world.primary, "CONFIG", "SET", "maxmemory", str(used + CACHE_ROOM_BYTES))
+    outcome = asyncio.run(overfill(world.nodes, [world.primary], total_bytes=2 * CACHE_ROOM_BYTES, value_bytes=20_000))
+    assert outcome.evicted, outcome
+    for node in world.nodes:
+        assert node.get("/readyz").json["queues"]["ok"]
+        assert not re.search(rb'simpul_limits_met_total{limit="\w+_memory"} [1-9]', node.get("/metrics").body), outcome
