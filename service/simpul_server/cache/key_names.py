@@ -107,7 +107,11 @@ class KeyNames(background.Daemon, work="cache names"):
         build = system_calls.token()
         partitions = self._keys.partitions
         replies = await asyncio.gather(*(self._begin(partition, build) for partition in partitions))
-        wanted = {one.number: one for one, reply in zip(partitions, replies, strict=True) if not reply.is_whole}
+        wanted = {
+            partition.number: partition
+            for partition, reply in zip(partitions, replies, strict=True)
+            if not reply.is_whole
+        }
         if not wanted:
             return
         number_in = re.compile(rb".*?\{p(\d\d)\}:")
@@ -116,10 +120,8 @@ class KeyNames(background.Daemon, work="cache names"):
             for number, key in ((number_in.match(key), key) for key in keys):
                 if number and int(number[1]) in wanted:
                     found.setdefault(int(number[1]), []).append(key)
-            for one, entries in found.items():
-                await self._add(wanted[one], entries, build)
-        for partition in wanted.values():
-            await self._add(partition, [], build, is_last=True)
+            await asyncio.gather(*(self._add(wanted[number], entries, build) for number, entries in found.items()))
+        await asyncio.gather(*(self._add(partition, [], build, is_last=True) for partition in wanted.values()))
 
     async def _begin(self, partition: Partition, build: str) -> Reply:
         reply: Reply = await self._scripts.call(BEGIN_KEY_INDEX, partition, build=build)
