@@ -58,7 +58,7 @@ class DirectLink:
         self.port = port
         self._socket = socket.create_connection(("127.0.0.1", port), timeout=DEADLINE_S)
         self._reader = hiredis.Reader()
-        self.memory = SimpleNamespace(refusal=None, take=lambda _: None)
+        self.memory = SimpleNamespace(refusal=None, take=lambda _: None, points_above=None)
         self.sent = b""
         """The last call of a script."""
 
