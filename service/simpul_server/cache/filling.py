@@ -7,22 +7,21 @@ The message that publishes the write wakes the waiting readers. If the filler do
 wakes them.
 """
 
-from __future__ import annotations
-
 import asyncio
 import logging
 import math
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
+from typing import Protocol
 
 from msgspec import UNSET
 
 from simpul_server.api.caller import Caller
+from simpul_server.cache.fields import Consistency
 from simpul_server.cache.key_names import KeyNames
 from simpul_server.cache.near_cache import Entry, NearCache
+from simpul_server.cache.read_coalescing import ReadCoalescer
 from simpul_server.cache.reading import Reader
-from simpul_server.cache.shared_calls import SharedCalls
 from simpul_server.cache.value import FoundValue, MissingValue, answer_of
 from simpul_server.cache.watching import Watches
 from simpul_server.error_registry import StoreDiskFailed, StoreOutOfMemory, StoreTooFewReplicas
@@ -34,9 +33,6 @@ from simpul_server.runtime.loop_turns import SharedTurns
 from simpul_server.runtime.wakeup import Wakeup
 from simpul_server.store.script_reply import Reply
 
-if TYPE_CHECKING:
-    from simpul_server.cache.get import GetRequest
-
 log = logging.getLogger("simpul.cache")
 
 WOKEN_PER_TURN = 32
@@ -44,6 +40,16 @@ WOKEN_PER_TURN = 32
 LEASE_END_S = 0.005
 """Margin after which a lease counts as ended, because the clocks of Redis and this node differ by up to
 milliseconds."""
+
+
+class ReadOptions(Protocol):
+    """The fields of a GetRequest that matter here."""
+
+    consistency: Consistency
+    min_version: int | None
+    stale_ms: int | None
+    fill_ms: int | None
+    wait_ms: int | None
 
 
 class WaitingReaders:
@@ -95,7 +101,7 @@ class Filler:
         self._key_names = key_names
         self.waiting = waiting
         self._parked: dict[bytes, _Parked] = {}
-        self._calls: SharedCalls[tuple[bytes, int, int], tuple[Reply, Entry | None]] = SharedCalls()
+        self._reads: ReadCoalescer[tuple[bytes, int, int], tuple[Reply, Entry | None]] = ReadCoalescer()
         self._turns = SharedTurns(WOKEN_PER_TURN)
         self.watches = Watches(self._turns)
         """Readers that wait for any change of their keys. The same events wake them."""
@@ -128,7 +134,7 @@ class Filler:
         self.ask_again()
 
     async def get(
-        self, partition: Partition, key: bytes, request: GetRequest, caller: Caller
+        self, partition: Partition, key: bytes, request: ReadOptions, caller: Caller
     ) -> FoundValue | MissingValue:
         """Return the value, or a token to fill it, or after waiting whatever is there. A reader does not wait if too
         many others do. Raises what the store raises.
@@ -165,7 +171,7 @@ class Filler:
                 del self._parked[key]
 
     async def _ask(
-        self, partition: Partition, key: bytes, request: GetRequest
+        self, partition: Partition, key: bytes, request: ReadOptions
     ) -> tuple[FoundValue | MissingValue, int | None]:
         """Ask Redis for the value, together with other readers who accept the same.
 
@@ -173,7 +179,7 @@ class Filler:
         making the value, otherwise None.
         """
         fill_ms, stale_ms = request.fill_ms or 0, request.stale_ms or 0
-        (reply, entry), is_own = await self._calls.ask(
+        (reply, entry), is_own = await self._reads.read(
             (key, fill_ms, stale_ms), lambda: self._read_or_fill(partition, key, fill_ms, stale_ms)
         )
         if reply.state == "fresh":
@@ -206,7 +212,7 @@ class Filler:
             return await self._reader.read_or_fill(partition, key, fill_ms=0, stale_ms=stale_ms)
 
     async def refreshed(
-        self, partition: Partition, key: bytes, request: GetRequest, answer: FoundValue | MissingValue, entry: Entry
+        self, partition: Partition, key: bytes, request: ReadOptions, answer: FoundValue | MissingValue, entry: Entry
     ) -> FoundValue | MissingValue:
         """Return the answer, with a token to fill if this reader should renew a value that ends soon.
 

@@ -1,10 +1,10 @@
-"""Who asks while a call is under way shares the next one, whatever becomes of it."""
+"""Readers that arrive while a call is in flight share the next one, however that ends."""
 
 import asyncio
 
 import pytest
 
-from simpul_server.cache.shared_calls import SharedCalls
+from simpul_server.cache.read_coalescing import ReadCoalescer
 from simpul_server.error_registry import StoreLoading
 
 
@@ -12,12 +12,12 @@ class Calls:
     """Calls that end when a test says so. The answer of each is its number."""
 
     def __init__(self) -> None:
-        self.shared: SharedCalls[str, int] = SharedCalls()
+        self.shared: ReadCoalescer[str, int] = ReadCoalescer()
         self.begun: list[asyncio.Future[int]] = []
 
     async def ask(self) -> tuple[asyncio.Task[tuple[int, bool]], ...]:
         """Three ask while nobody else begins to."""
-        asking = tuple(asyncio.create_task(self.shared.ask("question", self._call)) for _ in range(3))
+        asking = tuple(asyncio.create_task(self.shared.read("key", self._call)) for _ in range(3))
         await settled()
         return asking
 
@@ -31,7 +31,7 @@ async def settled() -> None:
         await asyncio.sleep(0)
 
 
-async def test_who_asks_during_a_call_shares_the_next_one() -> None:
+async def test_readers_that_arrive_during_a_call_share_the_next_one() -> None:
     calls = Calls()
     first, *others = await calls.ask()
     calls.begun[0].set_result(1)
@@ -43,7 +43,7 @@ async def test_who_asks_during_a_call_shares_the_next_one() -> None:
     assert await first == (1, True)
     assert await asyncio.gather(*others) == [(2, True), (2, False)]
     assert await asyncio.gather(*later) == [(3, True), (3, False), (3, False)]
-    assert not calls.shared._pending, "nothing is kept of questions that were answered"
+    assert not calls.shared._pending, "nothing is kept of finished reads"
 
 
 async def test_an_error_is_shared_so_that_nobody_waits_for_it_again() -> None:
