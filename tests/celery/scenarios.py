@@ -123,10 +123,10 @@ def test_a_worker_goes_on_after_redis_was_emptied(tmp_path):
         with project.worker("-c", "1"), redis.client() as client:
             client.flushall()
             assert project.task("add", 1, 2).apply_async(retry_policy={"max_retries": 20}).get(60) == 3
-            wait_until(lambda: project.app.control.ping(timeout=1, limit=1), "the worker to hear commands again", 60)
+            wait_until(lambda: project.app.control.ping(timeout=1, limit=1), "the worker to receive commands again", 60)
 
 
-def test_a_gevent_worker_runs_tasks_and_hears_commands(tmp_path, nodes):
+def test_a_gevent_worker_runs_tasks_and_receives_commands(tmp_path, nodes):
     project = Project(tmp_path, url_of(nodes))
     with project.worker("-P", "gevent", "-c", "20"):
         header = [project.task("noted", f"n{number}", 0.5) for number in range(40)]

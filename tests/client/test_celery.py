@@ -97,6 +97,7 @@ def test_a_task_that_is_not_due_stays_with_the_cluster(project, sp):
     assert project.app.control.purge() == 1
 
 
+@pytest.mark.slow
 def test_a_thread_worker_extends_its_task_and_requeues_the_others_when_it_stops(nodes, tmp_path, sp):
     project = Project(tmp_path, url_of(nodes), broker_transport_options={"visibility_timeout": 6})
     topic, gate = sp.topic(project.prefix + "celery"), tmp_path / "gate"

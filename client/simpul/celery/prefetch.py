@@ -73,8 +73,7 @@ class Prefetch:
             self._lock.wait_for(lambda: fetcher.is_cancelled or 2 * self._free() >= self._limit, gather_s)
             if fetcher.is_cancelled:
                 return 0
-            shares = 1 if isinstance(self._cycle, priority_cycle) else len(self._contenders)
-            return self._grant(fetcher, min(math.ceil(self._free() / shares), BATCH_MAX))
+            return self._grant(fetcher, min(self._free(), self._share(), BATCH_MAX))
 
     def take(self, fetcher: Contender, wanted: int) -> int:
         """Take up to `wanted` slots without waiting. Returns how many. A queue that gets fewer contends for more."""
@@ -117,6 +116,12 @@ class Prefetch:
     def _is_first(self, fetcher: Contender) -> bool:
         order = self._cycle.consume(len(self._fetchers))
         return fetcher is min(self._contenders, key=lambda contender: order.index(contender.queue))
+
+    def _share(self) -> int:
+        """Queues that take turns leave slots for each other. Smaller shares would cost more requests."""
+        if len(self._contenders) == 1 or isinstance(self._cycle, priority_cycle):
+            return BATCH_MAX
+        return math.ceil((self._limit or BATCH_MAX) / 2)
 
     def _grant(self, fetcher: Contender, slots: int) -> int:
         if slots:
