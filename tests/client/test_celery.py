@@ -31,6 +31,12 @@ WITHIN_S = 30
 KEY = "simpul_secret"
 
 
+@pytest.fixture(autouse=True)
+def _short_polls(monkeypatch):
+    """A consumer in this process waits for its long polls when it closes."""
+    monkeypatch.setattr("simpul.celery.fetcher._POLL_S", 0.1)
+
+
 @pytest.fixture(scope="module")
 def running(nodes, tmp_path_factory):
     """A project with a prefork worker."""

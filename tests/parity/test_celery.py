@@ -61,6 +61,12 @@ def broker(request, tmp_path_factory):
         gc.collect()
 
 
+@pytest.fixture(autouse=True)
+def _short_polls(monkeypatch):
+    """A consumer in this process waits for its long polls when it closes."""
+    monkeypatch.setattr("simpul.celery.fetcher._POLL_S", 0.1)
+
+
 @pytest.fixture(scope="module")
 def running(broker):
     """A project with a prefork worker."""
