@@ -50,7 +50,7 @@ async def test_a_fastapi_dependency_lets_one_request_in_though_both_use_one_thre
         assert (await browser.get("/")).json() > earlier
 
 
-def test_a_generator_that_is_suspended_under_a_lock_lets_nobody_in(sp: Simpul, name) -> None:
+def test_the_body_of_a_loop_enters_the_lock_that_its_generator_holds(sp: Simpul, name) -> None:
     lock = sp.lock(name(), reentrant=True, wait=0)
 
     def rows():
@@ -59,34 +59,48 @@ def test_a_generator_that_is_suspended_under_a_lock_lets_nobody_in(sp: Simpul, n
             with lock as inner:
                 yield inner.token
 
-    suspended = rows()
-    token = next(suspended)
-    for enter in (lock.acquire, rows().__next__):
+    def wrapped():
+        yield from rows()
+
+    for token in wrapped():
+        with lock as held:
+            assert [held.token, *rows()] == [token] * 3
+        # Another request has another thread, or another context in the same thread.
+        with ThreadPoolExecutor(1) as thread, pytest.raises(LockHeld):
+            thread.submit(lock.acquire).result()
         with pytest.raises(LockHeld):
-            enter()
-    assert list(suspended) == [token]
-    with lock as held:
-        suspended = rows()
-        assert next(suspended) == held.token
-        lock.acquire().release()
-        suspended.close()
+            contextvars.Context().run(lock.acquire)
     assert not lock.locked()
 
 
-async def test_an_async_generator_that_is_suspended_under_a_lock_lets_nobody_in(asp: AsyncSimpul, name) -> None:
+async def test_the_body_of_an_async_loop_enters_the_lock_that_its_generator_holds(asp: AsyncSimpul, name) -> None:
     lock = asp.lock(name(), reentrant=True, wait=0)
 
     async def rows():
-        async with lock:
-            yield
+        async with lock as held:
+            yield held.token
 
-    suspended = rows()
-    await anext(suspended)
-    with pytest.raises(LockHeld):
+    async def other_task() -> None:
         await lock.acquire()
-    await suspended.aclose()
+
+    async for token in rows():
+        async with lock as held:
+            assert held.token == token
+        with pytest.raises(LockHeld):
+            await asyncio.create_task(other_task())
     async with asynccontextmanager(rows)(), asynccontextmanager(rows)(), lock:
         pass
+
+
+def test_two_generators_of_one_thread_hold_a_permit_each(sp: Simpul, name) -> None:
+    permits = sp.semaphore(name(), limit=2, wait=0)
+
+    def rows():
+        with permits as held:
+            yield held.owner
+
+    ((first, second),) = zip(rows(), rows(), strict=True)
+    assert first != second
 
 
 def test_the_jobs_of_a_pool_thread_do_not_share_a_hold(sp: Simpul, name) -> None:

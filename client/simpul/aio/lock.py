@@ -81,7 +81,7 @@ class AsyncLock:
 
     async def _acquire(self, generator: Block | None = None) -> AsyncHeld:
         place = reentry.here(task_owner(), generator)
-        owner = self._options.owner or reentry.owner_at(place, self._options.names)
+        owner = self._options.owner or reentry.owner_at(place, self._options.names, reentrant=self._options.reentrant)
         reply = await self._client._run(
             self._options.acquire(owner, place.caller, "task", blocks.running(place.caller))
         )

@@ -79,7 +79,7 @@ class Lock:
 
     def _acquire(self, generator: Block | None = None) -> Held:
         place = reentry.here(thread_owner(), generator)
-        owner = self._options.owner or reentry.owner_at(place, self._options.names)
+        owner = self._options.owner or reentry.owner_at(place, self._options.names, reentrant=self._options.reentrant)
         reply = self._client._run(
             self._options.acquire(owner, place.caller, "thread", blocks.running(place.caller))
         )

@@ -1,7 +1,8 @@
 """Chooses the owner of a new hold, so that only code which runs under a hold can enter it again.
 
-A node lets the same owner in again, and a thread alone does not say who that is. A pool thread serves one request after
-the other, and a generator that is suspended in a block has left its thread to other work.
+A node admits the same owner again, and a thread alone does not identify the owner: a pool thread serves one request
+after the other. A suspended generator is a separate owner, so that two generators can each hold a permit. But a
+re-entrant request joins its hold, because the body of a loop over the generator runs under that lock.
 """
 
 from __future__ import annotations
@@ -56,11 +57,11 @@ def here(caller: str, generator: Block | None) -> Place:
     return Place(caller, context_owner(caller), task_owner(), job, generator)
 
 
-def owner_at(place: Place, names: Sequence[str]) -> str:
+def owner_at(place: Place, names: Sequence[str], *, reentrant: bool) -> str:
     """The owner of a hold of these locks that encloses the place. Without one, an owner that holds none of them."""
     own = [held for name in names for held in _unended(_taken.get((place.caller, name), ()))]
     for held in own:
-        if _encloses(held._place, place):
+        if _encloses(held._place, place) and (reentrant or not _is_suspended(held._place.generator)):
             return held.owner
     return place.owner if all(held.owner != place.owner for held in own) else f"{place.owner}+{next(_numbers)}"
 
@@ -74,14 +75,17 @@ def note(held: Hold, place: Place) -> None:
 
 
 def _unended(taken: Sequence[ref[Hold]]) -> Iterator[Hold]:
-    return (held for one in taken if (held := one()) and not held._is_released and held._ends_at > steady_s())
+    return (held for weak in taken if (held := weak()) and not held._is_released and held._ends_at > steady_s())
 
 
 def _encloses(outer: Place, inner: Place) -> bool:
     if outer.owner != inner.owner or outer.task not in (inner.task, inner.caller):
         return False
-    is_job_running = outer.job is None or outer.job in _stack()
-    return is_job_running and (outer.generator is None or outer.generator in map(block_of, _stack()))
+    return outer.job is None or outer.job in _stack()
+
+
+def _is_suspended(generator: Block | None) -> bool:
+    return generator is not None and generator not in map(block_of, _stack())
 
 
 def _stack() -> Iterator[FrameType]:
