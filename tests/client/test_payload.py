@@ -15,9 +15,10 @@ from django.utils.functional import lazystr
 from django.utils.safestring import SafeString
 from pydantic import BaseModel, ConfigDict, Field, IPvAnyAddress, field_serializer
 from pydantic.dataclasses import dataclass as checked_dataclass
-from simpul.cache.cache_calls import put
+from simpul.cache.cache_calls import put_request
 from simpul.payload import decode, encode
 from simpul.queue.publish_options import outgoing
+from simpul.transport.call import call
 
 
 class Price(BaseModel):
@@ -173,7 +174,7 @@ def test_subclasses_of_texts_and_numbers_are_sent_as_those() -> None:
     assert decode(encode([safe, {safe: Cents(5)}, Share(0.5), None])) == ["<b>", {"<b>": 5}, 0.5, None]
     with pytest.raises(ValueError, match=r"\[0\] is nan"):
         encode([Share("nan")])
-    assert json.loads(put(safe, safe, tags=[safe]).body)["tags"] == ["<b>"]
+    assert json.loads(call(put_request(safe, safe, tags=[safe])).body)["tags"] == ["<b>"]
     outgoing("mails", safe, id=safe, key=safe, headers={safe: safe})
 
 
