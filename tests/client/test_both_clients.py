@@ -170,7 +170,7 @@ async def test_after_one_time_out_no_other_idle_connection_is_tried(program, fro
     await with_idle_connections(one, server, 16)
     known = len(server.opened)
     server.answer = lambda asked: SILENCE if asked.connection < known else DONE
-    monkeypatch.setattr("simpul.transport.retry_policy.ANSWER_S", 0.3)
+    monkeypatch.setattr("simpul.transport.retry_policy.RESPONSE_TIMEOUT_S", 0.3)
     assert await one.put() == 1
     assert sum(asked.connection < known for asked in server.asked) == 1
     await asyncio.to_thread(wait_until, lambda: len(server.closed) >= known, "the idle connections to be closed")
@@ -184,7 +184,7 @@ async def test_retry_after_is_obeyed_however_it_is_spelled(program, front, heade
 
 
 async def test_a_password_in_the_address_is_sent_there_and_never_shown(program, front, caplog, monkeypatch) -> None:
-    monkeypatch.setattr("simpul.transport.nodes.TOLD_AFTER_S", 0)
+    monkeypatch.setattr("simpul.transport.nodes.LOG_OUTAGE_AFTER_S", 0)
     server, other = front(), front()
     url = server.url.replace("//", "//ada:s3%40cret@")
     one = program([url, other.url])
@@ -222,8 +222,8 @@ async def test_no_renewal_waits_for_another_one(program, front, monkeypatch) -> 
             all_are_here.wait(2 * DEADLINE_S)
         return 200, {}, {**DONE[2], "resource": "a", "owner": "b", "mode": "exclusive", "ttl_ms": 600_000}
 
-    monkeypatch.setattr("simpul.transport.retry_policy.ANSWER_S", 60)
-    monkeypatch.setattr("simpul.transport.nodes.FIRST_LOOK_S", 600)
+    monkeypatch.setattr("simpul.transport.retry_policy.RESPONSE_TIMEOUT_S", 60)
+    monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", 600)
     one = program(front(answer).url)
     holds = [await one.do(one.sp.lock(f"lock-{number}", ttl=600).acquire) for number in range(count)]
     first_end_at = max(held._ends_at for held in holds)
@@ -260,7 +260,7 @@ def test_no_extension_of_a_delivery_waits_for_another_one(front, kind, monkeypat
         handle(message)
 
     # No request ends by a time-out, which would free those that wait for it.
-    monkeypatch.setattr("simpul.transport.retry_policy.ANSWER_S", 60)
+    monkeypatch.setattr("simpul.transport.retry_policy.RESPONSE_TIMEOUT_S", 60)
     monkeypatch.setattr("simpul.aio.base_client.Exchange", lambda nodes, call, *_, **__: Exchange(nodes, call, 60))
     results, sp = [], kind(front(answer).url)
     sp.topic("a").worker(concurrency=len(receipts), visibility=0.3)(handle if kind is Simpul else handle_async)

@@ -29,7 +29,7 @@ def attempts(now):  # noqa: F811
                 count += 1
                 now[0] += 0.001
                 if outcome == "served":
-                    exchange.answered(200, None, b"{}")
+                    exchange.on_response(200, None, b"{}")
                     break
                 if outcome == "hangs":
                     now[0] += response_timeout_s

@@ -12,8 +12,8 @@ from simpul import LockHeld, LockLost, NoAnswer, SimpulError
 from simpul.clock import steady_s
 from simpul.errors import BY_CODE
 from simpul.transport.call import Call, Reply
-from simpul.transport.nodes import FIRST_LOOK_S, LOOK_EVERY_S, NODE_FILE, Nodes, addresses, nodes_at
-from simpul.transport.retry_policy import ANSWER_S, Exchange
+from simpul.transport.nodes import FIRST_REFRESH_S, NODE_FILE, REFRESH_EVERY_S, Nodes, addresses, nodes_at
+from simpul.transport.retry_policy import RESPONSE_TIMEOUT_S, Exchange
 
 URLS = ("http://n1", "http://n2", "http://n3")
 
@@ -34,11 +34,11 @@ def exchange(call: Call | None = None, timeout_s: float = 10.0) -> Exchange:
 def refuse(one: Exchange, code: str, retry_after: str = "") -> Reply | None:
     kind = BY_CODE[code]
     body = msgspec.json.encode({"code": code, "retry": kind.retry, "detail": f"it is {code}."})
-    return one.answered(kind.status, retry_after or None, body)
+    return one.on_response(kind.status, retry_after or None, body)
 
 
 def bad_gateway(one: Exchange) -> Any:
-    return one.answered(502, None, b"<html>Bad Gateway</html>")
+    return one.on_response(502, None, b"<html>Bad Gateway</html>")
 
 
 def test_an_answer_says_when_its_request_was_sent_and_whether_that_was_a_repeat() -> None:
@@ -46,7 +46,7 @@ def test_an_answer_says_when_its_request_was_sent_and_whether_that_was_a_repeat(
     one.begin()
     one.failed("cut off")
     one.begin()
-    assert one.answered(200, None, b"{}") == Reply(b"{}", one.sent_at, is_repeat=True)
+    assert one.on_response(200, None, b"{}") == Reply(b"{}", one.sent_at, is_repeat=True)
 
 
 def test_a_request_that_no_node_received_before_is_no_repeat() -> None:
@@ -222,7 +222,7 @@ def test_the_log_says_once_that_no_node_answers_and_once_that_one_does_again(
             one.failed("Connection refused", was_sent=False)
         now[0] += 0.2
     for one in exchanges:
-        one.answered(200, None, b"{}")
+        one.on_response(200, None, b"{}")
     assert [record.getMessage() for record in caplog.records] == [
         "No node answers at http://n1, http://n2, http://n3: Connection refused. Requests are tried again.",
         "A node answers again, after 4 s.",
@@ -233,11 +233,11 @@ def test_what_is_no_node_is_called_so() -> None:
     one = exchange(timeout_s=0)
     node = one.begin()[0]
     with pytest.raises(SimpulError, match=f"^{node} does not answer as a Simpul node: HTTP 200, # HELP simpul"):
-        one.answered(200, None, b"# HELP simpul_requests_total\n# TYPE")
+        one.on_response(200, None, b"# HELP simpul_requests_total\n# TYPE")
     with pytest.raises(
         SimpulError, match=f'^{node} does not answer as a Simpul node: HTTP 404, {{"detail":"Not Found"}}'
     ):
-        one.answered(404, None, b'{"detail":"Not Found"}')
+        one.on_response(404, None, b'{"detail":"Not Found"}')
 
 
 @pytest.mark.parametrize(
@@ -252,13 +252,13 @@ def test_a_refusal_names_what_the_program_wrote(field: str, reason: str, said: s
     one = exchange()
     one.begin()
     with pytest.raises(BY_CODE["field_invalid"]) as refused:
-        one.answered(422, None, msgspec.json.encode({"code": "field_invalid", "field": field, "reason": reason}))
+        one.on_response(422, None, msgspec.json.encode({"code": "field_invalid", "field": field, "reason": reason}))
     assert refused.value.detail == said
     assert refused.value.fields["field"] == field
 
 
 def test_an_answer_is_waited_for_as_long_as_the_request_asks_the_node_to_wait() -> None:
-    assert exchange(Call("/lock/acquire", b"{}", waits_s=60)).begin()[2] == ANSWER_S + 60
+    assert exchange(Call("/lock/acquire", b"{}", waits_s=60)).begin()[2] == RESPONSE_TIMEOUT_S + 60
     assert exchange(timeout_s=1).begin()[2] <= 1
 
 
@@ -335,10 +335,10 @@ def test_an_error_has_the_fields_that_the_node_told() -> None:
         {"code": "lock_held", "retry": "later", "detail": "r is held.", "action": "Wait.", "resource": "r"}
     )
     with pytest.raises(LockHeld) as refused:
-        one.answered(409, None, body)
+        one.on_response(409, None, body)
     assert (refused.value.resource, refused.value.status, str(refused.value)) == ("r", 409, "r is held. Wait.")
     with pytest.raises(SimpulError, match="a_new_code"):
-        one.answered(409, None, msgspec.json.encode({"code": "a_new_code", "retry": "no", "detail": "a_new_code"}))
+        one.on_response(409, None, msgspec.json.encode({"code": "a_new_code", "retry": "no", "detail": "a_new_code"}))
 
 
 def test_the_advice_is_about_the_addresses_that_were_asked(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -391,11 +391,11 @@ def test_nodes_are_listed_once_in_a_while(monkeypatch: pytest.MonkeyPatch) -> No
     now = steady_s()
     monkeypatch.setattr("simpul.transport.nodes.steady_s", lambda: now)
     nodes = Nodes(["http://n1"])
-    assert not nodes.is_look_due()
-    now += FIRST_LOOK_S
-    assert [nodes.is_look_due(), nodes.is_look_due()] == [True, False]
-    now += LOOK_EVERY_S
-    assert nodes.is_look_due()
+    assert not nodes.is_refresh_due()
+    now += FIRST_REFRESH_S
+    assert [nodes.is_refresh_due(), nodes.is_refresh_due()] == [True, False]
+    now += REFRESH_EVERY_S
+    assert nodes.is_refresh_due()
 
 
 @pytest.mark.parametrize(("fail", "asked_again"), [("store_unavailable", False), (ConnectionRefusedError(), True)])

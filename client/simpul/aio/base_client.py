@@ -26,7 +26,7 @@ from simpul.transport import tracing
 from simpul.transport.api_key import find_key
 from simpul.transport.call import GIVEN_BACK_WITHIN_S, LIST_NODES, Answer, Call, Reply, Steps
 from simpul.transport.certificate_authority import Authority, context_of
-from simpul.transport.nodes import LOOK_WITHIN_S, Headers, nodes_at
+from simpul.transport.nodes import REFRESH_TIMEOUT_S, Headers, nodes_at
 from simpul.transport.response_errors import ConnectionFailed
 from simpul.transport.retry_policy import Exchange
 
@@ -44,9 +44,9 @@ class _LoopState:
         self.sending_settings = asyncio.Lock()
         self.tasks: set[asyncio.Task[None]] = set()
         self.watching: asyncio.TimerHandle | None = None
-        """Begins the next look at whether Redis was emptied. A task that slept until then would be reported as
+        """Begins the next check of whether Redis was emptied. A task that slept until then would be reported as
         destroyed by a loop that is only closed."""
-        # A loop tells of its end only by closing the async generators that have begun.
+        # A loop signals its end only by closing the async generators that have begun.
         self._closing = _close_at_end(self.connections)
         next(self._closing.asend(None).__await__(), None)
 
@@ -144,15 +144,15 @@ class AsyncBaseClient:
     async def _send_settings(self, source: Source) -> None:
         """Send the declared settings of a topic before its first message is published or consumed."""
         if self._declared.is_look_due and self._loop_state().watching is None:
-            # With `async_to_sync`, no loop lives long enough to look in the background.
+            # With `async_to_sync`, no loop lives long enough to check in the background.
             await self._run(self._declared.watch())
         if (source.name, source.subscription) in self._declared.unsent:
             async with self._loop_state().sending_settings:
                 await self._run(self._declared.send(source))
 
     async def _run(self, steps: Steps[Answer]) -> Answer:
-        """Send the requests of `steps`, and return its result. After an interruption they may send some more, to give
-        back what was granted to them.
+        """Send the requests of `steps`, and return its result. After an interruption they may send some more, to
+        release what was granted to them.
         """
         timeout_s = None
         try:
@@ -181,25 +181,25 @@ class AsyncBaseClient:
             _watch_later(ref(self), state)
         exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
         while True:
-            node, connect_timeout_s, answer_timeout_s = exchange.begin()
+            node, connect_timeout_s, response_timeout_s = exchange.begin()
             call = exchange.call
             try:
-                answer = await state.connections.send(node, call, headers, connect_timeout_s, answer_timeout_s)
+                response = await state.connections.send(node, call, headers, connect_timeout_s, response_timeout_s)
             except ConnectionFailed as error:
                 exchange.failed(error.reason, was_reused=error.was_reused, was_sent=error.was_sent)
             else:
-                reply = exchange.answered(*answer)
+                reply = exchange.on_response(*response)
                 if reply is not None:
-                    if self._nodes.is_look_due():
-                        state.start(self._look(state.connections), "simpul nodes")
+                    if self._nodes.is_refresh_due():
+                        state.start(self._refresh_nodes(state.connections), "simpul nodes")
                     return reply
             await asyncio.sleep(exchange.pause_s)
 
-    async def _look(self, connections: Connections) -> None:
+    async def _refresh_nodes(self, connections: Connections) -> None:
         """Ask a node for the list of nodes. If that fails, the client asks again later."""
         node = self._nodes.choose()
         with suppress(ConnectionFailed):
-            _, _, page = await connections.send(node, LIST_NODES, {}, LOOK_WITHIN_S, LOOK_WITHIN_S)
+            _, _, page = await connections.send(node, LIST_NODES, {}, REFRESH_TIMEOUT_S, REFRESH_TIMEOUT_S)
             self._nodes.follow(node, page)
 
     def _publisher(self, topic: str) -> Publisher:

@@ -29,7 +29,7 @@ from simpul.transport import tracing
 from simpul.transport.api_key import find_key
 from simpul.transport.call import GIVEN_BACK_WITHIN_S, LIST_NODES, Answer, Call, Reply, Steps
 from simpul.transport.certificate_authority import Authority, context_of
-from simpul.transport.nodes import LOOK_WITHIN_S, Headers, nodes_at
+from simpul.transport.nodes import REFRESH_TIMEOUT_S, Headers, nodes_at
 from simpul.transport.response_errors import ConnectionFailed
 from simpul.transport.retry_policy import Exchange
 
@@ -167,8 +167,8 @@ class BaseClient:
                 self._run(self._declared.send(source))
 
     def _run(self, steps: Steps[Answer]) -> Answer:
-        """Send the requests of `steps`, and return its result. After an interruption they may send some more, to give
-        back what was granted to them.
+        """Send the requests of `steps`, and return its result. After an interruption they may send some more, to
+        release what was granted to them.
         """
         timeout_s = None
         try:
@@ -205,25 +205,25 @@ class BaseClient:
             self._begin_to_watch()
         exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
         while True:
-            node, connect_timeout_s, answer_timeout_s = exchange.begin()
+            node, connect_timeout_s, response_timeout_s = exchange.begin()
             call = exchange.call
             try:
-                answer = self._connections.send(node, call, headers, connect_timeout_s, answer_timeout_s)
+                response = self._connections.send(node, call, headers, connect_timeout_s, response_timeout_s)
             except ConnectionFailed as error:
                 exchange.failed(error.reason, was_reused=error.was_reused, was_sent=error.was_sent)
             else:
-                reply = exchange.answered(*answer)
+                reply = exchange.on_response(*response)
                 if reply is not None:
-                    if self._nodes.is_look_due():
-                        threading.Thread(target=self._look, name="simpul-nodes", daemon=True).start()
+                    if self._nodes.is_refresh_due():
+                        threading.Thread(target=self._refresh_nodes, name="simpul-nodes", daemon=True).start()
                     return reply
             time.sleep(exchange.pause_s)
 
-    def _look(self) -> None:
+    def _refresh_nodes(self) -> None:
         """Ask a node for the list of nodes. If that fails, the client asks again later."""
         node = self._nodes.choose()
         with suppress(ConnectionFailed):
-            _, _, page = self._connections.send(node, LIST_NODES, {}, LOOK_WITHIN_S, LOOK_WITHIN_S)
+            _, _, page = self._connections.send(node, LIST_NODES, {}, REFRESH_TIMEOUT_S, REFRESH_TIMEOUT_S)
             self._nodes.follow(node, page)
 
 

@@ -19,17 +19,17 @@ from simpul.transport.api_key import headers_with
 AVOIDED_S = 5.0
 """How many seconds a node is avoided after it failed, while there is another one."""
 SILENT_S = 15.0
-"""How many seconds a node that timed out is not asked, while others answer at least with refusals. Its host is probably
+"""How many seconds a node that timed out is skipped, while others respond at least with refusals. Its host is probably
 lost, and each try would take seconds in which the others may have recovered from that."""
 
-FIRST_LOOK_S = 5.0
+FIRST_REFRESH_S = 5.0
 """How many seconds after its start a client asks for the list of nodes. Most programs that end sooner do not need
 it."""
-LOOK_EVERY_S = 30.0
-LOOK_WITHIN_S = 2.0
+REFRESH_EVERY_S = 30.0
+REFRESH_TIMEOUT_S = 2.0
 
-TOLD_AFTER_S = 1.0
-"""How many seconds no node answers before this is logged. The restart of a node is not worth a message."""
+LOG_OUTAGE_AFTER_S = 1.0
+"""How many seconds no node responds before this is logged. The restart of a node needs no log line."""
 _PORT = 8001
 NODE_FILE = Path(".simpul", "node-url")
 """`simpul up` writes this file and removes it when it ends."""
@@ -45,7 +45,7 @@ _BY_DEFAULT = (
 
 
 class _Listed(msgspec.Struct):
-    """One node in the answer to GET /nodes."""
+    """One node in the response to GET /nodes."""
 
     url: str
     is_heard: bool | None = None
@@ -56,7 +56,7 @@ class _Page(msgspec.Struct):
 
 
 class Nodes:
-    """Chooses nodes for requests. Requests stay with one node while it answers: connections can be reused, and the
+    """Chooses nodes for requests. Requests stay with one node while it responds: connections can be reused, and the
     node's near cache has the keys.
     """
 
@@ -67,15 +67,15 @@ class Nodes:
         """The header Authorization for each address that was named with a user and a password."""
         self._named = self.urls
         self.advice = advice
-        """What to do if none of them answers."""
+        """What to do if none of them responds."""
         self._avoided_until: dict[str, float] = {}
         self._silent_until: dict[str, float] = {}
         # Each client starts with a random node, so that the nodes share the load.
         self._current = random.choice(self.urls)  # noqa: S311
-        self._look_at = steady_s() + FIRST_LOOK_S
-        self._away_since: float | None = None
-        """Since when no node has answered."""
-        self._is_told = False
+        self._refresh_at = steady_s() + FIRST_REFRESH_S
+        self._unreachable_since: float | None = None
+        """Since when no node has responded."""
+        self._is_logged = False
         self.outage_s = 0.0
         """The longest timeout that a call has used up without being served, since a call was last served."""
 
@@ -93,15 +93,15 @@ class Nodes:
         if url not in urls or self._avoided_until.get(url, 0.0) > now:
             at = urls.index(url) if url in urls else 0
             following = urls[at:] + urls[:at]
-            url = self._current = min(following, key=lambda one: max(self._avoided_until.get(one, 0.0), now))
+            url = self._current = min(following, key=lambda node: max(self._avoided_until.get(node, 0.0), now))
         return url
 
-    def is_look_due(self) -> bool:
+    def is_refresh_due(self) -> bool:
         """Whether it is time to ask a node for the list of nodes. A caller that gets True must do so."""
         now = steady_s()
-        if now < self._look_at:
+        if now < self._refresh_at:
             return False
-        self._look_at = now + LOOK_EVERY_S
+        self._refresh_at = now + REFRESH_EVERY_S
         return True
 
     def follow(self, asked: str, page: bytes) -> None:
@@ -112,7 +112,7 @@ class Nodes:
             listed = _decode(page).nodes
         except msgspec.DecodeError:
             return  # an earlier release
-        serving = tuple(one.url for one in listed if one.is_heard is not False)
+        serving = tuple(node.url for node in listed if node.is_heard is not False)
         if asked not in serving or self.logins:
             return
         new = [url for url in serving if url not in self.urls]
@@ -128,24 +128,24 @@ class Nodes:
         self._silent_until[url] = steady_s() + SILENT_S
 
     def try_silent_again(self) -> None:
-        """Note that none of the other nodes answers either."""
+        """Note that none of the other nodes responds either."""
         self._silent_until = {}
 
     def all_failed(self, detail: str, since_s: float) -> None:
-        """Notes that no node has answered a request that began at `since_s`. The log says this once, and once when a
-        node answers again, however many requests are waiting."""
-        if self._away_since is None:
-            self._away_since = since_s
+        """Notes that no node has responded to a request that began at `since_s`. This is logged once, and once when a
+        node responds again, however many requests are waiting."""
+        if self._unreachable_since is None:
+            self._unreachable_since = since_s
         self.urls = tuple(dict.fromkeys((*self.urls, *self._named)))
-        if not self._is_told and steady_s() - self._away_since >= TOLD_AFTER_S:
-            self._is_told = True
+        if not self._is_logged and steady_s() - self._unreachable_since >= LOG_OUTAGE_AFTER_S:
+            self._is_logged = True
             _log.warning("%s Requests are tried again.", detail)
 
-    def answered(self) -> None:
-        if self._away_since is not None:
-            if self._is_told:
-                _log.warning("A node answers again, after %.0f s.", steady_s() - self._away_since)
-            self._away_since, self._is_told = None, False
+    def on_response(self) -> None:
+        if self._unreachable_since is not None:
+            if self._is_logged:
+                _log.warning("A node answers again, after %.0f s.", steady_s() - self._unreachable_since)
+            self._unreachable_since, self._is_logged = None, False
 
 
 class Headers:

@@ -1,11 +1,11 @@
-"""Follows one request until it is answered: which node to ask, how long to wait, and whether to send it again.
+"""Follows one request until it has a response: which node to try, how long to wait, and whether to send it again.
 
 This module does no I/O. The blocking and the async client send the request, and report the result:
 
     exchange = Exchange(nodes, call, timeout_s)
     while True:
-        node, connect_timeout_s, answer_timeout_s = exchange.begin()
-        ...send exchange.call there, and call `answered` or `failed`...
+        node, connect_timeout_s, response_timeout_s = exchange.begin()
+        ...send exchange.call there, and call `on_response` or `failed`...
         ...sleep for exchange.pause_s...
 """
 
@@ -21,15 +21,15 @@ from simpul.transport.nodes import Nodes
 from simpul.transport.real_node_guard import require_fixture
 from simpul.transport.response_errors import TIMED_OUT, error_of, why_failed
 
-ANSWER_S = 3.0
-"""How many seconds to wait for an answer, in addition to the time that the request asks the node to wait. A node
-answers within 2 s, unless a replica hangs. The request is then repeated with its id, which does no harm."""
+RESPONSE_TIMEOUT_S = 3.0
+"""How many seconds to wait for a response, in addition to the time that the request asks the node to wait. A node
+responds within 2 s, unless a replica hangs. The request is then repeated with its id, which does no harm."""
 _CONNECT_S = 2.0
 """How many seconds a host may take to accept a connection. After that it counts as unavailable, however long the
-request may wait for its answer."""
+request may wait for its response."""
 _CONNECT_SHARE = 2 / 3
-"""Share of the time for an answer in which the connection must be made. So a slow connection is never taken for a slow
-answer."""
+"""Share of the response timeout in which the connection must be made. So a slow connection is never mistaken for a slow
+response."""
 _PAUSE_S = 0.05
 _PAUSE_S_MAX = 0.5
 _FAIL_FAST_S = 0.5
@@ -44,7 +44,7 @@ _ABOUT_ONE_NODE = frozenset(
         "node_moved",
         "node_removed",
         "node_stopping",
-        "script_absent",  # during an upgrade, a node of the earlier release may answer
+        "script_absent",  # during an upgrade, a node of the earlier release may respond
         "store_too_few_replicas",  # the node may be cut off together with its primary
         "store_unavailable",
     }
@@ -63,13 +63,13 @@ class Exchange:
         """The request to send. A repeat may ask for a shorter wait."""
         self._timeout_s = timeout_s
         self._fail_fast = fail_fast
-        self._answer_s = min(ANSWER_S, timeout_s)
+        self._response_s = min(RESPONSE_TIMEOUT_S, timeout_s)
         self._began_at = steady_s()
         self._ends_at = self._began_at + call.waits_s + timeout_s
         self._tried: list[str] = []
         """Nodes that were asked since the last pause."""
         self._was_refused = False
-        """Whether one of them has answered."""
+        """Whether one of them has responded."""
         self._pauses = 0
         self._has_resent = False
         self._may_be_done = False
@@ -83,35 +83,37 @@ class Exchange:
         """How many seconds to wait before the next attempt."""
 
     def begin(self) -> tuple[str, float, float]:
-        """The node to ask now, and how many seconds to wait for a connection and for the answer."""
+        """The node to ask now, and how many seconds to wait for a connection and for the response."""
         now = steady_s()
         self.is_repeat = self._may_be_done
         self.sent_at = now
-        left_s = max(self._ends_at - now - self._answer_s, 0.0)
+        left_s = max(self._ends_at - now - self._response_s, 0.0)
         if self._node and left_s < self.call.waits_s and self.call.with_wait is not None:
-            # With the whole wait once more, the node would answer only after the client has given up.
+            # With the whole wait once more, the node would respond only after the client has given up.
             self.call = self.call.with_wait(left_s)
         self._node = self._nodes.choose()
-        timeout_s = max(min(ANSWER_S + self.call.waits_s, self._ends_at - now), 0.001)
+        timeout_s = max(min(RESPONSE_TIMEOUT_S + self.call.waits_s, self._ends_at - now), 0.001)
         return self._node, min(_CONNECT_S, timeout_s * _CONNECT_SHARE), timeout_s
 
-    def answered(self, status: int, retry_after: str | None, body: bytes) -> Reply | None:
+    def on_response(self, status: int, retry_after: str | None, body: bytes) -> Reply | None:
         """The reply, or None if the request must be sent again. Raises the error for a refusal."""
         if status < 400 and body.startswith(b"{"):
-            self._nodes.answered()
+            self._nodes.on_response()
             self._end_outage()
             return Reply(body, self.sent_at, self.is_repeat)
         error = error_of(status, body, self._node)
         error.is_repeat = self.is_repeat
         if error.code:
-            self._nodes.answered()
+            self._nodes.on_response()
             self._was_refused = True
         self._may_be_done |= error.retry == "same-id"
         is_about_one_node = error.code in _ABOUT_ONE_NODE or error.retry == "same-id"
         if error.code and status < 500:
             self._end_outage()  # a cache miss or a held lock shows that Redis works
-        may_pass = is_about_one_node or (error.retry == "later" and (status == 503 or error.code == "quota_exceeded"))
-        if not may_pass and not (status == 503 and self._has_other_nodes):
+        is_transient = is_about_one_node or (
+            error.retry == "later" and (status == 503 or error.code == "quota_exceeded")
+        )
+        if not is_transient and not (status == 503 and self._has_other_nodes):
             # The caller decides what to do if a lock is held or a topic is full.
             raise error
         self._reasons[self._node] = error.detail.removesuffix(".")
@@ -125,7 +127,7 @@ class Exchange:
         return None
 
     def failed(self, reason: object, *, was_reused: bool = False, was_sent: bool = True) -> None:
-        """Handles a connection that failed, or an answer that took too long. Raises NoAnswer when the whole timeout is
+        """Handles a connection that failed, or a response that took too long. Raises NoAnswer when the whole timeout is
         over.
 
         `was_reused`: the connection had been idle before, so the node may simply have closed it. The same node is asked
@@ -141,14 +143,14 @@ class Exchange:
         known = self._reasons.get(self._node, why)
         # The end of the whole timeout may have cut this attempt short. That must not hide earlier reasons.
         self._reasons[self._node] = f"{known}, then {why}" if why == TIMED_OUT and not known.endswith(why) else why
-        said = self._said(self._reasons)
+        reasons = self._describe(self._reasons)
         if self._may_be_done:
             error = NoAnswer(
-                f"No node answered {self.call.method} {self.call.path} at {said}.",
+                f"No node answered {self.call.method} {self.call.path} at {reasons}.",
                 f"It may have been carried out. {self._nodes.advice}",
             )
         else:
-            error = NoAnswer(f"No node answers at {said}.", f"Nothing was sent. {self._nodes.advice}")
+            error = NoAnswer(f"No node answers at {reasons}.", f"Nothing was sent. {self._nodes.advice}")
             error.retry = "later"
         self._try_another_node(error)
 
@@ -159,10 +161,10 @@ class Exchange:
         here = self._reasons[self._node]
         others = {node: reason for node, reason in self._reasons.items() if reason != here}
         if others:
-            detail = f"{refusal.detail} Other nodes: {self._said(others)}."
+            detail = f"{refusal.detail} Other nodes: {self._describe(others)}."
             SimpulError.__init__(refusal, detail, refusal.action, refusal.fields)
 
-    def _said(self, reasons: Mapping[str, str]) -> str:
+    def _describe(self, reasons: Mapping[str, str]) -> str:
         """The reasons as text, for example "http://n1, http://n2: Connection refused; http://n3: timed out"."""
         nodes: dict[str, list[str]] = {}
         for node in self._nodes.urls:
@@ -176,7 +178,7 @@ class Exchange:
         return any(url != self._node and url not in self._tried for url in self._nodes.worth_asking)
 
     def _try_another_node(self, error: SimpulError, least_pause_s: float = 0.0) -> None:
-        """Goes on at once, or after a pause if all nodes were asked."""
+        """Retries at once, or after a pause if all nodes were asked."""
         if self._has_other_nodes:
             self._tried.append(self._node)
             self._nodes.failed(self._node)
@@ -195,7 +197,7 @@ class Exchange:
         self._was_refused = False
         back_off_s = min(_PAUSE_S * 2**self._pauses, _PAUSE_S_MAX)
         self._pauses += 1
-        # A random part, so that clients that were refused together do not all come back together.
+        # Jitter, so that clients that were refused together do not all retry together.
         self._pause_or_raise(error, max(least_s, back_off_s / 2) + random.uniform(0, max(least_s, back_off_s) / 2))  # noqa: S311
 
     def _pause_or_raise(self, error: SimpulError, pause_s: float) -> None:
