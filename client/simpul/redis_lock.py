@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-import secrets
+import logging
 import threading
+import uuid
 from types import SimpleNamespace
 from typing import Any, Self
 
@@ -22,6 +23,10 @@ except ImportError:
     class LockError(ValueError):  # type: ignore[no-redef]
         """The lock could not be acquired, or was not acquired before."""
 
+        def __init__(self, message: str, lock_name: str) -> None:
+            super().__init__(message)
+            self.lock_name = lock_name
+
     class LockNotOwnedError(LockError):  # type: ignore[no-redef]
         """The lock has expired, or has another owner."""
 
@@ -29,6 +34,7 @@ except ImportError:
 __all__ = ["Lock", "LockError", "LockNotOwnedError"]
 
 _LEASE_S_MIN, _LEASE_S_MAX = 0.05, 24 * 60 * 60
+_log = logging.getLogger("simpul")
 
 
 class Lock:
@@ -46,12 +52,14 @@ class Lock:
         blocking: bool = True,
         blocking_timeout: float | None = None,
         thread_local: bool = True,
+        raise_on_release_error: bool = True,
     ) -> None:
         self.name = name
         self.timeout = timeout
         self.sleep = sleep
         self.blocking = blocking
         self.blocking_timeout = blocking_timeout
+        self.raise_on_release_error = raise_on_release_error
         self.local: Any = threading.local() if thread_local else SimpleNamespace()
         """Its `token` is the lock's owner. Set it to release a lock that another process has acquired."""
         self.local.token = None
@@ -69,7 +77,7 @@ class Lock:
         """Returns whether the lock was acquired. Waiters get it in the order of their arrival."""
         wait = self.blocking_timeout if blocking_timeout is None else blocking_timeout
         may_wait = (self.blocking if blocking is None else blocking) and (wait is None or wait > 0)
-        owner = secrets.token_hex(16) if token is None else _owner(token)
+        owner = uuid.uuid4().hex if token is None else _owner(token)
         # The first request does not wait, so that an outage raises an error after the client's timeout.
         hold = self._request(owner, 0) or (self._request(owner, wait) if may_wait else None)
         if hold is None:
@@ -131,8 +139,10 @@ class Lock:
         """Adds seconds to the remaining time. `replace_ttl` replaces that time instead, but never shortens it."""
         hold = self._holds.get(_owner(self._token("extend")))
         if self.timeout is None:
-            raise LockError(f"Cannot extend {self.name}: it has no timeout")
-        if hold is None:
+            raise LockError(f"Cannot extend {self.name}: it has no timeout", self.name)
+        if isinstance(hold, Held) and self.owned():
+            return True  # it is renewed anyway
+        if hold is None or isinstance(hold, Held):
             raise self._not_owned("extend")
         ttl_ms = to_ms(_lease_s(additional_time + (0 if replace_ttl else hold.left)))
         request = RenewRequest(resource=self.name, owner=hold.owner, token=hold.token, ttl_ms=ttl_ms)
@@ -148,16 +158,21 @@ class Lock:
 
     def __enter__(self) -> Self:
         if not self.acquire():
-            raise LockError(f"Could not acquire {self.name} in time")
+            raise LockError(f"Could not acquire {self.name} in time", self.name)
         return self
 
     def __exit__(self, *_: object) -> None:
-        self.release()
+        try:
+            self.release()
+        except LockError as error:
+            if self.raise_on_release_error:
+                raise
+            _log.warning("%s", error)
 
     def _token(self, action: str) -> str | bytes:
         token: str | bytes | None = getattr(self.local, "token", None)
         if token is None:
-            raise LockError(f"Cannot {action} {self.name}: it was not acquired here")
+            raise LockError(f"Cannot {action} {self.name}: it was not acquired here", self.name)
         return token
 
     def _forget(self, token: str | bytes) -> None:
@@ -166,7 +181,7 @@ class Lock:
             self.local.token = None
 
     def _not_owned(self, action: str) -> Exception:
-        return LockNotOwnedError(f"Cannot {action} {self.name}: it has expired, or has another owner")
+        return LockNotOwnedError(f"Cannot {action} {self.name}: it has expired, or has another owner", self.name)
 
 
 def _owner(token: str | bytes) -> str:

@@ -26,16 +26,16 @@ from tests.support import ROOT, call, cluster, redis_server
 
 NO_END = "a lock without a timeout has no end in Redis; here it is a lease that is renewed"
 OWN_CLOCK = "counts how often redis-py asks again; here a node answers when it is time"
-LOOKS_AT_TTL = "reads or shortens the time to live in Redis, which here is that of a renewed lease"
 EXCLUDED = {
     "test_lock": NO_END,
     "test_lock_token": NO_END,
     "test_lock_token_thread_local_false": NO_END,
     "test_blocking_timeout": OWN_CLOCK,
     "test_context_manager_blocking_timeout": OWN_CLOCK,
-    "test_extend_lock": LOOKS_AT_TTL,
-    "test_extend_lock_float": LOOKS_AT_TTL,
-    "test_reacquire_lock": LOOKS_AT_TTL,
+    "test_extend_lock_zero_additional_time_replace_ttl_raises_error": NO_END,
+    "test_extend_lock_zero_timeout_without_replace_raises_error": NO_END,
+    "test_reacquire_lock_zero_timeout_keeps_lock": NO_END,
+    "test_reacquire_lock": "shortens the time to live in Redis, and a lease is never shortened",
 }
 
 

@@ -59,7 +59,7 @@ OTHER_WORDS = {
     *("ENQUEUE_ON_COMMIT", "INSTALLED_APPS", "SESSION_ENGINE", "cache_key_prefix", "delete_many", "set_many"),
     # what django-redis and django-environ call things
     *("delete_pattern", "expire_at", "get_redis_connection", "ignore_key_check", "iter_keys", "pexpire_at"),
-    *("key_prefix", "replace_ttl", "CACHE_URL", "IGNORE_EXCEPTIONS"),
+    *("incr_version", "key_prefix", "replace_ttl", "CACHE_URL", "IGNORE_EXCEPTIONS"),
     "SIMPUL_WORKER_CHILD",  # what a worker sets for its children
     "TYPE_CHECKING",  # of Python
     "SSL_CERT_FILE",  # of OpenSSL

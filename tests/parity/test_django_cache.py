@@ -265,6 +265,12 @@ def long_timeout(cache: Any) -> Any:
     return round(cache.ttl("k") / YEAR_S)
 
 
+def timeout_of_a_new_version(cache: Any) -> Any:
+    cache.set("k", 1, None)
+    cache.incr_version("k")
+    return cache.persist("k", version=2)
+
+
 def touch_without_timeout(cache: Any) -> Any:
     cache.set("k", 1, None)
     return cache.touch("k", None)
@@ -311,6 +317,7 @@ DIFFERENCES: dict[str, tuple[Scenario, list[Any]]] = {
     "`clear()`": (clear, [None, None, 1]),
     "size of a value": (large_value, [True, True, False]),
     "a timeout above a year": (long_timeout, [MISSING, 3, 1]),
+    "`incr_version`": (timeout_of_a_new_version, [MISSING, False, True]),
     "`touch(key, None)` of a key without a timeout": (touch_without_timeout, [False, False, True]),
     "`incr` of a value that is no number": (incr_of_text, ["ResponseError", "TypeError", "TypeError"]),
     "`incr` above 53 bits": (large_counter, [(12, 12), (1, 12), (12, 12)]),

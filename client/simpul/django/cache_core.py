@@ -202,8 +202,10 @@ class CoreCache(BaseCache):
         return bool(self._remove([self._name(key, version)]))
 
     @on_outage(0)
-    def delete_many(self, keys: Iterable[Any], version: int | None = None) -> int:
-        return self._remove(self._name(key, version) for key in keys)
+    def delete_many(self, keys: Iterable[Any], version: int | None = None) -> int | None:
+        """Returns how many keys existed, as django-redis does. Without keys, Django expects None."""
+        names = [self._name(key, version) for key in keys]
+        return self._remove(names) if names else None
 
     @on_outage(None)
     def clear(self) -> None:
