@@ -73,9 +73,10 @@ local function parse_operation(text, payload)
     local headers_end_at = key_ends_at + operation.headers_bytes
     local key, headers = string.sub(operation.id, 1, key_ends_at), string.sub(operation.id, key_ends_at + 1, headers_end_at)
     operation.id = string.sub(operation.id, headers_end_at + 1)
-    if operation.priority ~= "0" or operation.ttl_ms > 0 or headers_end_at > 0 or keep_ms then
-      operation.option = { tonumber(operation.priority), operation.ttl_ms, key, headers, tonumber(keep_ms) }
-    end
+    operation.has_options = operation.priority ~= "0" or operation.ttl_ms > 0 or headers_end_at > 0 or keep_ms
+    operation.options = {
+      priority = tonumber(operation.priority), ttl_ms = operation.ttl_ms, key = key, headers = headers, keep_ms = tonumber(keep_ms),
+    }
   end
   return operation
 end
@@ -196,7 +197,7 @@ for number, group in ipairs(in_order) do
     list_queue(queue)
   end
   for _, operation in ipairs(group.publishes) do
-    if operation.option then
+    if operation.has_options then
       mark_special(queue)
     end
   end
@@ -204,7 +205,7 @@ for number, group in ipairs(in_order) do
   for at, operation in ipairs(group.publishes) do
     local id = operation.id
     operation.result = group.present[id] and 0
-      or store(queue, id, operation.delay_ms, operation.payload, operation.option, at)
+      or store(queue, id, operation.delay_ms, operation.payload, operation.options, at)
   end
   wake_consumers(queue)
 end

@@ -16,7 +16,7 @@
 --   BATCH_CLOSED: the batch is closed
 --   FIELD_INVALID field:text: topic: it has subscriptions; then.id: the id of the message that follows is taken
 -- Complexity: O(n log m) with n messages, at most 1001, and m messages of the topic
---- @use lib/idempotency, queue/lib/due, queue/lib/job, queue/lib/queue, queue/lib/record, queue/lib/store
+--- @use lib/idempotency, queue/lib/due, queue/lib/job, queue/lib/options, queue/lib/queue, queue/lib/record, queue/lib/store
 --- @use queue/lib/waiting_consumers
 local queue, answer = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 answer = answer or find_outcome(KEYS.outcome, ARGV.fingerprint)
@@ -56,12 +56,11 @@ mark_jobs(queue)
 drop_oldest(queue, excess)
 -- Members may have been dropped.
 batch = batch.total and read_packed(queue.messages, field) or { total = 0, pending = 0, failed = 0 }
-local reply, options = { OK, name, 0 }, ARGV.options ~= "" and cmsgpack.unpack(ARGV.options) or {}
-local no_option = { 0, 0, "", "" }
+local reply, options = { OK, name, 0 }, unpack_options(ARGV.options)
 for number = 1, then_id and count - 1 or count do
-  local id, option = id_of(number), options[number] or no_option
-  option[6] = name
-  local is_stored = not present[id] and store(queue, id, messages[3 * number - 1], messages[3 * number], option, number) == 1
+  local id, own = id_of(number), named_options(options[number])
+  own.batch = name
+  local is_stored = not present[id] and store(queue, id, messages[3 * number - 1], messages[3 * number], own, number) == 1
   if is_stored then
     batch.total, batch.pending = batch.total + 1, batch.pending + 1
   end
@@ -69,7 +68,7 @@ for number = 1, then_id and count - 1 or count do
 end
 if then_id then
   local place = place_in_line(field, 0, then_id)
-  store(queue, then_id, "0", messages[#messages], options[count], count, true)
+  store(queue, then_id, "0", messages[#messages], named_options(options[count]), count, true)
   redis.call("ZADD", queue.ordering_queue, 0, place)
   redis.call("HSET", queue.messages, place_field .. then_id, place)
   redis.call("ZREM", queue.expiring, field)

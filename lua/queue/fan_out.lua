@@ -14,7 +14,7 @@
 -- Replies:
 --   OK stored[]: for each message 1; 0 when it was stored for no subscription; -1 when it is a dead letter of a subscription
 -- Complexity: O(n s log m) with n messages, s subscriptions, and m messages of one; n s is at most 16000, and 2000 if s > 16
---- @use lib/clock, lib/idempotency, queue/lib/fan_out, queue/lib/message
+--- @use lib/clock, lib/idempotency, queue/lib/fan_out, queue/lib/message, queue/lib/options
 local answer = find_outcome(KEYS.outcome, ARGV.fingerprint)
 if answer then
   return answer
@@ -38,10 +38,10 @@ if refusal then
   return refusal
 end
 make_room(queues, excess)
-local reply, options = { OK }, ARGV.options ~= "" and cmsgpack.unpack(ARGV.options) or {}
+local reply, options = { OK }, unpack_options(ARGV.options)
 for at = 1, #messages, 3 do
   local id = messages[at]
-  local stored = store_for_all(queues, id, messages[at + 1], messages[at + 2], options[#reply], at, present)
+  local stored = store_for_all(queues, id, messages[at + 1], messages[at + 2], named_options(options[#reply]), at, present)
   for _, queue in ipairs(stored == 0 and queues or {}) do
     stored = math.min(stored, present_as(queue.messages, queue.delayed, id))
   end

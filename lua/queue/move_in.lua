@@ -15,7 +15,7 @@
 --   OK stored: number of messages that were new
 --   CLAIM_EXPIRED now_ms: refused: the claim has ended; now_ms is the time of this server
 -- Complexity: O(n s log m) with n messages, at most 100, s subscriptions, at most 16, and m messages of one
---- @use lib/clock, queue/lib/due, queue/lib/ending, queue/lib/fan_out, queue/lib/record
+--- @use lib/clock, queue/lib/due, queue/lib/ending, queue/lib/fan_out, queue/lib/options, queue/lib/record
 local now_ms, subscription, remembered_ms = redis_now_ms(), ARGV.subscription, 3600000
 local queues, config, is_current = queues_from(
   KEYS, FIRST.part, KEYS.topic_settings, KEYS.due, KEYS.sessions, KEYS.shared, now_ms
@@ -78,21 +78,18 @@ if refusal then
 end
 make_room(queues, excess)
 
-local options = ARGV.options ~= "" and cmsgpack.unpack(ARGV.options) or {}
+local options = unpack_options(ARGV.options)
 for _, at in ipairs(new) do
   local id, name = ARGV[at], ARGV[at + 1]
-  local option, keep_ms = options[(at - FIRST.id) / 3 + 1], name ~= "" and forget_moved(name)
-  if keep_ms then
-    option = option or { 0, 0, "", "" }
-    option[5] = keep_ms
-  end
+  local own = named_options(options[(at - FIRST.id) / 3 + 1])
+  own.keep_ms = name ~= "" and forget_moved(name) or nil
   local known_as = name ~= "" and not is_taken(name) and name or id
   for _, queue in ipairs(queues) do
     -- The ids that a queue keeps for deduplication concern only publishes.
     redis.call("ZREM", queue.seen, known_as)
     redis.call("HSET", queue.flow, "sent_here", 1)
   end
-  store_for_all(queues, known_as, "0", ARGV[at + 2], option, at, present)
+  store_for_all(queues, known_as, "0", ARGV[at + 2], own, at, present)
   for _, queue in ipairs(queues) do
     redis.call("ZADD", queue.seen, now_ms + remembered_ms, id)
     expect_by(queue, now_ms + remembered_ms)

@@ -13,8 +13,8 @@
 --   OK stored[]: for each message 1; 0 when its id is in the topic already; -1 when the message with that id is a dead letter;
 --     -2 when it is kept as finished
 -- Complexity: O(n) with n messages, at most 1000; O(log m) each with m messages that are delayed or have attributes
---- @use lib/clock, lib/fence, lib/idempotency, queue/lib/fan_out, queue/lib/message, queue/lib/queue, queue/lib/record
---- @use queue/lib/store, queue/lib/waiting_consumers
+--- @use lib/clock, lib/fence, lib/idempotency, queue/lib/fan_out, queue/lib/message, queue/lib/options, queue/lib/queue
+--- @use queue/lib/record, queue/lib/store, queue/lib/waiting_consumers
 local fence, packed_settings = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.settings)
 if fence ~= ARGV.fence then
   return refuse_fence(fence, ARGV.fence)
@@ -97,10 +97,10 @@ end
 if excess > 0 then
   drop_oldest(queue, excess)
 end
-local reply, options = { OK }, ARGV.options ~= "" and cmsgpack.unpack(ARGV.options) or {}
+local reply, options = { OK }, unpack_options(ARGV.options)
 for at = 1, #messages, 3 do
-  local id, option = messages[at], options[#reply]
-  local is_stored = not present[id] and store(queue, id, messages[at + 1], messages[at + 2], option, at) == 1
+  local id, own = messages[at], named_options(options[#reply])
+  local is_stored = not present[id] and store(queue, id, messages[at + 1], messages[at + 2], own, at) == 1
   reply[#reply + 1] = is_stored and 1 or present_as(KEYS.messages, KEYS.delayed, id)
 end
 wake_consumers(queue)

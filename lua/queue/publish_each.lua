@@ -12,7 +12,8 @@
 -- Replies:
 --   OK served[]: for each request that was served, `stored` as in queue.publish
 -- Complexity: O(n log m) with n requests, at most 1000, and m messages that are delayed or have attributes
---- @use queue/lib/each_request, queue/lib/message, queue/lib/queue, queue/lib/store, queue/lib/waiting_consumers
+--- @use queue/lib/each_request, queue/lib/message, queue/lib/options, queue/lib/queue, queue/lib/store
+--- @use queue/lib/waiting_consumers
 local queue, count, reply = KEYS.queue, (#ARGV - FIRST.id + 1) / 4, { OK }
 local refusal, outcomes = open_for_each(KEYS.fence, ARGV.fence, queue, ARGV.fingerprints, KEYS, FIRST.outcome)
 if refusal then
@@ -40,7 +41,7 @@ else
     if options ~= "" then
       mark_special(queue)
     end
-    local is_stored = store(queue, id, delay_ms, data, options ~= "" and cmsgpack.unpack(options)[1], number) == 1
+    local is_stored = store(queue, id, delay_ms, data, named_options(unpack_options(options)[1]), number) == 1
     reply[number + 1] = is_stored and 1 or present_as(queue.messages, queue.delayed, id)
   end
 end

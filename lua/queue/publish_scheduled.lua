@@ -10,7 +10,7 @@
 -- Replies:
 --   OK fired: 1, or 0 when the tick is not the next one, or is not due
 -- Complexity: O(n s log m) with n messages, at most 100, s subscriptions, at most 16, and m messages of one
---- @use lib/clock, lib/duty, queue/lib/due, queue/lib/fan_out
+--- @use lib/clock, lib/duty, queue/lib/due, queue/lib/fan_out, queue/lib/options
 local duty, assignment, node = KEYS.duty, ARGV.assignment, ARGV.node
 local refusal = refuse_duty(duty, assignment, node)
 if refusal then
@@ -42,7 +42,7 @@ redis.call("SET", duty, assignment .. " " .. node)
 if #options > 0 then
   make_room(queues, excess)
   for at = FIRST.id, #ARGV, 2 do
-    store_for_all(queues, ARGV[at], "0", ARGV[at + 1], options[(at - FIRST.id) / 2 + 1], at, present)
+    store_for_all(queues, ARGV[at], "0", ARGV[at + 1], named_options(options[(at - FIRST.id) / 2 + 1]), at, present)
   end
   wake_in_all(queues)
 end

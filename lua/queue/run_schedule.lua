@@ -9,7 +9,7 @@
 --   OK id:text: the message is stored
 --   SCHEDULE_UNKNOWN: there is no such schedule
 -- Complexity: O(s log m) with s subscriptions, at most 500, and m messages of one
---- @use lib/clock, lib/idempotency, queue/lib/fan_out
+--- @use lib/clock, lib/idempotency, queue/lib/fan_out, queue/lib/options
 local answer = find_outcome(KEYS.outcome, ARGV.fingerprint)
 if answer then
   return answer
@@ -31,6 +31,6 @@ if refusal then
   return refusal
 end
 make_room(queues, excess)
-store_for_all(queues, ARGV.id, "0", ARGV.data, ARGV.options ~= "" and cmsgpack.unpack(ARGV.options)[1] or nil, 1, present)
+store_for_all(queues, ARGV.id, "0", ARGV.data, named_options(unpack_options(ARGV.options)[1]), 1, present)
 wake_in_all(queues)
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, ARGV.id })

@@ -7,7 +7,7 @@ import pytest
 
 from simpul_server.limits import HEADERS_BYTES_MAX
 from simpul_server.queue.message import OutgoingMessage
-from simpul_server.queue.outgoing import arguments, batch_arguments, option_of
+from simpul_server.queue.outgoing import PublishOptions, arguments, batch_arguments, options_of
 
 ONE = msgspec.Raw(b"1")
 
@@ -31,4 +31,4 @@ async def test_messages_without_attributes_send_none() -> None:
     ids=lambda value: repr(value)[:60],
 )
 def test_attributes_are_sent_together(given: dict[str, Any], sent: tuple[int, int, str, str]) -> None:
-    assert option_of("", OutgoingMessage(ONE, **given)) == sent
+    assert options_of("", OutgoingMessage(ONE, **given)) == PublishOptions(*sent)

@@ -88,10 +88,10 @@ local function after_acks(queue)
 end
 
 -- Adds a delivery to a reply. The attempt is negative if the message should be handled alone.
-local function describe(reply, id, delivery, attempt, record, generation, comes_alone)
+local function describe(reply, id, delivery, attempt, record, generation, handle_alone)
   local to = #reply
   reply[to + 1], reply[to + 2] = id, receipt_of(generation, delivery, id)
-  reply[to + 3], reply[to + 4] = comes_alone and -attempt or attempt, record
+  reply[to + 3], reply[to + 4] = handle_alone and -attempt or attempt, record
 end
 
 -- Adds the deliveries of a first outcome, starting at `from`, to the reply to a repeat of the request. The stored outcome has

@@ -82,7 +82,7 @@ local function make_room(queues, excess)
 end
 
 -- Returns 1 if the message was new to any queue, else 0. If its id is in `present`, it is stored in none.
-local function store_for_all(queues, id, delay_ms, data, option, at, present)
+local function store_for_all(queues, id, delay_ms, data, options, at, present)
   local shared, stored, missed = queues[1].shared, 0, 0
   if present[id] then
     return 0
@@ -92,7 +92,7 @@ local function store_for_all(queues, id, delay_ms, data, option, at, present)
       missed = missed + 1
       redis.call("HINCRBY", queue.flow, "dropped", 1)
     else
-      stored = stored + store(queue, id, delay_ms, shared and "" or data, option, at)
+      stored = stored + store(queue, id, delay_ms, shared and "" or data, options, at)
     end
   end
   if shared and stored > 0 then

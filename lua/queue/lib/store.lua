@@ -117,10 +117,11 @@ local function drop_oldest(queue, excess)
   end
 end
 
--- Delays a message, unless its time has come. A negative `delay_ms` is a time in ms since 1970. Fractions of a millisecond keep
--- the order of messages of a batch that become due together.
+-- Delays a message, unless its time has come. Nodes send `deliver_at_ms`, a time since 1970, as a negative `delay_ms`. Fractions
+-- of a millisecond keep the order of messages of a batch that become due together.
 local function delay(queue, id, delay_ms, at)
-  local due_at = delay_ms + 0 < 0 and -delay_ms or queue.now_ms + delay_ms
+  local deliver_at_ms = delay_ms + 0 < 0 and -delay_ms
+  local due_at = deliver_at_ms or queue.now_ms + delay_ms
   if due_at <= queue.now_ms then
     return false
   end
@@ -129,31 +130,28 @@ local function delay(queue, id, delay_ms, at)
   return true
 end
 
--- `option`: priority, ttl_ms, ordering key and headers, or nil. For a job, keep_ms and batch follow; each may be nil.
-local function record_with(queue, option, data)
-  local priority, ttl_ms, key, headers = 0, 0, "", ""
-  if option then
-    priority, ttl_ms, key, headers = unpack(option)
-  end
-  local retention_ms, now_ms = queue.config.retention_ms or 0, queue.now_ms
+-- The record of a new message, and when it expires; 0 = never.
+local function record_with(queue, options, data)
+  local ttl_ms, retention_ms, now_ms = options.ttl_ms, queue.config.retention_ms or 0, queue.now_ms
   if ttl_ms == 0 or retention_ms > 0 and retention_ms < ttl_ms then
     ttl_ms = retention_ms
   end
   local expires_at = ttl_ms > 0 and now_ms + ttl_ms or 0
   -- To format a number costs as much as a call to Redis, so it is done once for all messages.
   queue.now_digits = queue.now_digits or now_ms .. ""
-  return new_record(queue.now_digits, priority, expires_at, key, headers, data), expires_at
+  return new_record(queue.now_digits, options.priority, expires_at, options.key, options.headers, data), expires_at
 end
 
 -- Stores one message; `at` is its position among those that are stored together. Returns 1 if it was stored, 0 when its id is
--- in the queue or was published within its dedup_ms. With `is_held` the caller gives it its state.
-local function store(queue, id, delay_ms, data, option, at, is_held)
+-- in the queue or was published within its dedup_ms. `options` come from queue/lib/options. With `is_held` the caller gives it
+-- its state.
+local function store(queue, id, delay_ms, data, options, at, is_held)
   local dedup_ms, now_ms = queue.config.dedup_ms, queue.now_ms
   local until_ms = dedup_ms and redis.call("ZSCORE", queue.seen, id)
   if until_ms and tonumber(until_ms) > now_ms then
     return 0
   end
-  local record, expires_at = record_with(queue, option, data)
+  local record, expires_at = record_with(queue, options, data)
   if redis.call("HSETNX", queue.messages, id, record) == 0 then
     return 0
   end
@@ -165,14 +163,14 @@ local function store(queue, id, delay_ms, data, option, at, is_held)
     redis.call("ZADD", queue.expiring, expires_at + at / 4096, id)
     expect_by(queue, expires_at)
   end
-  if option and (option[5] or option[6]) then
+  if options.keep_ms or options.batch then
     mark_jobs(queue)
-    redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack({ keep_ms = option[5], batch = option[6] }))
+    redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack({ keep_ms = options.keep_ms, batch = options.batch }))
   end
   if is_held or delay_ms ~= "0" and delay(queue, id, delay_ms, at) then
     return 1
-  elseif take_turn(queue, id, option and option[3] or "") then
-    make_ready(queue, id, option and option[1] or 0)
+  elseif take_turn(queue, id, options.key) then
+    make_ready(queue, id, options.priority)
   end
   return 1
 end

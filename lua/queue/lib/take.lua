@@ -182,7 +182,7 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
       local has_budget = queue.bytes_read <= script_read_bytes_max
       local record, before = has_budget and found[2 * at - 1], found[2 * at]
       local priority, expires_at, key = 0, 0, ""
-      local comes_alone = before and has_vanished(before)
+      local handle_alone = before and has_vanished(before)
       if record and queue.packed_settings then
         priority, expires_at, key = attributes_of(record)
       end
@@ -190,7 +190,7 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
       queue.bytes_read = queue.bytes_read + #(record or "") + #(payload or "")
       local is_lost = record and queue.shared and not payload -- there is nothing to deliver
       local has_expired = expires_at > 0 and expires_at <= now_ms
-      local is_last = not has_budget or left == 0 or (comes_alone and taken > 0)
+      local is_last = not has_budget or left == 0 or (handle_alone and taken > 0)
       local is_held = false
       if config.key_rate and key ~= "" and not (is_last or is_lost or has_expired) then -- rare
         is_held = is_held_back(queue, id, key)
@@ -218,12 +218,12 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
         -- Fractions of a millisecond keep the order of messages of a batch when they lapse together.
         ends[#ends + 1] = ends_at + taken / 2048
         ends[#ends + 1] = id
-        describe(reply, id, delivery, attempt, record, asked.generation, comes_alone)
+        describe(reply, id, delivery, attempt, record, asked.generation, handle_alone)
         if outcome then
           outcome[#outcome + 1] = id
           outcome[#outcome + 1] = delivery
         end
-        taken, left = taken + 1, comes_alone and 0 or left - 1
+        taken, left = taken + 1, handle_alone and 0 or left - 1
       end
     end
     if #ends > 0 then

@@ -100,12 +100,13 @@ class Plan:
         if operation.id is not None:
             encode_name(f"{at}.id", operation.id)
         self._once(f"{at}.id", number, "message", operation.topic, message_id)
-        priority, ttl_ms, key, headers = (outgoing.option_of(f"{at}.", operation) or (0, 0, "", ""))[:4]
-        sizes = f"{len(key.encode())} {len(headers.encode())}"
-        keep_ms = operation.keep_finished_ms
-        act = f"job {part} {keep_ms}" if isinstance(keep_ms, int) else f"publish {part}"
+        options = outgoing.options_of(f"{at}.", operation) or outgoing.PublishOptions()
+        sizes = f"{len(options.key.encode())} {len(options.headers.encode())}"
+        act = f"publish {part}" if options.keep_ms is None else f"job {part} {options.keep_ms}"
         delay_ms = outgoing.delay_of(f"{at}.", operation)
-        asked = f"{act} {delay_ms} {priority} {ttl_ms} {sizes} {key}{headers}{message_id}"
+        asked = (
+            f"{act} {delay_ms} {options.priority} {options.ttl_ms} {sizes} {options.key}{options.headers}{message_id}"
+        )
         return asked, check_payload(f"{at}.data", operation.data)
 
     def _put(self, at: str, number: int, operation: PutValue) -> Packed:

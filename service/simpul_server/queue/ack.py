@@ -28,7 +28,7 @@ from simpul_server.errors import SimpulError
 from simpul_server.limits import ACK_BATCH_MAX, SMALL_RESULT_BYTES_MAX
 from simpul_server.queue import receipt_format
 from simpul_server.queue.call_identities import CallIdentities
-from simpul_server.queue.consume import ConsumeRequest, Deliveries, Taking, deliveries_of, take_back_if_unheard
+from simpul_server.queue.consume import ConsumeRequest, Deliveries, Taking, deliveries_of, requeue_if_response_lost
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import CONSUMER_DEFAULT, TOPIC_DEFAULT, ConsumeMax, Receipt, VisibilityMs, WaitMs
 from simpul_server.queue.outgoing import pack_texts
@@ -153,7 +153,7 @@ async def _ack_and_take(
         arguments["keeps_only_changes"] = 1 if queues.scripts.accepts(ACK_CONSUME, "keeps_only_changes") else b""
     reply, identity = await _acknowledge(queues, request, taking.topic, named, arguments)
     done = _counted(queues, taking.topic, _acked(request, named, reply.codes))
-    found = take_back_if_unheard(queues, caller, taking.topic, identity, deliveries_of(reply.messages))
+    found = requeue_if_response_lost(queues, caller, taking.topic, identity, deliveries_of(reply.messages))
     if not found and request.wait_ms:
         try:
             found = await taking.wait(caller)

@@ -133,7 +133,7 @@ def _following(request: BatchRequest, name: str) -> list[OutgoingMessage]:
     own = {header: text for header, text in (then.headers or {}).items() if header not in _COUNTS}
     then = msgspec.structs.replace(then, headers={**own, "batch": name})
     check_payload("then.data", then.data)
-    outgoing.option_of("then.", then)
+    outgoing.options_of("then.", then)
     return [then]
 
 

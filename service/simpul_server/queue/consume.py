@@ -106,7 +106,7 @@ async def consume(
     if not found and request.wait_ms:
         found = await taking.wait(caller)
     else:
-        take_back_if_unheard(queues, caller, taking.topic, taking.identity, found)
+        requeue_if_response_lost(queues, caller, taking.topic, taking.identity, found)
     if request.max > 1:
         return Deliveries(found)
     return found[0] if found else NoMessage()
@@ -145,7 +145,7 @@ class Taking:
         """Wait up to `wait_ms` for a message, after `take` found none."""
         with caller.parked():
             found = deliveries_of(await self._wait(caller))
-        return take_back_if_unheard(self._queues, caller, self.topic, self.identity, found)
+        return requeue_if_response_lost(self._queues, caller, self.topic, self.identity, found)
 
     async def _wait(self, caller: Caller) -> list[Record]:
         """A caller that leaves ends only the sleep. A call goes on, so that its deliveries can be taken back."""
@@ -173,10 +173,10 @@ class Taking:
         await self._queues.waiting_consumers.withdrawals.run(waiter.topic.partition, waiter.id, withdraw)
 
 
-def take_back_if_unheard(
+def requeue_if_response_lost(
     queues: QueueContext, caller: Caller, topic: Topic, identity: RequestIdentity, deliveries: list[Delivery]
 ) -> list[Delivery]:
-    """Return the deliveries. If the answer does not reach the caller, the messages become ready again. `identity`
+    """Return the deliveries. If the response does not reach the caller, the messages become ready again. `identity`
     belongs to the request that took them."""
     if deliveries:
         take_backs = queues.waiting_consumers.take_backs
@@ -194,6 +194,11 @@ async def _undeliver(queues: QueueContext, topic: Topic, identity: RequestIdenti
 
 def deliveries_of(messages: Iterable[Record]) -> list[Delivery]:
     """Deliveries from the reply of a script that delivers messages."""
-    return [
-        Delivery(one.id, one.receipt, abs(one.attempt), message_of(one.record), one.attempt < 0) for one in messages
-    ]
+    deliveries = []
+    for delivered in messages:
+        # Scripts negate the attempt of a message that should be handled alone.
+        attempt, handle_alone = abs(delivered.attempt), delivered.attempt < 0
+        deliveries.append(
+            Delivery(delivered.id, delivered.receipt, attempt, message_of(delivered.record), handle_alone)
+        )
+    return deliveries

@@ -31,7 +31,7 @@ from simpul_server.limits import COPIED_AT_ONCE_MAX, NAME_BYTES_MAX
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.fan_out import FanOut
 from simpul_server.queue.message import Message
-from simpul_server.queue.outgoing import HEADERS_OF_DEAD_LETTERS, WHY_IT_DIED
+from simpul_server.queue.outgoing import HEADERS_OF_DEAD_LETTERS, WHY_IT_DIED, PublishOptions
 from simpul_server.queue.records import last_delivery, message_of
 from simpul_server.queue.refusals import refusal
 from simpul_server.queue.topics import Topic, Topics
@@ -126,7 +126,7 @@ class DeadLetterMoves:
         refused = await self._move(source, claim, self._topics.get(to), moves)
         if refused is not None:
             if promises_no_change(refused.error):
-                await self._give_back(source, claim, [move.letter for move in refused.moves])
+                await self._release(source, claim, [move.letter for move in refused.moves])
             raise refused.error.with_traceback(None)
 
     async def redrive(
@@ -161,13 +161,13 @@ class DeadLetterMoves:
                     ids = ids[max(len(asked) - claim.unexamined, 0) :]
                     staying = await self._move_each(source, claim, to, errors, access)
                     if staying:
-                        at_the_end.push_async_callback(self._give_back, source, claim, staying)
+                        at_the_end.push_async_callback(self._release, source, claim, staying)
                     if len(staying) < len(claim.letters):
                         changes.note()
                     redriven += claim.claimed - len(staying)
                     refused += sum(letter.is_ready for letter in staying)
                     has_more = bool(ids) if asked else claim.has_more and claim.claimed > 0
-                    if redriven >= most or (errors and (to is not None or _is_in_vain(errors, until_s))):
+                    if redriven >= most or (errors and (to is not None or _should_stop_searching(errors, until_s))):
                         break
         for error in sorted(errors.values(), key=promises_no_change):
             if not redriven or not promises_no_change(error):
@@ -177,7 +177,7 @@ class DeadLetterMoves:
     async def _move_each(
         self, source: Topic, claim: _Claim, to: str | None, errors: dict[Topic, SimpulError], access: Access
     ) -> list[_Letter]:
-        """Move each claimed letter to its destination and return those to give back. Refusals are added to `errors`. A
+        """Move each claimed letter to its destination and return those to release. Refusals are added to `errors`. A
         destination that is already in `errors` is not tried again."""
         staying: set[str] = set()
         for destination, moves in self._destinations(source, claim.letters, to).items():
@@ -203,12 +203,12 @@ class DeadLetterMoves:
         return found
 
     def _destination(self, source: Topic, letter: _Letter, to: str | None) -> tuple[Topic, _Move]:
-        told = letter.headers
-        came_from = told.get("dead-topic"), told.get("dead-subscription")
+        origin = letter.headers
+        came_from = origin.get("dead-topic"), origin.get("dead-subscription")
         if to is None or came_from == (to, None):
-            headers = {name: value for name, value in told.items() if name not in HEADERS_OF_DEAD_LETTERS}
+            headers = {name: value for name, value in origin.items() if name not in HEADERS_OF_DEAD_LETTERS}
             home = self._topics.get(came_from[0] or source.name, came_from[1])
-            return home, _Move(letter, told.get("dead-id", letter.id), headers)
+            return home, _Move(letter, origin.get("dead-id", letter.id), headers)
         headers = {name: value for name, value in _explained(source, letter).items() if name not in WHY_IT_DIED}
         return self._topics.get(to), _Move(letter, "", headers)
 
@@ -219,7 +219,7 @@ class DeadLetterMoves:
         )
         if not reply.is_ok:
             raise refusal(reply, source.name, request_id=identity.key_suffix.decode())
-        letters = [_letter(one) for one in reply.letters]
+        letters = [_letter(claimed) for claimed in reply.letters]
         may_be_ready = reply.more == _OTHERS_MAY_BE_READY
         return _Claim(
             reply.claimed_until, asked_at_s, reply.count, reply.unexamined, reply.more > 0, may_be_ready, letters
@@ -243,7 +243,7 @@ class DeadLetterMoves:
                 moves = moves[at_once:]
         return None
 
-    async def _give_back(self, source: Topic, claim: _Claim, letters: list[_Letter]) -> None:
+    async def _release(self, source: Topic, claim: _Claim, letters: list[_Letter]) -> None:
         with Changes(are_made=True):
             await self._end_claim(source, claim, letters, has_moved=b"")
 
@@ -294,21 +294,21 @@ def _not_allowed(access: Access, to: Topic, moves: list[_Move]) -> _Refused | No
     return None
 
 
-def _is_in_vain(errors: dict[Topic, SimpulError], until_s: float) -> bool:
+def _should_stop_searching(errors: dict[Topic, SimpulError], until_s: float) -> bool:
     """Whether to stop looking for letters to other topics: the time is up, or an error concerns more than one
     destination."""
     return steady_s() > until_s or not all(isinstance(error, _TAKES_NONE) for error in errors.values())
 
 
-def _letter(one: Record) -> _Letter:
-    message, last = message_of(one.record), last_delivery(one.delivered)
+def _letter(claimed: Record) -> _Letter:
+    message, last = message_of(claimed.record), last_delivery(claimed.delivered)
     headers = _headers_of(message.headers) if message.headers is not None else {}
-    why = {"dead-reason": one.reason, "dead-attempts": str(last.attempts), "dead-consumer": last.consumer}
+    why = {"dead-reason": claimed.reason, "dead-attempts": str(last.attempts), "dead-consumer": last.consumer}
     if last.error:
         why["dead-error"] = last.error
-    if one.traceback:
-        why["dead-traceback"] = one.traceback
-    return _Letter(one.id, message, headers, why, last.time, one.reason == "redrive")
+    if claimed.traceback:
+        why["dead-traceback"] = claimed.traceback
+    return _Letter(claimed.id, message, headers, why, last.time, claimed.reason == "redrive")
 
 
 def _explained(source: Topic, letter: _Letter) -> dict[str, str]:
@@ -321,9 +321,10 @@ def _explained(source: Topic, letter: _Letter) -> dict[str, str]:
     return {**letter.headers, **origin, **letter.why}
 
 
-def _options(move: _Move) -> tuple[int, int, str, str]:
+def _options(move: _Move) -> PublishOptions:
     message = move.letter.message
-    return message.priority, 0, message.key or "", _encode(move.headers).decode() if move.headers else ""
+    headers = _encode(move.headers).decode() if move.headers else ""
+    return PublishOptions(priority=message.priority, key=message.key or "", headers=headers)
 
 
 def _id_of_move(source: Topic, letter: _Letter) -> str:

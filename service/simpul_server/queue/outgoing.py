@@ -17,38 +17,48 @@ WHY_IT_DIED = ("dead-reason", "dead-attempts", "dead-consumer", "dead-error", "d
 HEADERS_OF_DEAD_LETTERS = frozenset(("dead-topic", "dead-subscription", "dead-id", *WHY_IT_DIED))
 """Headers of a dead letter that another topic sent here. Clients cannot publish them, because a redrive relies on them
 and scripts recognise such a letter by `dead-reason`."""
-Option = tuple[int, int, str, str] | tuple[int, int, str, str, int]
-"""Priority, ttl_ms, ordering key, headers, and keep_finished_ms if the message has one."""
 _encode = msgspec.json.Encoder().encode
 _pack = msgspec.msgpack.Encoder().encode
+
+
+class PublishOptions(msgspec.Struct, array_like=True, gc=False):
+    """The options of a message as scripts take them: a list that lua/queue/lib/options.lua names. Add new ones at the
+    end. They are texts, not bytes, because the packer in Lua has no type for bytes."""
+
+    priority: int = 0
+    ttl_ms: int = 0
+    key: str = ""
+    headers: str = ""
+    """As JSON; empty for none."""
+    keep_ms: int | None = None
 
 
 def arguments(message: OutgoingMessage, message_id: str) -> dict[str, Any]:
     """Script arguments for one message, in the order of queue.publish_each. Raises FieldInvalid, PayloadTooLarge,
     naming the field."""
     payload = check_payload("data", message.data)
-    option = option_of("", message)
-    options = b"" if option is None else _pack([option])
-    return {"id": message_id, "delay_ms": delay_of("", message), "data": payload, "options": options}
+    options = options_of("", message)
+    packed = b"" if options is None else _pack([options])
+    return {"id": message_id, "delay_ms": delay_of("", message), "data": payload, "options": packed}
 
 
 async def batch_arguments(messages: list[OutgoingMessage], ids: list[str]) -> dict[str, Any]:
     """Script arguments for several messages. Raises the same errors as `arguments`."""
     batch: list[bytes] = []
-    options: list[Any] = []
+    options: list[PublishOptions | None] = []
     turn = Turn()
     for position, message in enumerate(messages):
         at = f"messages[{position}]."
         delay = b"%d" % delay_of(at, message) if message.delay_ms or message.deliver_at_ms else b"0"
         batch += (ids[position].encode(), delay, check_payload(at + "data", message.data))
-        options.append(option_of(at, message))
+        options.append(options_of(at, message))
         if turn.is_over:
             await turn.pass_on()
     return {"batch": pack_texts(batch), "options": _pack(options) if any(options) else b""}
 
 
 def delay_of(at: str, message: OutgoingMessage) -> int:
-    """The delay for scripts, to which a negative number is a time. Raises FieldInvalid."""
+    """`delay_ms` for scripts, which take `deliver_at_ms` as a negative delay. Raises FieldInvalid."""
     if not message.deliver_at_ms:
         return message.delay_ms or 0
     if message.delay_ms:
@@ -65,8 +75,8 @@ def pack_texts(values: Sequence[bytes]) -> bytes:
     return b"".join(parts)
 
 
-def option_of(at: str, message: OutgoingMessage) -> Option | None:
-    """Options of a message, as texts because the Lua packer has no other bytes; None if it has none.
+def options_of(at: str, message: OutgoingMessage) -> PublishOptions | None:
+    """Options of a message; None if it has none.
 
     Headers of a dead letter are left out: a client that publishes a dead letter again copies all its headers.
 
@@ -87,5 +97,4 @@ def option_of(at: str, message: OutgoingMessage) -> Option | None:
         if len(encoded) > HEADERS_BYTES_MAX:
             raise PayloadTooLarge(field=f"{at}headers", size_bytes=len(encoded), limit_bytes=HEADERS_BYTES_MAX)
         headers = encoded.decode()
-    option = message.priority or 0, message.ttl_ms or 0, key, headers
-    return option if keep_ms is None else (*option, keep_ms)
+    return PublishOptions(message.priority or 0, message.ttl_ms or 0, key, headers, keep_ms)

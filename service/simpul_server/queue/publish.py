@@ -1,5 +1,6 @@
 """Publish messages."""
 
+from operator import attrgetter
 from typing import Annotated, Literal
 
 import msgspec
@@ -30,6 +31,8 @@ from simpul_server.store.script_reply import Reply
 _DEAD = -1
 """Result of the script for a message whose id belongs to a dead letter."""
 _FINISHED = -2
+_message_fields = attrgetter(*OutgoingMessage.__struct_fields__)
+"""Reads the fields that a request has in common with one message of a batch."""
 
 
 class PublishRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -120,7 +123,7 @@ async def publish(queues: QueueContext, request: PublishRequest) -> Published | 
 async def _publish_batch(
     queues: QueueContext, request: PublishRequest, messages: list[OutgoingMessage]
 ) -> PublishedBatch:
-    if _says_more(request):
+    if _has_single_message_fields(request):
         raise FieldInvalid(
             field="messages", reason="cannot be combined with data or what belongs to one message; put it inside"
         )
@@ -156,23 +159,16 @@ def _message_of(request: PublishRequest) -> OutgoingMessage:
         raise FieldMissing(field="data")
     if request.id is not None:
         encode_name("id", request.id)
-    return OutgoingMessage(
-        request.data,
-        request.id,
-        request.delay_ms,
-        request.priority,
-        request.ttl_ms,
-        request.key,
-        request.headers,
-        request.keep_finished_ms,
-        request.deliver_at_ms,
-    )
+    return OutgoingMessage(*_message_fields(request))
 
 
-def _says_more(request: PublishRequest) -> bool:
-    given = (request.id, request.delay_ms, request.priority, request.ttl_ms, request.key, request.headers)
-    has_data = isinstance(request.data, msgspec.Raw) and bytes(request.data) != b"null"
-    return has_data or any(given) or isinstance(request.keep_finished_ms, int) or bool(request.deliver_at_ms)
+def _has_single_message_fields(request: PublishRequest) -> bool:
+    """Whether any field of a single message is given. Null and empty headers count as not given."""
+    data, *values = _message_fields(request)
+    if isinstance(data, msgspec.Raw) and bytes(data) != b"null":
+        return True
+    defaults = OutgoingMessage.__struct_defaults__
+    return any(value not in (default, None, {}) for value, default in zip(values, defaults, strict=True))
 
 
 def check_ids(messages: list[OutgoingMessage]) -> None:

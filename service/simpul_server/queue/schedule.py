@@ -34,7 +34,7 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, MissedTicks, Priority, TtlMs
 from simpul_server.queue.list_schedules import SCHEDULES
 from simpul_server.queue.message import OutgoingMessage
-from simpul_server.queue.outgoing import option_of
+from simpul_server.queue.outgoing import PublishOptions, options_of
 from simpul_server.queue.schedule_spec import Spec, member_of
 from simpul_server.queue.schedule_times import Times, zone_meant, zone_spelt
 from simpul_server.store.congestion import Rank
@@ -166,5 +166,5 @@ def _spec(request: ScheduleRequest) -> Spec:
     message = OutgoingMessage(
         request.data, priority=request.priority, ttl_ms=request.ttl_ms, key=request.key, headers=request.headers
     )
-    priority, ttl_ms, key, headers = (option_of("", message) or (0, 0, "", ""))[:4]
-    return Spec(request.missed, priority, ttl_ms, key, headers, data.decode())
+    options = options_of("", message) or PublishOptions()
+    return Spec(request.missed, options.priority, options.ttl_ms, options.key, options.headers, data.decode())

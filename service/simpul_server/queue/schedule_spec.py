@@ -6,6 +6,7 @@ from simpul_server.api.names import encode_name
 from simpul_server.error_registry import FieldInvalid
 from simpul_server.limits import SCHEDULE_NAME_BYTES_MAX
 from simpul_server.queue.fields import MissedTicks
+from simpul_server.queue.outgoing import PublishOptions
 from simpul_server.queue.schedule_times import Times
 
 
@@ -42,8 +43,8 @@ def member_of(topic: str, name: str) -> bytes:
     return topic.encode() + b"\0" + encoded
 
 
-def options_of(spec: Spec, name: str, at: int) -> tuple[int, int, str, str]:
+def options_of(spec: Spec, name: str, at: int) -> PublishOptions:
     """Options as for a publish, with headers that name the schedule and the time of the tick."""
     headers = msgspec.json.decode(spec.headers, type=dict[str, str]) if spec.headers else {}
     own = {"schedule": name, "scheduled-ms": str(at)}
-    return spec.priority, spec.ttl_ms, spec.key, _encode({**headers, **own}).decode()
+    return PublishOptions(spec.priority, spec.ttl_ms, spec.key, _encode({**headers, **own}).decode())

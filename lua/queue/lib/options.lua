@@ -1,0 +1,14 @@
+-- The options of a published message. Nodes send them as a list (PublishOptions in simpul_server/queue/outgoing.py).
+
+-- Names the values of that list. `list` is nil for a message without options. Scripts may add `batch`, the id of its batch.
+local function named_options(list)
+  if not list then
+    return { priority = 0, ttl_ms = 0, key = "", headers = "" }
+  end
+  return { priority = list[1], ttl_ms = list[2], key = list[3], headers = list[4], keep_ms = list[5] }
+end
+
+-- The lists of all messages of a call, by number. `packed` is empty if no message has options.
+local function unpack_options(packed)
+  return packed ~= "" and cmsgpack.unpack(packed) or {}
+end
