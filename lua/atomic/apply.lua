@@ -7,6 +7,7 @@
 --     each tag
 -- ARGV:
 --   proven=0: generation in whose quarantine the holds may be checked (see is_proven in lib/tokens)
+--   reserves?: as in queue.publish
 --   operation+: in the form that parse_operation reads; no message and no cache key appears twice
 --   payload+: of a message or a cache value, or the result of an ack, opaque bytes; empty for other operations
 -- Replies:
@@ -88,6 +89,7 @@ local function group_of(operation)
   local group = groups[operation.part]
   if not group then
     local queue = queue_at(KEYS, operation.part, KEYS.due, KEYS.sessions, nil, now_ms)
+    queue.reserves = ARGV.reserves == "1"
     group = { queue = queue, acks = {}, publishes = {}, present = {} }
     groups[operation.part] = group
     in_order[#in_order + 1] = group

@@ -10,6 +10,7 @@
 --   batch: id, delay_ms and data of each message, packed
 --   options?: as in queue.publish
 --   closes?: 1 = the last message is the one that follows, and has headers; empty = the batch stays open
+--   reserves?: as in queue.publish
 -- Replies:
 --   OK name:text total stored[]: id of the batch; its members so far; for each new member 1, or 0 when its id is taken
 --   BATCH_UNKNOWN: there is no such batch
@@ -51,6 +52,7 @@ if refusal then
   return refusal
 end
 
+queue.reserves = ARGV.reserves == "1"
 list_queue(queue)
 mark_jobs(queue)
 drop_oldest(queue, excess)

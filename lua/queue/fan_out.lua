@@ -11,6 +11,7 @@
 --   options?: for each message nil or priority, ttl_ms, key and headers, packed; empty = no message has any
 --   is_fresh?: 1 = the subscriptions were read after the publish began, so later ones need not get it and removed ones are left
 --     out; empty = they must be the current ones
+--   reserves?: as in queue.publish
 -- Replies:
 --   OK stored[]: for each message 1; 0 when it was stored for no subscription; -1 when it is a dead letter of a subscription
 -- Complexity: O(n s log m) with n messages, s subscriptions, and m messages of one; n s is at most 16000, and 2000 if s > 16
@@ -38,6 +39,9 @@ if refusal then
   return refusal
 end
 make_room(queues, excess)
+for _, queue in ipairs(queues) do
+  queue.reserves = ARGV.reserves == "1"
+end
 local reply, options = { OK }, unpack_options(ARGV.options)
 for at = 1, #messages, 3 do
   local id = messages[at]

@@ -18,8 +18,8 @@
 --   OK state:text delay_ms: ready, delayed, dead, expired or cancelled
 -- Complexity: O(log m) with m messages of the topic that are delayed, in flight, dead or have attributes
 --- @use lib/idempotency, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/last_errors, queue/lib/message
---- @use queue/lib/poison_messages, queue/lib/queue, queue/lib/receipt, queue/lib/record, queue/lib/waiting_consumers
---- @use queue/lib/subscription
+--- @use queue/lib/poison_messages, queue/lib/queue, queue/lib/receipt, queue/lib/record, queue/lib/reserve
+--- @use queue/lib/subscription, queue/lib/waiting_consumers
 local queue, answer = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 answer = answer or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if answer then
@@ -65,6 +65,7 @@ elseif reason ~= "" or attempt >= (config.max_deliveries or max_deliveries_defau
   end
 elseif delay_ms > 0 then
   state = "delayed"
+  shrink_reserve(queue.messages, id)
   redis.call("ZADD", queue.delayed, now_ms + delay_ms, id)
   expect_by(queue, now_ms + delay_ms)
 else

@@ -9,12 +9,13 @@
 --   batch?: id, delay_ms and data of each of several messages, packed, instead of the three above
 --   options?: for each message nil or priority, ttl_ms, key, headers and, if it has one, keep_finished_ms, packed; empty =
 --     no message has any
+--   reserves?: 1 = messages of a backlog reserve memory for their end (see queue/lib/reserve), empty = they do not
 -- Replies:
 --   OK stored[]: for each message 1; 0 when its id is in the topic already; -1 when the message with that id is a dead letter;
 --     -2 when it is kept as finished
 -- Complexity: O(n) with n messages, at most 1000; O(log m) each with m messages that are delayed or have attributes
 --- @use lib/clock, lib/fence, lib/idempotency, queue/lib/fan_out, queue/lib/message, queue/lib/options, queue/lib/queue
---- @use queue/lib/record, queue/lib/store, queue/lib/waiting_consumers
+--- @use queue/lib/record, queue/lib/reserve, queue/lib/store, queue/lib/waiting_consumers
 local fence, packed_settings = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.settings)
 if fence ~= ARGV.fence then
   return refuse_fence(fence, ARGV.fence)
@@ -43,8 +44,8 @@ if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
     list_plainly(KEYS.settings, KEYS.due, KEYS.ready)
   end
   local stored = redis.call("HSETNX", KEYS.messages, ARGV.id, plain_record(now_ms, ARGV.data))
-  if stored == 1 then
-    redis.call("RPUSH", KEYS.ready, ARGV.id)
+  if stored == 1 and redis.call("RPUSH", KEYS.ready, ARGV.id) > backlog_min and ARGV.reserves == "1" then
+    reserve_memory(KEYS.messages, ARGV.id)
   end
   -- A duplicate that may be a dead letter takes the slow path, which has the keys to tell.
   if stored == 1 or not may_be_dead(KEYS.messages, ARGV.id) then
@@ -62,7 +63,7 @@ for at = 2, #messages, 3 do
   is_plain = is_plain and messages[at] == "0"
 end
 if is_plain then
-  if store_plainly(KEYS.messages, KEYS.ready, now_ms, messages, 1, 3) then
+  if store_plainly(KEYS.messages, KEYS.ready, now_ms, messages, 1, 3, ARGV.reserves == "1") then
     local reply = { OK }
     for number = 1, #messages / 3 do
       reply[number + 1] = 1
@@ -80,7 +81,7 @@ if not KEYS.flow then
   return { TOPIC_KEYS_WANTED, 0 }
 end
 local queue, present = with_settings(KEYS.queue, packed_settings, now_ms + 0), {}
-queue.now_digits = now_ms
+queue.now_digits, queue.reserves = now_ms, ARGV.reserves == "1"
 if queue.config.subscriptions then
   return refuse_subscribed(queue.config)
 end

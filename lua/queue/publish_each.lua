@@ -3,6 +3,7 @@
 --   a message, none is served (see queue/lib/each_request).
 -- KEYS: fence queue outcome+
 -- ARGV:
+--   reserves?: as in queue.publish
 --   fingerprints?: number:fingerprint of each request with a request id, separated by spaces
 --   keep_ms: how long their outcomes are kept, ms
 --   id+: id of a message
@@ -19,11 +20,13 @@ local refusal, outcomes = open_for_each(KEYS.fence, ARGV.fence, queue, ARGV.fing
 if refusal then
   return refusal
 end
+queue.reserves = ARGV.reserves == "1"
 local is_plain = not next(queue.config)
 for at = FIRST.id, #ARGV, 4 do
   is_plain = is_plain and ARGV[at + 1] == "0" and ARGV[at + 3] == ""
 end
-if is_plain and store_plainly(queue.messages, queue.ready, string.format("%.0f", queue.now_ms), ARGV, FIRST.id, 4) then
+local now_digits = is_plain and string.format("%.0f", queue.now_ms)
+if is_plain and store_plainly(queue.messages, queue.ready, now_digits, ARGV, FIRST.id, 4, queue.reserves) then
   list_queue(queue)
   for number = 1, count do
     reply[number + 1] = 1

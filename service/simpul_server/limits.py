@@ -131,6 +131,12 @@ JOBS_AT_ONCE_MAX = 200
 """Messages of a topic with jobs that one call to Redis acknowledges or purges. Their ends cost more than others."""
 SMALL_RESULT_BYTES_MAX = 1024
 """A `result` up to this size is stored even while Redis is nearly full."""
+DRAIN_MARGIN_POINTS = 5
+"""How many percentage points above the limit for publishes acks and nacks may fill with optional data."""
+TINY_TEXT_BYTES_MAX = 64
+"""A `result` or `error` up to this size is always stored. Messages of a backlog reserve memory for it."""
+DRAIN_OUTCOME_KEEP_MS = 2_000
+"""How long the outcome of a consume, ack, nack or extension is kept while the drain margin is used up."""
 PROGRESS_BYTES_MAX = 16 * 1024
 TRACEBACK_CHARS_MAX = 8_000
 """The end of a `traceback` that a dead letter keeps."""

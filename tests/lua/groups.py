@@ -62,7 +62,7 @@ def apply(run: Runner, *operations: Operation, request_id: str = "", fingerprint
     known = run.keys_of("", request_id)
     keys = [known[name] for name in SHARED]
     of_request = (f"of-{request_id}" if request_id else "") if fingerprint is None else fingerprint
-    argv: list[Any] = [run.fence, CHANNEL, 0, of_request, run.keep_ms]
+    argv: list[Any] = [run.fence, CHANNEL, 0, "", of_request, run.keep_ms]
     places: dict[tuple[tuple[str, str], ...], int] = {}
     for one in operations:
         if one.parts not in places:

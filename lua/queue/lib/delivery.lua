@@ -20,7 +20,7 @@ local function acknowledge(queue, named, first, current, codes, end_acked)
     end
     redis.call("ZREM", queue.inflight, id)
     if deletes then
-      redis.call("HDEL", queue.messages, id, field)
+      redis.call("HDEL", queue.messages, id, field, reserve_field .. id)
     end
     if end_acked then
       end_acked(id, delivered, 1)
@@ -49,7 +49,8 @@ local function acknowledge(queue, named, first, current, codes, end_acked)
       codes[#codes + 1] = code
       if code == OK then
         local to = #fields
-        is_acked[id], acked[#acked + 1], fields[to + 1], fields[to + 2] = true, id, id, delivery_fields[place]
+        is_acked[id], acked[#acked + 1] = true, id
+        fields[to + 1], fields[to + 2], fields[to + 3] = id, delivery_fields[place], reserve_field .. id
         has_budget = not end_acked or end_acked(id, deliveries[place], (from - first) / 3 + place)
         if not has_budget then
           break

@@ -15,7 +15,8 @@ end
 -- that key, else empty.
 --
 -- Acknowledgements also pass the `result`. They come many at once and know the record, so they save commands with two more
--- values. `expires_at`: the message's expiry. `is_deleted`: the caller has deleted its record and that of its delivery.
+-- values. `expires_at`: the message's expiry. `is_deleted`: the caller has deleted its record, that of its delivery, and
+-- its reserve.
 local function end_message(queue, id, how, key, result, expires_at, is_deleted)
   local messages, has_jobs = queue.messages, queue.config.has_jobs
   if not (has_jobs and end_job(queue, id, how, result)) then
@@ -26,7 +27,9 @@ local function end_message(queue, id, how, key, result, expires_at, is_deleted)
       release_payload(queue, id)
     end
     if not is_deleted then
-      redis.call("HDEL", messages, id, delivery_field .. id, reason_field .. id, place_field .. id, traceback_field .. id)
+      redis.call(
+        "HDEL", messages, id, delivery_field .. id, reason_field .. id, place_field .. id, traceback_field .. id, reserve_field .. id
+      )
     end
     if has_jobs then
       redis.call("HDEL", messages, job_field .. id, result_field .. id, progress_field .. id)
@@ -64,6 +67,7 @@ end
 local function bury(queue, id, reason, key)
   local config, now_ms = queue.config, queue.now_ms
   redis.call("ZREM", queue.expiring, id)
+  redis.call("HDEL", queue.messages, reserve_field .. id)
   redis.call("ZADD", queue.dead, now_ms, id)
   redis.call("HSET", queue.messages, reason_field .. id, reason)
   if config.has_jobs then

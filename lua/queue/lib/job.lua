@@ -82,6 +82,7 @@ local function end_job(queue, id, how, result)
     return false
   end
   job.state, job.finished_ms, job.is_cancelled = how, now_ms, nil
+  redis.call("HDEL", messages, reserve_field .. id)
   redis.call("HSET", messages, job_field .. id, cmsgpack.pack(job), result_field .. id, result or "")
   if how == "cancelled" or how == "expired" then
     redis.call("HDEL", messages, reason_field .. id, place_field .. id, traceback_field .. id)

@@ -5,10 +5,10 @@
 -- scores for each priority, 9 first.
 local band_width = 281474976710656
 
+-- For priority 0, returns the length of the list.
 local function make_ready(queue, id, priority, is_first)
   if priority == 0 then
-    redis.call(is_first and "LPUSH" or "RPUSH", queue.ready, id)
-    return
+    return redis.call(is_first and "LPUSH" or "RPUSH", queue.ready, id)
   end
   local from = (priority_max - priority) * band_width
   local most = "(" .. string.format("%.0f", from + band_width)

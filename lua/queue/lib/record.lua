@@ -14,6 +14,7 @@
 --                         queue.claim)
 --   place_field .. id     its member of `ordering_queue`, while it waits for its ordering key: key, <nul>, 16 digits, id
 --   traceback_field .. id the traceback of a dead letter
+--   reserve_field .. id   blanks that reserve memory for its end (see queue/lib/reserve)
 --
 -- In a queue with `has_jobs` it can have more (see queue/lib/job):
 --   job_field .. id       packed, by name: keep_ms; batch, and is_counted once the batch knows of its end; is_cancelled; and
@@ -24,7 +25,7 @@
 --
 -- Functions return single values and not a table, because a table costs Redis as much as a command.
 
-local delivery_field, reason_field, place_field = "\1", "\2", "\3"
+local delivery_field, reason_field, place_field, reserve_field = "\1", "\2", "\3", "\9"
 local job_field, result_field, progress_field, traceback_field, batch_field = "\4", "\5", "\6", "\7", "\8"
 
 -- The table in a packed field; an empty one if there is no such field.

@@ -4,6 +4,7 @@
 --   TOPIC_FULL length: the topic or a subscription has this many messages and is full
 --   BATCH_TOO_LARGE limit: so many messages never fit: one request can publish at most `limit`
 --- @use queue/lib/due, queue/lib/ending, queue/lib/message, queue/lib/queue, queue/lib/read_budget, queue/lib/record
+--- @use queue/lib/reserve
 
 -- A publish may drop at most this many messages in addition to one for each that it stores, and may skip at most this many
 -- removed ones. It also stops at the read budget. Later publishes drop the rest; until then the queue is longer than its
@@ -12,7 +13,8 @@ local beyond_max = 100
 
 -- Stores messages without attributes or delay. One command for many is cheaper than one for each. `list` has id, delay_ms and
 -- data of a message at `first`, `first + step`, and so on. Returns false, and stores nothing, if one of the ids exists.
-local function store_plainly(messages, ready, now_ms, list, first, step)
+-- `reserves`: see queue/lib/reserve.
+local function store_plainly(messages, ready, now_ms, list, first, step, reserves)
   local published, ids, records, is_named = plain_record(now_ms, ""), {}, {}, {}
   for at = first, #list, step do
     local id, count = list[at], #ids + 1
@@ -30,10 +32,16 @@ local function store_plainly(messages, ready, now_ms, list, first, step)
     end
   end
   -- A command may have a thousand arguments.
+  local length
   for from = 1, #ids, 500 do
     local to = math.min(from + 499, #ids)
     redis.call("HSET", messages, unpack(records, 2 * from - 1, 2 * to))
-    redis.call("RPUSH", ready, unpack(ids, from, to))
+    length = redis.call("RPUSH", ready, unpack(ids, from, to))
+  end
+  if reserves and length > backlog_min then -- rare
+    for number = math.max(#ids - (length - backlog_min), 0) + 1, #ids do
+      reserve_memory(messages, ids[number])
+    end
   end
   return true
 end
@@ -144,7 +152,7 @@ end
 
 -- Stores one message; `at` is its position among those that are stored together. Returns 1 if it was stored, 0 when its id is
 -- in the queue or was published within its dedup_ms. `options` come from queue/lib/options. With `is_held` the caller gives it
--- its state.
+-- its state. With `queue.reserves` it reserves memory (see queue/lib/reserve).
 local function store(queue, id, delay_ms, data, options, at, is_held)
   local dedup_ms, now_ms = queue.config.dedup_ms, queue.now_ms
   local until_ms = dedup_ms and redis.call("ZSCORE", queue.seen, id)
@@ -167,10 +175,10 @@ local function store(queue, id, delay_ms, data, options, at, is_held)
     mark_jobs(queue)
     redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack({ keep_ms = options.keep_ms, batch = options.batch }))
   end
-  if is_held or delay_ms ~= "0" and delay(queue, id, delay_ms, at) then
-    return 1
-  elseif take_turn(queue, id, options.key) then
-    make_ready(queue, id, options.priority)
+  local is_delayed = not is_held and delay_ms ~= "0" and delay(queue, id, delay_ms, at)
+  local length = not (is_held or is_delayed) and take_turn(queue, id, options.key) and make_ready(queue, id, options.priority)
+  if queue.reserves and not (length and length <= backlog_min) then
+    reserve_memory(queue.messages, id)
   end
   return 1
 end

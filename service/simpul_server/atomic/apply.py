@@ -1,6 +1,7 @@
 """Carry out a group of operations in one script call, all or none."""
 
 from collections.abc import Iterator
+from functools import partial
 from typing import NamedTuple
 
 import msgspec
@@ -115,10 +116,20 @@ async def apply(services: AtomicContext, request: AtomicRequest) -> AtomicDone:
     identity = identity_of("atomic", request, request.request_id)
     stores = any(map(_stores, request.operations))
     script = _APPLY_AND_STORE if stores else APPLY
-    reply = await queues.scripts.call(script, of, identity, keys=plan.keys, items=plan.args)
+    if not stores and queues.scripts.is_nearly_full(of):
+        _drop_results_without_room(queues, plan, request.operations)
+    call = partial(
+        queues.scripts.call,
+        script,
+        of,
+        identity,
+        keys=plan.keys,
+        items=plan.args,
+        reserves=queues.memory.reserves(of, len(ids)),
+    )
+    reply = await call()
     if reply.code == "lock_quarantine" and _are_proven(services, of, request.operations):
-        proven = queues.scripts.generation
-        reply = await queues.scripts.call(script, of, identity, keys=plan.keys, items=plan.args, proven=proven)
+        reply = await call(proven=queues.scripts.generation)
     if reply.code == "request_id_reused":
         raise RequestIdReused(request_id=request.request_id)
     if not reply.is_ok:
@@ -132,6 +143,14 @@ def _stores(one: GroupOperation) -> bool:
     if isinstance(one, AckMessage):
         return isinstance(one.result, msgspec.Raw) and len(one.result) > SMALL_RESULT_BYTES_MAX
     return isinstance(one, PublishMessage | PutValue | IncrementValue)
+
+
+def _drop_results_without_room(queues: QueueContext, plan: Plan, operations: list[GroupOperation]) -> None:
+    """A group that only ends deliveries is never refused for memory, so its results are treated as those of an ack."""
+    positions = [2 * number + 1 for number, operation in enumerate(operations) if isinstance(operation, AckMessage)]
+    results = queues.memory.results_when_nearly_full(plan.partition, [plan.args[at] for at in positions])
+    for at, result in zip(positions, results, strict=True):
+        plan.args[at] = result
 
 
 def _are_proven(services: AtomicContext, of: Partition, operations: list[GroupOperation]) -> bool:

@@ -25,7 +25,7 @@ from simpul_server.error_registry import (
     SubscriptionUnknown,
 )
 from simpul_server.errors import SimpulError
-from simpul_server.limits import ACK_BATCH_MAX, SMALL_RESULT_BYTES_MAX
+from simpul_server.limits import ACK_BATCH_MAX
 from simpul_server.queue import receipt_format
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.consume import ConsumeRequest, Deliveries, Taking, deliveries_of, requeue_if_response_lost
@@ -33,7 +33,6 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import CONSUMER_DEFAULT, TOPIC_DEFAULT, ConsumeMax, Receipt, VisibilityMs, WaitMs
 from simpul_server.queue.outgoing import pack_texts
 from simpul_server.queue.receipt_format import ReceiptParts
-from simpul_server.queue.records import RESULT_DROPPED
 from simpul_server.queue.refusals import receipt_refusal, refusal
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime.loop_turns import Turn
@@ -132,7 +131,7 @@ async def ack(queues: QueueContext, request: AckRequest, caller: Caller = PRESEN
         return BatchAcked(ack=True, acked=0, refused=[])
     code = None
     if len(named) == 1 and request.result is UNSET and not isinstance(request.results, list):
-        code = await queues.acks.serve(topic, _identity(request), named[0])
+        code = await queues.acks.serve(topic, _identity(queues, topic, request), named[0])
     codes = (await _acknowledge(queues, request, topic, named, {}))[0].codes if code is None else [code]
     return _counted(queues, topic, _acked(request, named, codes))
 
@@ -178,7 +177,7 @@ async def _acknowledge(
     With jobs or large messages, one call handles only some deliveries. The others follow in parts, and only the
     last call consumes.
     """
-    script, identity = ACK_CONSUME if request.then else ACK, _identity(request)
+    script, identity = ACK_CONSUME if request.then else ACK, _identity(queues, topic, request)
     results = [] if request.result is UNSET and not isinstance(request.results, list) else await _results_of(request)
     call = partial(_call_with_results, queues, results) if results else queues.topics.call
     reply: Any = await call(script, topic, identity, items=[*chain(*named)], **arguments)
@@ -189,7 +188,8 @@ async def _acknowledge(
     codes, at_once, identities = reply.codes, len(reply.codes), CallIdentities("queue.ack", request, request.request_id)
     with Changes(are_made=True):
         while len(codes) < len(named):
-            part, identity = slice(len(codes), len(codes) + at_once), identities.next()
+            part = slice(len(codes), len(codes) + at_once)
+            identity = queues.memory.drain_identity(topic.partition, identities.next())
             called, more = (script, arguments) if part.stop >= len(named) else (ACK, {})
             items = [*chain(*named[part])]
             reply = await _call_with_results(queues, results[part], called, topic, identity, items=items, **more)
@@ -208,15 +208,15 @@ async def _call_with_results(
     identity: RequestIdentity,
     **arguments: Any,
 ) -> Reply:
-    """Results count towards the limit of memory. Beyond it the large ones are left out: to refuse the acknowledgement
-    would keep consumers from emptying the topics."""
+    """Results count towards the limit of memory. Above it the large ones are dropped, because refusing the ack would
+    keep consumers from emptying the topics."""
     call = partial(queues.topics.call, **arguments)
     if not any(results) or not queues.has_layout_4:  # older scripts keep no message
         return await call(script, topic, identity)
     try:
         return await call(script._replace(needs_memory=True), topic, identity, results=pack_texts(results))
     except StoreNearlyFull:
-        small = [one if len(one) <= SMALL_RESULT_BYTES_MAX else RESULT_DROPPED for one in results]
+        small = queues.memory.results_when_nearly_full(topic.partition, results)
         return await call(script, topic, identity, results=pack_texts(small))
 
 
@@ -233,8 +233,8 @@ async def _results_of(request: AckRequest) -> list[bytes]:
         reason = f"has {len(request.results)} items for {len(request.receipts)} receipts; send null for no result"
         raise FieldInvalid(field="results", reason=reason)
     results, turn = [], Turn()
-    for position, one in enumerate(request.results or ()):
-        results.append(checked_result(f"results[{position}]", one))
+    for position, result in enumerate(request.results or ()):
+        results.append(checked_result(f"results[{position}]", result))
         if turn.is_over:
             await turn.pass_on()
     return results
@@ -246,8 +246,8 @@ def checked_result(field: str, result: msgspec.Raw | UnsetType) -> bytes:
     return b"" if checked == b"null" else checked
 
 
-def _identity(request: AckRequest) -> RequestIdentity:
-    return identity_of("queue.ack", request, request.request_id)
+def _identity(queues: QueueContext, topic: Topic, request: AckRequest) -> RequestIdentity:
+    return queues.memory.drain_identity(topic.partition, identity_of("queue.ack", request, request.request_id))
 
 
 def _counted(queues: QueueContext, topic: Topic, done: Acked | BatchAcked) -> Acked | BatchAcked:

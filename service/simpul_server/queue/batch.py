@@ -108,6 +108,7 @@ async def batch(queues: QueueContext, request: BatchRequest) -> BatchPublished:
         is_new=b"" if request.batch else 1,
         open_ms=request.open_ms,
         closes=1 if request.then else b"",
+        reserves=queues.memory.reserves(topic.partition, len(ids)),
         **await outgoing.batch_arguments(messages, ids),
     )
     if not reply.is_ok:

@@ -11,7 +11,7 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.scope import Need
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
-from simpul_server.queue.nack import NACK, ErrorText, Traceback, failure
+from simpul_server.queue.nack import ErrorText, Traceback, call_with_failure
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 
 REASON_DEFAULT = "buried"
@@ -50,7 +50,5 @@ class Buried(msgspec.Struct):
 async def bury(queues: QueueContext, request: BuryRequest) -> Buried:
     """Give a delivery up: its message becomes a dead letter, unless its cancel was asked for."""
     reason = encode_name("reason", request.reason)
-    await queues.call_on_delivery(
-        NACK, request, delay_ms=0, reason=reason, **failure(queues, request.error, request.traceback)
-    )
+    await call_with_failure(queues, request, request.error, request.traceback, delay_ms=0, reason=reason)
     return Buried()

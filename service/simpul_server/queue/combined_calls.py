@@ -11,7 +11,7 @@ from collections.abc import Hashable, Iterable, Mapping
 from itertools import zip_longest
 from typing import Any
 
-from simpul_server.api.names import RequestIdentity
+from simpul_server.api.names import NOT_REPEATED, RequestIdentity
 from simpul_server.error_registry import OutcomeUnknown, ScriptAbsent
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime import background
@@ -27,7 +27,7 @@ PAYLOAD_BYTES_MAX = 8 * 1024
 class _Call:
     """The requests that share a call."""
 
-    __slots__ = ("answers", "common", "fingerprints", "has_grown", "items", "keys", "topic")
+    __slots__ = ("answers", "common", "fingerprints", "has_grown", "items", "keep_ms", "keys", "topic")
 
     def __init__(self, topic: Topic, common: Mapping[str, object]) -> None:
         self.topic = topic
@@ -36,6 +36,8 @@ class _Call:
         self.items: list[object] = []
         self.keys: list[bytes] = []
         self.fingerprints: list[bytes] = []
+        self.keep_ms = 0
+        """How long the outcomes are kept; 0: the usual time."""
         self.has_grown = True
 
     def fail(self, error: Exception) -> None:
@@ -76,6 +78,7 @@ class CombinedCalls:
         call.items += item
         call.has_grown = True
         if identity.fingerprint:
+            call.keep_ms = identity.keep_ms
             call.keys.append(topic.partition.outcome + identity.key_suffix)
             call.fingerprints.append(b"%d:%b" % (len(call.answers), identity.fingerprint))
         if len(call.answers) == REQUESTS_MAX:
@@ -113,7 +116,10 @@ class CombinedCalls:
             return []
         try:
             arguments = {"fingerprints": b" ".join(call.fingerprints), **call.common}
-            reply = await self._scripts.call(self._script, call.topic, keys=call.keys, items=call.items, **arguments)
+            identity = RequestIdentity(keep_ms=call.keep_ms) if call.keep_ms else NOT_REPEATED
+            reply = await self._scripts.call(
+                self._script, call.topic, identity, keys=call.keys, items=call.items, **arguments
+            )
         except ScriptAbsent:  # the scripts of release 0.3.0 are active
             return []
         return reply.served if reply.is_ok else []

@@ -124,7 +124,8 @@ class Taking:
         # `wait_ms` is left out of the identity. A caller that stops waiting can so repeat the request with a shorter
         # wait and get the messages that were delivered to it.
         asked = msgspec.structs.replace(request, wait_ms=0) if request.request_id and request.wait_ms else request
-        self.identity = identity_of("queue.consume", asked, request.request_id)
+        identity = identity_of("queue.consume", asked, request.request_id)
+        self.identity = queues.memory.drain_identity(self.topic.partition, identity)
         self.consumer = encode_name("consumer", request.consumer)
         self.visibility = _USUAL_VISIBILITY
         if request.visibility_ms is not UNSET:

@@ -13,6 +13,7 @@ from simpul_server.queue.combined_calls import CombinedCalls
 from simpul_server.queue.dead_letter_moves import DeadLetterMoves
 from simpul_server.queue.fan_out import FanOut
 from simpul_server.queue.measured_rates import Rates
+from simpul_server.queue.memory import QueueMemory
 from simpul_server.queue.message import OutgoingMessage
 from simpul_server.queue.refusals import refusal
 from simpul_server.queue.topics import Topics
@@ -43,6 +44,7 @@ class QueueContext:
         self.scripts = scripts
         self.partitions = keys.partitions
         self.topics = Topics(scripts, keys)
+        self.memory = QueueMemory(scripts)
         self.fan_out = FanOut(scripts, self.topics)
         self.publishes = CombinedCalls(scripts, _PUBLISH_EACH)
         self.consumes = CombinedCalls(scripts, _CONSUME_EACH)
@@ -92,7 +94,10 @@ class QueueContext:
     async def call_on_delivery(self, script: Script, request: Any, /, **arguments: Any) -> Reply:
         """The same for the delivery that the receipt of the request identifies. Raises also DELIVERY_ERRORS."""
         parts = receipt_format.parse("receipt", request.receipt)
-        return await self.call(script, request, **parts._asdict(), **arguments)
+        partition = self.topics.get(request.topic, request.subscription).partition
+        identity = identity_of(script.name, request, getattr(request, "request_id", None))
+        identity = self.memory.drain_identity(partition, identity)
+        return await self.call(script, request, identity, **parts._asdict(), **arguments)
 
     def ids_of(self, messages: Sequence[OutgoingMessage], request_id: str | None) -> list[str]:
         """Id of each message: the one its publisher chose, or else a generated one. A retried request generates the

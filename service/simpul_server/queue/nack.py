@@ -1,5 +1,6 @@
 """Give a delivery back."""
 
+from functools import partial
 from typing import Annotated, Any, Literal
 
 import msgspec
@@ -9,14 +10,17 @@ from simpul_server.api.answer_guarantees import CHANGED
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.scope import Need
-from simpul_server.limits import BODY_BYTES_MAX, NACK_ERROR_LENGTH_MAX, TRACEBACK_CHARS_MAX
+from simpul_server.error_registry import StoreNearlyFull
+from simpul_server.limits import BODY_BYTES_MAX, NACK_ERROR_LENGTH_MAX, TINY_TEXT_BYTES_MAX, TRACEBACK_CHARS_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.store.congestion import Rank
 from simpul_server.store.script_call import Script
+from simpul_server.store.script_reply import Reply
 
 NACK = Script("queue.nack", rank=Rank.ENDING)
+_NACK_AND_STORE = NACK._replace(needs_memory=True)
 
 ErrorText = Annotated[
     str,
@@ -85,14 +89,32 @@ async def nack(queues: QueueContext, request: NackRequest) -> Nacked:
         given["backs_off"] = 1
     if not is_counted:
         given["uncounted"] = 1
-    reply = await queues.call_on_delivery(NACK, request, **given, **failure(queues, request.error, request.traceback))
+    reply = await call_with_failure(queues, request, request.error, request.traceback, **given)
     if reply.state == "ready" or (reply.state == "delayed" and isinstance(request.delay_ms, int)):
         return Nacked()
     return Nacked(state=reply.state, delay_ms=reply.delay_ms if reply.state == "delayed" else UNSET)
 
 
-def failure(queues: QueueContext, error: str | UnsetType | None, traceback: str | UnsetType | None) -> dict[str, bytes]:
-    """The arguments of the script for what went wrong. Older scripts keep no traceback, and must still take the
-    delivery back."""
-    texts = {"error": error, "traceback": traceback[-TRACEBACK_CHARS_MAX:] if traceback and queues.has_layout_4 else ""}
-    return {name: text.replace("\0", "").encode(errors="replace") for name, text in texts.items() if text}
+async def call_with_failure(
+    queues: QueueContext,
+    request: Any,
+    error: str | UnsetType | None,
+    traceback: str | UnsetType | None,
+    **arguments: Any,
+) -> Reply:
+    """Call queue.nack for the delivery of the request. Error and traceback count towards the limit of memory. Above it
+    the traceback is dropped, because a nack is never refused. Raises DELIVERY_ERRORS."""
+    call, error_bytes = partial(queues.call_on_delivery, **arguments), _encoded(error)
+    # Older scripts keep no traceback, and must still release the delivery.
+    traceback_bytes = _encoded(traceback[-TRACEBACK_CHARS_MAX:]) if traceback and queues.has_layout_4 else b""
+    if not traceback_bytes and len(error_bytes) <= TINY_TEXT_BYTES_MAX:
+        return await call(NACK, request, error=error_bytes)
+    try:
+        return await call(_NACK_AND_STORE, request, error=error_bytes, traceback=traceback_bytes)
+    except StoreNearlyFull:
+        partition = queues.topics.get(request.topic, request.subscription).partition
+        return await call(NACK, request, error=queues.memory.error_when_nearly_full(partition, error_bytes))
+
+
+def _encoded(text: str | UnsetType | None) -> bytes:
+    return text.replace("\0", "").encode(errors="replace") if text else b""

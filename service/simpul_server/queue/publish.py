@@ -111,10 +111,12 @@ async def publish(queues: QueueContext, request: PublishRequest) -> Published | 
     is_delayed = arguments["delay_ms"] != 0
     if is_delayed or arguments["options"]:
         queues.require_fields_of((message,))
-    stored = None
+    copies = len(topic.subscriptions) or 1
+    stored, reserves = None, {"reserves": queues.memory.reserves(topic.partition, copies)}
     if not topic.subscriptions and len(message.data) <= combined_calls.PAYLOAD_BYTES_MAX:
-        stored = await queues.publishes.serve(topic, identity, arguments.values())
+        stored = await queues.publishes.serve(topic, identity, arguments.values(), reserves)
     if stored is None:
+        arguments |= reserves
         (stored,) = _stored(request, await queues.fan_out.publish(topic, identity, arguments, is_delayed=is_delayed))
     queues.rates.published(topic, stored == 1)
     return Published(ok=True, id=message_id, duplicate=stored != 1, dead=stored == _DEAD, finished=stored == _FINISHED)
@@ -134,6 +136,7 @@ async def _publish_batch(
     identity = identity_of("queue.publish", request, request.request_id)
     ids = queues.ids_of(messages, request.request_id)
     arguments = await outgoing.batch_arguments(messages, ids)
+    arguments["reserves"] = queues.memory.reserves(topic.partition, len(ids) * (len(topic.subscriptions) or 1))
     is_delayed = any(message.delay_ms or message.deliver_at_ms for message in messages)
     if is_delayed or arguments["options"]:
         queues.require_fields_of(messages)

@@ -19,6 +19,14 @@ def memory_is_full(world: World, _: random.Random) -> None:
     _set_for_a_while(world, "maxmemory", "1", "0")
 
 
+@nemesis("redis refuses")
+def memory_is_nearly_full(world: World, _: random.Random) -> None:
+    """Nodes refuse publishes, and consumers go on without the optional parts of acks and nacks."""
+    with world.primary.client() as client:
+        used = client.info("memory")["used_memory"]
+    _set_for_a_while(world, "maxmemory", str(used * 100 // 93), "0")
+
+
 @nemesis("redis refuses", setup=Setup(fsync="everysec"))
 def disk_is_full(world: World, _: random.Random) -> None:
     """With `appendfsync always` Redis would end itself."""

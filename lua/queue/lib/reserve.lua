@@ -1,0 +1,21 @@
+-- Memory that a message reserves for its end.
+--
+-- A small message needs two or three times its size once it is delayed for a retry, dead or kept as finished. No ack or nack may be
+-- refused, so a backlog that fits below the memory limit could not be drained within it. If Redis has a `maxmemory`, nodes ask for
+-- a reserve: a field of blanks (see queue/lib/record), which is removed when the message ends.
+--- @use queue/lib/record
+
+-- Messages with fewer ready ones before them are no backlog, and reserve nothing.
+local backlog_min = 100
+
+-- What the record of a delivery, an entry in a sorted set, a reason, and a short result or error need. Each of them has the id.
+local function reserve_memory(messages, id)
+  redis.call("HSET", messages, reserve_field .. id, string.rep(" ", 300 + 2 * #id))
+end
+
+-- A message that waits for its retry has used most of its reserve.
+local function shrink_reserve(messages, id)
+  if redis.call("HEXISTS", messages, reserve_field .. id) == 1 then
+    redis.call("HSET", messages, reserve_field .. id, string.rep(" ", 32))
+  end
+end
