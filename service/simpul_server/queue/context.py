@@ -9,13 +9,13 @@ from typing import Any
 from simpul_server.api.names import RequestIdentity, identity_of
 from simpul_server.keys import Keys, Partition
 from simpul_server.queue import receipt_format
-from simpul_server.queue.combined_calls import CombinedCalls
 from simpul_server.queue.dead_letter_moves import DeadLetterMoves
 from simpul_server.queue.fan_out import FanOut
 from simpul_server.queue.measured_rates import Rates
 from simpul_server.queue.memory import QueueMemory
 from simpul_server.queue.message import OutgoingMessage
 from simpul_server.queue.refusals import refusal
+from simpul_server.queue.request_batcher import RequestBatcher
 from simpul_server.queue.topics import Topics
 from simpul_server.queue.waiting_consumers import WaitingConsumers
 from simpul_server.runtime import system_calls
@@ -46,9 +46,9 @@ class QueueContext:
         self.topics = Topics(scripts, keys)
         self.memory = QueueMemory(scripts)
         self.fan_out = FanOut(scripts, self.topics)
-        self.publishes = CombinedCalls(scripts, _PUBLISH_EACH)
-        self.consumes = CombinedCalls(scripts, _CONSUME_EACH)
-        self.acks = CombinedCalls(scripts, _ACK_EACH)
+        self.publishes = RequestBatcher(scripts, _PUBLISH_EACH)
+        self.consumes = RequestBatcher(scripts, _CONSUME_EACH)
+        self.acks = RequestBatcher(scripts, _ACK_EACH)
         self.moves = DeadLetterMoves(scripts, self.topics, self.fan_out)
         self.waiting_consumers = waiting_consumers
         self.rates = rates

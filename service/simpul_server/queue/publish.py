@@ -21,7 +21,7 @@ from simpul_server.error_registry import (
     TopicSubscribed,
 )
 from simpul_server.limits import PUBLISH_BATCH_MAX
-from simpul_server.queue import combined_calls, outgoing
+from simpul_server.queue import outgoing, request_batcher
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, DeliverAtMs, Headers, KeepFinishedMs, Priority, TtlMs
 from simpul_server.queue.message import OutgoingMessage
@@ -113,7 +113,7 @@ async def publish(queues: QueueContext, request: PublishRequest) -> Published | 
         queues.require_fields_of((message,))
     copies = len(topic.subscriptions) or 1
     stored, reserves = None, {"reserves": queues.memory.reserves(topic.partition, copies)}
-    if not topic.subscriptions and len(message.data) <= combined_calls.PAYLOAD_BYTES_MAX:
+    if not topic.subscriptions and len(message.data) <= request_batcher.PAYLOAD_BYTES_MAX:
         stored = await queues.publishes.serve(topic, identity, arguments.values(), reserves)
     if stored is None:
         arguments |= reserves

@@ -38,7 +38,7 @@ class Topic:
         self.is_special = subscription is not None
         """Whether scripts need keys that most topics do not use."""
         self.is_busy = False
-        """Whether its latest requests came together: see `combined_calls`."""
+        """Whether its latest requests came together: see `request_batcher`."""
         self.ready = self.partition.ready + name
         self.queue_keys: tuple[bytes, ...] = tuple(getattr(self.partition, kind) + name for kind in QUEUE_KEYS)
 

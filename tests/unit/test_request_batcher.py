@@ -9,7 +9,7 @@ import hiredis
 import pytest
 
 from simpul_server.error_registry import OutcomeUnknown
-from simpul_server.queue.combined_calls import PAYLOAD_BYTES_MAX, REQUESTS_MAX
+from simpul_server.queue.request_batcher import PAYLOAD_BYTES_MAX, REQUESTS_MAX
 from simpul_server.store.bundle import shipped
 from tests.direct_node import GENERATION, DirectNode
 

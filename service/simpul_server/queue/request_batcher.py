@@ -1,0 +1,125 @@
+"""Batches requests for one topic that arrive together into one script call.
+
+A call costs the node and Redis several times as much as one more request in it. A request for a quiet topic makes its
+own call at once. Those that follow in the same event-loop iteration share one, which is sent when it is full or an
+iteration has added nothing. So no request waits for a timer or for another call. Each keeps its own response and
+request id (lua/queue/lib/each_request.lua).
+"""
+
+import asyncio
+from collections.abc import Hashable, Iterable, Mapping
+from itertools import zip_longest
+from typing import Any
+
+from simpul_server.api.names import NOT_REPEATED, RequestIdentity
+from simpul_server.error_registry import OutcomeUnknown, ScriptAbsent
+from simpul_server.queue.topics import Topic
+from simpul_server.runtime import background
+from simpul_server.store.script_call import Script
+from simpul_server.store.scripts import Scripts
+
+REQUESTS_MAX = 12
+"""In one call. With more, the node would be idle for longer while Redis works."""
+PAYLOAD_BYTES_MAX = 8 * 1024
+"""A larger message has a call of its own, because its bytes cost more than that call."""
+
+
+class _Call:
+    """The requests that share a call."""
+
+    __slots__ = ("common", "fingerprints", "has_grown", "items", "keep_ms", "keys", "responses", "topic")
+
+    def __init__(self, topic: Topic, common: Mapping[str, object]) -> None:
+        self.topic = topic
+        self.common = common
+        self.responses: list[asyncio.Future[Any]] = []
+        self.items: list[object] = []
+        self.keys: list[bytes] = []
+        self.fingerprints: list[bytes] = []
+        self.keep_ms = 0
+        """How long the outcomes are kept; 0: the usual time."""
+        self.has_grown = True
+
+    def fail(self, error: Exception) -> None:
+        for response in self.responses:
+            if not response.done():
+                response.set_exception(error)
+
+
+class RequestBatcher:
+    _loop: asyncio.AbstractEventLoop
+
+    def __init__(self, scripts: Scripts, script: Script) -> None:
+        self._scripts = scripts
+        self._script = script
+        self._open: dict[Hashable, _Call | None] = {}
+        """The call that further requests join, by topic and common arguments. None: a request came in this iteration,
+        but no call is open."""
+
+    async def serve(
+        self, topic: Topic, identity: RequestIdentity, item: Iterable[object], common: Mapping[str, object] = {}
+    ) -> Any:
+        """The request's item of the reply. None means that nothing was done, and the request must make its own call.
+
+        `item` has the repeated arguments of the script, and `common` the others. Raises what the store raises.
+        """
+        open_calls = self._open
+        batch_key = (topic, *common.values()) if common else topic
+        if batch_key not in open_calls:
+            if not open_calls:
+                self._loop = asyncio.get_running_loop()
+                self._loop.call_soon(self._end_iteration)
+            open_calls[batch_key] = None
+            if not topic.is_busy:
+                return None
+        call = open_calls[batch_key] = open_calls[batch_key] or _Call(topic, common)
+        response = self._loop.create_future()
+        call.responses.append(response)
+        call.items += item
+        call.has_grown = True
+        if identity.fingerprint:
+            call.keep_ms = identity.keep_ms
+            call.keys.append(topic.partition.outcome + identity.key_suffix)
+            call.fingerprints.append(b"%d:%b" % (len(call.responses), identity.fingerprint))
+        if len(call.responses) == REQUESTS_MAX:
+            open_calls[batch_key] = None
+            await self._send(call)  # at once, so that Redis works while the node decodes further requests
+        return await response
+
+    def _end_iteration(self) -> None:
+        before, self._open = self._open, {}
+        for batch_key, call in before.items():
+            if call is not None and call.has_grown:
+                self._open[batch_key], call.has_grown = call, False
+            elif call is not None:
+                background.finite(self._send(call), "serving several requests in one call")
+        if self._open:
+            self._loop.call_soon(self._end_iteration)
+
+    async def _send(self, call: _Call) -> None:
+        try:
+            served = await self._served(call)
+        except asyncio.CancelledError:
+            call.fail(OutcomeUnknown(reason="the node stops"))
+            raise
+        except Exception as error:
+            call.fail(error)
+            return
+        for response, item in zip_longest(call.responses, served):
+            if not response.done():
+                response.set_result(item)
+
+    async def _served(self, call: _Call) -> list[Any]:
+        """The items for the first requests. A request that stayed alone gets none, and makes its topic quiet again."""
+        call.topic.is_busy = len(call.responses) > 1
+        if not call.topic.is_busy:
+            return []
+        try:
+            arguments = {"fingerprints": b" ".join(call.fingerprints), **call.common}
+            identity = RequestIdentity(keep_ms=call.keep_ms) if call.keep_ms else NOT_REPEATED
+            reply = await self._scripts.call(
+                self._script, call.topic, identity, keys=call.keys, items=call.items, **arguments
+            )
+        except ScriptAbsent:  # the scripts of release 0.3.0 are active
+            return []
+        return reply.served if reply.is_ok else []
