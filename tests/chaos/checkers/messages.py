@@ -234,7 +234,8 @@ def _set_ends(delivery: Delivery, one: Message) -> None:
         # An extension never shortens a delivery. With an unknown outcome it may take effect at any later time.
         end_ms = float("inf")
         if event.outcome == "ok":
-            delivery.ends_ms = max(delivery.ends_ms, event.invoked_ms + at_least_ms(visibility_ms))
+            # A retry gets the outcome of the first attempt, so the time counts from that one.
+            delivery.ends_ms = max(delivery.ends_ms, event.asked_ms + at_least_ms(visibility_ms))
             end_ms = event.completed_ms
         delivery.over_ms = max(delivery.over_ms, end_ms + at_most_ms(visibility_ms))
     for event in of_this:
