@@ -177,7 +177,7 @@ local function store(queue, id, delay_ms, data, options, at, is_held)
   end
   local is_delayed = not is_held and delay_ms ~= "0" and delay(queue, id, delay_ms, at)
   local length = not (is_held or is_delayed) and take_turn(queue, id, options.key) and make_ready(queue, id, options.priority)
-  if queue.reserves and not (length and length <= backlog_min) then
+  if queue.reserves and not (length and length <= backlog_min) then -- rare
     reserve_memory(queue.messages, id)
   end
   return 1
