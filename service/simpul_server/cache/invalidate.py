@@ -16,12 +16,15 @@ from simpul_server.error_registry import FieldInvalid, FieldMissing, FillSuperse
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Partition, Place
 from simpul_server.limits import INTEGER_MAX, INVALIDATE_BATCH_MAX, NAME_BYTES_MAX, PREFIX_BYTES_MIN, REMOVED_MAX
-from simpul_server.store.joint_calls import all_at_once
+from simpul_server.store.joint_calls import Changes, all_at_once
 from simpul_server.store.script_call import Script
 
 INVALIDATE = Script("cache.invalidate")
 BEGIN_TAG_REMOVAL = Script("cache.begin_tag_removal")
 REMOVE_TAGGED = Script("cache.remove_tagged")
+
+TAGGED_PER_CALL = 250
+"""Redis needs about 0.1 ms to free a value of 1 MiB, and does nothing else meanwhile."""
 
 Prefix = Annotated[
     str,
@@ -143,13 +146,16 @@ async def _invalidate_tagged(caches: CacheContext, tag: bytes) -> Invalidated:
 
     async def remove(place: Place) -> tuple[int, bool]:
         tagged = await caches.scripts.call(BEGIN_TAG_REMOVAL, place, max=REMOVED_MAX)
-        if not tagged.names:
-            return 0, False
-        entries = [place.partition.cache + name for name in tagged.names]
-        reply = await caches.scripts.call(REMOVE_TAGGED, place, keys=entries, items=tagged.names)
-        for key in entries:
-            caches.near.written(key, INTEGER_MAX)
-        return reply.removed, tagged.count > len(tagged.names)
+        removed = 0
+        with Changes() as changes:
+            for start in range(0, len(tagged.names), TAGGED_PER_CALL):
+                names = tagged.names[start : start + TAGGED_PER_CALL]
+                entries = [place.partition.cache + name for name in names]
+                removed += (await caches.scripts.call(REMOVE_TAGGED, place, keys=entries, items=names)).removed
+                changes.note()
+                for key in entries:
+                    caches.near.written(key, INTEGER_MAX)
+        return removed, tagged.count > len(tagged.names)
 
     replies = await all_at_once(remove(Place(partition, tag)) for partition in caches.keys.partitions)
     is_more = any(more for _, more in replies)

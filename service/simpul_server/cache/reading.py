@@ -17,7 +17,7 @@ STRONG_GET = GET._replace(is_relied_on=True)
 GET_WITHIN_BUDGET = Script("cache.get_within_budget", rank=Rank.BEGINNING)
 GET_OR_LEASE = Script("cache.get_or_lease", rank=Rank.BEGINNING)
 
-UNSPLIT_KEYS_MAX = 16
+UNSPLIT_KEYS_MAX = 8
 """So many values are read with one command, whatever their size. More could stall Redis if they are large."""
 SPLIT_CALLS_MAX = 50
 """Twice what the largest read needs. Beyond that, values change faster than they are read, and the rest is read at
