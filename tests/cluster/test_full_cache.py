@@ -4,11 +4,12 @@ import asyncio
 from pathlib import Path
 
 import pytest
+from simpul import Simpul
 
 from tests.cluster.full_cache import overfill
 from tests.cluster.test_redis_rights import DISPENSABLE, clustered
 from tests.redis_servers import ask
-from tests.support import DEFAULT_FLAVOUR, cluster
+from tests.support import DEFAULT_FLAVOUR, RedisServer, cluster, wait_until
 
 ROOM_BYTES = 10_000_000
 
@@ -31,3 +32,21 @@ def test_full_cache_evicts_on_redis_cluster_with_the_documented_user(tmp_path: P
             for node, size in zip(nodes, log_sizes, strict=True):
                 assert "WARNING" not in node.log.read_text()[size:].upper()
         assert redis.refusals() <= DISPENSABLE
+
+
+@pytest.mark.slow
+def test_client_gets_no_error_or_warning_when_other_data_leaves_no_room(
+    tmp_path: Path, server: RedisServer, caplog: pytest.LogCaptureFixture
+) -> None:
+    ask(server, "SETRANGE", "other data", 10 * ROOM_BYTES, "x")
+    with cluster(tmp_path, server.url, nodes=1) as (node,), Simpul(node.url) as client:
+        ask(server, "CONFIG", "SET", "maxmemory", ask(server, "INFO", "memory")["used_memory"] * 100 // 82)
+        wait_until(lambda: client.put("k", 1, ttl=60, evictable=True) == 0, "the node to poll the memory use")
+        client.put_many({"k": 2}, ttl=60, evictable=True)
+        assert client.get_or_put("k", lambda: 3, ttl=60, evictable=True) == 3
+        assert client.cached("k", ttl=60)(lambda: 4)() == 4
+        assert client.get("k", strong=True) is None
+        assert client.put("k", 5, ttl=60) > 0
+        with pytest.raises(ValueError, match="needs a ttl"):
+            client.put("k", 6, evictable=True)
+    assert not [record for record in caplog.records if record.name == "simpul" and record.levelname != "DEBUG"]
