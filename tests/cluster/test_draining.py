@@ -1,6 +1,7 @@
 """A backlog that fills Redis up to the limit for publishes is drained within `maxmemory`."""
 
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import Any
 from uuid import uuid4
@@ -8,7 +9,7 @@ from uuid import uuid4
 import pytest
 
 from simpul_server.limits import DRAIN_OUTCOME_KEEP_MS
-from tests.cluster.test_nearly_full import MIB, memory_of, used
+from tests.cluster.test_nearly_full import MIB, used
 from tests.redis_servers import ask
 from tests.support import NodeProcess, RedisServer, cluster, wait_until
 
@@ -18,6 +19,10 @@ TRACEBACK = "t" * 2_000
 
 def post(node: NodeProcess, operation: str, **fields: Any) -> Any:
     return node.ok(f"/queue/{operation}", topic="t", request_id=uuid4().hex, **fields)
+
+
+def accepts_publishes(node: NodeProcess, expected: bool) -> bool:
+    return bool(node.get("/readyz").json["queues"]["ok"] == expected)
 
 
 def succeed(node: NodeProcess, receipts: list[str]) -> None:
@@ -41,7 +46,12 @@ def test_draining_small_jobs_stays_below_maxmemory(
 ) -> None:
     backlog = {"topic": "t", "messages": [{"data": 1, "keep_finished_ms": 600_000}] * 50}
     ids = []
-    with memory_of(server, 3 * MIB), cluster(tmp_path, server.url, nodes=1) as (node,):
+    with cluster(tmp_path, server.url, nodes=1) as (node,):
+        # The scripts are loaded by now. A refusal that comes and goes shows that the node knows the limit.
+        maxmemory = ask(server, "INFO", "memory")["used_memory"] + 2 * MIB
+        for limit in (1, maxmemory):
+            ask(server, "CONFIG", "SET", "maxmemory", limit)
+            wait_until(partial(accepts_publishes, node, limit == maxmemory), "the node to poll the memory")
         while (response := node.post("/queue/publish", backlog)).status == 200:
             ids += response.json["ids"]
         assert len(ids) > 500
@@ -60,7 +70,7 @@ def test_optional_data_is_dropped_by_the_share_of_memory(tmp_path: Path, server:
         post(node, "publish", messages=messages)
         *receipts, grouped, failing = [message["receipt"] for message in post(node, "consume", max=5)["messages"]]
         ask(server, "CONFIG", "SET", "maxmemory", ask(server, "INFO", "memory")["used_memory"] * 100 // percent)
-        wait_until(lambda: node.get("/readyz").json["queues"]["ok"] == (percent == 50), "the node to poll the memory")
+        wait_until(partial(accepts_publishes, node, percent == 50), "the node to poll the memory")
 
         node.ok("/queue/ack", topic="t", receipts=receipts, results=list(results.values()), request_id="ack")
         (outcome,) = ask(server, "KEYS", "*:outcome:ack") or [b"expired"]
