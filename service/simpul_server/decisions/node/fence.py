@@ -9,7 +9,7 @@ import asyncio
 import logging
 from collections.abc import Callable, Iterable
 from functools import partial
-from typing import Protocol
+from typing import Any, Protocol
 
 import hiredis
 import msgspec
@@ -75,10 +75,10 @@ class Fence:
         self._on_news: list[Callable[[], None]] = []
         self._settling: asyncio.Task[Answer | None] | None = None
         self._moved = asyncio.Event()
-        self._refused_until = 0.0
+        self._answer: Answer | None = None
+        """The leader's last answer to a report of a refused call."""
+        self._answered_at = 0.0
         self._closed: SimpulError | None = None
-        self.refusal: SimpulError | None = None
-        """Why the leader cannot fence Redis, according to its last answer."""
         self.generation = 0
         self.script_set = ""
         self.tokens = HighestTokens()
@@ -141,9 +141,9 @@ class Fence:
                     moved = self._moved
                     answer = await self._reporting.trouble()
                     if not await self._accepts(link, incarnation):
-                        if answer is not None and answer.refusal != explained and (refusal := answer.refused()):
+                        if (refusal := self._refusal_at(link, answer)) and refusal.detail != explained:
                             link.explain(refusal)
-                            explained = answer.refusal
+                            explained = refusal.detail
                         await background.first_of((moved.wait(),), ASK_AGAIN_S)
         except TimeoutError:
             raise self._unblessed(link, answer) from None
@@ -152,24 +152,36 @@ class Fence:
             raise refused
         self._follow_in_sync(link)
 
-    async def refused(self, seen: bytes | None) -> bool:
-        """Handle a call that Redis refused because it has the fence `seen`, or none, instead of ours. Returns True if
-        the call should be sent again.
+    async def refused(self, seen: bytes | None, partition: int = 0) -> bool:
+        """Handle a call that Redis refused because the partition has the fence `seen`, or none, instead of ours.
+        Returns True if the call should be sent again.
         """
         if seen is not None and seen.decode() == self.text:
             return True  # this node has caught up since the call was sent
-        if steady_s() < self._refused_until:
+        if steady_s() < self._answered_at + REFUSED_S and self.refusal_of(partition) is not None:
             return False
         before = self.text
         if self._settling is None:
             self._settling = asyncio.create_task(self._reporting.trouble(), name="fence trouble")
             self._settling.add_done_callback(self._settled)
-        answer = await shielded(self._settling)
-        self.refusal = answer.refused() if answer is not None else None
-        if self.refusal is None:
-            return answer is not None
-        self._refused_until = steady_s() + REFUSED_S
+        self._answer = await shielded(self._settling)
+        self._answered_at = steady_s()
+        if self.refusal_of(partition) is None:
+            return self._answer is not None
         return self.text != before
+
+    @property
+    def refusal(self) -> SimpulError | None:
+        """For callers that do not name a partition."""
+        return self.refusal_of(0)
+
+    def refusal_of(self, partition: int) -> SimpulError | None:
+        """Why the leader cannot fence this partition, according to its last answer."""
+        return _refusal_in(self._answer, [partition])
+
+    def _refusal_at(self, link: Link, answer: Answer | None) -> SimpulError | None:
+        partitions = [partition.number for partition in self._primaries.partitions_of(link)]
+        return _refusal_in(answer, partitions)
 
     def _settled(self, _: asyncio.Task[Answer | None]) -> None:
         self._settling = None
@@ -188,7 +200,7 @@ class Fence:
             return newer
         if answer is not None and answer.foreign:
             return ClusterForeign(address=link.address, cluster_id=answer.foreign, ours=self._machine.state.cluster_id)
-        if answer is not None and (refusal := answer.refused()):
+        if refusal := self._refusal_at(link, answer):
             return refusal
         accepted = ", ".join(primary.run_id[:8] for primary in self._machine.state.primaries) or "none yet"
         reason = "no leader is there to accept it" if answer is None else answer.trouble
@@ -257,6 +269,14 @@ class Fence:
         for callback in self._on_news:
             callback()
         return error
+
+
+def _refusal_in(answer: Any, partitions: list[int]) -> SimpulError | None:
+    """The leader's refusal for these partitions. An answer without refusals by partition applies to all."""
+    if answer is None:
+        return None
+    error: SimpulError | None = answer.refused(partitions) if hasattr(answer, "partial_refusals") else answer.refused()
+    return error
 
 
 async def _load_all(script_set: ScriptSet, link: Link) -> tuple[SimpulError | None, str]:
