@@ -8,6 +8,9 @@ import sys
 from collections.abc import Callable
 from typing import Any, TypeVar
 
+if sys.version_info >= (3, 14):
+    import annotationlib
+
 Value = TypeVar("Value")
 
 
@@ -31,7 +34,7 @@ def require_handler(function: Callable[..., Any]) -> None:
     if not callable(function):
         raise TypeError(f"worker: {function!r} is no function. Name the options, as in worker(concurrency=20)")
     try:
-        signature = inspect.signature(function)
+        signature = signature_of(function)
     except ValueError:
         return  # a function in C may have none
     try:
@@ -40,6 +43,13 @@ def require_handler(function: Callable[..., Any]) -> None:
         raise TypeError(
             f"{_name(function)}{signature}: a worker gets one argument, the message. What was published is its `data`"
         ) from None
+
+
+def signature_of(function: Callable[..., Any]) -> inspect.Signature:
+    """Like `inspect.signature`, which since Python 3.14 raises NameError if an annotation is not defined yet."""
+    if sys.version_info >= (3, 14):
+        return inspect.signature(function, annotation_format=annotationlib.Format.FORWARDREF)
+    return inspect.signature(function)
 
 
 def finished(function: Callable[..., Any], value: Value) -> Value:

@@ -7,7 +7,6 @@
 from __future__ import annotations
 
 import dataclasses
-import inspect
 import sys
 from collections import Counter, OrderedDict, defaultdict, deque
 from collections.abc import Callable, Collection, Iterable
@@ -23,6 +22,7 @@ from uuid import UUID
 
 import msgspec
 
+from simpul.function_checks import signature_of
 from simpul.payload import plain
 
 _ADDRESSES = (IPv4Address, IPv4Network, IPv6Address, IPv6Network)
@@ -176,7 +176,7 @@ def _unshown(value: Any, shown: Collection[str]) -> list[str]:
         and not name.startswith(_BOOKKEEPING)
         and not isinstance(getattr(kind, name, None), cached_property)
     }
-    if others and {*inspect.signature(kind).parameters} <= {*declared, *shown}:
+    if others and {*signature_of(kind).parameters} <= {*declared, *shown}:
         # It is made from its fields alone. What it computes from them, or declares not to matter, says nothing more.
         computes = hasattr(kind, "__post_init__") or hasattr(kind, "__attrs_post_init__")
         others = set() if computes else others.difference(declared)

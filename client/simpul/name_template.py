@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import hashlib
-import inspect
 import logging
 import re
 from collections.abc import Callable, Iterator
@@ -11,6 +10,7 @@ from contextlib import suppress
 from string import Formatter
 from typing import Any, NamedTuple
 
+from simpul.function_checks import signature_of
 from simpul.identity import Unidentified, identity_of, in_order, is_row, is_scalar, zone_of
 from simpul.payload import plain
 
@@ -46,7 +46,7 @@ class NameTemplate:
         self._template = template
         self._parts = list(_parts(template))
         self._function_name = getattr(function, "__name__", None) or repr(function)
-        self._signature = inspect.signature(function)
+        self._signature = signature_of(function)
         named = {part.name.split(".")[0].split("[")[0] for part in self._parts if part.name is not None}
         self._check_known(named)
         self._left_out = [name for name in self._signature.parameters if name not in named]
