@@ -1,9 +1,15 @@
 --- fence.check_writable: check that Redis accepts writes, and all the commands that install a fence.
 -- Promises: changes nothing. If Redis would refuse fence.install, it refuses this script for the same reason.
 -- KEYS: fence
+-- ARGV:
+--   ignores_maxmemory=0: 1 = pass above maxmemory, as fence.install does
 -- Replies:
 --   OK: Redis accepts writes
 -- Complexity: O(1)
+--- @use lib/memory
+if ARGV.ignores_maxmemory == "1" then
+  ignore_maxmemory(KEYS.fence)
+end
 local installed = redis.call("GET", KEYS.fence)
 redis.call("SET", KEYS.fence, installed or ARGV.fence, "XX")
 redis.call("DEL", KEYS.fence)

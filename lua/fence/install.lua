@@ -1,7 +1,7 @@
 --- fence.install: replace a partition's fence by a newer one, raise its counters, and start a quarantine of its locks.
 -- Promises: a fence is never replaced by one of an older generation, nor by one of another cluster, unless that cluster has
 --   adopted this data. Neither a counter nor the layout ever goes down. A lost counter is restored only under a new generation, with a higher value
---   than it ever had.
+--   than it ever had. It works above maxmemory, because nothing could free memory without a fence.
 -- KEYS: fence tokens versions cluster duty layout
 -- ARGV:
 --   fence: new fence, generation.script_set
@@ -18,7 +18,7 @@
 --   FENCE_MISSING: the fence or a counter was lost under this same generation; install a higher generation
 --   CLUSTER_FOREIGN cluster_id:text fence:text: the data belongs to another cluster
 -- Complexity: O(1)
---- @use lib/tokens
+--- @use lib/memory, lib/tokens
 local installed = redis.call("GET", KEYS.fence) or ""
 local cluster = redis.call("GET", KEYS.cluster)
 if cluster and cluster ~= ARGV.cluster_id and cluster ~= ARGV.adopted then
@@ -46,11 +46,12 @@ local is_lost, lost_ms = installed == "" or not counted or not last_version, ton
 if is_lost and lost_ms < 0 then
   return { FENCE_MISSING }
 end
-if installed_generation == generation then
-  if is_token_low or is_version_low then
-    return { FENCE_MISSING }
-  end
-else
+if installed_generation == generation and (is_token_low or is_version_low) then
+  return { FENCE_MISSING }
+end
+
+ignore_maxmemory(KEYS.fence)
+if installed_generation < generation then
   redis.call("SET", versions, version)
   -- A node with the new fence knows every assignment that was made before it. Assignments from the log of another cluster or
   -- from a backup may have higher numbers than any that this cluster makes.

@@ -7,7 +7,7 @@
 -- Replies:
 --   OK left_ms: time left now in ms, -1 = there is no quarantine
 -- Complexity: O(1)
---- @use lib/tokens
+--- @use lib/memory, lib/tokens
 local quarantine_ms = tonumber(ARGV.quarantine_ms)
 local left_ms, counter = quarantine_left(redis.call("GET", KEYS.tokens))
 if not left_ms then
@@ -16,6 +16,7 @@ end
 if left_ms <= quarantine_ms then
   return { OK, left_ms }
 end
+ignore_maxmemory(KEYS.fence)
 begin_quarantine(KEYS.tokens, quarantine_ms, counter)
 redis.pcall("PUBLISH", ARGV.wake_channel, "*" .. string.match(KEYS.fence, "^.*:"))
 return { OK, quarantine_ms }

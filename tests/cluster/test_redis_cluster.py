@@ -218,3 +218,66 @@ def test_a_slot_that_nobody_serves_is_a_typed_503(tmp_path: Path) -> None:
         assert (refused.status, refused.json["code"]) == (503, "store_unsettled")
         assert "its cluster is down" in refused.json["detail"]
         assert refused.headers["retry-after"] == "1"
+
+
+def name_on(redis: RedisCluster, server: RedisServer, prefix: str) -> str:
+    names = (f"{prefix}{number}" for number in count())
+    return next(name for name in names if redis.owner_of(partition_of(name)) is server)
+
+
+@pytest.mark.slow
+def test_a_primary_that_refuses_writes_does_not_block_the_recovery_of_the_others(tmp_path: Path) -> None:
+    with (
+        redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR, full_coverage="no") as redis,
+        cluster(tmp_path, redis.url, nodes=1) as (node,),
+    ):
+        refusing, restarted, untouched = redis.primaries
+        held = {
+            server: node.ok("/lock/acquire", resource=name_on(redis, server, "held"), owner="alice", ttl_ms=60_000)
+            for server in redis.primaries
+        }
+
+        def renew(server: RedisServer) -> Answer:
+            return node.post("/lock/renew", {name: held[server][name] for name in ("resource", "owner", "token")})
+
+        ask(refusing, "CONFIG", "SET", "min-replicas-to-write", 1)
+        restarted.kill()
+        restarted.start()
+        wait_until(lambda: renew(restarted).status == 200, "the restarted primary to have its hold again")
+        for server in (restarted, untouched):
+            assert renew(refusing).json["code"] == "store_too_few_replicas"
+            ok(renew(server))
+            node.ok("/lock/acquire", resource=name_on(redis, server, "free"), owner="bob", timeout=0)
+
+        assert renew(refusing).status == 503
+        ask(untouched, "FLUSHALL")
+        ok(renew(untouched))  # the call waits for the restoration, and does not get the other primary's error
+
+        ask(refusing, "CONFIG", "SET", "min-replicas-to-write", 0)
+        wait_until(lambda: renew(refusing).status == 200, "the repaired primary to serve")
+        assert node.get("/raft/state").json["generation"] == 3
+
+
+@pytest.mark.slow
+def test_an_added_primary_is_not_reported_as_a_loss_but_its_restart_is(tmp_path: Path) -> None:
+    with (
+        redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR, empty=1, full_coverage="no") as redis,
+        cluster(tmp_path, redis.url, nodes=1) as (node,),
+    ):
+        (added,) = redis.empty
+
+        def publishes() -> bool:
+            return node.post("/queue/publish", {"topic": TOPIC, "data": 1}).status == 200
+
+        redis.migrate(BUSY, added)
+        wait_until(publishes, "the added primary to serve")
+        status = ok(node.get("/cluster"))
+        assert status["generations"][0]["why"] == f"the primary at 127.0.0.1:{added.port} was added to Redis Cluster"
+        assert b"simpul_recent_generations 0.0" in node.get("/metrics").body
+
+        ask(added, "SAVE")
+        added.kill()
+        added.start()
+        wait_until(publishes, "the restarted primary to serve")
+        assert "was restarted or replaced" in ok(node.get("/cluster"))["generations"][0]["why"]
+        assert b"simpul_recent_generations 1.0" in node.get("/metrics").body

@@ -17,6 +17,7 @@ import msgspec
 import pytest
 
 from simpul_server.api.caller import PRESENT, Caller
+from simpul_server.decisions.leader.hold_batches import batch_items, batch_keys
 from simpul_server.decisions.leader.hold_merge import latest_holds
 from simpul_server.decisions.node.delegation import Delegation
 from simpul_server.decisions.recovery.announcement import LeaseAnnouncement
@@ -165,9 +166,9 @@ class Redis:
         """Restore the holds that these nodes know, as the leader does."""
         first = next(iter(self.nodes.values()))
         for hold in latest_holds(one for node in answering for one in node.leases.known()):
-            arguments = msgspec.structs.asdict(hold)
-            del arguments["certain_ms"]
-            at_once(first.scripts.call(_RESTORE_HOLD, self.keys.place_of_lock(arguments.pop("lock")), **arguments))
+            partition = self.keys.place_of_lock(hold.lock).partition
+            keys, items = batch_keys(partition, [hold]), batch_items([hold])
+            at_once(first.scripts.call(_RESTORE_HOLD, partition, keys=keys, items=items))
         first.link.calls.clear()
 
     def lose(self, data: bytes = b"") -> None:
@@ -194,7 +195,7 @@ class LockNode:
         self._handlers: dict[bytes, Callable[[bytes], None]] = {}
         redis.valkey.open_connection(self)
         self._heard = hiredis.Reader()
-        nothing: Any = SimpleNamespace(refusal=None, refused=self.refused)
+        nothing: Any = SimpleNamespace(refusal_of=lambda _: None, refused=self.refused)
         primaries: Any = SimpleNamespace(
             table=[self.link] * PARTITIONS,
             links=(self.link,),
@@ -251,7 +252,7 @@ class LockNode:
 
     # As the fence
 
-    async def refused(self, _: bytes | None) -> bool:
+    async def refused(self, _seen: bytes | None, _partition: int) -> bool:
         is_behind = self.scripts.generation != self.redis.generation
         self.follow()
         return is_behind

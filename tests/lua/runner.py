@@ -16,6 +16,8 @@ import redis
 
 from simpul_server.api.names import RequestIdentity
 from simpul_server.cache.reading import parsed
+from simpul_server.decisions.leader.hold_batches import batch_items
+from simpul_server.decisions.recovery.leases import KnownHold
 from simpul_server.keys import Keys, key_form
 from simpul_server.limits import CLOCK_DRIFT_MAX
 from simpul_server.queue.outgoing import pack_texts
@@ -531,7 +533,10 @@ class Runner:
     ) -> Reply:
         """Restore a hold whose lease has just begun, unless `left_ms` says otherwise."""
         given = {"ttl_ms": ttl_ms, "left_ms": in_redis(ttl_ms), **args}
-        return self.call("fence.restore_hold", resource, owner=owner, token=token, mode=mode, **given)
+        guard, last_release = given.pop("guard", 0), given.pop("last_release", b"")
+        hold = KnownHold(b"", owner.encode(), token, mode, last_release=last_release, **given)
+        item = dict(zip(("owner", "grant", "left_ms", "details"), batch_items([hold]), strict=True))
+        return self.call("fence.restore_hold", resource, guard=guard, items=[item])
 
     def wait(self, owner: str, mode: str = "exclusive", *, resource: str = "res", **args: Any) -> Reply:
         """Take the lock or stand in line. Each owner has one place in a line: the waiter's id is made of its name."""

@@ -7,7 +7,8 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from simpul_server.decisions.recovery.leases import ENDED
-from tests.lua.runner import COUNTER_BITS, GENERATION, Runner, detail
+from simpul_server.limits import LOCK_HOLDERS_MAX
+from tests.lua.runner import COUNTER_BITS, GENERATION, Runner, detail, now_ms
 
 OLD = ((GENERATION - 1) << COUNTER_BITS) + 5
 SIZES: dict[str, dict[str, Any]] = {"exclusive": {}, "shared": {}, "semaphore": {"limit": 2, "permits": 1}}
@@ -168,3 +169,18 @@ def test_from_any_copy_and_in_any_order_the_holds_become_as_they_were_and_a_repe
         for owner in filter(known.__contains__, order):
             run.restore(owner, ttl_ms=600_000, **known[owner])
         assert holds() == expected
+
+
+@pytest.mark.parametrize(("stored_ms", "known_ms"), [(100_000, 500_000), (500_000, 100_000)])
+def test_a_plain_hold_that_redis_kept_gets_the_later_end(run: Runner, stored_ms: int, known_ms: int) -> None:
+    for left_ms in (stored_ms, known_ms):
+        run.restore("a", OLD, ttl_ms=600_000, left_ms=left_ms)
+    assert run.held("a").expires_in_ms > 400_000
+
+
+def test_a_batch_stops_after_a_conflict_with_very_many_holders(run: Runner) -> None:
+    run.restore("reader", OLD - 1, "shared", resource="busy")
+    run.redis.zadd(run.key("readers", "busy"), dict.fromkeys(map(str, range(LOCK_HOLDERS_MAX)), now_ms(run) + 60_000))
+    item = {"owner": "a", "grant": f"{OLD} 30000", "left_ms": 30_000, "details": ""}
+    assert run.call("fence.restore_hold", "first", more_keys=["busy", "last"], items=[item] * 3) == ("ok", [2])
+    assert [run.redis.exists(run.key("hold", name)) for name in ("first", "last")] == [1, 0]

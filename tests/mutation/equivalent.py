@@ -20,7 +20,7 @@ _REASONS = {
     "cache/touch.py:touch:boundary:1": "a life that was just extended is not over",
     "decisions/inspection.py:_view:never:1": "a link that knows no incarnation refuses the next call",
     "decisions/leader/generation_control.py:GenerationControl._is_expected:boundary:1": "equal is no loss",
-    "decisions/leader/generation_control.py:GenerationControl._judge:boundary:1": "an equal one was answered",
+    "decisions/leader/fence_findings.py:interpret:boundary:1": "an equal one was answered",
     "decisions/leader/leader_requests.py:LeaderClient._change:boundary:1": "two readings are never equal",
     "decisions/leader/membership.py:Membership._answers:boundary:1": "a tick more or less of silence",
     "decisions/leader/membership.py:Membership._check_url:boundary:1": "a tick more or less of silence",

@@ -58,12 +58,12 @@ K, OTHER, *_ = names()
 class _Open:
     """Gate and fence source of a cluster in which nothing is ever decided."""
 
-    refusal = None
+    def refusal_of(self, partition: int) -> None: ...
 
     async def admit(self, link: Link) -> None:
         await link.execute("PING")
 
-    async def refused(self, _: bytes | None) -> bool:
+    async def refused(self, seen: bytes | None, partition: int) -> bool:
         return False
 
 

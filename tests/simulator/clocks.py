@@ -47,6 +47,11 @@ class Clocks:
         self._since_s, self._since_us = self.steady_s, self._world.now_us
         self.rate = rate
 
+    def reboot(self, up_s: float) -> None:
+        """Start the time since boot again at `up_s`. The wall clock goes on."""
+        self._wall_offset_s = self.wall_s - up_s
+        self._since_s, self._since_us, self.asleep_s = up_s, self._world.now_us, 0.0
+
     def set_wall(self, by_s: float) -> None:
         """Step the wall clock forwards, or backwards if `by_s` is negative."""
         self._wall_offset_s += by_s

@@ -24,6 +24,7 @@ from simpul_server.catalog import OPERATIONS
 from simpul_server.decisions import member
 from simpul_server.decisions.leader import membership
 from simpul_server.decisions.node import fence_scripts, reporter
+from simpul_server.decisions.recovery import lease_file
 from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS
 from simpul_server.decisions.replicated.rules import settings
 from simpul_server.http.operation_endpoint import checks_of
@@ -163,6 +164,7 @@ def simulated() -> Iterator[None]:
         membership: {"GONE_S": 1.0},
         # So that a few clients fill a call.
         combined_calls: {"REQUESTS_MAX": 3},
+        lease_file: {"boot_id": lambda: f"boot {_current.machine.boots}"},
         assembly: {"shipped": lambda: _current.scripts},
         member: {"raft_config_of": _raft_config},
         settings: {"CLUSTER_SETTINGS": {**CLUSTER_SETTINGS, "snapshot_entries": snapshot_entries}},

@@ -28,6 +28,9 @@ UNNOTICED_S = 1.0
 JOINS_S_MAX = 6.0
 """How long a fault waits for a new replica to be in sync."""
 
+ABSENCE_S = 2.0, 4.0
+"""In runs, the delegation and the usual announcement last a second each."""
+
 VICTIM = ContextVar("victim", default="")
 """The name of the node that the current task's fault is aimed at, or empty. Overlapping faults each have their own."""
 
@@ -95,15 +98,31 @@ async def node_crashes(cluster: Cluster, rng: Random) -> None:
         node.restart()
 
 
+async def _stop_and_restart(node: Node, rng: Random, *, reboots: bool = False) -> None:
+    process = node.machine.loop  # another fault may start a new process at once
+    node.stop()
+    while not process.is_dead:  # noqa: ASYNC110 - there is no event for the end of a process
+        await asyncio.sleep(0.01)
+    await _random_duration(rng)
+    if reboots and not node.is_running:
+        node.machine.reboot()
+    node.restart()
+
+
 @_fault(generations=1)
 async def node_restarts(cluster: Cluster, rng: Random) -> None:
     """Stop a node gracefully, so that it hands over its work, and restart it later."""
     if node := _pick_running_node(cluster, rng):
-        process = node.machine.loop  # another fault may start a new process at once
-        node.stop()
-        while not process.is_dead:  # noqa: ASYNC110 - there is no event for the end of a process
-            await asyncio.sleep(0.01)
-        await _random_duration(rng)
+        await _stop_and_restart(node, rng)
+
+
+@_fault(generations=1)
+async def node_is_absent_until_its_leases_end(cluster: Cluster, rng: Random) -> None:
+    """Kill or pause a node until about the moment at which the leader suspends it."""
+    if node := _pick_running_node(cluster, rng):
+        rng.choice((node.crash, node.machine.pause))()
+        await asyncio.sleep(rng.uniform(*ABSENCE_S))
+        node.machine.resume()
         node.restart()
 
 
@@ -212,6 +231,15 @@ async def restart_redis_with(cluster: Cluster, rng: Random, restart: Callable[[]
 @_fault(generations=1)
 async def redis_restarts(cluster: Cluster, rng: Random) -> None:
     await restart_redis_with(cluster, rng, cluster.redis.valkey.restart)
+
+
+@_fault(generations=1)
+async def redis_restarts_above_maxmemory(cluster: Cluster, rng: Random) -> None:
+    valkey = cluster.redis.valkey
+    valkey.refuse_writes("OOM")
+    await restart_redis_with(cluster, rng, valkey.restart)
+    await _random_duration(rng)
+    valkey.accept_writes()
 
 
 @_fault()
@@ -370,6 +398,17 @@ async def a_host_of_a_node_and_redis_fails(cluster: Cluster, rng: Random) -> Non
     async with asyncio.TaskGroup() as group:
         group.create_task(node_crashes(cluster, rng))
         group.create_task(_fail_over(cluster, rng, lambda: copy))
+
+
+@_fault(loses_data=True, generations=2)
+async def a_host_of_a_node_and_redis_reboots(cluster: Cluster, rng: Random) -> None:
+    """Stop a node gracefully and reboot its machine. Redis restarts meanwhile, with its data or empty."""
+    if node := _pick_running_node(cluster, rng):
+        data = rng.choice((None, b""))
+        async with asyncio.TaskGroup() as group:
+            group.create_task(_stop_and_restart(node, rng, reboots=True))
+            await _random_duration(rng)
+            await restart_redis_with(cluster, rng, lambda: cluster.redis.valkey.restart(data))
 
 
 @_fault(loses_data=True)

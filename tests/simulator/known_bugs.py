@@ -289,7 +289,7 @@ def _no_barrier() -> None:
 def _wasted_generations() -> None:
     async def accept(*_: Any) -> None: ...
 
-    replace(generation_control.GenerationControl, "_must_accept_writes", accept)
+    replace(generation_control.GenerationControl, "_try_write", accept)
     replace(generation_control.GenerationControl, "_is_expected", lambda *_: False)
     replace(raise_limit.RaiseLimit, "left_s", lambda *_: 0.0)
 

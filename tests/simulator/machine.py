@@ -11,6 +11,8 @@ from tests.simulator.network import Network
 from tests.simulator.world import World
 
 Role = Literal["node", "redis", "client"]
+BOOT_S = 20.0
+"""A machine's time since boot when its first process starts."""
 
 
 class Machine:
@@ -26,6 +28,7 @@ class Machine:
         self.turn_us = self.rng.randrange(5, 60)
         """How long a turn of its event loop takes."""
         self.is_on = True
+        self.boots = 1
         self.loop = Loop(self)
         self.defects: list[str] = []
         """The uncaught errors of all processes that ran on this machine."""
@@ -45,6 +48,13 @@ class Machine:
         self.disk.crash()
         self.is_on = not power_loss
         self._dead.append(self.loop)
+
+    def reboot(self) -> None:
+        """Give the machine a new boot id and a new time since boot. Its process must have ended."""
+        assert self.loop.is_dead
+        self.world.note("fault", self.name, "reboots")
+        self.boots += 1
+        self.clocks.reboot(up_s=BOOT_S)
 
     def begin_process(self) -> None:
         self.is_on = True

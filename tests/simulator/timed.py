@@ -23,6 +23,7 @@ from contextlib import contextmanager
 from functools import cache, wraps
 from multiprocessing import get_context
 from multiprocessing.connection import Connection
+from pathlib import Path
 from random import Random
 from typing import Any, Concatenate, ParamSpec, TypeVar
 
@@ -106,6 +107,12 @@ class TimedNode(HttpNode):
         """Stop the node gracefully, and wait for the end of its process."""
         self.node.stop()
         self._cluster.run_until(lambda: not self.node.is_running, f"{self.name} to stop", DEADLINE_S)
+
+    @property
+    def lease_file(self) -> Path:
+        """The file in which the node stores its leases when it stops."""
+        (path,) = (self._cluster.folder / self.name).glob("leases-*.json")
+        return path
 
     def upgrade(self, scripts: ScriptSet) -> None:
         """Restart the node as a release that ships `scripts`."""

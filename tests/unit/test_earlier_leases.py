@@ -1,18 +1,28 @@
 """A node that starts reckons with the leases it may have granted before."""
 
 import asyncio
+import json
 from pathlib import Path
 from typing import cast
 
 import pytest
 
 from simpul_server.decisions.decide import Decisions
+from simpul_server.decisions.recovery import earlier_leases, lease_file
 from simpul_server.decisions.recovery.announcement import LeaseAnnouncement
 from simpul_server.decisions.recovery.earlier_leases import EarlierLeases
 from simpul_server.decisions.recovery.leases import Leases
-from simpul_server.decisions.replicated.commands import RegisterNode, ReplaceDisk
+from simpul_server.decisions.replicated.commands import (
+    Command,
+    ExpireLeases,
+    RegisterNode,
+    ReplaceDisk,
+    ResumeNode,
+    SuspendNode,
+)
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.error_registry import NotCommitted
+from simpul_server.runtime.clock import steady_s
 from tests.unit.late_decisions import LateDecisions
 
 ME = "http://127.0.0.1:8001"
@@ -26,7 +36,7 @@ class Node:
     def __init__(self, folder: Path) -> None:
         self.machine = DecisionMachine()
         self.decisions = LateDecisions(self.machine)
-        self._note = folder / "leases.json"
+        self.path = folder / "leases.json"
 
     async def register(self, lease_ms: int = ANNOUNCED_MS) -> None:
         await self.decisions.propose(RegisterNode(ME, "n1", "disk"))
@@ -39,7 +49,7 @@ class Node:
         leases = Leases()
         decisions = cast("Decisions", self.decisions)
         lives = EarlierLeases(
-            self.machine, decisions, self.announcement(), leases, note=self._note, is_disk_new=is_disk_new
+            self.machine, decisions, self.announcement(), leases, path=self.path, is_disk_new=is_disk_new
         )
         return lives, leases
 
@@ -79,14 +89,64 @@ def test_the_log_on_its_disk_may_lack_the_latest_announcement(node: Node, monkey
 def test_a_node_that_was_stopped_reckons_with_what_it_noted(node: Node) -> None:
     lives, _ = node.start(is_disk_new=True)
     asyncio.run(lives.settle())
-    lives.leave_note()
+    lives.store()
     assert left_ms(node) == 0
     assert left_ms(node) == pytest.approx(WORST_MS, abs=5_000), "the note is gone: this life may have granted more"
 
 
+@pytest.mark.parametrize("is_interrupted", [False, True], ids=["started", "stopped again without a leader"])
+def test_after_a_reboot_stored_leases_count_from_the_new_start(
+    node: Node, monkeypatch: pytest.MonkeyPatch, *, is_interrupted: bool
+) -> None:
+    lives, leases = node.start(is_disk_new=True)
+    asyncio.run(lives.settle())
+    leases.forget(steady_s() + 100)
+    lives.store()
+    monkeypatch.setattr(lease_file, "boot_id", lambda: "another")
+    monkeypatch.setattr(earlier_leases, "steady_s", lambda: steady_s() + 50)
+    if is_interrupted:
+        node.start()[0].store()
+    assert left_ms(node) == pytest.approx(150_000, abs=5_000)
+
+
+def test_after_a_reboot_a_lease_file_of_release_0_4_0_counts_as_a_crash(node: Node) -> None:
+    stored = {"boot": "another", "ends_at": 0.0, "forgotten_end_at": 0.0, "known_at": 5.0, "holds": []}
+    node.path.write_text(json.dumps(stored))
+    assert left_ms(node) == pytest.approx(WORST_MS, abs=5_000)
+
+
+def test_a_node_that_registers_again_announces_before_its_first_grant(tmp_path: Path) -> None:
+    """Otherwise the log would look as it did when an earlier process stored its leases."""
+    node = Node(tmp_path)
+    announcement, decisions = node.announcement(), cast("Decisions", node.decisions)
+    asyncio.run(
+        EarlierLeases(node.machine, decisions, announcement, Leases(), path=node.path, is_disk_new=False).settle()
+    )
+    asyncio.run(node.decisions.propose(RegisterNode(ME, "n1", "disk")))
+    assert announcement.lease_ms == 0
+    asyncio.run(announcement.replace(60_000))
+    assert announcement.lease_ms == 60_000
+
+
+def test_leases_expire_only_under_the_suspension_that_the_leader_saw(node: Node) -> None:
+    def decide(*commands: Command) -> None:
+        for command in commands:
+            asyncio.run(node.decisions.propose(command))
+
+    decide(SuspendNode(ME))
+    decide(ResumeNode(ME), SuspendNode(ME), ExpireLeases(ME, node.machine.state.suspensions[ME].index))
+    assert left_ms(node) == pytest.approx(WORST_MS, abs=5_000)
+    decide(ExpireLeases(ME, node.machine.state.suspensions[ME].index))
+    lives, leases = node.start()
+    asyncio.run(lives.settle())
+    assert leases.left_ms() == 0
+    with pytest.raises(NotCommitted, match="do not count the leader's leases"):
+        asyncio.run(lives.adopt_leases(1_000))
+
+
 def test_a_node_stopped_before_it_knew_its_earlier_leases_notes_nothing(node: Node) -> None:
     lives, _ = node.start()
-    lives.leave_note()
+    lives.store()
     assert left_ms(node) == pytest.approx(WORST_MS, abs=5_000)
 
 

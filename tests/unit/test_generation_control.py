@@ -51,6 +51,7 @@ class Leader:
         """What prevented it, or "done"."""
         try:
             await self.control.settle(lambda: hold_ms, lambda *_: objections)
+            self.control.failures.raise_first()
         except Refused as refused:
             return refused.error.code
         except SimpulError as error:
@@ -282,7 +283,7 @@ class TestRefusals:
             two.links[0].on_call[script] = lambda: READ_ONLY
         for _ in range(2):
             assert await leader.settle(5_000) == "store_read_only"
-            assert leader.generation == 2
+            assert (leader.generation, leader.fenced()) == (2, SECOND)
         two.links[0].on_call.clear()
         assert await leader.settle(5_000) == "done"
         assert (leader.generation, leader.fenced(), await leader.held_back()) == (2, ALL, ALL)
@@ -335,8 +336,9 @@ class TestRefusals:
 
         leader.control.check_all_again()
         leader.redis.links[0].on_call[INSTALL] = change
+        await leader.control.settle(lambda: 0, lambda *_: ())
         with pytest.raises(GenerationMoved) as refused:
-            await leader.control.settle(lambda: 0, lambda *_: ())
+            leader.control.failures.raise_first()
         assert refused.value.fields["generation"] == (f"7.{SET.version}" if has_newer else "incomplete")
 
     async def test_a_partition_that_loses_its_data_after_the_check_is_held_back(self, two: FencedRedis) -> None:

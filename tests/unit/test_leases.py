@@ -8,6 +8,7 @@ from time import process_time
 import pytest
 
 from simpul_server.decisions.recovery import lease_file, leases
+from simpul_server.decisions.recovery.lease_file import LeaseRecord
 from simpul_server.decisions.recovery.leases import ENDED, UNCOUNTED, HoldDetails, KnownHold, Leases
 from simpul_server.limits import LEASE_MS_SHORT
 from simpul_server.runtime.clock import steady_s
@@ -107,9 +108,9 @@ def test_a_note_is_on_the_disk_before_it_has_its_name_and_gone_from_there_before
     monkeypatch.setattr(
         os, "fsync", lambda _: flushed.append({one.name: one.read_text() for one in tmp_path.iterdir()})
     )
-    lease_file.write(note, Leases())
+    lease_file.write(note, LeaseRecord.of(Leases(), None))
     written = note.read_text()
-    lease_file.read_and_delete(note, Leases())
+    lease_file.read_and_delete(note)
     assert flushed == [{"leases.new": written}, {}]
 
 
@@ -117,7 +118,7 @@ def test_a_note_that_cannot_be_read_counts_as_none(tmp_path: Path) -> None:
     note = tmp_path / "leases.json"
     for text in ("", "{}", '{"boot": 1}', "[]"):
         note.write_text(text)
-        assert lease_file.read_and_delete(note, Leases()) is False
+        assert lease_file.read_and_delete(note) is None
 
 
 @pytest.mark.speed
@@ -203,9 +204,12 @@ def test_a_note_gives_the_next_process_all_that_the_last_one_knew(
     stopped.released_once(LOCK, OWNER, 5, HoldDetails(2, exits=1, last_release=b"g"))
     stopped.ended(LOCK, b"bob", 4)
     stopped.forget(103.0)
-    lease_file.write(note, stopped)
+    lease_file.write(note, LeaseRecord.of(stopped, None))
     clock[0] = 101.0
-    assert lease_file.read_and_delete(note, started)
+    record = lease_file.read_and_delete(note)
+    assert record
+    assert record.is_of_this_boot
+    record.load(started)
     assert ([*started.known()], started.forgotten_end_at) == ([*stopped.known()], 103.0)
     started.trust(2, 0.0)
     assert not started.is_proven(b"\xff", OWNER, 2)
@@ -214,16 +218,8 @@ def test_a_note_gives_the_next_process_all_that_the_last_one_knew(
 def test_a_note_of_release_0_1_0_tells_only_when_the_last_lease_ends(tmp_path: Path) -> None:
     note, started = tmp_path / "leases.json", Leases()
     note.write_text(json.dumps({"boot": lease_file.boot_id(), "ends_at": 130.5}))
-    assert lease_file.read_and_delete(note, started)
+    record = lease_file.read_and_delete(note)
+    assert record
+    assert record.is_of_this_boot
+    record.load(started)
     assert ([*started.known()], started.forgotten_end_at) == ([], 130.5)
-
-
-def test_a_note_is_read_once_and_only_on_the_same_boot(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    note, stopped, started = tmp_path / "leases.json", Leases(), Leases()
-    grant(stopped, steady_s(), 30_000)
-    lease_file.write(note, stopped)
-    assert [lease_file.read_and_delete(note, Leases()) for _ in range(2)] == [True, False]
-    lease_file.write(note, stopped)
-    monkeypatch.setattr(lease_file, "boot_id", lambda: "another")
-    assert not lease_file.read_and_delete(note, started)
-    assert started.left_ms() == 0

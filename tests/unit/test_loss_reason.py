@@ -3,6 +3,7 @@
 import pytest
 
 from simpul_server.decisions.leader.loss_reason import MISSING, OLDER, LossReason
+from simpul_server.keys import Keys
 
 
 @pytest.mark.parametrize(
@@ -18,7 +19,7 @@ from simpul_server.decisions.leader.loss_reason import MISSING, OLDER, LossReaso
     ],
 )
 def test_a_loss_is_told_in_plain_words(found: list[str], is_another: bool, words: str | None) -> None:
-    reason = LossReason("redis:6379", 4, is_another)
+    reason = LossReason("redis:6379", Keys("test").partitions[:4], is_another)
     for one in found:
         reason.note(one)
     assert (reason.is_any, reason.is_certain) == (words is not None, bool(found))

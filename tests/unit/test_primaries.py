@@ -118,9 +118,9 @@ def error(text: str) -> bytes:
 
 
 class Fences:
-    refusal = None
+    def refusal_of(self, partition: int) -> None: ...
 
-    async def refused(self, seen: bytes | None) -> bool:
+    async def refused(self, seen: bytes | None, partition: int) -> bool:
         return False
 
 

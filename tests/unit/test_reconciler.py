@@ -10,15 +10,18 @@ import pytest
 
 from simpul_server.decisions.leader import reconciler
 from simpul_server.decisions.leader.generation_control import Disputed, Foreign
+from simpul_server.decisions.leader.primary_failures import PrimaryFailures
 from simpul_server.decisions.leader.reconciler import Reconciler
 from simpul_server.decisions.leader.restoration import Restoration
 from simpul_server.decisions.leader.rollout import Rollout
+from simpul_server.decisions.leader.suspensions import Suspensions
 from simpul_server.decisions.node.fence_scripts import Refused
 from simpul_server.decisions.node.reports import Answer, Report, answer_decoder, encoder
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
 from simpul_server.decisions.replicated.commands import Blessed, ChangeSetting, CoverLeases, RaiseGeneration
 from simpul_server.error_registry import NotCommitted, RaftMessageInvalid, StoreReadOnly, StoreUnavailable
-from simpul_server.keys import PARTITIONS, Keys
+from simpul_server.errors import SimpulError
+from simpul_server.keys import PARTITIONS, Keys, Partition
 from simpul_server.limits import LEASE_MS_MIN
 from tests.unit.raft_members import Member, Members
 from tests.unit.small_script_set import small_set
@@ -39,6 +42,7 @@ class Redis:
 
     def __init__(self) -> None:
         self.tokens = HighestTokens()
+        self.failures = PrimaryFailures()
         self.trouble: Exception | None = None
         self.is_reached = True
         self.takes_s = 0.0
@@ -60,6 +64,12 @@ class Redis:
 
     def reaches(self) -> bool:
         return self.is_reached
+
+    def has_working_primary(self) -> bool:
+        return self.is_reached and self.trouble is None
+
+    def refused_partitions(self) -> list[tuple[SimpulError, tuple[Partition, ...]]]:
+        return []
 
     async def settle(
         self, hold_ms: Callable[[], int], outvotes: Callable[[str, Collection[str]], tuple[str, ...]]
@@ -94,6 +104,7 @@ class Leader:
         parts: Any = {
             "generation_control": self.redis,
             "membership": self,
+            "suspensions": Suspensions(machine, decisions, member.statuses, members=lambda: cluster.all, shipped=""),
             "restoration": Restoration(machine, unreached, Keys("test"), unreached, **of_restoration),
             "in_sync": SimpleNamespace(settle=lambda: asyncio.sleep(0)),
         }

@@ -61,7 +61,7 @@ class Node:
         announcement = LeaseAnnouncement(ME, self.log.machine, decisions)
         self.delegation = Delegation(announcement, self.leases, usual_ms=60_000)
         settled = EarlierLeases(
-            self.log.machine, decisions, announcement, self.leases, note=folder / "note", is_disk_new=is_disk_new
+            self.log.machine, decisions, announcement, self.leases, path=folder / "note", is_disk_new=is_disk_new
         )
         parts: Any = {"runner": self, "leader": self, "decisions": self, "primaries": redis}
         self.reporter = Reporter(

@@ -6,11 +6,18 @@ from typing import Any
 
 import pytest
 
+from simpul_server.decisions.leader.hold_batches import BATCH_HOLDS
 from simpul_server.decisions.leader.restoration import Restoration
-from simpul_server.decisions.node.fence_scripts import INSTALL, RESTORE_HOLD, SHORTEN_QUARANTINE, Refused
+from simpul_server.decisions.node.fence_scripts import (
+    CHECK_WRITABLE,
+    INSTALL,
+    RESTORE_HOLD,
+    SHORTEN_QUARANTINE,
+    Refused,
+)
 from simpul_server.decisions.recovery.known_holds import Page
 from simpul_server.decisions.recovery.leases import KnownHold
-from simpul_server.error_registry import FenceMissing, NotCommitted, OutcomeUnknown
+from simpul_server.error_registry import NotCommitted, OutcomeUnknown
 from simpul_server.runtime.clock import steady_s
 from tests.support import DEFAULT_FLAVOUR, RedisServer
 from tests.unit.fenced_redis import SET, FencedRedis
@@ -92,15 +99,14 @@ async def test_a_restoration_that_was_interrupted_is_finished_in_the_same_genera
     link = leader.redis.links[1]
     assert await leader.settle(LEASE_MS) == "done"
     link.on_call[script], link.answers_lost = lambda: "" if is_done else READ_ONLY, {script}
-    with pytest.raises((Refused, OutcomeUnknown)):
-        await leader.restoration.settle()
-    assert bool(leader.granting()) is (script == INSTALL)
+    await leader.restoration.settle()
+    assert [type(error) for error in leader.control.failures.errors.values()] == [
+        OutcomeUnknown if is_done else Refused
+    ]
+    assert (leader.granting() == FIRST) is (script != INSTALL or not is_done), "the other primary is open"
     link.on_call, link.answers_lost = {}, set()
     if is_new_leader:
         leader.begin_term()
-    elif script == INSTALL:
-        with pytest.raises(FenceMissing):  # it finds open partitions where it expects closed ones
-            await leader.run_pass()
     await leader.run_pass()
     assert (leader.granting(), leader.generation, leader.restoration.left_s()) == (ALL, 2, 0)
 
@@ -121,6 +127,32 @@ async def test_partitions_stay_open_in_a_quarantine_that_ends_when_the_missing_n
         leader.begin_term()
     await leader.run_pass()
     assert leader.granting() == ALL
+
+
+async def test_a_primary_that_keeps_refusing_does_not_close_the_other_again(leader: Restoring) -> None:
+    working, refusing = leader.redis.links
+    leader.is_silent = True  # so the quarantine goes on
+    assert await leader.settle(LEASE_MS) == "done"
+    refusing.on_call = dict.fromkeys((CHECK_WRITABLE, INSTALL, SHORTEN_QUARANTINE), lambda: READ_ONLY)
+    await leader.restoration.settle()
+    working.calls.clear()
+    for _ in range(2):
+        assert await leader.settle(LEASE_MS) == "store_read_only"
+        await leader.restoration.settle()
+    assert INSTALL not in working.calls
+    leader.is_silent = False
+    assert await leader.settle(LEASE_MS) == "store_read_only"
+    await leader.restoration.settle()
+    assert leader.granting() == FIRST
+
+
+async def test_running_leases_are_restored_in_batches(leader: Restoring) -> None:
+    partition = leader.redis.keys.partitions[0]
+    name = leader.locks[0].removeprefix(partition.lock)
+    leader.locks += [b"%b{%b}%d" % (partition.lock, name, number) for number in range(2 * BATCH_HOLDS)]
+    await leader.run_pass()
+    link = leader.redis.links[0]
+    assert (link.calls.count(RESTORE_HOLD), link.ask("EXISTS", *leader.locks)) == (3, len(leader.locks))
 
 
 async def test_a_node_that_leads_no_more_opens_nothing(leader: Restoring) -> None:

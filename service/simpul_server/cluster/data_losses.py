@@ -35,7 +35,8 @@ class DataLoss(msgspec.Struct):
 
 
 def recent_losses(state: State) -> list[DataLoss]:
-    """The latest first. Data may be lost at each generation but the first, unless an in-sync replica took over."""
+    """The latest first. Data may be lost at each generation but the first, unless an in-sync replica took over or a
+    primary was added."""
     since_ms = (wall_s() - SHOWN_S) * 1000
     return [_loss(one) for one in reversed(state.generations[1:]) if one.at_ms > since_ms and not one.is_intact]
 

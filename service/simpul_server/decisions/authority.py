@@ -17,6 +17,7 @@ from simpul_server.decisions.leader.node_status import NodeStatuses
 from simpul_server.decisions.leader.reconciler import Reconciler
 from simpul_server.decisions.leader.restoration import Restoration
 from simpul_server.decisions.leader.rollout import Rollout
+from simpul_server.decisions.leader.suspensions import Suspensions
 from simpul_server.decisions.member import Member
 from simpul_server.decisions.node import catch_up, removal, reports, script_sources
 from simpul_server.decisions.node.catch_up import CatchUp
@@ -71,7 +72,7 @@ class Authority:
             decisions,
             announcement,
             self.leases,
-            note=folder / f"leases-{name}.json",
+            path=folder / f"leases-{name}.json",
             is_disk_new=member.is_first_life,
         )
         self.script_sources = ScriptSources(shipped, machine, decisions, member.network)
@@ -131,6 +132,9 @@ class Authority:
             rollout=Rollout(machine, decisions, node_statuses, self.shipped, is_automatic=config.scripts_auto),
             membership=Membership(
                 runner, machine, decisions, node_statuses, network=member.network, self_url=config.self_url
+            ),
+            suspensions=Suspensions(
+                machine, decisions, node_statuses, members=lambda: member.members.names, shipped=self.shipped.version
             ),
         )
         self.questions = LeaderRequests(runner, self.reconciler, LostDisks(runner, machine, decisions))
@@ -230,7 +234,7 @@ class Authority:
         await self.reconciler.stop()
         await self.member.stop()
         self._leader.close()
-        self._earlier_leases.leave_note()
+        self._earlier_leases.store()
         self._token_file.write()
         if has_left:
             self.member.forget()

@@ -81,13 +81,13 @@ class ProbedHealth:
 async def check(primaries: Primaries, authority: Authority) -> NodeHealth:
     """Ask Redis now, without changing anything there."""
     looks, shown = await _look(primaries, authority)
-    has_loss = shown.astray or any(one.lost_tokens or one.lost_versions for one in looks)
-    if has_loss and await _ask_for_repair(authority, None if shown.astray else REPAIR_S):
+    astray = _astray(shown)
+    damaged = [*astray, *(number for one in looks for number in (*one.lost_tokens, *one.lost_versions))]
+    if damaged and await _ask_for_repair(authority, damaged, None if astray else REPAIR_S):
         looks, shown = await _look(primaries, authority)
     refusals = [(one.refusal, one.partitions) for one in looks if one.refusal is not None and one.partitions]
-    if shown.astray:
-        first = int(min(shown.astray).removeprefix("p"))
-        refusals.append((authority.fence.refusal or FenceMissing(partition=first), len(shown.astray)))
+    if unfenced := _refusal_for_lost(authority, _astray(shown)):
+        refusals.append((unfenced, len(shown.astray)))
     store, concerned = max(refusals, key=lambda refusal: refusal[1], default=(None, 0))
     full = [link.memory.refusal for link in primaries.table if link.memory.refusal is not None]
     storing, concerned_of_storing = (store, concerned) if store or not full else (full[0], len(full))
@@ -97,14 +97,19 @@ async def check(primaries: Primaries, authority: Authority) -> NodeHealth:
     return NodeHealth(store, concerned, locks, storing, concerned_of_storing, caches, shown, is_stranded)
 
 
-async def _ask_for_repair(authority: Authority, within_s: float | None) -> bool:
+def _astray(shown: PartitionsView) -> list[int]:
+    return [int(name.removeprefix("p")) for name in shown.astray]
+
+
+async def _ask_for_repair(authority: Authority, partitions: list[int], within_s: float | None) -> bool:
     """Ask the leader to repair a wrong fence or a lost counter. Returns whether to look at Redis again.
 
     A refused request does the same and is then sent again. So a repaired partition counts as working.
     """
+    repairable = (number for number in partitions if authority.fence.refusal_of(number) is None)
     try:
         async with asyncio.timeout(within_s):
-            return await authority.fence.refused(None)
+            return await authority.fence.refused(None, next(repairable, partitions[0]))
     except TimeoutError:
         return False
 
@@ -152,4 +157,6 @@ def _refusal_of_locks(authority: Authority, looks: list[_Look], shown: Partition
 
 
 def _refusal_for_lost(authority: Authority, partitions: list[int]) -> SimpulError | None:
-    return (authority.fence.refusal or FenceMissing(partition=min(partitions))) if partitions else None
+    if not partitions:
+        return None
+    return authority.fence.refusal_of(min(partitions)) or FenceMissing(partition=min(partitions))

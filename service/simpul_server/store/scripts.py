@@ -59,13 +59,12 @@ FENCE_REFUSALS = (b"fence_stale", b"fence_missing")
 class FenceSource(Protocol):
     """Knows which generation and script set are current (see simpul_server/decisions)."""
 
-    @property
-    def refusal(self) -> SimpulError | None:
-        """Why Redis cannot get the current fence, if that is known."""
+    def refusal_of(self, partition: int) -> SimpulError | None:
+        """Why the partition cannot get the current fence, if that is known."""
 
-    async def refused(self, seen: bytes | None) -> bool:
-        """Redis refused our fence, because it has `seen` or none. Returns True if the call should be sent again with
-        the current fence.
+    async def refused(self, seen: bytes | None, partition: int) -> bool:
+        """The partition refused our fence, because it has `seen` or none. Returns True if the call should be sent
+        again with the current fence.
         """
 
 
@@ -211,7 +210,7 @@ class Scripts:
             reply = await self._despite_errors(call, link, reply)
             if reply[0] not in FENCE_REFUSALS:
                 return call.commands.readers[reply[0]](reply)
-            if not await self._fences.refused(reply[1] if len(reply) > 1 else None):
+            if not await self._fences.refused(reply[1] if len(reply) > 1 else None, call.place.partition.number):
                 raise self._fence_error(call.place.partition, reply)
             link = self._links[call.place.partition.number]
             reply = await link.send(self._packed(call))
@@ -254,8 +253,8 @@ class Scripts:
         log.info("%s loaded again: Redis at %s had forgotten it", name, link.address)
 
     def _fence_error(self, partition: Partition, reply: list[Any]) -> SimpulError:
-        if (refusal := self._fences.refusal) is not None:
-            return type(refusal)(**refusal.fields)
+        if (refusal := self._fences.refusal_of(partition.number)) is not None:
+            return refusal
         if reply[0] == b"fence_stale":
             return FenceStale(seen=reply[1].decode(), fence=self._fence.decode())
         return FenceMissing(partition=partition.number)

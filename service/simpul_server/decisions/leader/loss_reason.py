@@ -1,7 +1,10 @@
 """Says in plain words what a check of one Redis primary found lost. The text is kept with the generation that began
 because of it."""
 
-from __future__ import annotations
+from collections.abc import Collection
+from dataclasses import dataclass, field
+
+from simpul_server.keys import Partition
 
 MISSING = "is empty"
 """A partition has no fence or no token counter."""
@@ -16,18 +19,22 @@ def tells_of_emptying(why: str) -> bool:
     return any(words in why for words in _EMPTYINGS)
 
 
+@dataclass
 class LossReason:
     """What was found at one primary."""
 
-    def __init__(self, address: str, partitions: int, is_another: bool, was_complete: bool = False) -> None:
-        """`is_another`: the cluster has not accepted this server process yet. `was_complete`: it was a replica that
-        had every acknowledged write."""
-        self._was_complete = was_complete
-        self._address = address
-        self._partitions = partitions
-        self._is_another = is_another
-        self._missing = 0
-        self._others: list[str] = []
+    address: str
+    partitions: Collection[Partition]
+    is_new: bool
+    """Whether the cluster has not accepted this server process yet."""
+    was_complete: bool = False
+    """Whether it was a replica that had every acknowledged write."""
+    was_added: bool = False
+    """Whether it has joined a Redis Cluster without replacing a primary."""
+    highest_generation: int = 0
+    """The highest generation in its fences."""
+    _missing: int = 0
+    _others: list[str] = field(default_factory=list)
 
     def note(self, what: str) -> None:
         """Note what was found in one more partition."""
@@ -39,7 +46,7 @@ class LossReason:
     @property
     def is_any(self) -> bool:
         """Whether a new generation must begin."""
-        return self._is_another or self.is_certain
+        return self.is_new or self.is_certain
 
     @property
     def is_certain(self) -> bool:
@@ -48,18 +55,27 @@ class LossReason:
 
     @property
     def is_intact(self) -> bool:
-        """Whether nothing is lost, for certain."""
-        return self._was_complete and not self.is_certain
+        """Whether there is no loss to report."""
+        return (self.was_complete or self.was_added) and not self.is_certain
+
+    @property
+    def needs_restoration(self) -> bool:
+        """Whether its holds must be restored. This includes an added primary, because nothing proves that it has not
+        restarted since it got its slots."""
+        return self.is_certain or not self.was_complete
 
     def __str__(self) -> str:
-        if self.is_intact:
-            return f"the in-sync replica at {self._address} took over, and nothing was lost"
-        was_replaced = "was restarted or replaced, and " if self._is_another else ""
-        return f"Redis at {self._address} {was_replaced}{self._found()}"
+        if not self.needs_restoration:
+            return f"the in-sync replica at {self.address} took over, and nothing was lost"
+        if self.was_added:
+            added = f"the primary at {self.address} was added to Redis Cluster"
+            return f"{added}, and {self._finding()}" if self.is_certain else added
+        was_replaced = "was restarted or replaced, and " if self.is_new else ""
+        return f"Redis at {self.address} {was_replaced}{self._finding()}"
 
-    def _found(self) -> str:
-        if self._missing == self._partitions:
-            return MISSING if self._is_another else "was emptied"
+    def _finding(self) -> str:
+        if self._missing and self._missing == len(self.partitions):
+            return MISSING if self.is_new else "was emptied"
         if self._missing:
-            return f"lost keys in {self._missing} of {self._partitions} partitions"
+            return f"lost keys in {self._missing} of {len(self.partitions)} partitions"
         return self._others[0] if self._others else "may have lost its latest writes"

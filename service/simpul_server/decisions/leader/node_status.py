@@ -143,12 +143,16 @@ class NodeStatuses:
         return max(0, taken_over_ms, *(self._left_ms(node, state) for node in state.nodes if node not in without))
 
     def has_outlived_leases(self, node: NodeId, state: State) -> bool:
-        """Whether all leases that `node` granted must have ended, whatever their generation. Use this only for a node
-        whose reports are no longer answered."""
+        """Whether all leases that `node` granted must have ended, whatever their generation. This stays true only
+        for a node that gets no more delegation."""
+        if state.have_leases_expired(node):
+            return True
         granted_s = (state.delegation_most_ms() + state.cover(node).lease_ms) / 1000
         return self._clock() - self._extended_at.get(node, self.taken_at) > granted_s * DRIFT_FACTOR
 
     def _left_ms(self, node: NodeId, state: State) -> int:
+        if state.have_leases_expired(node):
+            return 0
         now = self._clock()
         heard = self.heard.get(node)
         if heard is not None and heard.report.generation == state.generation:

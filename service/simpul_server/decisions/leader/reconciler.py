@@ -18,8 +18,9 @@ from simpul_server.decisions.leader.membership import Membership
 from simpul_server.decisions.leader.node_status import NodeStatuses
 from simpul_server.decisions.leader.restoration import Restoration
 from simpul_server.decisions.leader.rollout import Rollout
+from simpul_server.decisions.leader.suspensions import Suspensions
 from simpul_server.decisions.node.fence_scripts import Refused
-from simpul_server.decisions.node.reports import Answer, Report, encoder, report_decoder
+from simpul_server.decisions.node.reports import Answer, Refusal, Report, encoder, report_decoder
 from simpul_server.decisions.replicated.commands import AssignPartitions, refused
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.replicated.rules.owners import owners_among
@@ -61,6 +62,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         in_sync: InSyncControl,
         rollout: Rollout,
         membership: Membership,
+        suspensions: Suspensions,
     ) -> None:
         self.node_statuses = node_statuses
         self.rollout = rollout
@@ -71,6 +73,8 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         """The other cluster whose data Redis has."""
         self.refusal: SimpulError | None = None
         """The error that prevents the leader from fencing Redis until somebody solves the problem."""
+        self._partial_refusals: tuple[Refusal, ...] = ()
+        """Such errors of single primaries, while other primaries work."""
         self._said = ""
         self._term = 0
         self._runner = runner
@@ -79,6 +83,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         self._generation_control = generation_control
         self._restoration = restoration
         self._in_sync = in_sync
+        self._suspensions = suspensions
         self._blind_since: float | None = None
         self._due = asyncio.Event()
         self._is_passing = False
@@ -108,10 +113,12 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         # delegation. A report without news can wait for the next regular heartbeats.
         is_urgent = report.is_troubled or brings_news or self._runner.heartbeat_s > PATIENCE_S
         await self._decisions.confirm_read(CONFIRM_S, is_urgent=is_urgent)
+        await self._suspensions.resume(report.node)
         self._must_lead()
         state = self._machine.state
-        # The next leader takes account only of leases from nodes that are registered in the log.
-        may_grant = report.generation == state.generation and report.node in state.nodes
+        # The next leader takes account only of leases from nodes that are registered and not suspended.
+        is_counted = report.node in state.nodes and report.node not in state.suspensions
+        may_grant = is_counted and report.generation == state.generation
         delegation_ms = state.setting("delegation_ms") if may_grant else 0
         refusal = refused(self.refusal) if self.refusal is not None else None
         return Answer(
@@ -123,6 +130,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             tokens=self._generation_control.tokens.all(),
             generation=state.generation,
             doubt_ended_ms_ago=self._restoration.doubt_ended_ms_ago(),
+            partial_refusals=self._partial_refusals,
         )
 
     def quarantine_left_s(self) -> float:
@@ -156,7 +164,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             while not self._runner.leads():
                 await self._runner.changed()
             self._term = self._runner.soft_state.term
-            self.refusal = None
+            self.refusal, self._partial_refusals = None, ()
             self.node_statuses.take_over()
             self._generation_control.take_over()
             self._restoration.take_over(self._is_in_term)
@@ -181,8 +189,9 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             self._passes += 1
             self._passed.set()
             self._passed = asyncio.Event()
-            if self.refusal is not None:
-                await asyncio.sleep(pause_s)
+            if self.refusal is not None or self._partial_refusals:
+                # News can start a pass earlier only if there is a primary on which it can do something.
+                await (self._wait(pause_s) if self.refusal is None else asyncio.sleep(pause_s))
                 pause_s = min(_AGAIN_GROWTH * pause_s, PASS_EVERY_S)
             else:
                 pause_s = _AGAIN_S
@@ -199,13 +208,15 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         """Does one pass. Returns True if it must be repeated soon."""
         if not self._machine.state.cluster_id:
             return True
-        foreign, trouble, refusal = "", "", None
+        foreign, trouble, refusal, partial_refusals = "", "", None, self._partial_refusals
         try:
             await self.rollout.settle()
             refusal = await self._fence()
+            trouble, partial_refusals = self._partial_failure()
             await self._in_sync.settle()
             await self._assign()
             await self.membership.tidy()
+            await self._suspensions.settle(self._is_in_term)
             await self._forget_longer_delegations()
             await self._step_down_if_blind(is_outvoted=False)
         except Foreign as error:
@@ -217,19 +228,24 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             trouble = error.detail
         if refusal is not None:
             trouble = refusal.detail
-        self._log(trouble, has_ended=self.refusal is not None and refusal is None)
-        self.foreign, self.trouble, self.refusal = foreign, trouble, refusal
+        was_refused = self.refusal is not None or bool(self._partial_refusals)
+        self._log(trouble, has_ended=was_refused and refusal is None and not partial_refusals)
+        self.foreign, self.trouble, self.refusal, self._partial_refusals = foreign, trouble, refusal, partial_refusals
         return bool(trouble)
 
     async def _fence(self) -> SimpulError | None:
-        """Brings Redis into agreement with the log. Returns the error if Redis refuses the fence.
+        """Brings Redis into agreement with the log. Returns the error if no primary works and one refuses the fence.
 
-        Raises the other errors of `GenerationControl.settle` and `Restoration.settle`."""
-        if not self._generation_control.reaches():
+        Raises the other errors of `GenerationControl.settle` and `Restoration.settle`, and those of the primaries if
+        none works."""
+        control = self._generation_control
+        if not control.reaches():
             return self.refusal  # nothing new is known
         try:
-            await self._generation_control.settle(self._restoration.hold_ms, self._outvotes)
+            await control.settle(self._restoration.hold_ms, self._outvotes)
             await self._restoration.settle()
+            if not control.has_working_primary():
+                control.failures.raise_first()
         except Refused as error:
             return error.error
         except (StoreUnavailable, OutcomeUnknown):
@@ -237,6 +253,16 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
                 raise
             return self.refusal  # the connection ended before Redis gave a new reason
         return None
+
+    def _partial_failure(self) -> tuple[str, tuple[Refusal, ...]]:
+        """What went wrong at single primaries while others work: a sentence, and the errors that are permanent."""
+        control = self._generation_control
+        if not control.has_working_primary():
+            return "", ()
+        refusals = (
+            Refusal(refused(error), tuple(p.number for p in where)) for error, where in control.refused_partitions()
+        )
+        return control.failures.describe(), tuple(refusals)
 
     def _log(self, trouble: str, *, has_ended: bool) -> None:
         """Logs each problem once, because the same one comes and goes with every attempt to connect."""

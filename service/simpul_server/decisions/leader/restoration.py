@@ -1,21 +1,21 @@
 """The leader's work after a possible loss of data: it restores the holds, and ends the quarantine as early as is safe.
 
 The partitions concerned are closed meanwhile: they have a fence with which no node works. The leader asks every node
-for the holds that it knows, merges them into Redis, and opens the partitions. If every node has answered, the
+for the holds that it knows, merges them into Redis, and opens the partitions. If every node has responded, the
 quarantine ends at once. Otherwise it lasts until the leases must have ended that the missing nodes may have granted, or
-until these nodes answer.
+until these nodes respond. A primary that fails at any step keeps its partitions closed, and the others go on.
 """
 
 import asyncio
 import logging
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping
+from functools import partial
 from math import ceil, inf
 from typing import Any, NamedTuple
 
-import msgspec
-
 from simpul_server.decisions.leader.generation_control import GenerationControl
+from simpul_server.decisions.leader.hold_batches import BATCH_HOLDS, batch_items, batch_keys
 from simpul_server.decisions.leader.hold_merge import ended, latest_holds
 from simpul_server.decisions.leader.node_status import NodeStatuses
 from simpul_server.decisions.node.fence_scripts import (
@@ -30,7 +30,7 @@ from simpul_server.decisions.recovery.leases import DRIFT_FACTOR, KnownHold
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.replicated.rules import forced_releases
 from simpul_server.error_registry import FenceMissing, NotCommitted
-from simpul_server.keys import COUNTER_BITS, Keys, Partition, Place
+from simpul_server.keys import COUNTER_BITS, Keys, Partition
 from simpul_server.raft.messages import NodeId
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.primaries import Primaries
@@ -38,7 +38,6 @@ from simpul_server.store.script_reply import Reply
 
 log = logging.getLogger("simpul.decisions")
 
-RESTORED_AT_ONCE = 200
 LOOKED_UP_AT_ONCE = 500
 _WORTHWHILE_S = 0.01
 """A quarantine is not shortened by less than this many seconds."""
@@ -49,7 +48,7 @@ class _Restored(NamedTuple):
 
     partitions: frozenset[Partition] = frozenset()
     nodes: frozenset[NodeId] = frozenset()
-    """The nodes that answered."""
+    """The nodes that responded."""
     forgotten_end_at: float = 0.0
     """When the leases have ended that these nodes could not name."""
     doubt_until: float = inf
@@ -109,23 +108,24 @@ class Restoration:
         return self._left_ms(_Restored())
 
     async def settle(self) -> None:
-        """Restore and open the closed partitions, and shorten quarantines. Raises Refused, NotCommitted, FenceMissing,
-        or the errors of the store. Then it must be tried again."""
+        """Restore and open the closed partitions, and shorten quarantines.
+
+        Errors of single primaries are recorded in the control's `failures`. Raises NotCommitted. After any error, it
+        must be called again.
+        """
         state = self._machine.state
         if state.generation != self._generation:
             self._begin(state.generation)
         if not state.generation:
             return
-        closed = self._reached(self._control.closed)
-        await self._shorten(self._reached(self._keys.partitions) - closed, self._fence())
-        running = self._reached(self._running())
+        closed_text, open_text = closed_fence(self._generation), self._fence()
+        await self._shorten(self._reached(self._keys.partitions) - self._control.closed, open_text)
+        closed, running = self._reached(self._control.closed), self._reached(self._running())
         if closed or (running and await self._can_learn_more(running)):
             self._control.closed |= running
-            await self._install(running - closed, closed_fence(self._generation))
-            await self._restore(closed | running)
-            await self._shorten(closed | running, closed_fence(self._generation))
-            await self._install(closed | running, self._fence())
-            self._control.closed -= closed | running
+            closed |= await self._each(running - closed, partial(self._install, closed_text))
+            restored = await self._shorten(await self._restore(closed), closed_text)
+            self._control.closed -= await self._each(restored, partial(self._install, open_text))
 
     def _fence(self) -> str:
         return f"{self._generation}.{self._machine.state.script_set}"
@@ -147,7 +147,26 @@ class Restoration:
         forgotten_ms = ceil((restored.forgotten_end_at - steady_s()) * 1000)
         return max(forgotten_ms, self._node_statuses.old_leases_left_ms(state, restored.nodes))
 
-    async def _shorten(self, partitions: Collection[Partition], fence: str) -> None:
+    async def _each(
+        self, partitions: Iterable[Partition], step: Callable[[Partition], Awaitable[None]]
+    ) -> frozenset[Partition]:
+        """Does a step in all partitions concurrently. Returns those in which it succeeded."""
+        done: set[Partition] = set()
+
+        async def attempt(partition: Partition) -> None:
+            with self._control.failures.isolate(self._primaries.table[partition.number]):
+                await step(partition)
+                done.add(partition)
+
+        in_order = sorted(partitions, key=lambda partition: partition.number)
+        # No call may still be in flight when an error is raised.
+        for result in await asyncio.gather(*map(attempt, in_order), return_exceptions=True):
+            if isinstance(result, BaseException):
+                raise result
+        return frozenset(done)
+
+    async def _shorten(self, partitions: Collection[Partition], fence: str) -> frozenset[Partition]:
+        """Returns the partitions whose quarantine is now as short as it can be."""
         now, restored = steady_s(), self._restored
         left_ms = {True: self._left_ms(restored), False: self.hold_ms()}
 
@@ -158,7 +177,7 @@ class Restoration:
                 reply = await self._run(SHORTEN_QUARANTINE, p, fence, quarantine_ms=wanted_ms)
                 self._ends_at[p] = now + reply.left_ms / 1000
 
-        await _all(map(shorten, _in_order(partitions)))
+        return await self._each(partitions, shorten)
 
     async def _can_learn_more(self, running: Collection[Partition]) -> bool:
         """Whether another restoration would know more than the last one. It is worth closing partitions only then."""
@@ -168,24 +187,22 @@ class Restoration:
         back = [node for node in self._node_statuses.working_with(state) if node not in self._restored.nodes]
         return any(await asyncio.gather(*(self._known_holds.of(node, self._generation) for node in back)))
 
-    async def _restore(self, partitions: frozenset[Partition]) -> None:
+    async def _restore(self, partitions: frozenset[Partition]) -> frozenset[Partition]:
+        """Returns the partitions that have all known holds now."""
         began, state, statuses = steady_s(), self._machine.state, self._node_statuses
         asked = statuses.may_know_holds(state)
-        answers = await asyncio.gather(*(self._known_holds.of(node, self._generation) for node in asked))
-        nodes = frozenset(node for node, pages in zip(asked, answers, strict=True) if pages)
-        pages = [page for pages in answers for page in pages]
+        responses = await asyncio.gather(*(self._known_holds.of(node, self._generation) for node in asked))
+        nodes = frozenset(node for node, pages in zip(asked, responses, strict=True) if pages)
+        pages = [page for pages in responses for page in pages]
         known_at = steady_s()
-        holds = latest_holds(one.after(known_at - came_at) for came_at, page in pages for one in page.holds)
-        holds, doubtful_ms = self._without_forced(holds, partitions)
-        holds = await self._needing_a_call(holds)
-        for first in range(0, len(holds), RESTORED_AT_ONCE):
-            passed_s = steady_s() - known_at
-            await _all(self._write(one.after(passed_s)) for one in holds[first : first + RESTORED_AT_ONCE])
+        holds = latest_holds(hold.after(known_at - came_at) for came_at, page in pages for hold in page.holds)
+        by_partition, doubtful_ms = self._without_forced(holds, partitions)
+        restored = await self._each(partitions, partial(self._write, by_partition, known_at))
         forgotten = [(came_at, page) for came_at, page in pages if page.forgotten_left_ms]
         if doubtful_ms:
             forgotten.append((known_at, Page([], doubtful_ms, 0)))
         self._restored = _Restored(
-            partitions,
+            restored,
             nodes,
             forgotten_end_at=max([0.0, *(at + page.forgotten_left_ms / 1000 for at, page in forgotten)]),
             doubt_until=max(
@@ -199,68 +216,62 @@ class Restoration:
             missing = ", ".join(state.nodes[node].name for node in asked if node not in nodes and node in state.nodes)
             took_ms = (steady_s() - began) * 1000
             log.info("holds were restored in %.0f ms%s", took_ms, f", without those of {missing}" if missing else "")
+        return restored
 
-    def _without_forced(self, holds: list[KnownHold], partitions: Collection[Partition]) -> tuple[list[KnownHold], int]:
-        """The holds of these partitions, with the ends that operators decided. A hold that is too old to tell is left
-        out. The second value is how long those run, in ms."""
-        state, kept, doubtful_ms = self._machine.state, [], 0
-        for one in holds:
-            partition = self._keys.place_of_lock(one.lock).partition
-            if partition not in partitions:
-                continue
-            if forced_releases.has_ended(state, partition.number, one.token):
-                kept.append(ended(one))
-            elif one.left_ms and forced_releases.may_have_ended(state, partition.number, one.token):
-                doubtful_ms = max(doubtful_ms, one.left_ms)
-            else:
-                kept.append(one)
+    def _without_forced(
+        self, holds: list[KnownHold], partitions: Collection[Partition]
+    ) -> tuple[dict[Partition, list[KnownHold]], int]:
+        """The holds of each of these partitions, with the ends that operators decided. A hold that is too old to tell
+        is left out. The second value is how long those run, in ms."""
+        state, doubtful_ms = self._machine.state, 0
+        by_prefix: defaultdict[bytes, list[KnownHold]] = defaultdict(list)
+        prefix_length = len(self._keys.partitions[0].lock)
+        for hold in holds:
+            by_prefix[hold.lock[:prefix_length]].append(hold)
+        kept = {partition: by_prefix[partition.lock] for partition in partitions}
+        for partition in [p for p in partitions if p.number in state.forced_tokens]:
+            kept[partition] = []
+            for hold in by_prefix[partition.lock]:
+                if forced_releases.has_ended(state, partition.number, hold.token):
+                    kept[partition].append(ended(hold))
+                elif hold.left_ms and forced_releases.may_have_ended(state, partition.number, hold.token):
+                    doubtful_ms = max(doubtful_ms, hold.left_ms)
+                else:
+                    kept[partition].append(hold)
         return kept, doubtful_ms
 
-    async def _needing_a_call(self, holds: list[KnownHold]) -> list[KnownHold]:
+    async def _write(self, holds: Mapping[Partition, list[KnownHold]], known_at: float, partition: Partition) -> None:
+        """Merges a partition's holds into Redis, in batches. Their remaining times are those at `known_at`."""
+        pending = await self._without_free(partition, holds[partition])
+        fence, guard = closed_fence(self._generation), int(self._primaries.table[partition.number].may_evict)
+        merged = 0
+        while batch := pending[merged : merged + BATCH_HOLDS]:
+            keys, items = batch_keys(partition, batch), batch_items(batch, steady_s() - known_at)
+            merged += (await self._run(RESTORE_HOLD, partition, fence, guard=guard, keys=keys, items=items)).merged
+
+    async def _without_free(self, partition: Partition, holds: list[KnownHold]) -> list[KnownHold]:
         """Leaves out the ended holds of free locks. On a cluster that has been in use, these are nearly all."""
-        ended_in: defaultdict[int, list[bytes]] = defaultdict(list)
-        for one in holds:
-            if not one.is_running:
-                ended_in[self._keys.place_of_lock(one.lock).partition.number].append(one.lock)
+        locks = [hold.lock for hold in holds if not hold.is_running]
+        if not locks:
+            return holds
+        parts = [locks[first : first + LOOKED_UP_AT_ONCE] for first in range(0, len(locks), LOOKED_UP_AT_ONCE)]
+        replies = await self._primaries.table[partition.number].execute_all([("MGET", *part) for part in parts])
         free: set[bytes] = set()
-        for number, locks in ended_in.items():
-            parts = [locks[first : first + LOOKED_UP_AT_ONCE] for first in range(0, len(locks), LOOKED_UP_AT_ONCE)]
-            replies = await self._primaries.table[number].execute_all([("MGET", *part) for part in parts])
-            for part, reply in zip(parts, replies, strict=True):
-                if isinstance(reply, list):  # otherwise the script's call will tell what is wrong
-                    free.update(lock for lock, value in zip(part, reply, strict=True) if value is None)
-        return [one for one in holds if one.is_running or one.lock not in free]
+        for part, reply in zip(parts, replies, strict=True):
+            if isinstance(reply, list):  # otherwise the script's call will report what is wrong
+                free.update(lock for lock, value in zip(part, reply, strict=True) if value is None)
+        return [hold for hold in holds if hold.lock not in free or hold.is_running]
 
-    async def _write(self, hold: KnownHold) -> None:
-        arguments = msgspec.structs.asdict(hold)
-        del arguments["certain_ms"]
-        place = self._keys.place_of_lock(arguments.pop("lock"))
-        guard = int(self._primaries.table[place.partition.number].may_evict)
-        await self._run(RESTORE_HOLD, place, closed_fence(self._generation), guard=guard, **arguments)
-
-    async def _install(self, partitions: Collection[Partition], fence: str) -> None:
+    async def _install(self, fence: str, partition: Partition) -> None:
         state = self._machine.state
         same = {"floor": self._generation << COUNTER_BITS, "cluster_id": state.cluster_id, "layout": state.layout}
-        await _all(self._run(INSTALL, p, fence, lost_ms=-1, **same) for p in _in_order(partitions))
+        await self._run(INSTALL, partition, fence, lost_ms=-1, **same)
 
-    async def _run(self, script: str, place: Place | Partition, fence: str, /, **arguments: Any) -> Reply:
+    async def _run(self, script: str, partition: Partition, fence: str, /, **arguments: Any) -> Reply:
         """Raises FenceMissing if Redis is no longer as it was checked. The next pass checks it again."""
-        partition = place.partition
         if self._control.is_fenced(partition):
             link = self._primaries.table[partition.number]
-            reply = await self._scripts.run(link, script, place, fence, **arguments)
+            reply = await self._scripts.run(link, script, partition, fence, **arguments)
             if reply.is_ok:
                 return reply
-        self._control.check_all_again()
         raise FenceMissing(partition=partition.number)
-
-
-def _in_order(partitions: Iterable[Partition]) -> list[Partition]:
-    return sorted(partitions, key=lambda p: p.number)
-
-
-async def _all(calls: Iterable[Any]) -> None:
-    """Waits for all calls, so that none is still under way when the first error is raised."""
-    for result in await asyncio.gather(*calls, return_exceptions=True):
-        if isinstance(result, BaseException):
-            raise result

@@ -1,5 +1,6 @@
 """The fence scripts of this installation. They must work before any script set is active."""
 
+from collections.abc import Sequence
 from typing import Any
 
 import hiredis
@@ -46,14 +47,26 @@ class FenceScripts:
         self._primaries = primaries
         self._cluster = ClusterValues(keys, keep_ms=0)
 
-    async def run(self, link: Link, name: str, place: Place, fence: str, /, **arguments: Any) -> Reply:
-        """Run a script on a partition or a lock, with its arguments by the names in its header.
+    async def run(
+        self,
+        link: Link,
+        name: str,
+        place: Place,
+        fence: str,
+        /,
+        *,
+        keys: Sequence[bytes] = (),
+        items: Sequence[Any] = (),
+        **arguments: Any,
+    ) -> Reply:
+        """Run a script on a partition, with its arguments by the names in its header. `keys` and `items` are the
+        repeated keys and arguments.
 
-        Raises Refused if Redis answered with a permanent error. Then no fence was installed, because that is the last
+        Raises Refused if Redis replied with a permanent error. Then no fence was installed, because that is the last
         write of the script. Raises the store's errors for all other failures.
         """
         commands = self._commands[name]
-        known = (place.partition, place.name_in_keys, NOT_REPEATED, self._cluster, fence, (), ())
+        known = (place.partition, place.name_in_keys, NOT_REPEATED, self._cluster, fence, keys, items)
         command = commands.with_all_keys(*known, **arguments)
         reply = await link.execute(*command)
         if isinstance(reply, hiredis.ReplyError) and str(reply).startswith("NOSCRIPT"):
@@ -66,6 +79,6 @@ class FenceScripts:
             raise Refused(error) if isinstance(error, _LASTING) else error
         return commands.readers[reply[0]](reply)
 
-    async def try_write(self, link: Link, partition: Partition, fence: str) -> None:
+    async def try_write(self, link: Link, partition: Partition, fence: str, *, ignores_maxmemory: bool = False) -> None:
         """Check whether a primary accepts writes, without changing anything. Raises the errors of `run`."""
-        await self.run(link, CHECK_WRITABLE, partition, fence)
+        await self.run(link, CHECK_WRITABLE, partition, fence, ignores_maxmemory=int(ignores_maxmemory))

@@ -2,6 +2,7 @@
 locks.
 """
 
+from collections.abc import Collection
 from typing import Annotated
 
 import msgspec
@@ -43,6 +44,13 @@ class Report(msgspec.Struct, array_like=True, frozen=True):
     """The decision on the in-sync replicas that its answers wait for."""
 
 
+class Refusal(msgspec.Struct, array_like=True, frozen=True):
+    """Why one primary refuses the fence, and the numbers of its partitions."""
+
+    error: Outcome
+    partitions: tuple[int, ...]
+
+
 class Answer(msgspec.Struct, array_like=True, frozen=True):
     """The leader's answer. A majority has confirmed after the report came that it still leads."""
 
@@ -55,18 +63,22 @@ class Answer(msgspec.Struct, array_like=True, frozen=True):
     trouble: str
     """Why Redis cannot be used now, if it cannot."""
     refusal: Outcome | None = None
-    """Why Redis refuses the fence until somebody solves the problem."""
+    """Why Redis refuses the fence until somebody solves the problem. It applies to all partitions."""
     tokens: tuple[int, ...] = ()
     """The highest token in each partition that any node has reported."""
     generation: int = 0
     doubt_ended_ms_ago: int | None = None
     """The holds restored in `generation` lack no change of the last so many milliseconds. None: that is not known."""
+    partial_refusals: tuple[Refusal, ...] = ()
+    """In place of `refusal`, if only some primaries of a Redis Cluster refuse the fence."""
 
-    def refused(self) -> SimpulError | None:
-        """`refusal` as the error for clients whose calls fail because of it; None if this release does not know the
-        error.
+    def refused(self, partitions: Collection[int]) -> SimpulError | None:
+        """The error for clients whose calls fail because one of these partitions cannot get the fence. None if they
+        can, or if this release does not know the error.
         """
-        return self.refusal.refusal() if self.refusal is not None and self.refusal.code in BY_CODE else None
+        partial = (own.error for own in self.partial_refusals if any(p in own.partitions for p in partitions))
+        error = next(partial, self.refusal)
+        return error.refusal() if error is not None and error.code in BY_CODE else None
 
 
 encoder = msgspec.msgpack.Encoder()

@@ -18,7 +18,7 @@ ANNOUNCE_TIMEOUT_S = 2.0
 
 class LeaseAnnouncement:
     def __init__(self, me: str, machine: DecisionMachine, decisions: Decisions) -> None:
-        self._me = me
+        self.node = me
         self._machine = machine
         self._decisions = decisions
         self._proposed = Cover(0, -1)
@@ -30,12 +30,12 @@ class LeaseAnnouncement:
 
     @property
     def decided(self) -> Cover:
-        return self._machine.state.cover(self._me)
+        return self._machine.state.cover(self.node)
 
     @property
     def is_possible(self) -> bool:
         """Whether this node can announce anything: it must be registered."""
-        return self._me in self._machine.state.nodes
+        return self.node in self._machine.state.nodes
 
     def _count(self) -> None:
         """Updates `lease_ms`. A proposal may still be decided after its proposer gave up, as long as the announcement
@@ -44,6 +44,11 @@ class LeaseAnnouncement:
         replaces_latest = proposed.index == decided.index
         self.lease_ms = min(decided.lease_ms, proposed.lease_ms) if replaces_latest else decided.lease_ms
 
+    def invalidate(self) -> None:
+        """Allow no lease until a new announcement is decided."""
+        self._proposed = Cover(0, self.decided.index)
+        self._count()
+
     def replace(self, lease_ms: int) -> Coroutine[Any, Any, None]:
         """Propose another length. A shorter one takes effect with this call. Await the result. After that, the proposal
         was decided, replaced by another one, or given up, and `lease_ms` has the valid length."""
@@ -51,7 +56,7 @@ class LeaseAnnouncement:
         shortest_ms = min(lease_ms, proposed.lease_ms) if proposed.index == replaced.index else lease_ms
         self._proposed = Cover(shortest_ms, replaced.index)
         self._count()
-        return self._decide(CoverLeases(self._me, replaced.index, lease_ms))
+        return self._decide(CoverLeases(self.node, replaced.index, lease_ms))
 
     async def _decide(self, command: CoverLeases) -> None:
         if not self.is_possible:

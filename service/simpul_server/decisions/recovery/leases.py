@@ -77,9 +77,9 @@ class KnownHold(msgspec.Struct, array_like=True, gc=False):
 
     def after(self, passed_s: float) -> "KnownHold":
         """The same hold, so many seconds later."""
-        if not self.left_ms:
-            return self
         passed_ms = int(passed_s * 1000)
+        if not self.left_ms or not passed_ms:
+            return self
         return msgspec.structs.replace(
             self,
             left_ms=max(0, self.left_ms - passed_ms),
@@ -210,22 +210,15 @@ class Leases:
                 yield KnownHold(*release)
             for (lock, owner), (token, mode, ttl_ms, ends_at, certain_until, _, asked_at, details) in running:
                 now = steady_s()
-                yield KnownHold(
-                    lock,
-                    owner,
-                    token,
-                    mode,
-                    exits=details.exits,
-                    last_release=details.last_release,
-                    ttl_ms=ttl_ms,
-                    left_ms=max(0, ceil((ends_at - now) * 1000)),
-                    entries=details.entries,
-                    permits=details.permits,
-                    limit=details.limit,
-                    hold_left_ms=details.hold_left_ms and max(1, details.hold_left_ms - ceil((now - asked_at) * 1000)),
-                    first_token=details.first_token,
-                    certain_ms=max(0, int((certain_until - now) * 1000)),
-                )
+                hold = KnownHold(lock, owner, token, mode)
+                hold.ttl_ms, hold.left_ms = ttl_ms, max(0, ceil((ends_at - now) * 1000))
+                hold.certain_ms = max(0, int((certain_until - now) * 1000))
+                if details is not PLAIN:
+                    hold.entries, hold.exits, hold.last_release = details.entries, details.exits, details.last_release
+                    hold.permits, hold.limit, hold.first_token = details.permits, details.limit, details.first_token
+                    passed_ms = ceil((now - asked_at) * 1000)
+                    hold.hold_left_ms = details.hold_left_ms and max(1, details.hold_left_ms - passed_ms)
+                yield hold
 
         return read()
 

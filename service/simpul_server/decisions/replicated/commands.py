@@ -227,7 +227,37 @@ class ForgetNode(msgspec.Struct, array_like=True, frozen=True, tag="forget_node"
     url: Url
 
 
-BY_LEADER = (RaiseGeneration, BeginGeneration, KeepInSync, ActivateScripts, AssignPartitions, ReplaceDisk, ForgetNode)
+class SuspendNode(msgspec.Struct, array_like=True, frozen=True, tag="suspend_node"):
+    """Give the silent node at `url` no delegation until ResumeNode."""
+
+    url: Url
+
+
+class ExpireLeases(msgspec.Struct, array_like=True, frozen=True, tag="expire_leases"):
+    """Record that all leases of the suspended node at `url` have ended. `expected` is the index of its suspension."""
+
+    url: Url
+    expected: int
+
+
+class ResumeNode(msgspec.Struct, array_like=True, frozen=True, tag="resume_node"):
+    """End the suspension of the node at `url`. Its leases count again."""
+
+    url: Url
+
+
+BY_LEADER = (
+    RaiseGeneration,
+    BeginGeneration,
+    KeepInSync,
+    ActivateScripts,
+    AssignPartitions,
+    ReplaceDisk,
+    ForgetNode,
+    SuspendNode,
+    ExpireLeases,
+    ResumeNode,
+)
 """Commands that only the leader proposes, because they depend on what it knows of Redis and of the other nodes."""
 BY_ITSELF = (RegisterNode, CoverLeases)
 """Commands that a node proposes only for itself."""
@@ -253,12 +283,15 @@ Command = (
     | ForgetNode
     | KeepInSync
     | BeginGeneration
+    | SuspendNode
+    | ExpireLeases
+    | ResumeNode
 )
-VERSION = 5
+VERSION = 6
 """The version of the log's content. It rises with each new command, and with each new form of the list of members. A
 node must stop when it finds an entry that it cannot read, so such an entry is proposed only after all nodes report its
 version."""
-SINCE: dict[type, int] = {KeepInSync: 5, BeginGeneration: 5}
+SINCE: dict[type, int] = {KeepInSync: 5, BeginGeneration: 5, SuspendNode: 6, ExpireLeases: 6, ResumeNode: 6}
 """The version that added each command. Those that are not listed can be read with version 4."""
 
 

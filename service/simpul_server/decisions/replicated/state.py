@@ -49,6 +49,13 @@ class Cover(msgspec.Struct, array_like=True, frozen=True):
     index: int
 
 
+class Suspension(msgspec.Struct, array_like=True, frozen=True):
+    """A silent node gets no delegation since the decision at `index`."""
+
+    index: int
+    have_leases_expired: bool = False
+
+
 class Forced(msgspec.Struct, array_like=True, frozen=True):
     """Holds that an operator ended, each given by owner and token. `index` and `at_ms` say where in the log and when
     this was decided.
@@ -137,6 +144,8 @@ class State(msgspec.Struct, array_like=True):
     """The in-sync replicas of those primaries that have some, or must have some."""
     in_sync_index: int = 0
     """The index of the decision that set `in_sync`; 0 if there was none."""
+    suspensions: dict[str, Suspension] = {}
+    """The suspended nodes."""
 
     def setting(self, name: str) -> int:
         """The decided value of one of CLUSTER_SETTINGS, or its default."""
@@ -162,6 +171,10 @@ class State(msgspec.Struct, array_like=True):
     def cover(self, url: str) -> Cover:
         """The longest lease that the node at `url` may have granted."""
         return self.covers.get(url, Cover(LEASE_COVER_MS_DEFAULT, 0))
+
+    def have_leases_expired(self, url: str) -> bool:
+        """Whether it is decided that the node at `url` has no running lease and cannot grant one."""
+        return url in self.suspensions and self.suspensions[url].have_leases_expired
 
     def delegation_most_ms(self) -> int:
         """For how long a node may go on granting leases when it no longer hears the leader, at most."""

@@ -17,6 +17,7 @@ from simpul_server.decisions.replicated.commands import (
     CoverLeases,
     CreateKey,
     EnforceKeys,
+    ExpireLeases,
     ForceRelease,
     ForgetNode,
     FoundCluster,
@@ -27,10 +28,12 @@ from simpul_server.decisions.replicated.commands import (
     RegisterNode,
     RemoveTenant,
     ReplaceDisk,
+    ResumeNode,
     RevokeKey,
     RotateKey,
     SetTenant,
     StageScripts,
+    SuspendNode,
 )
 from simpul_server.decisions.replicated.rules import (
     access,
@@ -41,6 +44,7 @@ from simpul_server.decisions.replicated.rules import (
     owners,
     script_sets,
     settings,
+    suspensions,
 )
 from simpul_server.decisions.replicated.state import State
 
@@ -51,6 +55,9 @@ RULES: dict[type[Any], Rule] = {
     RegisterNode: membership.register,
     ReplaceDisk: membership.replace_disk,
     ForgetNode: membership.forget,
+    SuspendNode: suspensions.suspend,
+    ExpireLeases: suspensions.expire_leases,
+    ResumeNode: suspensions.resume,
     ChangeSetting: settings.change,
     RaiseGeneration: generations.raise_generation,
     BeginGeneration: in_sync.begin_generation,

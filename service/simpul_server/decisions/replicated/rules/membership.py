@@ -48,4 +48,5 @@ def forget(state: State, command: ForgetNode, _: Place) -> Outcome:
         return refused(FieldInvalid(field="url", reason="the node does the duties of partitions"))
     state.nodes.pop(command.url, None)
     state.covers.pop(command.url, None)
+    state.suspensions.pop(command.url, None)
     return Outcome("ok", {"url": command.url})
