@@ -7,7 +7,6 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from simpul_server.keys import Keys
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 from tests.support import Answer
 
@@ -150,28 +149,12 @@ def test_a_repeated_release_leaves_the_next_hold_of_the_owner(cluster: TimedClus
 
 
 @on_virtual_time
-def test_a_renewal_that_outlasts_the_quarantine_finds_the_hold_that_redis_has(cluster: TimedCluster) -> None:
-    """One node hangs, so that asking for proof takes half a second, in which the quarantine ends."""
-    one, two, three = cluster.leader_and_followers()
-    hold = ask(cluster, one, "acquire", "outlasting", "alice", ttl_ms=5_000).told().answer
-    partition = Keys("simpul").partition_of(b"outlasting")
-    cluster.redis.command("DEL", partition.fence)
-    one.post("/lock/release", {"resource": "outlasting", "owner": "nobody"})
-
-    def counter() -> list[bytes]:
-        tokens: bytes = cluster.redis.command("GET", partition.tokens)
-        return tokens.split()[1:]
-
-    (counted,) = cluster.wait_until(counter, "the quarantine")
-    three.hang()
-    asked = renewals_asked(two)
-    renewal = ask(cluster, two, "renew", "outlasting", "alice", token=hold["token"])
-    cluster.wait_until(lambda: renewals_asked(two) > asked, "the first answer of Redis")
-    cluster.redis.command("SET", partition.tokens, b"1 " + counted)
-    assert renewal.told().answer.get("renewed"), renewal.told()
-
-
-def renewals_asked(node: TimedNode) -> float:
-    """Of Redis, and answered by it."""
-    counted = node.get("/metrics").body.partition(b'\nsimpul_script_seconds_count{script="lock.renew"} ')[2]
-    return float(counted.split()[0]) if counted else 0.0
+def test_a_lease_that_outlasts_the_quarantine_can_be_renewed_afterwards(cluster: TimedCluster) -> None:
+    granting, other, missing = cluster.leader_and_followers()
+    hold = {"resource": "outlasting", "owner": "alice"}
+    token = granting.ok("/lock/acquire", **hold, ttl_ms=600_000)["token"]
+    missing.hang()
+    cluster.redis.go_back(b"")
+    assert other.post("/lock/renew", {**hold, "token": token}).json["code"] == "lease_unproven"
+    cluster.pass_time(75)
+    assert other.ok("/lock/renew", **hold, token=token)["renewed"]
