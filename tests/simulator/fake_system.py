@@ -28,7 +28,7 @@ from simpul_server.decisions.recovery import lease_file
 from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS
 from simpul_server.decisions.replicated.rules import settings
 from simpul_server.http.operation_endpoint import checks_of
-from simpul_server.queue import combined_calls
+from simpul_server.queue import request_batcher
 from simpul_server.queue.schedule_times import zone_of
 from simpul_server.raft.config import Config as RaftConfig
 from simpul_server.runtime import background, system_calls
@@ -163,7 +163,7 @@ def simulated() -> Iterator[None]:
         # A learner may replace a missing member after one second, in line with the other shortened timeouts.
         membership: {"GONE_S": 1.0},
         # So that a few clients fill a call.
-        combined_calls: {"REQUESTS_MAX": 3},
+        request_batcher: {"REQUESTS_MAX": 3},
         lease_file: {"boot_id": lambda: f"boot {_current.machine.boots}"},
         assembly: {"shipped": lambda: _current.scripts},
         member: {"raft_config_of": _raft_config},

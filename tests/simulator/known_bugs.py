@@ -18,7 +18,7 @@ from simpul_server.decisions.recovery import announcement, highest_tokens, lease
 from simpul_server.decisions.replicated.rules import forced_releases
 from simpul_server.error_registry import OutcomeUnknown, StoreRefused
 from simpul_server.lock import acquisition, claim, hold
-from simpul_server.queue import combined_calls, consume, dead_letter_moves
+from simpul_server.queue import consume, dead_letter_moves, request_batcher
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store import barrier, scripts, withdrawals
 from tests.simulator.forks import in_fork
@@ -207,7 +207,7 @@ def _first_answer() -> None:
         items = await real(self, call)
         return items[:1] * len(items)
 
-    real = replace(combined_calls.CombinedCalls, "_served", served)
+    real = replace(request_batcher.RequestBatcher, "_served", served)
 
 
 @_known_bug("requests that share a call go alone if its outcome is unknown")
@@ -218,7 +218,7 @@ def _sent_twice() -> None:
             return await real(self, call)
         return []
 
-    real = replace(combined_calls.CombinedCalls, "_served", served)
+    real = replace(request_batcher.RequestBatcher, "_served", served)
 
 
 # -- jobs
