@@ -7,7 +7,7 @@ import logging
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from functools import partial
+from functools import cached_property, partial
 from typing import Any, get_type_hints
 
 from simpul.api_types import FILL_S_MAX, PutRequest
@@ -18,6 +18,7 @@ from simpul.cache.writer import CacheWriter
 from simpul.clock import steady_s
 from simpul.error import NoAnswer, SimpulError
 from simpul.errors import FillSuperseded, VersionMismatch
+from simpul.function_checks import signature_of
 from simpul.name_template import NameTemplate
 from simpul.require_list import require_list
 from simpul.seconds import require_seconds, to_ms
@@ -84,11 +85,15 @@ class CachedFunction:
         self._caching = caching
         self._lease_s = caching.compute
         """How many seconds others wait for a result. This grows if the function takes longer."""
-        self._kind = _returned(function)
-        """The return type of the function, to which values from the cache are converted."""
+        self._function = function
         self._away_until = 0.0
         self._silent_until = 0.0
         """Until when errors of the cache are not logged again."""
+
+    @cached_property
+    def _kind(self) -> Any:
+        """The return type, to which cached values are converted. Its class may be defined below the function."""
+        return _returned(self._function)
 
     def key(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> str | None:
         """None if the result of this call cannot be cached."""
@@ -230,11 +235,13 @@ def _send_optional(call: Call) -> Steps[Reply]:
 def _returned(function: Callable[..., Any]) -> Any:
     """The annotated return type of a function, or None. Its other annotations need not exist at run time."""
     annotated = inspect.unwrap(function.func if isinstance(function, partial) else function)
-    if not inspect.isroutine(annotated) or "return" not in getattr(annotated, "__annotations__", ()):
+    if not inspect.isfunction(getattr(annotated, "__func__", annotated)):
+        return None
+    if (annotation := signature_of(annotated).return_annotation) is inspect.Signature.empty:
         return None
 
     def returns() -> None: ...
 
-    returns.__annotations__ = {"return": annotated.__annotations__["return"]}
+    returns.__annotations__ = {"return": annotation}
     kind = get_type_hints(returns, getattr(annotated, "__globals__", None), include_extras=True)["return"]
     return None if kind in (Any, type(None)) else kind
