@@ -26,7 +26,7 @@ if TYPE_CHECKING:
         TopicInUse,
         VersionMismatch,
     )
-    from simpul.queue.failure import Reject, Retry
+    from simpul.queue.failure import Reject, Retry, UnknownTask
     from simpul.queue.hooks import around_every_job
     from simpul.queue.jobs import BatchStatus, JobStatus
     from simpul.queue.publish_options import JobOptions
@@ -86,6 +86,7 @@ __all__ = [
     "TopicInUse",
     "TopicSettings",
     "TopicStatus",
+    "UnknownTask",
     "VersionMismatch",
     "around_every_job",
     "current_job",
@@ -105,7 +106,7 @@ _MODULES = {
         "SimpulError",
         "TimeLimitExceeded",
     },
-    "simpul.queue.failure": {"Reject", "Retry"},
+    "simpul.queue.failure": {"Reject", "Retry", "UnknownTask"},
     "simpul.queue.hooks": {"around_every_job"},
     "simpul.queue.jobs": {"BatchStatus", "JobStatus"},
     "simpul.queue.publish_options": {"JobOptions"},

@@ -77,10 +77,12 @@ def test_nothing_that_a_blocking_function_raises_stops_its_worker(
         sp.run_workers()
         assert {one.data: one.error for one in topic.peek("dead")} == ERRORS
     assert "after the acknowledgement" in caplog.text
-    assert f"of {topic.name}, attempt 1> was not handled: Retry after 0.5 s\n" in caplog.text
-    assert "was not handled: Retry after 60 s: ConnectionError: the printer is off\n" in caplog.text
-    assert caplog.text.count(f"of {topic.name}, attempt 1> is a dead letter now") == len(FAILURES)
-    assert "is a dead letter now (no such customer): it is not tried again" in caplog.text
+    assert f"topic {topic.name}) failed on attempt 1: Retry after 0.5 s\n" in caplog.text
+    assert "failed on attempt 1: Retry after 60 s: ConnectionError: the printer is off\n" in caplog.text
+    errors = [record for record in caplog.records if record.levelno == logging.ERROR]
+    assert len(errors) == len(FAILURES)
+    assert all(record.exc_info and "is a dead letter after attempt 1" in record.getMessage() for record in errors)
+    assert "unless you redrive it: no such customer" in caplog.text
 
 
 def test_nothing_that_an_async_function_raises_stops_its_worker(
@@ -128,7 +130,7 @@ async def test_nothing_goes_on_after_a_worker_whose_nodes_hang(
         await topic.publish(1)
         await sp.run_workers()
         assert asyncio.all_tasks() == before
-        assert f"1 message(s) of {topic.name} come again when their visibility ends" in caplog.text
+        assert f"1 message(s) of {topic.name} will be redelivered when their visibility ends" in caplog.text
 
 
 def test_what_fails_is_tried_again_after_longer_and_longer_pauses(sp: Simpul, name: Name) -> None:

@@ -3,6 +3,7 @@
 import asyncio
 import threading
 from collections.abc import Callable
+from contextlib import contextmanager
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
@@ -22,6 +23,7 @@ from simpul import (
 from simpul.aio.crew import Crew, run_crews
 from simpul.aio.handler_pool import Threads
 from simpul.blocking.crew import async_twin
+from simpul.queue import execution
 from simpul.transport.call import read
 
 from tests.client.long_job_runs_once import working
@@ -100,7 +102,6 @@ def test_a_job_that_cannot_succeed_becomes_a_dead_letter_that_says_why(sp: Simpu
 
     reasons = {
         "no job: ": "text",
-        "unknown task mend: this worker has make": {"task": "mend"},
         "arguments of make do not fit: missing a required argument: 'what'": {"task": "make"},
         "arguments of make do not fit: what: Expected `str`, got `int`": {"task": "make", "args": [7]},
         "result of make cannot be kept: object has no form": make.call("object"),
@@ -118,6 +119,44 @@ def test_a_job_that_cannot_succeed_becomes_a_dead_letter_that_says_why(sp: Simpu
     with pytest.raises(JobFailed, match=r"after 2 attempt\(s\): KeyError: 'customer'") as failed:
         failing.result(DEADLINE_S)
     assert failed.value.traceback.splitlines()[1].endswith("in make"), "the worker's own frames are left out"
+
+
+def test_an_unknown_task_is_retried_so_that_a_newer_worker_can_run_it(
+    sp: Simpul, name: Name, start_workers, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    assert sum(execution.UNKNOWN_TASK_DELAYS_S) <= 30
+    monkeypatch.setattr(execution, "UNKNOWN_TASK_DELAYS_S", (0.01,) * len(execution.UNKNOWN_TASK_DELAYS_S))
+    # The topic's own back-off would take far longer than 30 s.
+    many, few = (sp.topic(name(), keep=60, max_deliveries=count, backoff=3600) for count in (25, 2))
+    for topic in (many, few):
+        sp.task(topic, name="old")(lambda: None)
+
+    @sp.around_job
+    @contextmanager
+    def deploy(job):
+        if (job.task, job.attempt) == ("new", 3):
+            sp.task(many, name="new")(lambda: "done")
+        yield
+
+    new, never, limited = sp.enqueue(many, "new"), sp.enqueue(many, "never"), sp.enqueue(few, "never")
+    start_workers()
+    assert new.result(DEADLINE_S) == "done"
+    for job, attempts in ((never, 5), (limited, 2)):
+        with pytest.raises(JobFailed, match=rf"after {attempts} attempt\(s\): unknown task never: this worker has"):
+            job.result(DEADLINE_S)
+
+
+def test_a_consumer_that_makes_a_dead_letter_logs_one_error(sp: Simpul, name: Name, caplog) -> None:
+    topic = sp.topic(name(), max_deliveries=2)
+    topic.publish_many([1, 2])
+    topic.consume()[0].bury("no such customer")
+    for _ in range(2):
+        try:
+            raise KeyError("customer")
+        except KeyError:
+            topic.consume(wait=DEADLINE_S)[0].nack(0)
+    buried, failed = (record for record in caplog.records if record.levelname == "ERROR")
+    assert (buried.getMessage().endswith(": no such customer"), failed.exc_info[0]) == (True, KeyError)
 
 
 def test_a_thread_hears_of_a_cancel_and_is_left_behind_after_its_time(sp: Simpul, name: Name, start_workers) -> None:

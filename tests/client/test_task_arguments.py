@@ -1,14 +1,15 @@
-"""A task gets the arguments that its caller gave, or the caller is told."""
+"""A task gets the arguments that its caller gave, or the caller gets an error or a warning."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 import pytest
 from pydantic import BaseModel, Field, SecretStr, field_serializer
 from simpul import Simpul
+from simpul.queue.tasks import TaskFunction
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -42,7 +43,7 @@ def upload():
 
 
 @pytest.mark.parametrize(
-    ("args", "kwargs", "told"),
+    ("args", "kwargs", "problem"),
     [
         ([None, Login(password="x")], {}, r"logins\[0\]\.password is a secret"),
         ([Site({"a": [Login(), Login(password="x")]})], {}, r"site\.logins\.a\[1\]\.password is a secret"),
@@ -50,10 +51,84 @@ def upload():
         ([], {"days": [date(2031, 5, 1)]}, r"days would arrive as plain JSON.*Sequence\[Day\].*TYPE_CHECKING"),
     ],
 )
-def test_an_argument_that_would_arrive_changed_is_refused(upload, args, kwargs, told) -> None:
-    with pytest.raises(TypeError, match=told):
+def test_an_argument_that_would_arrive_changed_is_refused(upload, args, kwargs, problem) -> None:
+    with pytest.raises(TypeError, match=problem):
         upload.call(*args, **kwargs)
 
 
 def test_what_a_model_reveals_or_leaves_out_on_purpose_is_no_loss(upload) -> None:
     upload.call(None, Login(port=22, cache=1, notes=(date(2031, 5, 1),)), own=OpenLogin(password="x"), days=("mon",))
+
+
+@dataclass
+class Payment:
+    amount: int
+
+
+@dataclass
+class Refund(Payment):
+    reason: str
+
+
+@dataclass(eq=False)
+class Basket:
+    payments: list[Payment]
+
+
+class Picky(BaseModel):
+    id: int
+
+    def __eq__(self, other) -> bool:
+        return self.id == other.id
+
+    __hash__ = None
+
+
+def task_for(annotation: Any) -> TaskFunction:
+    def pay(value): ...
+
+    pay.__annotations__ = {"value": annotation, "return": annotation}
+    return TaskFunction(pay, "pay", None)
+
+
+@pytest.mark.parametrize(
+    ("annotation", "value", "change"),
+    [
+        (Payment, Refund(5, "hunter2"), " would arrive as Payment instead of Refund"),
+        (Basket, Basket([Payment(1), Refund(5, "")]), ".payments[1] would arrive as Payment instead of Refund"),
+        (Login, OpenLogin(password="hunter2"), " would arrive as Login instead of"),
+        (dict, {7: 1}, " has a key of type int that would arrive changed"),
+        (dict[str, Any], {"day": date(2031, 5, 1)}, "['day'] would arrive as str instead of date"),
+        (list, [b"hunter2"], "[0] would arrive as str instead of bytes"),
+        (object, (1, 2), " would arrive as list instead of tuple"),
+        (object, Picky(id=1), " would arrive as dict instead of Picky"),
+        (set[Any], {date(2031, 5, 1)}, " would arrive with another value"),
+    ],
+)
+def test_a_value_that_would_arrive_changed_is_sent_with_one_warning(annotation, value, change, caplog) -> None:
+    task = task_for(annotation)
+    for _ in range(2):
+        assert task.call([value], {}).args[0] is value
+        assert task.encode_result(value)
+    argument, result = caplog.messages
+    assert argument.startswith(f"pay(): the argument value{change}")
+    assert result.startswith(f"pay(): the result{change}")
+    assert "hunter2" not in caplog.text
+
+
+@pytest.mark.parametrize(
+    ("annotation", "value"),
+    [
+        (Payment, Payment(5)),
+        (Basket, Basket([Payment(1)])),
+        (dict[int, date], {7: date(2031, 5, 1)}),
+        (float, 1),
+        (tuple[int, ...], (1, 2)),
+        (Login, Login(cache=1)),
+        (Any, {"a": [1, None, 0.1]}),
+    ],
+)
+def test_a_value_that_arrives_equal_gets_no_warning(annotation, value, caplog) -> None:
+    task_for(annotation).call([], {"value": value})
+    task_for(annotation).encode_result(value)
+    assert caplog.messages == []

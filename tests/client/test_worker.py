@@ -123,7 +123,7 @@ async def test_a_cancelled_message_that_waits_to_be_handled_alone_never_begins(u
 async def test_a_worker_that_is_told_to_stop_names_the_message_that_it_waits_for(
     urls: list[str], name: Name, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("simpul.aio.worker._TOLD_AFTER_S", 0.1)
+    monkeypatch.setattr("simpul.aio.worker._LOG_STOPPING_AFTER_S", 0.1)
     async with AsyncSimpul(urls) as sp:
         topic, ends, has_begun = sp.topic(name()), asyncio.Event(), asyncio.Event()
 
@@ -136,8 +136,8 @@ async def test_a_worker_that_is_told_to_stop_names_the_message_that_it_waits_for
         async with working(sp):
             await has_begun.wait()
             os.kill(os.getpid(), signal.SIGTERM)
-            told = f"{topic.name}: told to stop, and still handling <message video-7 of {topic.name}, attempt 1>"
-            await eventually(lambda: is_logged(told, caplog), "the name of the message")
+            line = f"Stopping, but still handling: Message (id video-7, topic {topic.name})"
+            await eventually(lambda: is_logged(line, caplog), "the name of the message")
             ends.set()
 
 

@@ -34,9 +34,9 @@ async def run_workers(client: AsyncBaseClient, workers: Sequence[RegisteredWorke
 async def _workers_of(crew: Crew, heartbeat: Heartbeat, stop: asyncio.Event, stack: AsyncExitStack) -> list[Worker]:
     """The workers that share a heartbeat. It goes on until `stack` ends."""
     name = stack.enter_context(heartbeat.named())
-    workers = {one.topic.name: Worker(crew.client, one, crew.pool, name) for one in heartbeat.workers}
-    concurrency = crew.processes or sum(one.options.concurrency for one in heartbeat.workers)
-    beating = heartbeat.beating(name, concurrency, lambda topic, ids: workers[topic].ask_about(ids), stop)
+    workers = {worker.topic.name: Worker(crew.client, worker, crew.pool, name) for worker in heartbeat.workers}
+    concurrency = crew.processes or sum(worker.options.concurrency for worker in heartbeat.workers)
+    beating = heartbeat.beating(name, concurrency, lambda topic, ids: workers[topic].check_cancelled(ids), stop)
     await stack.enter_async_context(beating)
     return list(workers.values())
 
@@ -44,7 +44,7 @@ async def _workers_of(crew: Crew, heartbeat: Heartbeat, stop: asyncio.Event, sta
 async def run_crews(crews: Sequence[Crew]) -> None:
     """Runs all workers until the program gets SIGTERM or Ctrl-C, or this task is cancelled. A second signal ends the
     program at once."""
-    topics = [one.topic.name for crew in crews for one in crew.workers]
+    topics = [worker.topic.name for crew in crews for worker in crew.workers]
     if not topics:
         raise RuntimeError("There is nothing to work on: decorate a function with `sp.task` or `topic.worker` first.")
     stop = asyncio.Event()
@@ -52,17 +52,17 @@ async def run_crews(crews: Sequence[Crew]) -> None:
     def stop_once() -> None:
         _log.info("finishing what is being handled; a second signal stops at once")
         stop.set()
-        let_signals_be()
+        restore_signal_handlers()
 
-    let_signals_be = stop_signals.catch(stop_once)
+    restore_signal_handlers = stop_signals.catch(stop_once)
     _log.info("waiting for messages of %s", ", ".join(topics))
     async with AsyncExitStack() as stack:
-        stack.callback(let_signals_be)
+        stack.callback(restore_signal_handlers)
         workers = list[Worker]()
         for crew in crews:
             for heartbeat in heartbeats_for(crew.client, crew.workers):
                 workers += await _workers_of(crew, heartbeat, stop, stack)
-        works = [asyncio.create_task(one.run(stop)) for one in workers]
+        works = [asyncio.create_task(worker.run(stop)) for worker in workers]
         try:
             for work in (await asyncio.wait(works, return_when=asyncio.FIRST_EXCEPTION))[0]:
                 work.result()

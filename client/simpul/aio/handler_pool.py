@@ -11,14 +11,16 @@ import threading
 import traceback
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping
+from contextvars import copy_context
+from functools import partial
 from queue import Empty, SimpleQueue
 from typing import Protocol
 
 from simpul.clock import steady_s
 from simpul.error import TimeLimitExceeded
+from simpul.queue.execution import Outcome, log_failed, logged_failure, run, start_async
 from simpul.queue.failure import Failure, described, encodable
-from simpul.queue.message import Delivered
-from simpul.queue.running_job import RunningJob, logged_failure, run, run_async
+from simpul.queue.message import Attempt
 from simpul.queue.worker_options import RegisteredWorker
 
 _log = logging.getLogger("simpul")
@@ -27,7 +29,7 @@ _log = logging.getLogger("simpul")
 class Owner(Protocol):
     """The worker for which a pool runs a function. The pool calls it in the event loop."""
 
-    def handled(self, message: Delivered, failure: Failure | None, took_s: float) -> None: ...
+    def handled(self, attempt: Attempt, outcome: Outcome, took_s: float) -> None: ...
 
     def wake(self) -> None:
         """The concurrency of the pool may have grown."""
@@ -40,17 +42,17 @@ class HandlerPool(Protocol):
     def concurrency(self) -> int:
         """How many messages it can handle at a time."""
 
-    def begin(self, message: Delivered) -> None:
+    def begin(self, attempt: Attempt) -> None:
         """Handle a message as soon as there is room."""
 
-    def running(self) -> Mapping[Delivered, float]:
+    def running(self) -> Mapping[Attempt, float]:
         """The messages whose functions run, and since when by `steady_s`."""
 
-    def interrupt(self, message: Delivered) -> None:
-        """Stop the function of a message for its `_interruption`, as far as that is possible."""
+    def interrupt(self, attempt: Attempt) -> None:
+        """Stop the function of a message for its `interruption`, as far as that is possible."""
 
-    def take_back(self) -> Iterator[Delivered]:
-        """Take back the messages whose handling has not begun."""
+    def take_back(self) -> Iterator[Attempt]:
+        """Remove and return the attempts whose handling has not begun."""
 
     def end(self) -> None: ...
 
@@ -59,104 +61,109 @@ MakePool = Callable[[RegisteredWorker, Owner], HandlerPool]
 
 
 class Tasks:
-    """Runs an async function for up to `concurrency` messages at a time. An interruption cancels it."""
+    """Runs an async function for up to `concurrency` messages at a time, each in its own task. An interruption cancels
+    the task.
+    """
 
     def __init__(self, worker: RegisteredWorker, owner: Owner) -> None:
         self.concurrency = worker.options.concurrency
-        self._function = worker.function
+        self._worker = worker
         self._owner = owner
+        self._context = copy_context()
         self._is_over = False
-        self._waiting: asyncio.Queue[Delivered] = asyncio.Queue()
-        self._running: dict[Delivered, tuple[float, int]] = {}
-        """Since when each function runs, and in which of the tasks."""
-        self._tasks = [asyncio.create_task(self._run(number)) for number in range(self.concurrency)]
+        self._waiting: deque[Attempt] = deque()
+        self._running: dict[Attempt, tuple[float, asyncio.Task[bytes | None]]] = {}
+        """Since when each function runs, and in which task."""
 
-    def begin(self, message: Delivered) -> None:
-        self._waiting.put_nowait(message)
+    def begin(self, attempt: Attempt) -> None:
+        if len(self._running) >= self.concurrency:
+            self._waiting.append(attempt)
+            return
+        task = start_async(self._worker, attempt, self._context)
+        self._running[attempt] = steady_s(), task
+        task.add_done_callback(partial(self._on_done, attempt))
 
-    def running(self) -> Mapping[Delivered, float]:
-        return {message: began_at for message, (began_at, _) in self._running.items()}
+    def running(self) -> Mapping[Attempt, float]:
+        return {attempt: began_at for attempt, (began_at, _) in self._running.items()}
 
-    def interrupt(self, message: Delivered) -> None:
-        if message in self._running:
-            self._tasks[self._running[message][1]].cancel(str(message._interruption))
+    def interrupt(self, attempt: Attempt) -> None:
+        if attempt in self._running:
+            self._running[attempt][1].cancel(str(attempt.interruption))
 
-    def take_back(self) -> Iterator[Delivered]:
-        while not self._waiting.empty():
-            yield self._waiting.get_nowait()
+    def take_back(self) -> Iterator[Attempt]:
+        while self._waiting:
+            yield self._waiting.popleft()
 
     def end(self) -> None:
         self._is_over = True
-        for task in self._tasks:
+        for _, task in self._running.values():
             task.cancel()
 
-    async def _run(self, number: int) -> None:
-        while not self._is_over:
-            message = await self._waiting.get()
-            began_at, failure = steady_s(), None
-            self._running[message] = began_at, number
-            try:
-                await run_async(self._function, RunningJob(message))
-            except (Exception, asyncio.CancelledError) as error:
-                # The function itself may have raised this cancellation.
-                if self._is_over:
-                    raise
-                if isinstance(error, asyncio.CancelledError) and message._interruption is not None:
-                    failure = logged_failure(message, message._interruption.with_traceback(error.__traceback__))
-                else:
-                    failure = logged_failure(message, error)
-            del self._running[message]
-            while self._tasks[number].uncancel():
-                pass
-            self._owner.handled(message, failure, steady_s() - began_at)
+    def _on_done(self, attempt: Attempt, task: asyncio.Task[bytes | None]) -> None:
+        began_at, _ = self._running.pop(attempt)
+        if self._is_over:
+            return
+        outcome: Outcome
+        try:
+            outcome = task.result()
+        except asyncio.CancelledError as error:
+            # Without an interruption, the function itself has raised this.
+            outcome = logged_failure(attempt, (attempt.interruption or error).with_traceback(error.__traceback__))
+        except BaseException as error:
+            outcome = logged_failure(attempt, error)
+        if self._waiting:
+            self.begin(self._waiting.popleft())
+        self._owner.handled(attempt, outcome, steady_s() - began_at)
 
 
 class Threads:
     """Runs a blocking function for up to `concurrency` messages at a time. The event loop is woken only once for all
     messages that end in the meantime.
 
-    Nothing can stop a thread. One whose time is over is left behind, and another takes its place.
+    Nothing can stop a thread. One that exceeds its time limit is abandoned, and another replaces it.
     """
 
     def __init__(self, worker: RegisteredWorker, owner: Owner) -> None:
         self.concurrency = worker.options.concurrency
-        self._function = worker.function
+        self._worker = worker
+        self._context = copy_context()
         self._owner = owner
         self._loop = asyncio.get_running_loop()
-        self._waiting: SimpleQueue[Delivered | None] = SimpleQueue()
-        self._running: dict[Delivered, tuple[float, int]] = {}
+        self._waiting: SimpleQueue[Attempt | None] = SimpleQueue()
+        self._running: dict[Attempt, tuple[float, int]] = {}
         """Since when each function runs, and in which thread. Whoever removes an entry reports the end."""
-        self._ended: deque[tuple[Delivered, Failure | None, float]] = deque()
+        self._ended: deque[tuple[Attempt, Outcome, float]] = deque()
         self._is_woken = False
         self._numbers = itertools.count(1)
         for _ in range(self.concurrency):
             self._start_thread()
 
     def _start_thread(self) -> None:
-        threading.Thread(target=self._run, name=f"simpul-worker-{next(self._numbers)}", daemon=True).start()
+        name = f"simpul-worker-{next(self._numbers)}"
+        threading.Thread(target=self._context.copy().run, args=(self._run,), name=name, daemon=True).start()
 
-    def begin(self, message: Delivered) -> None:
-        self._waiting.put(message)
+    def begin(self, attempt: Attempt) -> None:
+        self._waiting.put(attempt)
 
-    def running(self) -> Mapping[Delivered, float]:
-        return {message: began_at for message, (began_at, _) in self._running.copy().items()}
+    def running(self) -> Mapping[Attempt, float]:
+        return {attempt: began_at for attempt, (began_at, _) in self._running.copy().items()}
 
-    def interrupt(self, message: Delivered) -> None:
-        error = message._interruption
-        if not isinstance(error, TimeLimitExceeded) or (own := self._running.pop(message, None)) is None:
+    def interrupt(self, attempt: Attempt) -> None:
+        error = attempt.interruption
+        if not isinstance(error, TimeLimitExceeded) or (own := self._running.pop(attempt, None)) is None:
             return
         began_at, thread = own
         self._start_thread()
         frame = sys._current_frames().get(thread)
         stack = encodable("".join(traceback.format_stack(frame))) if frame else None
         text = f"{described(error)} Its thread goes on, because only a process can be stopped."
-        _log.warning("%r was not handled: %s See `simpul worker --processes`.", message, text)
-        self._owner.handled(message, Failure(text, stack), steady_s() - began_at)
+        log_failed(attempt, f"{text} See `simpul worker --processes`.")
+        self._owner.handled(attempt, Failure(text, stack, exception=error), steady_s() - began_at)
 
-    def take_back(self) -> Iterator[Delivered]:
+    def take_back(self) -> Iterator[Attempt]:
         with contextlib.suppress(Empty):
-            while (message := self._waiting.get_nowait()) is not None:
-                yield message
+            while (attempt := self._waiting.get_nowait()) is not None:
+                yield attempt
 
     def end(self) -> None:
         for _ in range(self.concurrency):
@@ -164,18 +171,19 @@ class Threads:
 
     def _run(self) -> None:
         thread = threading.get_ident()
-        while (message := self._waiting.get()) is not None:
-            began_at, failure = steady_s(), None
-            self._running[message] = began_at, thread
+        while (attempt := self._waiting.get()) is not None:
+            began_at = steady_s()
+            outcome: Outcome
+            self._running[attempt] = began_at, thread
             try:
-                run(self._function, RunningJob(message))
+                outcome = run(self._worker, attempt)
             except BaseException as error:
                 # This includes sys.exit(), which would only end the thread.
-                failure = logged_failure(message, error) if message in self._running else None
-            if self._running.pop(message, None) is None:
-                _log.info("%r: the thread that was left behind has ended", message)
+                outcome = logged_failure(attempt, error) if attempt in self._running else None
+            if self._running.pop(attempt, None) is None:
+                _log.info("%s: the abandoned thread has ended", attempt)
                 return
-            self._ended.append((message, failure, steady_s() - began_at))
+            self._ended.append((attempt, outcome, steady_s() - began_at))
             if not self._is_woken:
                 self._is_woken = True
                 self._loop.call_soon_threadsafe(self._collect)

@@ -11,12 +11,12 @@ from simpul import function_checks
 from simpul.api_types import OutgoingMessage
 from simpul.argument_names import explains_arguments
 from simpul.blocking.lock import Function
-from simpul.blocking.topic import Message, Topic
+from simpul.blocking.topic import Topic
 from simpul.errors import MessageUnknown
 from simpul.queue import jobs
 from simpul.queue.jobs import BatchStatus, JobStatus
 from simpul.queue.publish_options import JobOptions, checked, outgoing
-from simpul.queue.tasks import TaskCall, TaskFunction, TaskTable, name_of_task, result_of
+from simpul.queue.tasks import TaskCall, TaskFunction, name_of_task
 from simpul.queue.worker_options import tasks_of
 from simpul.seconds import to_ms
 
@@ -170,7 +170,7 @@ def task(
     def decorate(function: Callable[Arguments, Result]) -> Task[Arguments, Result]:
         function_checks.require_blocking(function)
         own = TaskFunction(function, name_of_task(function, name), time_limit)
-        tasks_of(topic, _run_job, concurrency).add(own)
+        tasks_of(topic, concurrency).add(own)
         return Task(topic, own, {"keep": keep})
 
     return decorate
@@ -181,13 +181,7 @@ def fallback_task(
 ) -> Callable[[Function], Function]:
     def decorate(function: Function) -> Function:
         function_checks.require_blocking(function)
-        tasks_of(topic, _run_job, concurrency).add_fallback(TaskFunction(function, repr(function), time_limit))
+        tasks_of(topic, concurrency).add_fallback(TaskFunction(function, repr(function), time_limit))
         return function
 
     return decorate
-
-
-def _run_job(tasks: TaskTable, message: Message[Any]) -> None:
-    name, function, args, kwargs = tasks.resolve(message)
-    value = function_checks.finished(function, function(*args, **kwargs))
-    message._result = result_of(name, value)

@@ -3,6 +3,7 @@
 
 from __future__ import annotations
 
+import sys
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import IO, Any, Generic, Unpack, overload
@@ -16,7 +17,8 @@ from simpul.function_checks import require_blocking, require_handler
 from simpul.owner import thread_owner
 from simpul.payload import Data, encode
 from simpul.queue import jobs, schedules, settling, topic_admin, topic_status, transfer
-from simpul.queue.message import Delivered, fetching, is_cancelling
+from simpul.queue.failure import Failure
+from simpul.queue.message import Delivered, fetching
 from simpul.queue.publish_options import PublishOptions, checked, outgoing, takes_publish_options
 from simpul.queue.publishing import Published, publish_all
 from simpul.queue.running_job import cancel
@@ -28,7 +30,6 @@ from simpul.queue.transfer import Exported, Imported
 from simpul.queue.worker_options import RegisteredWorker, options_of, register
 from simpul.require_list import require_list, require_values
 from simpul.seconds import seconds_to_wait
-from simpul.transport.call import Call
 
 
 @explains_arguments
@@ -49,13 +50,12 @@ class Message(Delivered[Data]):
         Raises ReceiptExpired or ReceiptSuperseded if the work took too long. Then the message is or was delivered
         again.
         """
-        self._result = None if result is None else encode(result)
         try:
-            self._settle(self._ack())
+            self._client._call(settling.ack(self, None if result is None else encode(result)))
         except AlreadyAcked as error:
             if not error.is_repeat:
                 raise
-            self.is_settled = True
+        self.is_settled = True
 
     def nack(
         self,
@@ -71,7 +71,9 @@ class Message(Delivered[Data]):
         letter. A dead letter keeps the end of the `traceback`, too. With `count_attempt=False`, this delivery does not
         count towards the topic's `max_deliveries`.
         """
-        self._settle(self._nack(delay, error, count_attempt, traceback))
+        self._fail(
+            Failure(error or "", traceback, delay=delay, count_attempt=count_attempt, exception=sys.exception())
+        )
 
     def extend(self, visibility: float, *, progress: Any = None) -> None:
         """Keep the message hidden from other consumers for at least `visibility` seconds from now. Use `nack` to give
@@ -80,13 +82,13 @@ class Message(Delivered[Data]):
         `progress` is a value that `find` and the console show. Raises JobCancelled if the message is cancelled: stop
         its work, and call `nack`.
         """
-        reply = self._client._call(self._extend(visibility, None if progress is None else encode(progress)))
-        if is_cancelling(reply.body):
+        request = settling.extend(self, visibility, None if progress is None else encode(progress))
+        if settling.is_cancelling(self._client._call(request).body):
             raise cancel(self)
 
     def bury(self, reason: str = "buried", *, traceback: str | None = None) -> None:
         """Make the message a dead letter, with this reason and the end of the `traceback`."""
-        self._settle(self._bury(reason, traceback))
+        self._fail(Failure(reason, traceback, is_rejected=True, exception=sys.exception()))
 
     def finish(self) -> Atomic:
         """Acknowledge the message and store the results of its work in one step, or do neither.
@@ -104,9 +106,10 @@ class Message(Delivered[Data]):
         group.ack(self)
         return group
 
-    def _settle(self, call: Call) -> None:
-        self._client._call(call)
+    def _fail(self, failure: Failure) -> None:
+        reply = self._client._call(settling.nack(self, failure))
         self.is_settled = True
+        settling.log_if_dead(self, failure, reply.body)
 
 
 Handler = Callable[[Message[Data]], Any]
@@ -152,7 +155,7 @@ class Topic(Generic[Data]):
         request are stored together or not at all. If a request is refused, the messages of earlier requests stay
         published.
         """
-        checked({**options})
+        checked({"id": None, **options})
         values = require_values("data", data)
         names = [None] * len(values) if ids is None else require_list("ids", ids)
         if len(names) != len(values):
@@ -220,14 +223,14 @@ class Topic(Generic[Data]):
             left_s -= wait_s
             found = self._client._run(fetching(self, thread_owner(), max, wait_s, visibility))
             if found or left_s <= 0:
-                return [self._message(one) for one in found]
+                return [self._message(delivery) for delivery in found]
 
     def ack_many(self, messages: Iterable[Message[Data]]) -> list[Message[Data]]:
         """Acknowledge messages that were consumed from here, up to 1000 in a request.
 
         Returns those whose work took too long. They are or were delivered again.
         """
-        return self._client._run(settling.ack(self, messages))
+        return self._client._run(settling.ack_many(self, messages))
 
     def give_back(self, messages: Iterable[Message[Data]]) -> None:
         """Give back messages whose handling has not begun. Each returns to its old place, and this delivery does not
@@ -252,8 +255,8 @@ class Topic(Generic[Data]):
 
         Dead letters have a `reason`, the last `error`, and the time at which they became dead letters.
         """
-        answer = self._client._call(topic_admin.peek(self, state, max, offset))
-        return topic_admin.peeked(answer.body, self._kind)
+        response = self._client._call(topic_admin.peek(self, state, max, offset))
+        return topic_admin.peeked(response.body, self._kind)
 
     def find(self, id: str, *, wait: float | None = 0) -> Found:
         """Find one message, and how many messages come before it. A message that is kept is found after its end, too.
@@ -261,8 +264,8 @@ class Topic(Generic[Data]):
         Waits up to `wait` seconds for the end of the message, or without a limit if `wait` is None. Raises
         MessageUnknown if there is no such message, for example because it was acknowledged and not kept.
         """
-        answer = self._client._run(jobs.finding(self, id, wait))
-        return topic_admin.found(answer, self._kind)
+        response = self._client._run(jobs.finding(self, id, wait))
+        return topic_admin.found(response, self._kind)
 
     def cancel(self, id: str) -> bool:
         """End a message in any state, so that it is never delivered again. Returns False if it had ended before.

@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 import traceback
+from functools import partial
 from types import TracebackType
+from typing import Any
 
 import msgspec
 
@@ -45,6 +47,14 @@ class Reject(Exception):
         super().__init__(self.reason)
 
 
+class UnknownTask(Reject):
+    """Raised by a fallback task that cannot find the function of a job.
+
+    During a deploy, another worker may have it. So the job is retried for up to 30 s, within `max_deliveries`, before
+    it becomes a dead letter with this `reason`. In tests, `drain()` rejects it at once.
+    """
+
+
 def text_of(value: object) -> str:
     """The text of an error. An error whose own text cannot be made still gets one."""
     try:
@@ -64,7 +74,7 @@ def why_to_retry(error: Retry) -> str | None:
 
 
 class Failure(msgspec.Struct, frozen=True, omit_defaults=True):
-    """What a worker tells the cluster about a message that it did not handle."""
+    """What a worker reports about a message that it did not handle."""
 
     error: str
     """The reason, if the message is rejected."""
@@ -72,21 +82,24 @@ class Failure(msgspec.Struct, frozen=True, omit_defaults=True):
     is_rejected: bool = False
     delay: float | None = None
     count_attempt: bool = True
+    exception: Any = None
+    """For the log, if the message becomes a dead letter. It is never encoded."""
 
 
 def failure_of(error: BaseException) -> Failure:
     """The failure of a function that has raised this error, whatever its attributes were changed to."""
-    frames = _traceback_of(error)
+    is_wrapper = isinstance(error, (Reject, Retry)) and error.__cause__ is not None
+    failure = partial(Failure, traceback=_traceback_of(error), exception=error.__cause__ if is_wrapper else error)
     try:
         if isinstance(error, Reject):
-            return Failure(encodable(error.reason), frames, is_rejected=True)
+            return failure(encodable(error.reason), is_rejected=True)
         if isinstance(error, Retry):
             why = why_to_retry(error) or "its function raised Retry, without an error"
             delay = None if error.delay is None else to_ms(error.delay) / 1000
-            return Failure(encodable(why), frames, delay=delay, count_attempt=bool(error.count_attempt))
+            return failure(encodable(why), delay=delay, count_attempt=bool(error.count_attempt))
     except (TypeError, AttributeError):
-        return Failure(type(error).__name__, frames)
-    return Failure(encodable(described(error)), frames)
+        return failure(type(error).__name__)
+    return failure(encodable(described(error)))
 
 
 def encodable(text: str) -> str:

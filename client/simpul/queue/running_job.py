@@ -1,23 +1,14 @@
-"""One run of a worker's function, wherever it runs: in a thread, a task, a child process or a test."""
+"""What a job's own code can find out about the job."""
 
 from __future__ import annotations
 
-import logging
-from collections.abc import Awaitable, Callable
-from contextlib import AbstractAsyncContextManager, AsyncExitStack, ExitStack
 from contextvars import ContextVar
 from typing import Any, NamedTuple
 
 from simpul.api_types import PROGRESS_BYTES_MAX
-from simpul.error import AlreadyDone, JobCancelled, TimeLimitExceeded
-from simpul.function_checks import finished
-from simpul.owner import process_owner
+from simpul.error import JobCancelled
 from simpul.payload import encode
-from simpul.queue.failure import Failure, Reject, Retry, described, failure_of, why_to_retry
-from simpul.queue.message import Delivered
-from simpul.transport import tracing
-
-_log = logging.getLogger("simpul")
+from simpul.queue.message import Attempt, Delivered, cancelled, task_name_of
 
 
 class BatchEnd(NamedTuple):
@@ -32,7 +23,8 @@ class BatchEnd(NamedTuple):
 class RunningJob:
     """The job that this code runs for. Made by `current_job`. None of its methods waits, so none is awaited."""
 
-    def __init__(self, message: Delivered) -> None:
+    def __init__(self, attempt: Attempt) -> None:
+        self._attempt, message = attempt, attempt.message
         self.message = message
         """The message of the job."""
         self.id = message.id
@@ -41,8 +33,13 @@ class RunningJob:
         """1 for the first attempt."""
         self.key = message.key
         self.headers = message.headers
-        self.worker = message._consumer or process_owner()
+        self.worker = attempt.worker_name
         """The name under which the worker is listed."""
+
+    @property
+    def task(self) -> str | None:
+        """The name of the task. None for a message that calls none."""
+        return task_name_of(self.message)
 
     @property
     def batch(self) -> BatchEnd | None:
@@ -54,15 +51,15 @@ class RunningJob:
     @property
     def is_cancelled(self) -> bool:
         """Whether somebody has cancelled the job. The worker learns of that within a second."""
-        return isinstance(self._interruption(), JobCancelled)
+        return isinstance(self._attempt.poll_interruption(), JobCancelled)
 
     def check(self) -> None:
         """Raises JobCancelled once the job is cancelled, and TimeLimitExceeded once its time is over."""
-        if (interruption := self._interruption()) is not None:
+        if (interruption := self._attempt.poll_interruption()) is not None:
             raise interruption.with_traceback(None)
 
     def progress(self, value: Any) -> None:
-        """Tell how far the work is, as a value that JSON can represent. `Job.status` and the console show it.
+        """Report how far the work is, as a value that JSON can represent. `Job.status` and the console show it.
 
         The worker sends the latest value in the background, so you may call this often. Raises what `check` raises.
         """
@@ -70,13 +67,7 @@ class RunningJob:
         raw = encode(value)
         if len(raw) > PROGRESS_BYTES_MAX:
             raise ValueError(f"progress: {len(raw)} bytes of JSON are more than {PROGRESS_BYTES_MAX}")
-        self._tell_progress(raw)
-
-    def _interruption(self) -> JobCancelled | TimeLimitExceeded | None:
-        return self.message._interruption
-
-    def _tell_progress(self, raw: bytes) -> None:
-        self.message._progress = raw
+        self._attempt.report_progress(raw)
 
 
 _current: ContextVar[RunningJob] = ContextVar("simpul_job")
@@ -92,61 +83,14 @@ def current_job() -> RunningJob:
         ) from None
 
 
-def run(function: Callable[[Any], Any], job: RunningJob) -> None:
-    """Calls a worker's function. If it raises AlreadyDone, the message counts as handled, because every further attempt
-    would raise that, too.
-    """
-    token = _current.set(job)
-    try:
-        with tracing.handling(job.message):
-            try:
-                with ExitStack() as stack:
-                    for hook in vars(job.message)["_client"]._hooks.around_job:
-                        stack.enter_context(hook(job))
-                    finished(function, function(job.message))
-            except AlreadyDone as done:
-                _log.info("%r needs no work: %s", job.message, done.detail)
-    finally:
-        _current.reset(token)
-
-
-async def run_async(function: Callable[[Any], Awaitable[Any]], job: RunningJob) -> None:
-    """The same for an async function."""
-    token = _current.set(job)
-    try:
-        with tracing.handling(job.message):
-            try:
-                async with AsyncExitStack() as stack:
-                    for hook in vars(job.message)["_client"]._hooks.around_job:
-                        if isinstance(manager := hook(job), AbstractAsyncContextManager):
-                            await stack.enter_async_context(manager)
-                        else:
-                            stack.enter_context(manager)
-                    await function(job.message)
-            except AlreadyDone as done:
-                _log.info("%r needs no work: %s", job.message, done.detail)
-    finally:
-        _current.reset(token)
+def make_current(attempt: Attempt) -> RunningJob:
+    """Sets the current job, in a context that ends with the attempt."""
+    job = RunningJob(attempt)
+    _current.set(job)
+    return job
 
 
 def cancel(message: Delivered) -> JobCancelled:
-    """Lets the function of a message find out that it is cancelled."""
-    message._interruption = JobCancelled(f"{message.id} of {message.topic} is cancelled.", "Stop its work.")
-    return message._interruption
-
-
-def logged_failure(message: Delivered, error: BaseException) -> Failure:
-    """Logs what a function has raised. This happens in its own process, where handlers of the log get the error."""
-    if isinstance(message._interruption, JobCancelled):
-        _log.info("%r is cancelled, and its function has stopped", message)
-    elif message.is_settled:
-        _log.warning("%r is settled, and its function raised after that", message, exc_info=error)
-    elif isinstance(error, Retry):
-        pause = "" if error.delay is None else f" after {error.delay} s"
-        why = why_to_retry(error)
-        _log.info("%r was not handled: Retry%s%s", message, pause, f": {why}" if why else "")
-    elif isinstance(error, Reject):
-        _log.info("%r was not handled: Reject: %s", message, error.reason)
-    else:
-        _log.warning("%r was not handled: %s", message, described(error), exc_info=error)
-    return failure_of(error)
+    """The error for a message that is found to be cancelled. If it is the current job, the worker is notified."""
+    job = _current.get(None)
+    return job._attempt.cancel() if job is not None and job.message is message else cancelled(message)

@@ -1,25 +1,188 @@
-"""Settles many messages of one topic in few requests."""
+"""The requests that extend or end a delivery: ack, nack, bury and extend."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
-from typing import Any, TypeVar
+import logging
+import re
+from collections import deque
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
+from typing import Any, NamedTuple, TypeVar
 
 import msgspec
 
-from simpul.api_types import ACK_BATCH_MAX, BatchAcked
-from simpul.queue.message import Delivered, Source, acknowledging, giving_back
-from simpul.transport.call import Steps
+from simpul.api_types import (
+    ACK_BATCH_MAX,
+    BODY_BYTES_MAX,
+    NACK_ERROR_LENGTH_MAX,
+    TRACEBACK_CHARS_MAX,
+    AckRequest,
+    BatchAcked,
+    BuryRequest,
+    ExtendRequest,
+    Nacked,
+    NackRequest,
+    Request,
+)
+from simpul.errors import FieldUnknown
+from simpul.queue.failure import Failure, encodable
+from simpul.queue.message import Attempt, Delivered, Source, back_off_s, giving_back, label_of
+from simpul.seconds import to_ms
+from simpul.transport.call import Call, Reply, Steps, call
+from simpul.transport.request_id import new_request_id
+from simpul.transport.tracing import contexts_of
 
 Settled = TypeVar("Settled", bound=Delivered[Any])
 
+_REASON_BYTES_MAX = 512
+_RESULTS_BYTES_MAX = BODY_BYTES_MAX // 4
+_CONTROL = re.compile("[\x00-\x1f\x7f-\x9f]+")
+_log = logging.getLogger("simpul")
 
-def ack(source: Source, messages: Iterable[Settled]) -> Steps[list[Settled]]:
+
+class _Response(msgspec.Struct):
+    """What the responses to a nack, a bury and an extend report about the message."""
+
+    state: str | None = None
+    cancelling: bool | None = None
+
+
+# -- one message
+
+
+def ack(message: Delivered, result: bytes | None) -> Call:
+    return _request(message, AckRequest(**_delivery_of(message), result=_raw(result)))
+
+
+def extend(message: Delivered, visibility: float, progress: bytes | None = None) -> Call:
+    request = ExtendRequest(**_delivery_of(message), visibility_ms=to_ms(visibility), progress=_raw(progress))
+    return _request(message, request)
+
+
+def is_cancelling(body: bytes) -> bool:
+    """Whether the message is cancelled, according to the response to an extend."""
+    return bool(msgspec.json.decode(body, type=_Response).cancelling)
+
+
+def nack(message: Delivered, failure: Failure, default_delay: float | None = None) -> Call:
+    """Requeues a message, or buries it if it is rejected. `default_delay` applies if the topic has no back-off."""
+    fields: dict[str, Any] = _delivery_of(message) | {
+        "traceback": _tail(failure.traceback),
+        "request_id": new_request_id(),
+    }
+    if failure.is_rejected:
+        return _request(message, BuryRequest(**fields, reason=_valid_reason(failure.error)))
+    request = NackRequest(
+        **fields,
+        delay_ms=None if failure.delay is None else to_ms(failure.delay),
+        default_delay_ms=None if default_delay is None else to_ms(default_delay),
+        error=encodable(failure.error)[:NACK_ERROR_LENGTH_MAX] or None,
+        count_attempt=None if failure.count_attempt else False,
+    )
+    return _request(message, request)
+
+
+def log_if_dead(message: Delivered, failure: Failure, body: bytes) -> None:
+    """Logs one ERROR if the response to `nack` shows a dead letter. Error trackers report only that level."""
+    state = msgspec.json.decode(body, type=_Response).state
+    if state == "dead" or (state is None and failure.is_rejected):
+        _log.error(
+            "%s is a dead letter after attempt %d, and is not retried unless you redrive it: %s",
+            *(label_of(message), message.attempt, failure.error or "no error was given"),
+            exc_info=failure.exception,
+        )
+
+
+def report_failure(message: Delivered, failure: Failure, delay: float | None = None) -> Steps[Reply]:
+    """Reports that a worker's function has failed. `delay` overrides all other delays."""
+    default_delay = back_off_s(message)
+    delay = failure.delay if delay is None else delay
+    if delay is None and not failure.count_attempt:
+        # The topic's back-off ignores attempts that do not count, so the message would be retried in a tight loop.
+        delay = default_delay
+    failure = msgspec.structs.replace(failure, delay=delay)
+    try:
+        reply = yield nack(message, failure, default_delay)
+    except FieldUnknown:  # a node of release 0.2.0 keeps no traceback
+        reply = yield nack(message, msgspec.structs.replace(failure, traceback=None), default_delay)
+    log_if_dead(message, failure, reply.body)
+    return reply
+
+
+def retry_delay(failure: Failure, body: bytes) -> float | None:
+    """How many seconds a message waits after this failure, according to the response. None if it is not retried."""
+    if failure.is_rejected:
+        return None
+    response = msgspec.json.decode(body, type=Nacked)
+    if response.state in ("dead", "expired", "cancelled"):
+        return None
+    # The response has a delay only if the request had none.
+    return response.delay_ms / 1000 if response.delay_ms is not None else failure.delay or 0.0
+
+
+def _delivery_of(message: Delivered) -> dict[str, Any]:
+    return {"topic": message.topic, "subscription": message.subscription, "receipt": message.receipt}
+
+
+def _request(message: Delivered, request: Request) -> Call:
+    return call(request, published_in=contexts_of((message,)))
+
+
+def _raw(value: bytes | None) -> msgspec.Raw | msgspec.UnsetType:
+    return msgspec.UNSET if value is None else msgspec.Raw(value)
+
+
+def _tail(traceback: str | None) -> str | None:
+    """As much of a traceback as a node keeps."""
+    return encodable(traceback[-TRACEBACK_CHARS_MAX:]) if traceback else None
+
+
+def _valid_reason(reason: str) -> str:
+    """One line of 1 to 512 bytes."""
+    line = _CONTROL.sub(" ", reason).encode(errors="replace")[:_REASON_BYTES_MAX]
+    return line.decode(errors="ignore") or "buried"
+
+
+# -- many messages of one topic
+
+
+class Success(NamedTuple):
+    """An attempt that waits for its acknowledgement."""
+
+    attempt: Attempt
+    result: bytes | None
+
+
+def next_acks(pending: deque[Success]) -> list[Success]:
+    """Removes and returns as many as one request can acknowledge with their results."""
+    batch, size_bytes = list[Success](), 0
+    while pending and len(batch) < ACK_BATCH_MAX:
+        size_bytes += len(pending[0].result or b"")
+        if batch and size_bytes > _RESULTS_BYTES_MAX:
+            break
+        batch.append(pending.popleft())
+    return batch
+
+
+def ack_batch(source: Source, messages: Sequence[Delivered], results: Sequence[bytes | None] = ()) -> Steps[BatchAcked]:
+    """Acknowledges up to 1000 messages, with their results."""
+    receipts, contexts, reply = [message.receipt for message in messages], contexts_of(messages), None
+    request = AckRequest(topic=source.name, subscription=source.subscription, receipts=receipts)
+    if any(results):
+        raw = [msgspec.Raw(result or b"null") for result in results]
+        with suppress(FieldUnknown):  # a node of release 0.2.0 keeps no results
+            reply = yield call(msgspec.structs.replace(request, results=raw), published_in=contexts)
+    if reply is None:
+        reply = yield call(request, published_in=contexts)
+    return msgspec.json.decode(reply.body, type=BatchAcked)
+
+
+def ack_many(source: Source, messages: Iterable[Settled]) -> Steps[list[Settled]]:
     """Returns the messages whose deliveries had ended."""
     late = []
     for batch in _batches(source, messages):
-        answer = msgspec.json.decode((yield from acknowledging(source, batch)).body, type=BatchAcked)
-        refused = {one.receipt for one in answer.refused if one.code != "already_acked"}
+        response = yield from ack_batch(source, batch)
+        refused = {refusal.receipt for refusal in response.refused if refusal.code != "already_acked"}
         for message in batch:
             message.is_settled = message.receipt not in refused
         late += [message for message in batch if not message.is_settled]
@@ -34,7 +197,7 @@ def give_back(source: Source, messages: Iterable[Settled]) -> Steps[None]:
 
 
 def _batches(source: Source, messages: Iterable[Settled]) -> Iterator[list[Settled]]:
-    """Raises ValueError for a message from elsewhere, because a node would take it for one that is gone."""
+    """Raises ValueError for a message from elsewhere, because a node would treat it as one that no longer exists."""
     given = list(messages)
     for message in given:
         if (message.topic, message.subscription) != (source.name, source.subscription):

@@ -3,19 +3,22 @@
 from __future__ import annotations
 
 import inspect
+import logging
 import sys
 from collections.abc import Callable, Mapping, Sequence
-from functools import cached_property
+from contextlib import suppress
+from functools import cached_property, partial
 from types import SimpleNamespace
-from typing import Any, get_type_hints
+from typing import Any, NamedTuple, get_type_hints
 
 import msgspec
 
 from simpul.api_types import RESULT_BYTES_MAX
+from simpul.function_checks import signature_of
 from simpul.payload import decode, encode
-from simpul.queue.argument_loss import is_plain, losses
-from simpul.queue.failure import Reject
-from simpul.queue.message import Delivered
+from simpul.queue.argument_loss import first_change, is_plain, losses
+from simpul.queue.failure import Reject, UnknownTask
+from simpul.queue.message import Attempt, task_name_of
 from simpul.seconds import require_time_limit
 
 
@@ -38,7 +41,17 @@ class _RawCall(msgspec.Struct):
     kwargs: dict[str, msgspec.Raw] = {}
 
 
+class Invocation(NamedTuple):
+    """The call that handles one message."""
+
+    function: Callable[..., Any]
+    args: Sequence[Any]
+    kwargs: Mapping[str, Any]
+    encode_result: Callable[[Any], bytes | None]
+
+
 _decode_call = msgspec.json.Decoder(_RawCall).decode
+_log = logging.getLogger("simpul")
 
 
 def call_by_name(task: str, args: Sequence[Any], kwargs: Mapping[str, Any] | None) -> TaskCall:
@@ -71,7 +84,14 @@ class TaskFunction:
         self.function = function
         self.name = name
         self.time_limit = time_limit
-        self._signature = inspect.signature(function)
+        signature_of(function)  # raises now for an object that is not callable
+        self._warned: set[str] = set()
+        """The parameters for which a changed value was logged, and "return" for the result."""
+
+    @cached_property
+    def _signature(self) -> inspect.Signature:
+        """It is read at first use, because a class may be defined below the function."""
+        return signature_of(self.function)
 
     @cached_property
     def result_type(self) -> Any:
@@ -79,16 +99,15 @@ class TaskFunction:
 
     @cached_property
     def _types(self) -> dict[str, Any]:
-        """They are looked up at first use, because a class may be defined below the function."""
-        return {name: self._type_of(one.annotation) for name, one in self._signature.parameters.items()}
+        return {name: self._type_of(parameter.annotation) for name, parameter in self._signature.parameters.items()}
 
     @cached_property
     def _unknown_types(self) -> dict[str, Any]:
         """The annotations that name something which only type checkers know."""
         return {
-            name: one.annotation
-            for name, one in self._signature.parameters.items()
-            if one.annotation is not one.empty and self._types[name] is None
+            name: parameter.annotation
+            for name, parameter in self._signature.parameters.items()
+            if parameter.annotation is not parameter.empty and self._types[name] is None
         }
 
     def _type_of(self, annotation: Any) -> Any:
@@ -102,17 +121,39 @@ class TaskFunction:
             return None
 
     def call(self, args: Sequence[Any], kwargs: Mapping[str, Any]) -> TaskCall:
-        """Raises TypeError for arguments that a worker would refuse, so that the caller learns of it and not the
-        operator.
+        """Raises TypeError for arguments that a worker would refuse, so that the caller gets the error and not the
+        operator. Logs a warning for those that would arrive changed.
         """
         call = TaskCall(self.name, list(args), dict(kwargs))
         try:
-            arrived = self._bound(_decode_call(encode(call)))
+            arrived = self._bound(_decode_call(encode(call))).arguments
+            given = self._signature.bind(*args, **kwargs).arguments
             if self._unknown_types or "pydantic" in sys.modules:
-                self._refuse_losses(self._signature.bind(*args, **kwargs).arguments, arrived.arguments)
+                self._refuse_losses(given, arrived)
         except TypeError as error:
             raise TypeError(f"{self.name}(): {error}") from None
+        for name, value in given.items():
+            self._warn_of_change(name, value, arrived[name], f"the argument {name}")
         return call
+
+    def encode_result(self, value: Any) -> bytes | None:
+        """Raises Reject. Logs a warning if the annotation promises a type in which the value would not arrive equal."""
+        raw = result_of(self.name, value)
+        if raw is not None and "return" not in self._warned:
+            # A result that does not fit its type raises an error where it is read.
+            with suppress(Exception):
+                if self.result_type not in (None, Any):
+                    self._warn_of_change("return", value, decode(raw, self.result_type), "the result")
+        return raw
+
+    def _warn_of_change(self, name: str, given: Any, arrived: Any, path: str) -> None:
+        if name not in self._warned and (change := first_change(given, arrived, path)):
+            self._warned.add(name)
+            _log.warning(
+                "%s(): %s. Values are sent as JSON and converted to their annotated types, so annotate the type that "
+                "you pass. This is logged once.",
+                *(self.name, change),
+            )
 
     def _refuse_losses(self, given: Mapping[str, Any], arrived: Mapping[str, Any]) -> None:
         for name, value in given.items():
@@ -133,9 +174,9 @@ class TaskFunction:
         bound = self._signature.bind(*call.args, **call.kwargs)
         for name, raw in bound.arguments.items():
             if isinstance(raw, tuple):
-                bound.arguments[name] = tuple(self._decoded(name, one) for one in raw)
+                bound.arguments[name] = tuple(self._decoded(name, item) for item in raw)
             elif isinstance(raw, dict):
-                bound.arguments[name] = {key: self._decoded(name, one) for key, one in raw.items()}
+                bound.arguments[name] = {key: self._decoded(name, item) for key, item in raw.items()}
             else:
                 bound.arguments[name] = self._decoded(name, raw)
         return bound
@@ -170,26 +211,24 @@ class TaskTable:
         self._fallback = task
         self._has_time_limits |= task.time_limit is not None
 
-    def time_limit_of(self, message: Delivered) -> float | None:
+    def time_limit_of(self, attempt: Attempt) -> float | None:
         if not self._has_time_limits:
             return None
-        try:
-            task = self._tasks.get(_call_in(message).task, self._fallback)
-        except Reject:
-            return None
+        task = self._tasks.get(task_name_of(attempt.message) or "", self._fallback)
         return None if task is None else task.time_limit
 
-    def resolve(self, message: Delivered) -> tuple[str, Callable[..., Any], Sequence[Any], Mapping[str, Any]]:
-        """The name of a job's task, its function and the arguments. Raises Reject, because a retry would not help."""
-        call = _call_in(message)
+    def resolve(self, attempt: Attempt) -> Invocation:
+        """Raises UnknownTask, or Reject for a job that a retry would not help."""
+        data = attempt.delivery.message.data
+        call = _call_in(data)
         if (task := self._tasks.get(call.task)) is not None:
             try:
-                return call.task, task.function, *task.arguments(call)
+                return Invocation(task.function, *task.arguments(call), task.encode_result)
             except TypeError as error:
                 raise Reject(f"arguments of {call.task} do not fit: {error}") from None
         if self._fallback is None:
-            raise Reject(f"unknown task {call.task}: this worker has {', '.join(sorted(self._tasks))}")
-        return call.task, self._fallback.function, (decode(message._raw, TaskCall),), {}
+            raise UnknownTask(f"unknown task {call.task}: this worker has {', '.join(sorted(self._tasks))}")
+        return Invocation(self._fallback.function, (decode(data, TaskCall),), {}, partial(result_of, call.task))
 
 
 def result_of(task: str, value: Any) -> bytes | None:
@@ -207,8 +246,8 @@ def result_of(task: str, value: Any) -> bytes | None:
     return raw
 
 
-def _call_in(message: Delivered) -> _RawCall:
+def _call_in(data: msgspec.Raw) -> _RawCall:
     try:
-        return _decode_call(message._raw)
+        return _decode_call(data)
     except (msgspec.DecodeError, RecursionError) as error:
         raise Reject(f'no job: the data is not of the form {{"task": …, "args": […]}}: {error}') from None

@@ -5,13 +5,14 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable
 from dataclasses import dataclass, replace
-from functools import partial
 from typing import Any, NamedTuple
 from weakref import WeakSet
 
+from simpul.api_types import Delivery
 from simpul.argument_names import ARGUMENTS_OF
-from simpul.queue.message import Delivered
-from simpul.queue.tasks import TaskTable
+from simpul.queue.hooks import Hooks
+from simpul.queue.message import Attempt, Delivered
+from simpul.queue.tasks import Invocation, TaskTable
 from simpul.seconds import require_time_limit, to_ms, warn_of_hours
 
 _log = logging.getLogger("simpul")
@@ -66,13 +67,31 @@ class RegisteredWorker(NamedTuple):
 
     topic: Any
     """The topic, from the client with which the function was registered."""
-    function: Callable[[Any], Any]
+    handler: Callable[[Any], Any] | TaskTable
+    """The function that gets each message, or the tasks if the messages are jobs."""
     options: WorkerOptions
-    tasks: TaskTable | None = None
-    """The tasks among which the function chooses, if the messages are jobs."""
 
-    def time_limit_of(self, message: Delivered) -> float | None:
-        return self.options.time_limit if self.tasks is None else self.tasks.time_limit_of(message)
+    @property
+    def hooks(self) -> Hooks:
+        hooks: Hooks = self.topic._client._hooks
+        return hooks
+
+    def message_of(self, delivery: Delivery) -> Delivered:
+        message: Delivered = self.topic._message(delivery)
+        return message
+
+    def invocation(self, attempt: Attempt) -> Invocation:
+        """Raises Reject for a job that cannot be run."""
+        if isinstance(self.handler, TaskTable):
+            return self.handler.resolve(attempt)
+        return Invocation(self.handler, (attempt.message,), {}, _no_result)
+
+    def time_limit_of(self, attempt: Attempt) -> float | None:
+        return self.handler.time_limit_of(attempt) if isinstance(self.handler, TaskTable) else self.options.time_limit
+
+
+def _no_result(_: object) -> None:
+    """What the function of `topic.worker` returns is not stored."""
 
 
 clients_with_workers: WeakSet[Any] = WeakSet()
@@ -83,7 +102,7 @@ def register(worker: RegisteredWorker) -> None:
     """Raises ValueError if there are two functions for one topic, because each would get only some of the messages."""
     topic = worker.topic
     if (known := _worker_of(topic)) is not None:
-        if known.tasks is not None or worker.tasks is not None:
+        if isinstance(known.handler, TaskTable) or isinstance(worker.handler, TaskTable):
             raise ValueError(f"{topic.name} cannot have both tasks and a worker: give the tasks a topic of their own")
         raise ValueError(
             f"{topic.name} has a worker in this program, and each message goes to one of them. So that both get every "
@@ -93,21 +112,21 @@ def register(worker: RegisteredWorker) -> None:
     clients_with_workers.add(topic._client)
 
 
-def tasks_of(topic: Any, run: Callable[[TaskTable, Any], Any], concurrency: int | None) -> TaskTable:
-    """The tasks of a topic. They share one worker, which calls `run` and has the largest `concurrency` among them."""
+def tasks_of(topic: Any, concurrency: int | None) -> TaskTable:
+    """The tasks of a topic. They share one worker, which has the largest `concurrency` among them."""
     options = options_of(topic, 1 if concurrency is None else concurrency, None)
     known = _worker_of(topic)
-    if known is None or known.tasks is None:
+    if known is None or not isinstance(known.handler, TaskTable):
         tasks = TaskTable(topic.name)
-        register(RegisteredWorker(topic, partial(run, tasks), options, tasks))
+        register(RegisteredWorker(topic, tasks, options))
         return tasks
     workers = topic._client._workers
     most = max(options.concurrency, known.options.concurrency)
     workers[workers.index(known)] = known._replace(options=replace(options, concurrency=most))
-    return known.tasks
+    return known.handler
 
 
 def _worker_of(topic: Any) -> RegisteredWorker | None:
     workers: list[RegisteredWorker] = topic._client._workers
     own = topic.name, topic.subscription
-    return next((one for one in workers if (one.topic.name, one.topic.subscription) == own), None)
+    return next((worker for worker in workers if (worker.topic.name, worker.topic.subscription) == own), None)

@@ -6,6 +6,7 @@ import asyncio
 import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
+from contextvars import copy_context
 from datetime import UTC, date, datetime
 from typing import Any, cast
 
@@ -20,10 +21,12 @@ from simpul.errors import NotFound
 from simpul.lock.hold import holds
 from simpul.lock.lock_admin import ended_holds, force_release
 from simpul.moment import moment
+from simpul.owner import process_owner
 from simpul.payload import encode
+from simpul.queue import settling
+from simpul.queue.execution import run, start_async
 from simpul.queue.failure import Reject, Retry, failure_of
-from simpul.queue.message import Delivered, pause_of
-from simpul.queue.running_job import RunningJob, run, run_async
+from simpul.queue.message import Attempt
 from simpul.queue.topic_admin import State
 from simpul.queue.worker_options import RegisteredWorker
 from simpul.seconds import require_seconds, to_ms
@@ -139,7 +142,7 @@ class SimpulFixture(blocking.Simpul):
             if waiting:
                 # This uses another thread, because this one may run an event loop.
                 with ThreadPoolExecutor(1) as thread:
-                    handled += thread.submit(asyncio.run, _handle_async(waiting, tries)).result()
+                    handled += thread.submit(copy_context().run, asyncio.run, _handle_async(waiting, tries)).result()
             if handled == before:
                 if not tries.due_at:
                     return handled
@@ -180,40 +183,41 @@ class _Tries:
         self.due_at.remove(due_at)
         return due_at
 
-    def settling(self, message: Delivered, error: Exception | None) -> Steps[None]:
+    def settling(self, attempt: Attempt, outcome: bytes | Exception | None) -> Steps[None]:
         """The requests after a worker's function has ended. Without `pauses`, a failed message has no delay that the
         function did not ask for.
         """
+        message = attempt.message
         if message.is_settled:
             return
-        if message._progress is not None:
-            yield message._extend(_EXTENDED_S, message._progress)
-        if error is None:
-            yield message._ack()
+        if attempt.progress is not None:
+            yield settling.extend(message, _EXTENDED_S, attempt.progress)
+        if not isinstance(outcome, Exception):
+            yield settling.ack(message, outcome)
             return
-        failure = failure_of(error)
+        failure = failure_of(outcome)
         asked = not failure.count_attempt or (failure.delay is not None and not self.retry)
-        reply = yield from message._failing(failure, None if self.pauses or asked else 0)
+        reply = yield from settling.report_failure(message, failure, None if self.pauses or asked else 0)
         # A message whose attempts do not count might be tried for ever, so nobody waits for it.
-        if self.pauses and failure.count_attempt and (pause_s := pause_of(failure, reply.body)) is not None:
+        if self.pauses and failure.count_attempt and (pause_s := settling.retry_delay(failure, reply.body)) is not None:
             self.due_at.append(clock.steady_s() + pause_s)
 
-    def is_raised(self, message: Delivered, error: Exception) -> bool:
-        return not self.retry and error is not message._interruption and not isinstance(error, (Retry, Reject))
+    def is_raised(self, attempt: Attempt, error: Exception) -> bool:
+        return not self.retry and error is not attempt.interruption and not isinstance(error, (Retry, Reject))
 
 
 def _handle(worker: RegisteredWorker, tries: _Tries) -> int:
     handled = 0
     while messages := worker.topic.consume():
-        (message,) = messages
+        attempt = Attempt(messages[0], process_owner())
         try:
-            run(worker.function, RunningJob(message))
+            result = run(worker, attempt)
         except Exception as error:
-            message._client._run(tries.settling(message, error))
-            if tries.is_raised(message, error):
+            worker.topic._client._run(tries.settling(attempt, error))
+            if tries.is_raised(attempt, error):
                 raise
         else:
-            message._client._run(tries.settling(message, None))
+            worker.topic._client._run(tries.settling(attempt, result))
         handled += 1
     return handled
 
@@ -223,15 +227,15 @@ async def _handle_async(workers: list[RegisteredWorker], tries: _Tries) -> int:
     try:
         for worker in workers:
             while messages := await worker.topic.consume():
-                (message,) = messages
+                attempt = Attempt(messages[0], process_owner())
                 try:
-                    await run_async(worker.function, RunningJob(message))
+                    result = await start_async(worker, attempt)
                 except Exception as error:
-                    await message._client._run(tries.settling(message, error))
-                    if tries.is_raised(message, error):
+                    await worker.topic._client._run(tries.settling(attempt, error))
+                    if tries.is_raised(attempt, error):
                         raise
                 else:
-                    await message._client._run(tries.settling(message, None))
+                    await worker.topic._client._run(tries.settling(attempt, result))
                 handled += 1
         return handled
     finally:

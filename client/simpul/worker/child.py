@@ -11,71 +11,74 @@ import select
 import socket
 import sys
 import threading
-from collections.abc import Awaitable, Callable
 from contextlib import suppress
-from typing import Any
 
 import msgspec
 
 from simpul import stop_signals
 from simpul.error import JobCancelled, TimeLimitExceeded
-from simpul.queue.message import Delivered
-from simpul.queue.running_job import RunningJob, cancel, logged_failure, run, run_async
+from simpul.queue.execution import Outcome, logged_failure, run, start_async
+from simpul.queue.message import Attempt, Delivered
 from simpul.queue.worker_options import RegisteredWorker
 from simpul.worker.frames import READ_BYTES, Cancel, Ended, Frame, Load, Progress, Reader, Ready, Work
 from simpul.worker.loading import is_async
 
-_LOOKS_EVERY_S = 0.1
+_POLL_EVERY_S = 0.1
 
 
 class _Parent:
     """The connection to the parent."""
 
-    def __init__(self, line: socket.socket) -> None:
-        self._line = line
+    def __init__(self, connection: socket.socket) -> None:
+        self._connection = connection
         self._reader = Reader()
 
     def send(self, frame: Frame) -> None:
-        self._line.sendall(frame.encoded())
+        self._connection.sendall(frame.encoded())
 
     def receive(self, *, wait: bool = True) -> Frame | None:
         """None if the parent has closed the connection, or if there is no frame to get without waiting."""
         while (frame := self._reader.next()) is None:
-            if not wait and not select.select([self._line], [], [], 0)[0]:
+            if not wait and not select.select([self._connection], [], [], 0)[0]:
                 return None
-            if not (data := self._line.recv(READ_BYTES)):
+            if not (data := self._connection.recv(READ_BYTES)):
                 return None
             self._reader.add(data)
         return frame
 
 
-class _JobOfChild(RunningJob):
-    """Hears of a cancel only when the function asks. A thread that listened would slow down every job."""
+class _AttemptInChild(Attempt):
+    """Receives a cancel only when the function polls for it. A listening thread would slow down every job."""
 
-    def __init__(self, message: Delivered, parent: _Parent) -> None:
-        super().__init__(message)
+    def __init__(self, message: Delivered, worker_name: str, parent: _Parent) -> None:
+        super().__init__(message, worker_name)
         self._parent = parent
-        self._process = os.getpid()
+        self._pid = os.getpid()
         self._is_over = False
-        self._talking = threading.Lock()
+        self._lock = threading.Lock()
+
+    @property
+    def is_forked(self) -> bool:
+        """Whether this is a process that the function has forked."""
+        return os.getpid() != self._pid
 
     def end(self) -> None:
-        """Threads that the function has left behind no longer speak for it."""
-        with self._talking:
+        """From now on, threads that the function has left running cannot use the connection."""
+        with self._lock:
             self._is_over = True
 
-    def _interruption(self) -> JobCancelled | TimeLimitExceeded | None:
-        if os.getpid() == self._process:
-            with self._talking:
+    def poll_interruption(self) -> JobCancelled | TimeLimitExceeded | None:
+        if not self.is_forked:
+            with self._lock:
                 if not self._is_over and isinstance(self._parent.receive(wait=False), Cancel):
-                    cancel(self.message)
-        return super()._interruption()
+                    self.cancel()
+        return self.interruption
 
-    def _tell_progress(self, raw: bytes) -> None:
-        if os.getpid() == self._process:
-            with self._talking:
+    def report_progress(self, progress: bytes) -> None:
+        if not self.is_forked:
+            with self._lock:
                 if not self._is_over:
-                    self._parent.send(Progress(msgspec.Raw(raw)))
+                    self._parent.send(Progress(msgspec.Raw(progress)))
 
 
 def _serve(parent: _Parent) -> None:
@@ -90,58 +93,52 @@ def _serve(parent: _Parent) -> None:
         while (frame := parent.receive()) is not None:
             if isinstance(frame, Work):
                 worker, needs_loop = workers[frame.topic, frame.subscription]
-                message = worker.topic._message(frame.delivery)
-                message._consumer = frame.consumer
-                parent.send(_handle(worker, _JobOfChild(message, parent), loop if needs_loop else None))
+                attempt = _AttemptInChild(worker.message_of(frame.delivery), frame.consumer, parent)
+                parent.send(_handle(worker, attempt, loop if needs_loop else None))
     finally:
         loop.close()
 
 
-def _handle(worker: RegisteredWorker, job: _JobOfChild, loop: asyncio.Runner | None) -> Ended:
-    message, failure = job.message, None
+def _handle(worker: RegisteredWorker, attempt: _AttemptInChild, loop: asyncio.Runner | None) -> Ended:
+    outcome: Outcome
     try:
-        if loop is None:
-            run(worker.function, job)
-        else:
-            loop.run(_until_cancelled(worker.function, job))
+        outcome = run(worker, attempt) if loop is None else loop.run(_until_cancelled(worker, attempt))
     except BaseException as error:
-        if os.getpid() != job._process:
+        if attempt.is_forked:
             raise
-        failure = logged_failure(message, error)
-    job.end()
+        outcome = logged_failure(attempt, error)
+    attempt.end()
     # A later kill must not lose what this job has printed.
     with suppress(OSError, ValueError):
         sys.stdout.flush()
-    return Ended(
-        msgspec.UNSET if message._result is None else msgspec.Raw(message._result), failure, message.is_settled
-    )
+    return Ended.of(outcome, is_settled=attempt.message.is_settled)
 
 
-async def _until_cancelled(function: Callable[[Any], Awaitable[Any]], job: RunningJob) -> None:
-    task = asyncio.create_task(run_async(function, job))
-    while not task.done() and not job.is_cancelled:
-        await asyncio.wait([task], timeout=_LOOKS_EVERY_S)
+async def _until_cancelled(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
+    task = start_async(worker, attempt)
+    while not task.done() and attempt.poll_interruption() is None:
+        await asyncio.wait([task], timeout=_POLL_EVERY_S)
     task.cancel()
-    await task
+    return await task
 
 
-def _line_to_parent() -> socket.socket:
+def _connect_to_parent() -> socket.socket:
     if sys.platform == "win32":
         return socket.fromshare(sys.stdin.buffer.read())
-    else:  # noqa: RET505 - tells mypy
+    else:  # noqa: RET505 - for mypy
         return socket.socket(fileno=int(sys.argv.pop()))
 
 
 def main() -> None:
     stop_signals.ignore()
-    line = _line_to_parent()
-    line.set_inheritable(False)
-    line.setblocking(True)
+    connection = _connect_to_parent()
+    connection.set_inheritable(False)
+    connection.setblocking(True)
     if sys.platform != "win32" and hasattr(os, "register_at_fork"):
         # The parent sees the end of this process by the end of the connection.
-        os.register_at_fork(after_in_child=line.close)
+        os.register_at_fork(after_in_child=connection.close)
     with suppress(BrokenPipeError, ConnectionResetError):
-        _serve(_Parent(line))
+        _serve(_Parent(connection))
 
 
 if __name__ == "__main__":

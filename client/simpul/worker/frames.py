@@ -1,4 +1,4 @@
-"""What a parent and its child say to each other: frames of JSON, each after its length.
+"""The protocol between a parent and its child: frames of JSON, each after its length.
 
 The child has one message at a time. So those that were fetched in advance stay with the parent, and lose nothing when a
 child hangs or dies.
@@ -11,7 +11,9 @@ import struct
 import msgspec
 
 from simpul.api_types import Delivery
+from simpul.queue.execution import Outcome
 from simpul.queue.failure import Failure
+from simpul.worker.exception_copy import ExceptionCopy
 from simpul.worker.loading import Program
 
 READ_BYTES = 1 << 16
@@ -54,7 +56,20 @@ class Progress(Frame):
 class Ended(Frame):
     result: msgspec.Raw | msgspec.UnsetType = msgspec.UNSET
     failure: Failure | None = None
+    exception: ExceptionCopy | None = None
     is_settled: bool = False
+
+    @classmethod
+    def of(cls, outcome: Outcome, *, is_settled: bool) -> Ended:
+        if not isinstance(outcome, Failure):
+            return cls(msgspec.UNSET if outcome is None else msgspec.Raw(outcome), is_settled=is_settled)
+        failure = msgspec.structs.replace(outcome, exception=None)
+        return cls(failure=failure, exception=ExceptionCopy.of(outcome.exception), is_settled=is_settled)
+
+    def outcome(self) -> Outcome:
+        if self.failure is None:
+            return None if self.result is msgspec.UNSET else bytes(self.result)
+        return msgspec.structs.replace(self.failure, exception=self.exception and self.exception.rebuilt())
 
 
 _decode = msgspec.json.Decoder(Load | Ready | Work | Cancel | Progress | Ended).decode

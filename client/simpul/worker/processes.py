@@ -16,14 +16,13 @@ from collections.abc import AsyncIterator, Iterator, Mapping
 from contextlib import asynccontextmanager, suppress
 from typing import NamedTuple, cast
 
-import msgspec
-
 from simpul.aio.handler_pool import Owner
 from simpul.aio.worker import STUCK_S
 from simpul.clock import steady_s
 from simpul.error import JobCancelled
+from simpul.queue.execution import Outcome, log_failed
 from simpul.queue.failure import Failure
-from simpul.queue.message import Delivered
+from simpul.queue.message import Attempt
 from simpul.queue.worker_options import RegisteredWorker
 from simpul.worker import guardian
 from simpul.worker.child import main as run_child
@@ -48,7 +47,7 @@ _log = logging.getLogger("simpul")
 
 class _Job(NamedTuple):
     share: Share
-    message: Delivered
+    attempt: Attempt
 
 
 class _Child(asyncio.BufferedProtocol):
@@ -86,7 +85,7 @@ class _Child(asyncio.BufferedProtocol):
             if isinstance(frame, Ended) and self.job is not None:
                 self._ended(self.job, frame)
             elif isinstance(frame, Progress) and self.job is not None:
-                self.job.message._progress = bytes(frame.value)
+                self.job.attempt.progress = bytes(frame.value)
             elif isinstance(frame, Ready):
                 self.is_ready = True
                 self._pool.keep_command(self._command)
@@ -94,28 +93,28 @@ class _Child(asyncio.BufferedProtocol):
 
     def _ended(self, job: _Job, frame: Ended) -> None:
         self.job, self._jobs = None, self._jobs + 1
-        job.message._result = None if frame.result is msgspec.UNSET else bytes(frame.result)
-        job.message.is_settled = frame.is_settled
+        job.attempt.message.is_settled = frame.is_settled
         if self._jobs < self._pool.max_jobs:
             self._pool.offer(self)
         else:
             self.dismiss()
-        job.share.ended(job.message, frame.failure)
+        job.share.ended(job.attempt, frame.outcome())
 
     def begin(self, job: _Job) -> None:
-        self.job, message = job, job.message
-        job.share.began(message, self)
-        self._line.write(Work(message.topic, message.subscription, message._consumer, message._delivery).encoded())
+        self.job, attempt = job, job.attempt
+        job.share.began(attempt, self)
+        work = Work(attempt.message.topic, attempt.message.subscription, attempt.worker_name, attempt.delivery)
+        self._line.write(work.encoded())
 
-    def interrupt(self, message: Delivered) -> None:
-        if isinstance(message._interruption, JobCancelled):
+    def interrupt(self, attempt: Attempt) -> None:
+        if isinstance(attempt.interruption, JobCancelled):
             self._line.write(Cancel().encoded())
-            asyncio.get_running_loop().call_later(CANCELLED_WITHIN_S, self._kill_for, message)
+            asyncio.get_running_loop().call_later(CANCELLED_WITHIN_S, self._kill_for, attempt)
         else:
-            self._kill_for(message)
+            self._kill_for(attempt)
 
-    def _kill_for(self, message: Delivered) -> None:
-        if self.job is not None and self.job.message is message and not self.gone.is_set():
+    def _kill_for(self, attempt: Attempt) -> None:
+        if self.job is not None and self.job.attempt is attempt and not self.gone.is_set():
             self._pool.forget(self)
             guardian.kill(self.process.pid)
             self._line.abort()
@@ -148,7 +147,7 @@ class Share:
         self.began_at = 0.0
         """When a job of this topic began last."""
         self._pool = pool
-        self._running: dict[Delivered, tuple[float, _Child]] = {}
+        self._running: dict[Attempt, tuple[float, _Child]] = {}
 
     @property
     def concurrency(self) -> int:
@@ -157,31 +156,31 @@ class Share:
         own = len(self._running) + len(pool.idle)
         return own or int(steady_s() < pool.moved_at + STUCK_S)
 
-    def begin(self, message: Delivered) -> None:
+    def begin(self, attempt: Attempt) -> None:
         if self._pool.idle:
-            self._pool.idle.pop().begin(_Job(self, message))
+            self._pool.idle.pop().begin(_Job(self, attempt))
         else:
-            self._pool.waiting.append(_Job(self, message))
+            self._pool.waiting.append(_Job(self, attempt))
 
-    def began(self, message: Delivered, child: _Child) -> None:
+    def began(self, attempt: Attempt, child: _Child) -> None:
         self.began_at = steady_s()
-        self._running[message] = self.began_at, child
+        self._running[attempt] = self.began_at, child
 
-    def ended(self, message: Delivered, failure: Failure | None) -> None:
-        began_at, _ = self._running.pop(message)
-        self.owner.handled(message, failure, steady_s() - began_at)
+    def ended(self, attempt: Attempt, outcome: Outcome) -> None:
+        began_at, _ = self._running.pop(attempt)
+        self.owner.handled(attempt, outcome, steady_s() - began_at)
 
-    def running(self) -> Mapping[Delivered, float]:
-        return {message: began_at for message, (began_at, _) in self._running.items()}
+    def running(self) -> Mapping[Attempt, float]:
+        return {attempt: began_at for attempt, (began_at, _) in self._running.items()}
 
-    def interrupt(self, message: Delivered) -> None:
-        if message in self._running:
-            self._running[message][1].interrupt(message)
+    def interrupt(self, attempt: Attempt) -> None:
+        if attempt in self._running:
+            self._running[attempt][1].interrupt(attempt)
 
-    def take_back(self) -> Iterator[Delivered]:
+    def take_back(self) -> Iterator[Attempt]:
         waiting = self._pool.waiting
         self._pool.waiting = deque(job for job in waiting if job.share is not self)
-        return (job.message for job in waiting if job.share is self)
+        return (job.attempt for job in waiting if job.share is self)
 
     def end(self) -> None:
         """The processes end when all topics have."""
@@ -301,7 +300,7 @@ class Processes:
                     process.wait()
                 self._notify_guardian(-process.pid)
         if child.job is not None:
-            child.job.share.ended(child.job.message, _failure_of(child.job.message, code))
+            child.job.share.ended(child.job.attempt, _failure_of(child.job.attempt, code))
         elif not child.is_dismissed:
             _log.warning("process %d of the worker %s without a job; another one starts", process.pid, _end_of(code))
         return child.is_ready
@@ -355,14 +354,14 @@ def serve_if_rerun() -> None:
         sys.exit()
 
 
-def _failure_of(message: Delivered, code: int) -> Failure:
+def _failure_of(attempt: Attempt, code: int) -> Failure:
     """Logs and returns the failure of a job whose process has ended."""
-    if message._interruption is None:
+    if attempt.interruption is None:
         text = f"ProcessDied: the process of this job {_end_of(code)}"
     else:
-        text = f"{type(message._interruption).__name__}: {message._interruption.detail} Its process was killed."
-    _log.warning("%r was not handled: %s", message, text)
-    return Failure(text)
+        text = f"{type(attempt.interruption).__name__}: {attempt.interruption.detail} Its process was killed."
+    log_failed(attempt, text)
+    return Failure(text, exception=attempt.interruption or ChildProcessError(text))
 
 
 def _end_of(code: int) -> str:

@@ -14,7 +14,7 @@ from simpul.blocking.atomic import Atomic
 from simpul.blocking.cached import Cached
 from simpul.cache.cache_calls import Entry
 from simpul.cli.main import cli
-from simpul.queue.failure import Reject, Retry
+from simpul.queue.failure import Reject, Retry, UnknownTask
 from simpul.queue.hooks import around_every_job
 from simpul.queue.jobs import BatchStatus, JobStatus
 from simpul.queue.publish_options import JobOptions, PublishOptions
@@ -42,6 +42,7 @@ _CLASSES: tuple[type[Any], ...] = (
     Message,
     Retry,
     Reject,
+    UnknownTask,
     Task,
     TaskCall,
     JobOptions,

@@ -1,0 +1,102 @@
+"""Runs one attempt of a worker's function, wherever that is: in a thread, a task, a child process or a test.
+
+Each attempt gets a copy of the context, so that no job sees the context variables that another one has set.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from contextlib import AbstractAsyncContextManager, AsyncExitStack, ExitStack, nullcontext
+from contextvars import Context, copy_context
+from typing import Any
+
+import msgspec
+
+from simpul.error import AlreadyDone, JobCancelled
+from simpul.function_checks import finished
+from simpul.queue.failure import Failure, Reject, Retry, UnknownTask, failure_of, why_to_retry
+from simpul.queue.message import Attempt
+from simpul.queue.running_job import make_current
+from simpul.queue.worker_options import RegisteredWorker
+from simpul.transport import tracing
+
+Outcome = bytes | Failure | None
+"""How an attempt has ended: with a task's result as JSON, with a failure, or successfully without a result."""
+
+UNKNOWN_TASK_DELAYS_S = (1.0, 3.0, 7.0, 15.0)
+"""The delays after the first attempts of a job whose task is unknown. During a deploy, another worker may have it."""
+_NO_HOOKS: Any = nullcontext()
+"""An empty exit stack would be a large part of the cost of a quick job."""
+_log = logging.getLogger("simpul")
+
+
+def run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
+    """Calls a blocking function inside the hooks, and returns its result as JSON. Raises what they raise.
+
+    AlreadyDone counts as success, because every further attempt would raise it, too.
+    """
+    return copy_context().run(_run, worker, attempt)
+
+
+def _run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
+    job, hooks = make_current(attempt), worker.hooks.around_job
+    with tracing.handling(attempt.message):
+        try:
+            with ExitStack() if hooks else _NO_HOOKS as stack:
+                for hook in hooks:
+                    stack.enter_context(hook(job))
+                function, args, kwargs, encode_result = worker.invocation(attempt)
+                return encode_result(finished(function, function(*args, **kwargs)))
+        except AlreadyDone as done:
+            _log.info("%s needs no work: %s", attempt, done.detail)
+    return None
+
+
+def start_async(
+    worker: RegisteredWorker, attempt: Attempt, context: Context | None = None
+) -> asyncio.Task[bytes | None]:
+    """`run` for an async function. The task gets a copy of `context`, by default of the current one."""
+    return asyncio.create_task(_run_async(worker, attempt), context=None if context is None else context.copy())
+
+
+async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
+    job, hooks = make_current(attempt), worker.hooks.around_job
+    with tracing.handling(attempt.message):
+        try:
+            async with AsyncExitStack() if hooks else _NO_HOOKS as stack:
+                for hook in hooks:
+                    if isinstance(manager := hook(job), AbstractAsyncContextManager):
+                        await stack.enter_async_context(manager)
+                    else:
+                        stack.enter_context(manager)
+                function, args, kwargs, encode_result = worker.invocation(attempt)
+                return encode_result(await function(*args, **kwargs))
+        except AlreadyDone as done:
+            _log.info("%s needs no work: %s", attempt, done.detail)
+    return None
+
+
+def logged_failure(attempt: Attempt, error: BaseException) -> Failure:
+    """Logs what a worker's function has raised, in the process that ran it, and returns the failure to report."""
+    failure, number = failure_of(error), attempt.message.attempt
+    if isinstance(attempt.interruption, JobCancelled):
+        _log.info("%s is cancelled, and its function has stopped", attempt)
+    elif attempt.message.is_settled:
+        _log.warning("%s was already settled when its function raised an error", attempt, exc_info=error)
+    elif isinstance(error, Retry):
+        delay = "" if error.delay is None else f" after {error.delay} s"
+        why = why_to_retry(error)
+        log_failed(attempt, f"Retry{delay}{f': {why}' if why else ''}", logging.INFO)
+    elif isinstance(error, UnknownTask) and number <= len(UNKNOWN_TASK_DELAYS_S):
+        log_failed(attempt, failure.error)
+        return msgspec.structs.replace(failure, is_rejected=False, delay=UNKNOWN_TASK_DELAYS_S[number - 1])
+    elif isinstance(error, Reject):
+        log_failed(attempt, f"Reject: {failure.error}", logging.INFO)
+    else:
+        log_failed(attempt, failure.error, error=error)
+    return failure
+
+
+def log_failed(attempt: Attempt, reason: str, level: int = logging.WARNING, error: BaseException | None = None) -> None:
+    _log.log(level, "%s failed on attempt %d: %s", attempt, attempt.message.attempt, reason, exc_info=error)
