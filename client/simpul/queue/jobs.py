@@ -21,8 +21,6 @@ from simpul.errors import MessageUnknown
 from simpul.payload import decode
 from simpul.queue import topic_admin
 from simpul.queue.message import Source
-from simpul.queue.publish_options import JobOptions as JobOptions  # noqa: PLC0414 - aio/client.py
-from simpul.queue.publish_options import checked as checked  # noqa: PLC0414
 from simpul.queue.publishing import in_requests
 from simpul.queue.tasks import TaskCall
 from simpul.queue.topic_admin import batch_state, cancel_state
