@@ -22,7 +22,9 @@ def post(node: NodeProcess, operation: str, **fields: Any) -> Any:
 
 
 def accepts_publishes(node: NodeProcess, expected: bool) -> bool:
-    return bool(node.get("/readyz").json["queues"]["ok"] == expected)
+    """Whether the node accepts a publish, or refuses it itself, as expected. A refusal by Redis is neither."""
+    response = node.post("/queue/publish", {"topic": "probe", "id": "probe", "data": 1})
+    return response.json.get("code") == (None if expected else "store_nearly_full")
 
 
 def succeed(node: NodeProcess, receipts: list[str]) -> None:
@@ -45,7 +47,7 @@ def test_draining_small_jobs_stays_below_maxmemory(
     tmp_path: Path, server: RedisServer, end: Callable[[NodeProcess, list[str]], None], state: str
 ) -> None:
     backlog = {"topic": "t", "messages": [{"data": 1, "keep_finished_ms": 600_000}] * 50}
-    ids = []
+    ids, peak = [], 0.0
     with cluster(tmp_path, server.url, nodes=1) as (node,):
         # The scripts are loaded by now. A refusal that comes and goes shows that the node knows the limit.
         maxmemory = ask(server, "INFO", "memory")["used_memory"] + 2 * MIB
@@ -57,7 +59,8 @@ def test_draining_small_jobs_stays_below_maxmemory(
         assert len(ids) > 500
         while messages := post(node, "consume", max=50)["messages"]:
             end(node, [message["receipt"] for message in messages])
-            assert used(server) < 1
+            peak = max(peak, used(server))
+        assert peak < 1
         assert {node.ok("/queue/find", topic="t", id=name)["state"] for name in (ids[0], ids[-1])} == {state}
 
 
