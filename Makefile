@@ -15,10 +15,10 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run redis servers test test-slow test-all check lint types imports lua node js js-lint generate simulate-raft simulate mutants model fuzz chaos install-test upgrade-test celery-test django-test clients bench load clean
+.PHONY: help run redis servers test test-slow test-newest-python test-all check lint types imports lua node js js-lint generate simulate-raft simulate mutants model fuzz chaos install-test upgrade-test celery-test django-test clients bench load clean
 
 help:  ## Show this list
-	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | awk -F '\t' '{printf "  make %-14s %s\n", $$1, $$2}'
+	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | awk -F '\t' '{printf "  make %-19s %s\n", $$1, $$2}'
 
 run: $(VENV)/.run $(if $(findstring --redis-url,$(ARGS)),,redis)  ## Start Redis and three nodes on 8001-8003 and follow their logs; ARGS="--nodes 1" goes to simpul up
 	@$(BIN)/simpul up $(ARGS)
@@ -30,7 +30,21 @@ test: $(VENV)/.test redis js  ## The quick tests of every capability; ARGS="test
 test-slow: $(VENV)/.test redis js  ## The other tests: long ones, and repeats on other versions of Redis; takes ARGS, too
 	@$(PYTEST) -m slow $(ARGS)
 
-test-all: test test-slow install-test  ## All tests
+# The client's tests that depend on the interpreter: annotations, frames, contexts and asyncio.
+INTERPRETER_TESTS := deferred_annotations task_arguments payload name_templates decorators exception_copy hooks job_context \
+	jobs reentry block_ends async_lock topic wording former_modules
+NEWEST := build/python-3.14
+test-newest-python: redis  ## The client's tests on Python 3.14; needs micromamba
+	@if command -v micromamba > /dev/null; then echo "test-newest-python"; $(MAKE) -s $(NEWEST)/.test \
+	&& $(NEWEST)/bin/python -m pytest -q -n 2 --dist loadfile $(foreach name,$(INTERPRETER_TESTS),$(shell find tests/client -name test_$(name).py)); \
+	else echo "$@: SKIPPED, there is no micromamba"; fi
+
+$(NEWEST)/.test: $(SETS)
+	@micromamba create -y -q -p $(CURDIR)/$(NEWEST) --override-channels -c conda-forge python=3.14 pip > /dev/null
+	@PIP_CONSTRAINT=constraints.txt $(NEWEST)/bin/python -m pip install -qq --disable-pip-version-check -c constraints.txt -e . \
+	pytest pytest-timeout pytest-xdist hypothesis django fastapi httpx2 rich sentry-sdk && touch $@
+
+test-all: test test-slow test-newest-python install-test  ## All tests
 
 redis: | $(BIN)/python
 	@tools/get-redis $(VENV)
