@@ -22,7 +22,18 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.module_loading import import_string
 
-from simpul import JobFailed, JobStatus, MessageUnknown, Reject, Retry, Simpul, TaskCall, around_every_job, current_job
+from simpul import (
+    JobFailed,
+    JobStatus,
+    MessageUnknown,
+    Reject,
+    Retry,
+    Simpul,
+    TaskCall,
+    UnknownTask,
+    around_every_job,
+    current_job,
+)
 from simpul.django.connection import client_at, options_of, parse_setting
 from simpul.django.database import JobConnections
 from simpul.django.task_api import TaskApi, api_of, calling_api
@@ -216,7 +227,7 @@ def _run(alias: str, queue: str, call: TaskCall) -> Any:
     try:
         _, api = _import_task(call.task)
     except ImportError as error:
-        raise Reject(f"unknown task {call.task}: {error}") from error
+        raise UnknownTask(f"unknown task {call.task}: {error}") from error
     return api.task_backends[alias].run(queue, call)
 
 
