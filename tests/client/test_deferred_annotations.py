@@ -3,6 +3,7 @@
 import sys
 
 import pytest
+from simpul.cache.caching import _returned
 
 PROGRAM = """
 from dataclasses import dataclass
@@ -29,6 +30,9 @@ def send(message: Message[Order]) -> None: ...
 @sp.locked("order:{order.id}")
 def lock(order: Order) -> None: ...
 
+@sp.cached("order:{number}", ttl=1, ignore=["database"])
+def load(number: int, database: OnlyForTypeCheckers) -> Order: ...
+
 @dataclass
 class Order:
     id: int
@@ -54,3 +58,7 @@ def test_a_task_resolves_annotations_that_are_defined_after_it(program: dict) ->
     if sys.version_info >= (3, 14):
         restock, item = program["local_task"]()
         assert restock._task.result_type == list[item]
+
+
+def test_a_cached_function_resolves_its_return_type_alone(program: dict) -> None:
+    assert _returned(program["load"].__wrapped__) is program["Order"]
