@@ -13,7 +13,7 @@ function takesRequestId(schema) {
 const withRequestId = Object.keys(api.paths).filter((path) =>
   takesRequestId(api.paths[path].post?.requestBody?.content["application/json"].schema),
 );
-// Every refusal is a Problem, and their list would be most of the file.
+// Every error response is a Problem, and listing them would take most of the file.
 for (const operation of Object.values(api.paths).flatMap(Object.values)) {
   operation.responses = { 200: operation.responses[200] };
 }

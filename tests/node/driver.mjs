@@ -1,23 +1,28 @@
 // The TypeScript client under the orders of a test: see programs.py. driver.py is its twin.
+import { AsyncLocalStorage } from "node:async_hooks";
 import { EventEmitter, once } from "node:events";
 import { createInterface } from "node:readline";
 
 import { currentJob, Reject, Simpul, SimpulError } from "../../client/js/dist/index.js";
-import connections from "../../client/js/dist/transport/connections.js";
+import timeouts from "../../client/js/dist/transport/attempt.js";
 
-connections.CHECKED_EVERY_MS = 500;
+timeouts.PROBE_EVERY_MS = 500;
 const sp = new Simpul();
+const tenant = new AsyncLocalStorage();
+sp.beforePublish((topic, headers) => void (headers.tenant = topic));
+sp.aroundJob((job, run) => tenant.run(job.headers.tenant, run));
 const gates = new EventEmitter();
-const say = (event, value = null) => console.log(JSON.stringify([event, value]));
+const report = (event, value = null) => console.log(JSON.stringify([event, value]));
 
 async function act(how, value) {
   const { id, attempt, signal, progress } = currentJob();
-  say("began", [id, attempt]);
+  report("began", [id, attempt]);
   if (how === "wait") {
     progress("waiting");
     await once(gates, id, { signal });
   }
   if (how === "fail" && attempt === 1) throw new Error("not yet");
+  if (how === "tenant") return tenant.getStore();
   if (how === "reject") throw new Reject("never");
   return how === "by keyword" ? value.value : value;
 }
@@ -25,15 +30,19 @@ async function act(how, value) {
 const orders = {
   hold: (name, ttlMs) =>
     sp.withLock(name, { ttlMs, waitMs: 60_000 }, async ({ token, signal }) => {
-      say("held", token);
+      report("held", token);
       await once(gates, name, { signal });
     }),
-  work: (topic, visibilityMs) => {
-    sp.tasks(topic).worker({ act }, { visibilityMs });
+  work: (topic, visibilityMs, concurrency = 1) => {
+    sp.tasks(topic).worker({ act }, { visibilityMs, concurrency });
     return sp.runWorkers();
   },
   enqueue: async (topic, id, args, kwargs) =>
     (await sp.tasks(topic).enqueue("act", args, { id, kwargs, keepMs: 60_000 })).id,
+  burst: async (topic, count) =>
+    void (await Promise.all(Array.from({ length: count }, (_, n) => sp.topic(topic).publish(n)))),
+  schedule: async (topic) => void (await sp.topic(topic).schedule("yearly", 1, { cron: "@yearly" })),
+  cached: async (key, length) => (await sp.cache.getOrPut(key, { ttlMs: 60_000 }, () => "x".repeat(length))).length,
   open: (name) => void gates.emit(name),
   increment: (key) => sp.cache.increment(key),
   result: (topic, id) => sp.job(topic, id).result(),
@@ -43,9 +52,9 @@ const orders = {
 createInterface(process.stdin).on("line", async (line) => {
   const [order, ...args] = JSON.parse(line);
   try {
-    say(order, await orders[order](...args));
+    report(order, await orders[order](...args));
   } catch (error) {
     if (!(error instanceof SimpulError)) throw error;
-    say(order, { error: error.code });
+    report(order, { error: error.code });
   }
 });

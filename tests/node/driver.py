@@ -4,6 +4,8 @@ import asyncio
 import json
 import sys
 from collections import defaultdict
+from contextlib import contextmanager
+from contextvars import ContextVar
 
 from simpul import AsyncSimpul, Reject, SimpulError, current_job
 from simpul.transport import silent_nodes
@@ -11,28 +13,43 @@ from simpul.transport import silent_nodes
 silent_nodes.CHECKED_EVERY_S = 0.5
 sp = AsyncSimpul()
 gates = defaultdict(asyncio.Event)
+tenant = ContextVar("tenant")
 
 
-def say(event, value=None):
+@sp.before_publish
+def send_tenant(topic, headers):
+    headers["tenant"] = topic
+
+
+@sp.around_job
+@contextmanager
+def use_tenant(job):
+    tenant.set(job.headers.get("tenant"))
+    yield
+
+
+def report(event, value=None):
     print(json.dumps([event, value]), flush=True)
 
 
 async def hold(name, ttl_ms):
     async with sp.lock(name, ttl=ttl_ms / 1000, wait=60) as held:
-        say("held", held.token)
+        report("held", held.token)
         await gates[name].wait()
 
 
-async def work(topic, visibility_ms):
-    @sp.task(sp.topic(topic, visibility=visibility_ms / 1000))
+async def work(topic, visibility_ms, concurrency=1):
+    @sp.task(sp.topic(topic, visibility=visibility_ms / 1000), concurrency=concurrency)
     async def act(how, value=None):
         job = current_job()
-        say("began", [job.id, job.attempt])
+        report("began", [job.id, job.attempt])
         if how == "wait":
             job.progress("waiting")
             await gates[job.id].wait()
         if how == "fail" and job.attempt == 1:
             raise RuntimeError("not yet")
+        if how == "tenant":
+            return tenant.get()
         if how == "reject":
             raise Reject("never")
         return value
@@ -44,6 +61,22 @@ async def enqueue(topic, job, args, kwargs):
     return (await sp.enqueue(topic, "act", args, kwargs, id=job, keep=60)).id
 
 
+async def burst(topic, count):
+    await asyncio.gather(*map(sp.topic(topic).publish, range(count)))
+
+
+async def schedule(topic):
+    await sp.topic(topic).schedule("yearly", 1, cron="@yearly")
+
+
+async def cached(key, length):
+    @sp.cached(key, ttl=60)
+    async def compute():
+        return "x" * length
+
+    return len(await compute())
+
+
 async def open_gate(name):
     gates[name].set()
 
@@ -52,6 +85,9 @@ ORDERS = {
     "hold": hold,
     "work": work,
     "enqueue": enqueue,
+    "burst": burst,
+    "schedule": schedule,
+    "cached": cached,
     "open": open_gate,
     "increment": sp.increment,
     "result": lambda topic, job: sp.job(topic, job).result(),
@@ -61,9 +97,9 @@ ORDERS = {
 
 async def obey(order, *arguments):
     try:
-        say(order, await ORDERS[order](*arguments))
+        report(order, await ORDERS[order](*arguments))
     except SimpulError as error:
-        say(order, {"error": error.code})
+        report(order, {"error": error.code})
 
 
 async def main():

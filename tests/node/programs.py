@@ -23,23 +23,23 @@ COMMANDS = {"python": (sys.executable, "-P", _HERE / "driver.py"), "node": ("nod
 class Program:
     def __init__(self, process: subprocess.Popen[str]) -> None:
         self.process = process
-        self.unheard = defaultdict(list)
-        """What it has said, and no test has asked for yet."""
+        self.events = defaultdict(list)
+        """What it has reported, and no test has consumed yet."""
 
-    def tell(self, *order: object) -> None:
+    def send(self, *order: object) -> None:
         print(json.dumps(order), file=self.process.stdin, flush=True)
 
-    def hear(self, event: str):
-        wait_until(lambda: self.unheard[event], f"{self.process.args[-1].name} to say {event}", 30)
-        return self.unheard[event].pop(0)
+    def expect(self, event: str):
+        wait_until(lambda: self.events[event], f"{self.process.args[-1].name} to report {event}", 30)
+        return self.events[event].pop(0)
 
     def do(self, order: str, *arguments: object):
-        self.tell(order, *arguments)
-        return self.hear(order)
+        self.send(order, *arguments)
+        return self.expect(order)
 
     def listen(self) -> None:
         for event, value in map(json.loads, self.process.stdout):
-            self.unheard[event].append(value)
+            self.events[event].append(value)
 
 
 @contextmanager

@@ -1,26 +1,21 @@
-// What only the TypeScript client has. test_package.py runs this beside the installed package, with a real node.
+// Settings, locks, the cache and jobs. test_package.py runs this beside the installed package, with a real node.
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
-import { createServer } from "node:http";
 import { createRequire } from "node:module";
 import os from "node:os";
 import { after, test } from "node:test";
 
 import { currentJob, Reject, Retry, Simpul, SimpulError } from "simpul";
 
+import { closedAddress, gate, mockNode, recordingLog, scripted, until } from "./helpers.mjs";
+
 const require = createRequire(import.meta.url);
 const log = { warn() {} };
 const sp = new Simpul({ log });
 after(() => sp.close());
 
-function gate() {
-  let open;
-  const opened = new Promise((resolve) => (open = resolve));
-  return { open, opened };
-}
-
-/** A client that was made while these variables were set. */
+/** A client that was created while these variables were set. */
 function clientWith(variables, options = {}) {
   const before = process.env;
   process.env = { ...before, ...variables };
@@ -29,19 +24,6 @@ function clientWith(variables, options = {}) {
   } finally {
     process.env = before;
   }
-}
-
-/** An address that gives these answers in turn, and notes who asked. */
-async function front(t, ...answers) {
-  const asked = [];
-  const server = createServer((request, response) => {
-    asked.push({ port: request.socket.remotePort, authorization: request.headers.authorization });
-    const [status, body] = answers.shift();
-    response.writeHead(status).end(typeof body === "string" ? body : JSON.stringify(body));
-  });
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  t.after(() => server.close().closeAllConnections());
-  return { address: `127.0.0.1:${server.address().port}`, asked };
 }
 
 test("require and import give the same classes", () => {
@@ -58,11 +40,11 @@ test("a private authority is trusted only if it is named", async () => {
 test("the key comes from a variable or a file, and is never shown", async (t) => {
   const key = `simpul_${"a".repeat(12)}_${"b".repeat(43)}`;
   writeFileSync("key.txt", `${key}\n`);
-  const { address, asked } = await front(t, [200, {}], [200, {}]);
+  const { address, requests } = await mockNode(t, () => [200, {}]);
   for (const variables of [{ SIMPUL_KEY: `"${key}"` }, { SIMPUL_KEY_FILE: "key.txt" }]) {
     await assert.rejects(clientWith(variables).cache.get("a"), { code: "key_unknown", action: /SIMPUL_KEY/ });
     await clientWith({ ...variables, SIMPUL_URL: address }).cache.get("a");
-    assert.equal(asked.at(-1).authorization, `Bearer ${key}`);
+    assert.equal(requests.at(-1).authorization, `Bearer ${key}`);
   }
   assert.throws(
     () => new Simpul({ key: "hunter2" }),
@@ -70,38 +52,47 @@ test("the key comes from a variable or a file, and is never shown", async (t) =>
   );
 });
 
-test("after a proxy's page or a 503, the only address is asked on a new connection", async (t) => {
+test("after a proxy's page or a 503, the only address is retried on a new connection", async (t) => {
   const busy = { code: "node_stopping", retry: "later" };
-  const { address, asked } = await front(t, [502, "<html>"], [503, busy], [200, { version: 1 }], [404, "no"]);
+  const { address, requests } = await mockNode(
+    t,
+    scripted([502, "<html>"], [503, busy], [200, { version: 1 }], [404, "no"]),
+  );
   const client = new Simpul({ urls: ` me:p%2Fw@${address}/, `, log });
   assert.equal(await client.cache.put("a", 1), 1);
-  assert.notEqual(asked[2].port, asked[1].port);
-  assert.equal(asked[0].authorization, `Basic ${btoa("me:p/w")}`);
+  assert.notEqual(requests[2].port, requests[1].port);
+  assert.equal(requests[0].authorization, `Basic ${btoa("me:p/w")}`);
   await assert.rejects(client.cache.get("a"), { code: "not_a_node", message: new RegExp(`^http://${address} `) });
 });
 
 test("what would be misread is refused before anything is sent", async () => {
   const topic = sp.topic("refused");
   for (const [call, message] of [
-    [() => sp.withLock("a", { ttl: 30 }, () => {}), /ttl is no option here.*ttlMs/],
-    [() => sp.withLock("a", { waitMs: "5s" }, () => {}), /waitMs: '5s' is no number/],
+    [() => sp.withLock("a", { ttl: 30 }, () => {}), /ttl is not a valid option.*ttlMs/],
+    [() => sp.withLock("a", { waitMs: "5s" }, () => {}), /waitMs: '5s' is not a number/],
     [() => topic.publish({ price: NaN }), /price: NaN has no form in JSON/],
     [() => topic.publish([new Map()]), /a Map has no form in JSON/],
     [() => topic.publish({ cause: new Error("full") }), /cause: an Error has no form in JSON/],
     [() => topic.publish({ file: new ArrayBuffer(1) }), /file: an ArrayBuffer has no form in JSON/],
     [() => topic.publish({ due: new Date("soon") }), /due: an invalid Date has no form in JSON/],
     [() => topic.worker(() => {}, { concurrency: 0 }), /concurrency: 0/],
-    [() => sp.tasks("refused").enqueue("send", { to: "a" }), /are a list/],
+    [() => sp.tasks("refused").enqueue("send", { to: "a" }), /must be an array/],
     [() => sp.cache.put("a", undefined), /Store null/],
-    [() => sp.topic(undefined), /no name of a topic/],
+    [() => sp.cache.put("a", 1, { evictable: true }), /evictable needs ttlMs/],
+    [() => sp.acquire([]), /list of locks is empty/],
+    [() => sp.acquire(["a", "b"], { limit: 2 }), /need a single lock/],
+    [() => topic.publishMany([1]), /objects with data/],
+    [() => topic.schedule("nightly", 1, {}), /either cron or everyMs/],
+    [() => sp.tasks("refused").enqueueMany("send", [["a"]]), /needs its arguments/],
+    [() => sp.topic(undefined), /not a topic name/],
     [() => new Simpul("redis://n1"), /not the address of a node/],
-    [() => new Retry(5000), /a text first/],
+    [() => new Retry(5000), /a message first/],
   ]) {
     await assert.rejects(async () => call(), { name: "TypeError", message });
   }
 });
 
-test("half a character becomes U+FFFD, and costs no job", async () => {
+test("a lone surrogate becomes U+FFFD, and costs no job", async () => {
   const half = "😀".slice(0, 1);
   const tasks = sp.tasks("halves", { keepMs: 60_000 });
   const worker = tasks.worker({ cut: (text) => ({ [half]: [text.slice(0, 1), text, "\\ud83d"] }) });
@@ -111,10 +102,10 @@ test("half a character becomes U+FFFD, and costs no job", async () => {
 });
 
 test("an address may be a URL", async (t) => {
-  const { address, asked } = await front(t, ...Array(3).fill([200, { hit: false }]));
+  const { address, requests } = await mockNode(t, () => [200, { hit: false }]);
   const url = new URL(`http://${address}`);
   for (const given of [{ urls: url }, [url], url]) await new Simpul(given).call("/cache/get", { key: "a" });
-  assert.equal(asked.length, 3);
+  assert.equal(requests.length, 3);
 });
 
 test("a lock keeps others out, is given up with a signal, and is released whatever its function does", async () => {
@@ -135,7 +126,27 @@ test("a lock keeps others out, is given up with a signal, and is released whatev
   }
 });
 
-test("a function that keeps the event loop from running learns of the loss from check()", async () => {
+test("acquire holds several locks beyond their lease until release", async () => {
+  const held = await sp.acquire(["from", "to"], { ttlMs: 3000 });
+  assert.deepEqual(
+    [held.name, held.token, Object.keys(held.tokens).sort()],
+    ["from", held.tokens.from, ["from", "to"]],
+  );
+  await assert.rejects(sp.withLock(["other", "to"], { waitMs: 3100 }, assert.fail), { code: "lock_held" });
+  await held[Symbol.asyncDispose]();
+  await held.release();
+  await sp.withLock(["other", "to", "from"], { waitMs: 0 }, ({ tokens }) => assert.ok(tokens.to > held.tokens.to));
+});
+
+test("release throws if one of the locks was lost, and frees the others", async () => {
+  const held = await sp.acquire(["kept", "taken"], { ttlMs: 4000 });
+  await sp.call("/lock/force-release", { resource: "taken", reason: "it hangs" });
+  await until(() => held.signal.aborted);
+  await assert.rejects(held.release(), { code: "lock_lost" });
+  await sp.withLock("kept", { waitMs: 0 }, () => {});
+});
+
+test("a function that blocks the event loop learns of the loss from check()", async () => {
   const work = (held) => {
     while (held.leftMs > 150);
     assert.equal(held.signal.aborted, false);
@@ -164,7 +175,40 @@ test("a missing value is computed once, and not stored if that failed or it was 
   assert.deepEqual(await Promise.all([1, 2, 3].map(() => cache.getOrPut("v", {}, () => ++runs))), [1, 1, 1]);
 });
 
-test("a worker runs as many functions at once as it is told to, each with its own message", async () => {
+test("getOrPut returns the same form on a miss, on a hit, and without the cache", async () => {
+  const compute = () => ({ at: new Date(0), missing: undefined });
+  const unreachable = new Simpul({ urls: await closedAddress(), log });
+  for (const { cache } of [sp, sp, unreachable]) {
+    assert.deepEqual(await cache.getOrPut("form", {}, compute), { at: "1970-01-01T00:00:00.000Z" });
+  }
+});
+
+test("callers of getOrPut do not wait for each other's value that is too large to store", async () => {
+  const log = recordingLog();
+  const { cache } = new Simpul({ log });
+  await cache.getOrPut("large", {}, () => "x".repeat(2 ** 20));
+  assert.match(log.warnings.join(), /large is computed without the cache/);
+  const nested = () => cache.getOrPut("large", { computeMs: 60_000 }, () => "inner");
+  assert.equal(await cache.getOrPut("large", { computeMs: 60_000 }, nested), "inner");
+  assert.equal(await cache.get("large"), undefined);
+});
+
+test("evictable is sent, and omitted with the same request id for a node that does not know it", async (t) => {
+  const options = { ttlMs: 60_000, evictable: true };
+  await sp.cache.getOrPut("evictable", options, () => 1);
+  assert.equal(await sp.cache.get("evictable", { strong: true }), 1);
+  const unknown = [422, { code: "field_unknown", field: "evictable" }];
+  const { address, requests } = await mockNode(t, ({ body }) => (body.evictable ? unknown : [200, { version: 7 }]));
+  const { cache } = new Simpul(address);
+  assert.deepEqual([await cache.put("a", 1, options), await cache.put("a", 1, options)], [7, 7]);
+  assert.deepEqual(
+    requests.map(({ body }) => body.evictable),
+    [true, undefined, undefined],
+  );
+  assert.equal(requests[0].body.request_id, requests[1].body.request_id);
+});
+
+test("a worker runs as many functions at once as its concurrency allows, each with its own message", async () => {
   const topic = sp.topic("many");
   for (const id of ["a", "b", "c", "d"]) await topic.publish(id, { id, headers: { of: id } });
   assert.deepEqual(await topic.publish("again", { id: "a" }), { id: "a", duplicate: true });
@@ -189,7 +233,7 @@ test("a worker runs as many functions at once as it is told to, each with its ow
   );
 });
 
-test("a message that arrives while its worker stops is given back, and that attempt does not count", async () => {
+test("a message that arrives while its worker stops is requeued, and that attempt does not count", async () => {
   const topic = sp.topic("stopping");
   const worker = topic.worker(assert.fail);
   await sp.cache.get("a");
@@ -221,7 +265,7 @@ test("a job that cannot end well says why", async () => {
     if (task === "throws") assert.match((await job.status()).traceback, /suite\.mjs/);
   }
   const { id } = await tasks.topic.publish(7, { keepMs: 60_000 });
-  await assert.rejects(sp.job("bad", id).result(), { message: /no job: / });
+  await assert.rejects(sp.job("bad", id).result(), { message: /not a job: / });
   const later = await tasks.enqueue("throws", [], { at: new Date(Date.now() + 60_000) });
   await assert.rejects(later.result({ waitMs: 1 }), { code: "job_pending", fields: { state: "delayed" } });
   await worker.stop();

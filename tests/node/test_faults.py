@@ -33,9 +33,9 @@ class Stage:
     def start(self, language: str = "") -> Program:
         return self.stack.enter_context(program(language or self.language, self.ways.urls))
 
-    def worker(self, visibility_ms: int = LONG_MS) -> Program:
+    def worker(self, visibility_ms: int = LONG_MS, concurrency: int = 1) -> Program:
         started = self.start()
-        started.tell("work", self.name, visibility_ms)
+        started.send("work", self.name, visibility_ms, concurrency)
         return started
 
     def once_for_both(self, fault: Callable[[], object]) -> None:
@@ -43,9 +43,9 @@ class Stage:
             fault()
         self._both.wait()
 
-    def publish(self, job: str, *args: object) -> None:
-        data = {"task": "act", "args": args}
-        self.other.ok("/queue/publish", topic=self.name, id=job, data=data, keep_finished_ms=LONG_MS)
+    def publish(self, job: str, *args: object, task: str = "act", **fields: object) -> None:
+        data = {"task": task, "args": args}
+        self.other.ok("/queue/publish", topic=self.name, id=job, data=data, keep_finished_ms=LONG_MS, **fields)
 
     def job(self, job: str, wait_ms: int = 0) -> dict:
         return self.other.ok("/queue/find", topic=self.name, id=job, wait_ms=wait_ms)
@@ -54,51 +54,54 @@ class Stage:
         found = self.job(job, 10_000)
         return found["state"], found["attempts"]
 
+    def topic(self) -> dict:
+        return self.other.get(f"/queue/{self.name}").json
+
     def lock(self) -> dict:
         return self.other.get(f"/lock/{self.name}").json
 
     def workers(self) -> list[dict]:
         return self.other.get(f"/workers?topic={self.name}").json["workers"]
 
-    def has_asked(self, path: str, times: int) -> None:
-        wait_until(lambda: self.ways.asked.count(path) >= times, f"{times} times {path}")
+    def wait_for_requests(self, path: str, times: int) -> None:
+        wait_until(lambda: self.ways.requests.count(path) >= times, f"{times} times {path}")
 
 
-def a_request_whose_answer_is_lost_is_repeated_and_carried_out_once(stage: Stage) -> None:
+def a_request_whose_response_is_lost_is_repeated_and_executed_once(stage: Stage) -> None:
     paths = {"/cache/increment", "/lock/acquire", "/lock/release", "/queue/publish", "/queue/consume", "/queue/ack"}
-    stage.ways.lose_answer_to |= paths
+    stage.ways.drop_response_to |= paths
     client = stage.start()
     assert client.do("increment", stage.name) == 1
 
-    client.tell("hold", stage.name, LONG_MS)
-    assert [client.hear("held")] == [one["token"] for one in stage.lock()["holders"]]
-    client.tell("open", stage.name)
-    assert client.hear("hold") is None
+    client.send("hold", stage.name, LONG_MS)
+    assert [client.expect("held")] == [holder["token"] for holder in stage.lock()["holders"]]
+    client.send("open", stage.name)
+    assert client.expect("hold") is None
     assert not stage.lock()["holders"]
 
     job = client.do("enqueue", stage.name, None, ["return", 7], {})
-    assert stage.other.get(f"/queue/{stage.name}").json["ready"] == 1
-    client.tell("work", stage.name, LONG_MS)
+    assert stage.topic()["ready"] == 1
+    client.send("work", stage.name, LONG_MS)
     assert client.do("result", stage.name, job) == 7
-    assert client.unheard["began"] == [[job, 1]]
+    assert client.events["began"] == [[job, 1]]
     for path in paths:
-        stage.has_asked(path, 2)
+        stage.wait_for_requests(path, 2)
 
 
 def a_lock_and_a_job_outlast_their_time_and_the_death_of_their_node(stage: Stage) -> None:
     stage.publish("j", "wait")
     client = stage.start()
     client.do("increment", stage.name)
-    client.tell("work", stage.name, SHORT_MS)
-    client.tell("hold", stage.name, SHORT_MS)
-    token, _ = client.hear("held"), client.hear("began")
+    client.send("work", stage.name, SHORT_MS)
+    client.send("hold", stage.name, SHORT_MS)
+    token, _ = client.expect("held"), client.expect("began")
     first_ends_ms = stage.job("j")["now_ms"] + SHORT_MS
     stage.once_for_both(lambda: kill(stage.first))
     wait_until(lambda: stage.job("j")["now_ms"] > first_ends_ms, "the end of the first lease")
-    assert [one["token"] for one in stage.lock()["holders"]] == [token]
-    client.tell("open", stage.name)
-    client.tell("open", "j")
-    assert client.hear("hold") is None
+    assert [holder["token"] for holder in stage.lock()["holders"]] == [token]
+    client.send("open", stage.name)
+    client.send("open", "j")
+    assert client.expect("hold") is None
     assert stage.end_of("j") == ("done", 1)
 
 
@@ -106,65 +109,65 @@ def a_node_that_hangs_costs_no_lock_and_no_wait_for_one(stage: Stage) -> None:
     before = {"resource": stage.name, "owner": "before"}
     stage.other.ok("/lock/acquire", **before)
     client = stage.start()
-    client.tell("hold", kept := f"{stage.name}-kept", SHORT_MS)
-    client.hear("held")
-    client.tell("hold", stage.name, LONG_MS)
+    client.send("hold", kept := f"{stage.name}-kept", SHORT_MS)
+    client.expect("held")
+    client.send("hold", stage.name, LONG_MS)
     wait_until(lambda: stage.lock()["waiters"], "the client to wait")
     stage.once_for_both(lambda: stage.first.signal(signal.SIGSTOP))
     stage.other.ok("/lock/release", **before)
     # To find out that a node hangs takes longer than the short lease.
-    assert [client.hear("held")] == [one["token"] for one in stage.lock()["holders"]]
-    client.tell("open", kept)
-    assert client.hear("hold") is None
+    assert [client.expect("held")] == [holder["token"] for holder in stage.lock()["holders"]]
+    client.send("open", kept)
+    assert client.expect("hold") is None
 
 
-def a_request_outlasts_a_redis_that_is_away_and_is_carried_out_once(stage: Stage) -> None:
+def a_request_outlasts_a_redis_that_is_away_and_is_executed_once(stage: Stage) -> None:
     client = stage.start()
     assert client.do("increment", stage.name) == 1
     stage.once_for_both(stage.redis.pause)
-    client.tell("increment", stage.name)
-    stage.has_asked("/cache/increment", 3)
+    client.send("increment", stage.name)
+    stage.wait_for_requests("/cache/increment", 3)
     stage.once_for_both(stage.redis.resume)
-    assert client.hear("increment") == 2
+    assert client.expect("increment") == 2
     assert client.do("increment", stage.name) == 3
 
 
 def a_holder_that_cannot_renew_stops_before_its_lease_ends(stage: Stage) -> None:
     client = stage.start()
-    client.tell("hold", stage.name, 5_000)  # a fifth of it is the time that this test has to look
-    token = client.hear("held")
+    client.send("hold", stage.name, 5_000)  # a fifth of it is the time that this test has to look
+    token = client.expect("held")
     stage.ways.is_cut = True
-    assert client.hear("hold") == {"error": "lock_lost"}
-    assert [one["token"] for one in stage.lock()["holders"]] == [token]
+    assert client.expect("hold") == {"error": "lock_lost"}
+    assert [holder["token"] for holder in stage.lock()["holders"]] == [token]
 
 
 def a_holder_whose_lock_is_taken_away_stops(stage: Stage) -> None:
     client = stage.start()
-    client.tell("hold", stage.name, SHORT_MS)
-    client.hear("held")
+    client.send("hold", stage.name, SHORT_MS)
+    client.expect("held")
     stage.other.ok("/lock/force-release", resource=stage.name, reason="it hangs")
-    assert client.hear("hold") == {"error": "lock_lost"}
-    assert stage.ways.asked.count("/lock/renew") <= 2, "it believes the first refusal"
+    assert client.expect("hold") == {"error": "lock_lost"}
+    assert stage.ways.requests.count("/lock/renew") <= 2, "it believes the first refusal"
 
 
 def the_job_of_a_killed_worker_runs_again(stage: Stage) -> None:
     stage.publish("j", "wait")
     killed = stage.worker(1000)
-    assert killed.hear("began") == ["j", 1]
+    assert killed.expect("began") == ["j", 1]
     killed.process.kill()
-    assert stage.worker().hear("began") == ["j", 2]
+    assert stage.worker().expect("began") == ["j", 2]
 
 
 def a_stopped_worker_finishes_its_job_and_begins_no_other(stage: Stage) -> None:
     stage.publish("j", "wait")
     stage.publish("next", "return")
     worker = stage.worker()
-    worker.hear("began")
-    assert [one["pid"] for one in wait_until(stage.workers, "its heartbeat")] == [worker.process.pid]
+    worker.expect("began")
+    assert [listed["pid"] for listed in wait_until(stage.workers, "its heartbeat")] == [worker.process.pid]
     worker.process.terminate()
     worker.do("increment", stage.name)  # by then it has handled the signal
     worker.do("open", "j")
-    worker.hear("work")
+    worker.expect("work")
     worker.process.stdin.close()
     assert worker.process.wait(15) == 0
     assert (stage.job("j")["state"], stage.job("next")["state"], stage.workers()) == ("done", "ready", [])
@@ -179,32 +182,99 @@ def a_job_that_fails_is_tried_again_after_a_pause_and_a_rejected_one_is_not(stag
     assert stage.job("rejected")["reason"] == "never"
     assert stage.end_of("fails") == ("done", 2)
     assert stage.job("fails")["delivered_ms"] - stage.job("fails")["message"]["ts"] * 1000 >= 800
-    assert stage.other.get(f"/queue/{stage.name}").json["errors"][-1]["error"].endswith("Error: not yet")
+    assert stage.topic()["errors"][-1]["error"].endswith("Error: not yet")
 
 
 def the_other_language_enqueues_follows_and_cancels_jobs(stage: Stage) -> None:
-    worker, caller = stage.worker(), stage.start(next(one for one in COMMANDS if one != stage.language))
+    worker, caller = stage.worker(), stage.start(next(other for other in COMMANDS if other != stage.language))
     value = {"text": "é😀", "list": [1.5, None, True]}
     for args, kwargs in ((["return", value], {}), (["by keyword"], {"value": value})):
         assert caller.do("result", stage.name, caller.do("enqueue", stage.name, None, args, kwargs)) == value
+    assert caller.do("result", stage.name, caller.do("enqueue", stage.name, None, ["tenant"], {})) == stage.name
     caller.do("enqueue", stage.name, "j", ["wait"], {})
     wait_until(lambda: stage.job("j").get("progress") == "waiting", "its progress")
     assert caller.do("cancel", stage.name, "j") is True
     assert caller.do("result", stage.name, "j") == {"error": "job_cancelled"}
-    assert len(worker.unheard["began"]) == 3
+    assert len(worker.events["began"]) == 4
+
+
+def concurrent_publishes_share_requests_and_keep_their_order(stage: Stage) -> None:
+    assert stage.start().do("burst", stage.name, 2500) is None
+    assert stage.ways.requests.count("/queue/publish") < 10
+    batches = [stage.other.ok("/queue/consume", topic=stage.name, max=1000)["messages"] for _ in range(3)]
+    assert [delivery["message"]["data"] for batch in batches for delivery in batch] == list(range(2500))
+
+
+def prefetched_jobs_are_requeued_behind_a_long_one_and_not_charged_an_attempt(stage: Stage) -> None:
+    quick = [{"data": {"task": "act", "args": ["return"]}}]
+    stage.other.ok("/queue/publish", topic=stage.name, messages=quick * 200)
+    stage.publish("j", "wait")
+    stage.other.ok("/queue/publish", topic=stage.name, messages=quick * 20)
+    worker = stage.worker()
+    wait_until(lambda: ["j", 1] in worker.events["began"], "the long job", 30)
+    wait_until(lambda: stage.topic()["inflight"] == 1, "the others to be requeued")
+    assert stage.ways.requests.count("/queue/consume") + stage.ways.requests.count("/queue/ack") < 200
+    rest = stage.other.ok("/queue/consume", topic=stage.name, max=100)["messages"]
+    assert [delivery["attempt"] for delivery in rest] == [1] * 20
+
+
+def a_last_attempt_that_waits_for_a_long_job_does_not_lapse(stage: Stage) -> None:
+    stage.other.ok("/queue/settings", topic=stage.name, max_deliveries=2)
+    stage.publish("last", "return")
+    stage.other.ok("/queue/consume", topic=stage.name, visibility_ms=50)
+    wait_until(lambda: stage.job("last")["state"] == "ready", "its first delivery to lapse")
+    stage.publish("j", "wait", priority=9)
+    worker = stage.worker(SHORT_MS, concurrency=2)
+    assert worker.expect("began") == ["j", 1]
+    lapses_ms = wait_until(lambda: stage.job("last").get("until_ms"), "its last delivery")
+    wait_until(lambda: stage.job("last")["now_ms"] > lapses_ms + 500, "the end of its first visibility")
+    assert (stage.job("last")["state"], worker.events["began"]) == ("inflight", [])
+    worker.send("open", "j")
+    assert stage.end_of("last") == ("done", 2)
+
+
+def an_unknown_task_is_retried_within_max_deliveries(stage: Stage) -> None:
+    stage.other.ok("/queue/settings", topic=stage.name, max_deliveries=2)
+    stage.publish("j", task="added_by_a_deploy")
+    assert stage.worker().do("result", stage.name, "j") == {"error": "job_failed"}
+    assert stage.end_of("j") == ("dead", 2)
+    assert "unknown task added_by_a_deploy" in stage.job("j")["error"]
+
+
+def a_value_is_computed_if_it_is_too_large_or_no_node_responds(stage: Stage) -> None:
+    assert stage.start().do("cached", stage.name, 2**20) == 2**20
+    stage.ways.close()
+    assert stage.start().do("cached", stage.name, 7) == 7
+
+
+def a_schedule_is_declared_again_after_redis_was_emptied(stage: Stage) -> None:
+    stage.start().do("schedule", stage.name)
+    with stage.redis.client() as redis:
+        stage.once_for_both(redis.flushall)
+    wait_until(lambda: stage.other.get(f"/schedules?topic={stage.name}").json.get("schedules"), "the schedule", 30)
 
 
 SCENARIOS = (
-    a_request_whose_answer_is_lost_is_repeated_and_carried_out_once,
+    a_request_whose_response_is_lost_is_repeated_and_executed_once,
     a_holder_that_cannot_renew_stops_before_its_lease_ends,
     a_holder_whose_lock_is_taken_away_stops,
     the_job_of_a_killed_worker_runs_again,
     a_stopped_worker_finishes_its_job_and_begins_no_other,
     a_job_that_fails_is_tried_again_after_a_pause_and_a_rejected_one_is_not,
     the_other_language_enqueues_follows_and_cancels_jobs,
-    a_request_outlasts_a_redis_that_is_away_and_is_carried_out_once,
+    concurrent_publishes_share_requests_and_keep_their_order,
+    prefetched_jobs_are_requeued_behind_a_long_one_and_not_charged_an_attempt,
+    a_last_attempt_that_waits_for_a_long_job_does_not_lapse,
+    a_value_is_computed_if_it_is_too_large_or_no_node_responds,
+    a_request_outlasts_a_redis_that_is_away_and_is_executed_once,
     a_node_that_hangs_costs_no_lock_and_no_wait_for_one,
     a_lock_and_a_job_outlast_their_time_and_the_death_of_their_node,
+    a_schedule_is_declared_again_after_redis_was_emptied,  # last, because no lock is granted for a while afterwards
+)
+FAST = (
+    a_request_whose_response_is_lost_is_repeated_and_executed_once,
+    the_other_language_enqueues_follows_and_cancels_jobs,
+    concurrent_publishes_share_requests_and_keep_their_order,
 )
 
 
@@ -216,7 +286,10 @@ def world(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[list[NodeP
         yield nodes, redis
 
 
-@pytest.mark.parametrize("scenario", SCENARIOS, ids=lambda one: one.__name__)
+@pytest.mark.parametrize(
+    "scenario",
+    [pytest.param(case, id=case.__name__, marks=() if case in FAST else pytest.mark.slow) for case in SCENARIOS],
+)
 def test_in_both_clients(scenario: Callable[[Stage], None], world) -> None:
     nodes, redis = world
     for node in nodes:
@@ -237,5 +310,5 @@ def test_in_both_clients(scenario: Callable[[Stage], None], world) -> None:
     redis.resume()
     if nodes[0].process.poll() is None:
         nodes[0].signal(signal.SIGCONT)
-    if failed := {language: one.exception() for language, one in plays.items() if one.exception()}:
+    if failed := {language: future.exception() for language, future in plays.items() if future.exception()}:
         raise ExceptionGroup(f"with {' and '.join(failed)}", [*failed.values()])

@@ -2,7 +2,12 @@
 
 import json
 import os
+import re
 import shutil
+import signal
+import socket
+import subprocess
+import sys
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -10,8 +15,8 @@ import pytest
 
 from simpul_server import __version__
 from tests.certificates import make_certificates, settings_of, trusting
-from tests.node.package import SOURCES, install, run
-from tests.support import NodeProcess, free_port, redis_server, running
+from tests.node.package import SOURCES, built, install, run
+from tests.support import ROOT, NodeProcess, free_port, redis_server, running, wait_until
 
 
 @pytest.fixture(scope="module")
@@ -34,15 +39,86 @@ def env(folder: Path) -> Iterator[dict[str, str]]:
             yield {"PATH": os.environ["PATH"], "SIMPUL_URL": url, "SSL_CERT_FILE": str(certs / "ca.pem")}
 
 
-def test_the_suite_in_javascript_passes(folder: Path, env: dict[str, str]) -> None:
-    """The program ends by itself, so nothing of the client keeps it running."""
-    shutil.copy(Path(__file__).with_name("suite.mjs"), folder)
-    assert "# fail 0" in run("node", "--test-reporter=tap", "suite.mjs", cwd=folder, env=env)
+@pytest.mark.parametrize(
+    "suite", ["suite.mjs", *(pytest.param(name, marks=pytest.mark.slow) for name in ("queue.mjs", "transport.mjs"))]
+)
+def test_the_suite_in_javascript_passes(suite: str, folder: Path, env: dict[str, str]) -> None:
+    """The program exits by itself, so nothing of the client keeps it alive."""
+    for name in (suite, "helpers.mjs"):
+        shutil.copy(Path(__file__).with_name(name), folder)
+    assert "# fail 0" in run("node", "--test-reporter=tap", suite, cwd=folder, env=env)
 
 
-def test_it_has_the_version_of_the_release_and_brings_nothing_else(folder: Path) -> None:
+@pytest.mark.parametrize("extension", ["mjs", "cjs"])
+def test_an_esbuild_bundle_works_with_a_second_copy_of_the_package(
+    extension: str, folder: Path, env: dict[str, str]
+) -> None:
+    """The bundle has the worker, and its task uses the installed copy."""
+    (folder / "bundled.js").write_text('export * from "simpul"; export * from "simpul/testing";')
+    options = "--bundle", "--platform=node", f"--format={'esm' if extension == 'mjs' else 'cjs'}"
+    run(SOURCES / "node_modules/.bin/esbuild", "bundled.js", *options, f"--outfile=bundle.{extension}", cwd=folder)
+    (folder / "two-copies.js").write_text(f"""
+        import {{ currentJob, Reject, SimpulError }} from "simpul";
+        import * as bundled from "./bundle.{extension}";
+        const sp = new (bundled.Simpul ?? bundled.default.Simpul)();
+        const tasks = sp.tasks("two-copies", {{ keepMs: 60_000 }});
+        tasks.worker({{ refuse: () => Promise.reject(new Reject(currentJob().topic)) }});
+        const error = await (await tasks.enqueue("refuse", [])).result().catch((error) => error);
+        console.log(error.constructor === SimpulError, error instanceof SimpulError, error.fields.reason);
+        await sp.close();
+    """)
+    assert run("node", "two-copies.js", cwd=folder, env=env).split() == ["false", "true", "two-copies"]
+
+
+@pytest.mark.slow
+def test_a_throw_away_server_is_removed_by_stop_and_when_its_program_is_killed(folder: Path, tmp_path: Path) -> None:
+    (folder / "throw-away.js").write_text("""
+        import assert from "node:assert/strict";
+        import { readdirSync } from "node:fs";
+        import { Simpul } from "simpul";
+        import { startServer } from "simpul/testing";
+        await assert.rejects(startServer({ command: "./missing" }), /Cannot run .*pip install/);
+        const servers = await Promise.all([startServer(), startServer()]);
+        for (const { url } of servers) assert.equal(await new Simpul(url).cache.increment("a"), 1);
+        await servers[0].stop();
+        console.log(readdirSync(process.env.TMPDIR).length, new URL(servers[1].url).port);
+        process.kill(process.pid, "SIGKILL");
+    """)
+    path = os.pathsep.join((str(Path(sys.executable).parent), os.environ["PATH"]))
+    env = {**os.environ, "PATH": path, "TMPDIR": str(tmp_path)}
+    ran = subprocess.run(["node", "throw-away.js"], cwd=folder, env=env, capture_output=True, text=True, check=False)
+    assert ran.returncode == -signal.SIGKILL, ran.stderr
+    folders, port = map(int, ran.stdout.split())
+    assert folders == 1
+    wait_until(lambda: not any(tmp_path.iterdir()), "the data to be removed", 30)
+    with socket.socket() as probe:
+        assert probe.connect_ex(("127.0.0.1", port)) != 0
+
+
+@pytest.mark.slow
+def test_the_install_command_of_the_guide_works_with_a_fresh_checkout(tmp_path: Path) -> None:
+    built()  # skips without Node
+    command = re.search(r"^npm install .*", (ROOT / "docs/guide/typescript.md").read_text(), re.MULTILINE)[0]
+    generated = shutil.ignore_patterns("node_modules", "dist", "openapi.ts")
+    shutil.copytree(SOURCES, tmp_path / "simpul/client/js", ignore=generated)
+    (tmp_path / "simpul/docs").mkdir()
+    shutil.copy(ROOT / "docs/api_spec.yaml", tmp_path / "simpul/docs")
+    (program := tmp_path / "program").mkdir()
+    (program / "package.json").write_text("{}")
+    run(
+        "sh",
+        "-c",
+        command,
+        cwd=program,
+        env={**os.environ, "npm_config_prefer_offline": "true", "npm_config_audit": "false"},
+    )
+    assert run("node", "-p", 'typeof require("simpul").Simpul', cwd=program).strip() == "function"
+
+
+def test_it_has_the_version_of_the_release_and_brings_only_its_bundled_parser(folder: Path) -> None:
     installed = json.loads((folder / "package-lock.json").read_text())["packages"]
-    assert {name: one["version"] for name, one in installed.items() if name} == {"node_modules/simpul": __version__}
+    assert list(installed) == ["", "node_modules/simpul", "node_modules/simpul/node_modules/http-parser-js"]
+    assert installed["node_modules/simpul"]["version"] == __version__
 
 
 def test_the_lock_file_names_no_registry() -> None:

@@ -10,10 +10,10 @@ class Ways:
     """One address for each node. The address that the client asks first leads to the first node."""
 
     def __init__(self, ports: Sequence[int]) -> None:
-        self.asked: list[str] = []
+        self.requests: list[str] = []
         """The path of each POST."""
-        self.lose_answer_to: set[str] = set()
-        """The next POST to each of these paths is carried out, and its connection closed in place of the answer."""
+        self.drop_response_to: set[str] = set()
+        """The next POST to each of these paths is executed, and its connection closed in place of the response."""
         self.is_cut = False
         """Whether everything is lost in silence."""
         self._ports = ports
@@ -42,21 +42,21 @@ class Ways:
             for one in (client, node):
                 one.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             loses = threading.Event()
-            answering = threading.Thread(target=self._answer, args=(node, client, loses), daemon=True)
-            answering.start()
+            forwarding = threading.Thread(target=self._forward_responses, args=(node, client, loses), daemon=True)
+            forwarding.start()
             with suppress(OSError):
                 while data := client.recv(1 << 16):
                     if data.startswith(b"POST "):
-                        self.asked.append(path := data.split()[1].decode())
-                        if path in self.lose_answer_to:
-                            self.lose_answer_to.remove(path)
+                        self.requests.append(path := data.split()[1].decode())
+                        if path in self.drop_response_to:
+                            self.drop_response_to.remove(path)
                             loses.set()
                     if not self.is_cut:
                         node.sendall(data)
             _end(node)
-            answering.join()
+            forwarding.join()
 
-    def _answer(self, node: socket.socket, client: socket.socket, loses: threading.Event) -> None:
+    def _forward_responses(self, node: socket.socket, client: socket.socket, loses: threading.Event) -> None:
         with suppress(OSError):
             while (data := node.recv(1 << 16)) and not loses.is_set():
                 if not self.is_cut:

@@ -1,4 +1,4 @@
-/** The types of the HTTP API by path. `npm run generate` makes their source from the OpenAPI document. */
+/** The types of the HTTP API by path. `npm run generate` generates them from the OpenAPI document. */
 
 import type { components, paths } from "./openapi";
 
@@ -6,7 +6,7 @@ interface Json<Body> {
   content: { "application/json": Body };
 }
 
-/** The requests and answers of the API, by name. */
+/** The requests and responses of the API, by name. */
 export type Schemas = components["schemas"];
 /** The paths that take a POST. */
 export type Path = { [P in keyof paths]: paths[P] extends { post: object } ? P : never }[keyof paths];

@@ -1,12 +1,21 @@
 /** The cache: JSON values by key. */
 
 import type { Schemas } from "./api";
-import { expected } from "./errors";
+import { now } from "./clock";
+import { asSimpulError, type SimpulError } from "./errors";
+import { hide } from "./hide";
+import { toJson, withMembers } from "./json";
 import { newRequestId } from "./names";
-import { checkOptions, whole } from "./options";
-import { GIVEN_BACK_WITHIN_MS, type Transport } from "./transport/transport";
+import { checkOptions, wholeMs } from "./options";
+import { CLEANUP_TIMEOUT_MS, type SendOptions, type Transport } from "./transport/transport";
 
 const INVALIDATE_BATCH_MAX = 1000;
+/** For how long `getOrPut` bypasses the cache after no node has responded, and does not repeat its warning. */
+const BYPASS_MS = 5_000;
+/** For how long `evictable` is omitted after a node that does not know this field has refused it. */
+const OMIT_EVICTABLE_MS = 10_000;
+/** For how long callers compute a value in parallel after it was refused, unless its `ttlMs` is shorter. */
+const UNCACHEABLE_MS = 60_000;
 
 export interface CacheEntry<Value> {
   value: Value;
@@ -24,8 +33,10 @@ export interface PutOptions {
   ttlMs?: number;
   /** Names by which `invalidate` finds it. */
   tags?: string[];
-  /** Stores only if this is the present version, or 0 and there is none. Else it throws `version_mismatch`. */
+  /** Stores only if this is the current version, or 0 and there is none. Otherwise it throws `version_mismatch`. */
   ifVersion?: number;
+  /** The value can be computed again, so it may be evicted or skipped when Redis is nearly full. Needs `ttlMs`. */
+  evictable?: boolean;
 }
 
 export interface GetOrPutOptions extends GetOptions, Omit<PutOptions, "ifVersion"> {
@@ -34,8 +45,12 @@ export interface GetOrPutOptions extends GetOptions, Omit<PutOptions, "ifVersion
 }
 
 export class Cache {
+  private readonly until = { bypass: 0, nextWarning: 0, omitEvictable: 0 };
+
   /** @internal */
-  constructor(private readonly transport: Transport) {}
+  constructor(private readonly transport: Transport) {
+    hide(this, "transport", "until");
+  }
 
   /** The value, or undefined if there is none. */
   async get<Value = unknown>(key: string, options: GetOptions = {}): Promise<Value | undefined> {
@@ -45,43 +60,43 @@ export class Cache {
   /** The value with its version, or undefined if there is none. */
   async entry<Value = unknown>(key: string, options: GetOptions = {}): Promise<CacheEntry<Value> | undefined> {
     checkOptions(options, ["strong"]);
-    const read = await this.read(key, options);
+    const read = await this.transport.post("/cache/get", readRequest(key, options));
     return "version" in read ? { value: read.value as Value, version: read.version } : undefined;
   }
 
-  /** Stores a value, and returns its version. */
+  /** Stores a value and returns its version, or 0 if an evictable value was skipped. */
   async put(key: string, value: unknown, options: PutOptions = {}): Promise<number> {
-    checkOptions(options, ["ttlMs", "tags", "ifVersion"]);
-    return this.write(key, value, options, { if_version: options.ifVersion });
+    checkOptions(options, ["ttlMs", "tags", "ifVersion", "evictable"]);
+    checkEvictable(options);
+    return this.write(key, this.encode(key, value), options, { if_version: options.ifVersion });
   }
 
-  /** The value. If there is none, one caller in the cluster computes and stores it, and the others wait for that. */
+  /**
+   * The value. If there is none, one caller in the cluster computes and stores it, and the others wait for that.
+   * All get it as decoded JSON. If the cache fails, this logs a warning and returns the computed value.
+   */
   async getOrPut<Value>(key: string, options: GetOrPutOptions, compute: () => Value): Promise<Awaited<Value>> {
-    checkOptions(options, ["ttlMs", "tags", "strong", "computeMs"]);
-    const fill_ms = whole(options.computeMs ?? 10_000);
-    // Only the second read waits, so that a slow answer to the first one means that the node hangs.
-    let read = await this.read(key, options, { fill_ms });
-    if ("filling_ms" in read) read = await this.read(key, options, { fill_ms, wait_ms: fill_ms });
-    const { fill_token } = read;
-    if (read.found && !fill_token) return read.value as Awaited<Value>;
-    let value: Awaited<Value>;
+    checkOptions(options, ["ttlMs", "tags", "strong", "computeMs", "evictable"]);
+    checkEvictable(options);
+    const read = await this.readOrLease(key, options);
+    const fill_token = read?.fill_token;
+    if (read?.found && !fill_token) return read.value as Awaited<Value>;
+    let json: string;
     try {
-      value = await compute();
-      // Without the token, nothing would tell that the key was invalidated while the value was computed.
-      if (fill_token) await this.write(key, value, options, { fill_token }).catch(unlessSuperseded);
+      json = this.encode(key, await compute());
     } catch (error) {
-      // The next caller may compute it. If this fails, the right to do so ends by itself.
-      const sending = { timeoutMs: GIVEN_BACK_WITHIN_MS };
-      if (fill_token) await this.transport.post("/cache/invalidate", { key, fill_token }, sending).catch(expected);
+      if (fill_token) await this.releaseLease(key, fill_token);
       throw error;
     }
-    return value;
+    // Without the token, an invalidation during the computation would go unnoticed.
+    if (fill_token) await this.fill(key, json, options, fill_token);
+    return JSON.parse(json) as Awaited<Value>;
   }
 
-  /** Adds to a whole number, which begins at 0, and returns the sum. */
+  /** Adds to an integer, which starts at 0, and returns the sum. */
   async increment(key: string, options: { by?: number; ttlMs?: number } = {}): Promise<number> {
     checkOptions(options, ["by", "ttlMs"]);
-    const request = { key, by: options.by, ttl_ms: whole(options.ttlMs), request_id: newRequestId() };
+    const request = { key, by: options.by, ttl_ms: wholeMs(options.ttlMs), request_id: newRequestId() };
     return (await this.transport.post("/cache/increment", request)).value;
   }
 
@@ -104,17 +119,86 @@ export class Cache {
     }
   }
 
-  private read(key: string, { strong }: GetOptions, more?: Partial<Schemas["GetRequest"]>) {
-    return this.transport.post("/cache/get", { key, consistency: strong ? "strong" : undefined, ...more });
+  private encode(key: string, value: unknown): string {
+    if (value === undefined) throw new TypeError(`${key}: undefined has no form in JSON. Store null.`);
+    return toJson(value, this.transport.log, "A value for the cache");
   }
 
-  private async write(key: string, value: unknown, { ttlMs, tags }: PutOptions, more: Partial<Schemas["PutRequest"]>) {
-    if (value === undefined) throw new TypeError(`${key}: undefined has no form in JSON. Store null.`);
-    const request = { key, value, ttl_ms: whole(ttlMs), tags, request_id: newRequestId(), ...more };
-    return (await this.transport.post("/cache/put", request)).version;
+  private async write(
+    key: string,
+    json: string,
+    { ttlMs, tags, evictable }: PutOptions,
+    more: Partial<Schemas["PutRequest"]>,
+    options?: SendOptions,
+  ): Promise<number> {
+    const fields = { key, ttl_ms: wholeMs(ttlMs), tags, request_id: newRequestId(), ...more };
+    const body = withMembers(toJson(fields, this.transport.log, "A put"), `"value":${json}`);
+    if (evictable && now() >= this.until.omitEvictable) {
+      try {
+        return (await this.transport.postJson("/cache/put", withMembers(body, '"evictable":true'), options)).version;
+      } catch (thrown) {
+        const { code, fields } = asSimpulError(thrown);
+        if (code !== "field_unknown" || fields.field !== "evictable") throw thrown;
+        this.until.omitEvictable = now() + OMIT_EVICTABLE_MS; // a node of release 0.4.0 or earlier
+      }
+    }
+    return (await this.transport.postJson("/cache/put", body, options)).version;
+  }
+
+  /** The value, or a lease to compute it. Undefined if the cache is unavailable. */
+  private async readOrLease(key: string, options: GetOrPutOptions) {
+    if (now() < this.until.bypass) return undefined;
+    const fill_ms = wholeMs(options.computeMs ?? 10_000);
+    const read = (wait_ms: number | undefined) =>
+      this.transport.post("/cache/get", { ...readRequest(key, options), fill_ms, wait_ms }, { failFast: true });
+    try {
+      // Only the second read waits, so that a slow response to the first one means that the node hangs.
+      const first = await read(0);
+      return "filling_ms" in first ? await read(fill_ms) : first;
+    } catch (error) {
+      this.onCacheFailure(key, asSimpulError(error));
+      return undefined;
+    }
+  }
+
+  private async fill(key: string, json: string, options: PutOptions, fill_token: string): Promise<void> {
+    try {
+      await this.write(key, json, options, { fill_token }, { failFast: true });
+    } catch (thrown) {
+      const error = asSimpulError(thrown);
+      if (error.code === "fill_superseded") return;
+      this.onCacheFailure(key, error);
+      if (error.status === 413) await this.markUncacheable(key, options, fill_token);
+      else if (error.code !== "no_answer") await this.releaseLease(key, fill_token);
+    }
+  }
+
+  /** Lets the next caller compute the value. If this fails, the lease expires. */
+  private async releaseLease(key: string, fill_token: string): Promise<void> {
+    const options = { timeoutMs: CLEANUP_TIMEOUT_MS, failFast: true };
+    await this.transport.post("/cache/invalidate", { key, fill_token }, options).catch(asSimpulError);
+  }
+
+  /** Records that no value will come. Otherwise callers would wait for each other, and then each compute it. */
+  private async markUncacheable(key: string, { ttlMs, tags }: PutOptions, fill_token: string): Promise<void> {
+    const negative_ttl_ms = wholeMs(Math.min(ttlMs ?? Infinity, UNCACHEABLE_MS));
+    const request = { key, negative_ttl_ms, tags, fill_token, request_id: newRequestId() };
+    await this.transport.post("/cache/put", request, { failFast: true }).catch(asSimpulError);
+  }
+
+  private onCacheFailure(key: string, error: SimpulError): void {
+    // A refusal comes at once, and other values may still be readable.
+    if (error.code === "no_answer" || error.retry === "same-id") this.until.bypass = now() + BYPASS_MS;
+    if (now() < this.until.nextWarning) return;
+    this.until.nextWarning = now() + BYPASS_MS;
+    this.transport.log.warn(`${key} is computed without the cache: ${error.message}`);
   }
 }
 
-function unlessSuperseded(error: unknown): void {
-  if (expected(error).code !== "fill_superseded") throw error;
+function readRequest(key: string, { strong }: GetOptions): Schemas["GetRequest"] {
+  return { key, consistency: strong ? "strong" : undefined };
+}
+
+function checkEvictable({ evictable, ttlMs }: PutOptions): void {
+  if (evictable && ttlMs === undefined) throw new TypeError("evictable needs ttlMs");
 }

@@ -2,17 +2,20 @@
 
 import type { Answer, Path, Request } from "./api";
 import { Cache } from "./cache";
-import type { Held } from "./lock/hold";
-import { type LockOptions, withLock } from "./lock/with-lock";
-import { type Log, toConsole } from "./log";
+import { Context } from "./context";
+import { hide } from "./hide";
+import type { AroundJob, BeforePublish } from "./hooks";
+import { acquire, type LockNames, type LockOptions, withLock } from "./lock/acquire";
+import type { AcquiredLock, HeldLocks } from "./lock/hold";
+import { consoleLog, type Log, Logger } from "./log";
 import { newRequestId } from "./names";
 import { WITH_REQUEST_ID } from "./openapi";
-import { checkOptions } from "./options";
+import { checkOptions, checkPositiveInteger } from "./options";
 import { Job } from "./queue/job";
 import { type AnyFunctions, type Functions, Tasks } from "./queue/tasks";
 import { Topic } from "./queue/topic";
-import type { Worker } from "./queue/worker";
-import { findAddresses, findKey, type Urls } from "./transport/settings";
+import { type StopOptions, stopTimeout } from "./queue/worker";
+import { findAddresses, findCertificateAuthority, findKey, type Urls } from "./transport/settings";
 import { Transport } from "./transport/transport";
 
 const STOP_SIGNALS = ["SIGTERM", "SIGINT"];
@@ -24,81 +27,127 @@ export interface SimpulOptions {
   key?: string;
   /** The certificate authority to trust: its file, or its text. Default: the file in SSL_CERT_FILE. */
   ca?: string | Buffer;
-  /** For how long a request is tried, in addition to the time that it waits. Default: 10 s. */
+  /** The total limit for a request and its retries, in addition to the time that it waits. Default: 10 s. */
   timeoutMs?: number;
-  /** Gets problems that no caller hears of. Default: the console. */
+  /** How many requests may be in flight. Long polls, renewals and acks have their own connections. Default: 128. */
+  maxConnections?: number;
+  /** Receives problems that have no caller to throw to. Default: the console. */
   log?: Log;
 }
 
-/** Make one for the whole program. It connects when it is used, and idle connections keep no program running. */
+type Work<Result> = (held: HeldLocks) => Result;
+
+/** Create one for the whole program. It connects on demand, and idle connections do not keep the process alive. */
 export class Simpul {
   readonly cache: Cache;
-  private readonly transport: Transport;
-  private readonly workers = new Set<Worker>();
+  private readonly context: Context;
+  /** Ends the pending calls of `runWorkers`. */
+  private readonly onClose = new Set<() => void>();
 
   /** Takes options, or only the addresses. */
   constructor(given: SimpulOptions | Urls = {}) {
-    const options = isUrls(given) ? { urls: given } : given;
-    checkOptions<SimpulOptions>(options, ["urls", "key", "ca", "timeoutMs", "log"]);
-    const { urls, key, ca, timeoutMs = 10_000, log = toConsole }: SimpulOptions = options;
-    this.transport = new Transport(findAddresses(urls), findKey(key), ca, timeoutMs, log);
-    this.cache = new Cache(this.transport);
+    const options: SimpulOptions = isUrls(given) ? { urls: given } : given;
+    checkOptions(options, ["urls", "key", "ca", "timeoutMs", "maxConnections", "log"]);
+    const { ca, timeoutMs = 10_000, maxConnections = 128 } = options;
+    const log = new Logger(options.log ?? consoleLog);
+    const addresses = findAddresses(options.urls);
+    const needsCa = ca !== undefined || addresses.urls.some((url) => url.startsWith("https:"));
+    const key = findKey(options.key);
+    const credentials = { key, logins: addresses.logins, ca: needsCa ? findCertificateAuthority(ca) : undefined };
+    if (key && addresses.logins.size > 0) {
+      log.warn("The password in an address is not sent, because the key needs the Authorization header.");
+    }
+    checkPositiveInteger("maxConnections", maxConnections);
+    this.context = new Context(new Transport({ addresses, credentials, timeoutMs, maxConnections, log }));
+    this.cache = new Cache(this.context.transport);
+    hide(this, "context", "onClose");
   }
 
   /**
-   * Runs `work` under a lock that is renewed meanwhile, and returns its result.
-   * Throws `lock_held` if the lock is not free within `waitMs`, and `lock_lost` if it was lost before `work` ended.
+   * Runs `work` under one or several locks, which are renewed meanwhile, and returns its result.
+   * Throws `lock_held` if they are not free within `waitMs`, and `lock_lost` if one was lost before `work` ended.
    */
-  withLock<Result>(name: string, options: LockOptions, work: (held: Held) => Result): Promise<Awaited<Result>>;
-  withLock<Result>(name: string, work: (held: Held) => Result): Promise<Awaited<Result>>;
-  withLock(name: string, second: LockOptions | ((held: Held) => unknown), third?: (held: Held) => unknown) {
-    if (typeof second !== "function") return withLock(this.transport, name, second, third!);
+  withLock<Result>(names: LockNames, options: LockOptions, work: Work<Result>): Promise<Awaited<Result>>;
+  withLock<Result>(names: LockNames, work: Work<Result>): Promise<Awaited<Result>>;
+  withLock(names: LockNames, second: LockOptions | Work<unknown>, third?: Work<unknown>) {
+    if (typeof second !== "function") return withLock(this.context.transport, names, second, third!);
     if (third !== undefined) throw new TypeError("withLock takes its options before the function");
-    return withLock(this.transport, name, {}, second);
+    return withLock(this.context.transport, names, {}, second);
   }
 
-  /** A topic of messages. Its workers take those of `subscription`, if one is named. */
+  /**
+   * Acquires one or several locks, and renews them until `release()`. That does not keep the process alive.
+   * Throws `lock_held` if they are not free within `waitMs`.
+   */
+  async acquire(names: LockNames, options: LockOptions = {}): Promise<AcquiredLock> {
+    const hold = await acquire(this.context.transport, names, options);
+    hold.startRenewing(false);
+    return hold;
+  }
+
+  /** A topic of messages. Its workers consume `subscription`, if one is given. */
   topic<Data = unknown>(name: string, options: { subscription?: string } = {}): Topic<Data> {
     checkOptions(options, ["subscription"]);
-    return new Topic(this.transport, { topic: named(name), ...options }, this.workers);
+    return new Topic(this.context, { topic: checkTopic(name), ...options });
   }
 
-  /** The tasks of a topic. `keepMs`: for how long a job is kept after its end. Without it there is no result. */
+  /** The tasks of a topic. `keepMs`: for how long a finished job is kept. Without it there is no result. */
   tasks<All extends Functions<All> = AnyFunctions>(topic: string, options: { keepMs?: number } = {}): Tasks<All> {
     checkOptions(options, ["keepMs"]);
-    return new Tasks(this.transport, named(topic), this.workers, options.keepMs);
+    return new Tasks(this.context, checkTopic(topic), options.keepMs);
   }
 
   /** A job that any program has enqueued. */
   job<Result = unknown>(topic: string, id: string): Job<Result> {
-    return new Job(this.transport, named(topic), id);
+    return new Job(this.context, checkTopic(topic), id);
+  }
+
+  /** Adds a hook that may set headers on every message that this client publishes. Returns a function to remove it. */
+  beforePublish(hook: BeforePublish): () => void {
+    return addHook(this.context.hooks.beforePublish, hook);
+  }
+
+  /** Adds a hook around every job and message that this client's workers run. Returns a function to remove it. */
+  aroundJob(hook: AroundJob): () => void {
+    return addHook(this.context.hooks.aroundJob, hook);
   }
 
   /** Any POST of the HTTP API, with failover. It gets a request id if it takes one. */
   async call<P extends Path>(path: P, request: Request<P>, options: { signal?: AbortSignal } = {}): Promise<Answer<P>> {
     checkOptions(options, ["signal"]);
-    const fields = request as { request_id?: string };
+    const fields = this.context.hooks.applyToRequest(path, request as object) as { request_id?: string };
     const request_id = fields.request_id ?? (WITH_REQUEST_ID.has(path) ? newRequestId() : undefined);
-    return this.transport.post(path, { ...fields, request_id } as Request<P>, options);
+    return this.context.transport.post(encodeURI(path) as P, { ...fields, request_id } as Request<P>, options);
   }
 
-  /** Waits for SIGTERM or Ctrl-C, and then until the workers have finished. A second signal ends the program at once. */
-  async runWorkers(): Promise<void> {
-    if (this.workers.size === 0) throw new Error("There is nothing to work on: start a worker first.");
+  /** Waits for SIGTERM, Ctrl-C or `close()`, and then until the workers have stopped. A second signal exits at once. */
+  async runWorkers(options?: StopOptions): Promise<void> {
+    if (this.context.workers.size === 0) throw new Error("There are no workers to run: start one first.");
+    const timeoutMs = stopTimeout(options, this.context.log);
     await new Promise<void>((resolve) => {
       const stop = () => {
         STOP_SIGNALS.forEach((signal) => process.off(signal, stop));
+        this.onClose.delete(stop);
         resolve();
       };
       STOP_SIGNALS.forEach((signal) => process.on(signal, stop));
+      this.onClose.add(stop);
     });
-    await this.close();
+    await this.close({ timeoutMs });
   }
 
-  /** Stops the workers, waits for their functions, and closes the connections. The client can be used again. */
-  async close(): Promise<void> {
-    await Promise.all([...this.workers].map((worker) => worker.stop()));
-    this.transport.close();
+  /**
+   * Stops the workers, lets requests in flight finish, and closes the connections. Calls that still wait for a result
+   * or a lock throw `client_closed`. The client can be used again.
+   */
+  async close(options?: StopOptions): Promise<void> {
+    const { workers, schedules, publishers, transport, log } = this.context;
+    const timeoutMs = stopTimeout(options, log);
+    await Promise.all([...workers].map((worker) => worker.stop({ timeoutMs })));
+    schedules.close();
+    await publishers.flush();
+    await transport.close();
+    this.onClose.forEach((stop) => stop());
   }
 }
 
@@ -106,8 +155,14 @@ function isUrls(given: SimpulOptions | Urls): given is Urls {
   return typeof given === "string" || given instanceof URL || Array.isArray(given);
 }
 
-/** Without this, a name that is undefined would mean the topic `default`. */
-function named(topic: string): string {
-  if (typeof topic !== "string") throw new TypeError(`${String(topic)} is no name of a topic`);
+/** Without this, an undefined name would mean the topic `default`. */
+function checkTopic(topic: string): string {
+  if (typeof topic !== "string") throw new TypeError(`${String(topic)} is not a topic name`);
   return topic;
+}
+
+function addHook<Hook>(hooks: Set<Hook>, hook: Hook): () => void {
+  if (typeof hook !== "function") throw new TypeError("A hook must be a function");
+  hooks.add(hook);
+  return () => void hooks.delete(hook);
 }

@@ -1,12 +1,16 @@
-/** The clock that measures leases, and pauses. */
+/** The clock that measures leases, and the client's timers. */
 
 import { uptime } from "node:os";
 import { performance } from "node:perf_hooks";
+import timers from "node:timers";
 
-/** The longest time that a timer of Node takes. A longer one would fire at once. */
-export const TIMER_MS_MAX = 2 ** 31 - 1;
+/** The real timers. A test's fake timers would stop retries, renewals and `close()`, but not the nodes' clocks. */
+export const { clearInterval, clearTimeout, setImmediate, setInterval, setTimeout } = timers;
 
-// On Linux, Node's monotonic clock stands still while the machine is suspended. Its uptime goes on.
+/** The longest delay that Node's timers accept. A longer one would fire at once. */
+const TIMER_MS_MAX = 2 ** 31 - 1;
+
+// On Linux, Node's monotonic clock stops while the machine is suspended, but the uptime continues.
 const sinceBoot = () => (process.platform === "linux" ? uptime() * 1000 - performance.now() : 0);
 const sinceBootAtStart = sinceBoot();
 let suspendedMs = 0;
@@ -23,8 +27,13 @@ export function now(): number {
   return monotonic + suspendedMs;
 }
 
-/** Waits for this time, or until the signal is aborted. It never rejects. */
-export function pause(ms: number, signal?: AbortSignal): Promise<void> {
+/** A timer for any delay, also a negative or an infinite one. */
+export function after(ms: number, callback: () => void): NodeJS.Timeout {
+  return setTimeout(callback, Math.min(Math.max(Math.ceil(ms), 0), TIMER_MS_MAX));
+}
+
+/** Waits for this time, or until the signal is aborted. Never rejects. With `ref` false, the process may exit. */
+export function sleep(ms: number, signal?: AbortSignal, ref = true): Promise<void> {
   return new Promise((resolve) => {
     if (signal?.aborted) return resolve();
     const end = () => {
@@ -32,7 +41,20 @@ export function pause(ms: number, signal?: AbortSignal): Promise<void> {
       signal?.removeEventListener("abort", end);
       resolve();
     };
-    const timer = setTimeout(end, Math.min(Math.max(ms, 0), TIMER_MS_MAX));
+    const timer = after(ms, end);
+    if (!ref) timer.unref();
     signal?.addEventListener("abort", end);
   });
+}
+
+/** Lets the event loop run its pending callbacks. */
+export function nextIteration(): Promise<void> {
+  return new Promise((resolve) => setImmediate(resolve));
+}
+
+/** Waits until the promise settles, but for at most this time. */
+export async function waitAtMost(ms: number, promise: Promise<unknown>): Promise<void> {
+  let timer: NodeJS.Timeout | undefined;
+  const elapsed = new Promise<void>((resolve) => (timer = after(ms, resolve)));
+  await Promise.race([promise, elapsed]).finally(() => clearTimeout(timer));
 }

@@ -1,18 +1,16 @@
 /** The error that the client throws, and the two that a worker's function throws. */
 
-import { inspect } from "node:util";
-
 import type { Schemas } from "./api";
 import { checkOptions } from "./options";
 
-/** A node refused a request, no node answered it, or a lock or a job has ended badly. `code` says which. */
+/** A node refused a request, no node responded, or a lock or a job ended badly. `code` says which. */
 export class SimpulError extends Error {
   override readonly name = "SimpulError";
-  /** The HTTP status of a refusal, else 0. */
+  /** The HTTP status of a refusal, otherwise 0. */
   readonly status: number;
-  /** Whether to send it again: "no", "later" (nothing was changed), or "same-id" (it may have been carried out). */
+  /** Whether to retry: "no", "later" (nothing was changed), or "same-id" (it may have been executed). */
   readonly retry: Schemas["Retry"];
-  /** Whether the request had been sent before, and a node may have carried it out then. */
+  /** Whether this was a retry, and a node may have executed an earlier attempt. */
   isRepeat = false;
 
   constructor(
@@ -22,7 +20,7 @@ export class SimpulError extends Error {
     readonly detail: string,
     /** What to do now. */
     readonly action: string,
-    /** All fields of the node's answer, such as `holders`. */
+    /** All fields of the node's response, such as `holders`. */
     readonly fields: Readonly<Record<string, unknown>> = {},
   ) {
     super(`${detail} ${action}`.trim());
@@ -32,34 +30,46 @@ export class SimpulError extends Error {
   }
 }
 
-/** Thrown by a worker's function to try this message again. Without `delayMs` it waits as after any other error. */
+/** Thrown by a worker's function to retry the message. Without `delayMs`, it waits as after any other error. */
 export class Retry extends Error {
   override readonly name = "Retry";
   readonly delayMs: number | undefined;
-  /** False if this attempt does not count, so that the message is tried again without a limit. */
+  /** False if this attempt does not count, so that the message is retried without a limit. */
   readonly countAttempt: boolean;
 
-  constructor(message = "its function asked for it", options: { delayMs?: number; countAttempt?: boolean } = {}) {
+  constructor(message = "the function requested a retry", options: { delayMs?: number; countAttempt?: boolean } = {}) {
     super(message);
     checkOptions(options, ["delayMs", "countAttempt"]);
-    if (typeof message !== "string") throw new TypeError('Retry takes a text first: new Retry("busy", { delayMs })');
+    if (typeof message !== "string") throw new TypeError('Retry takes a message first: new Retry("busy", { delayMs })');
     this.delayMs = options.delayMs;
     this.countAttempt = options.countAttempt ?? true;
   }
 }
 
-/** Thrown by a worker's function to stop trying this message. It becomes a dead letter with this reason. */
+/** Thrown by a worker's function to stop retrying the message. It becomes a dead letter with this reason. */
 export class Reject extends Error {
   override readonly name = "Reject";
 }
 
-/** For `catch`: returns a SimpulError, and throws anything else again. */
-export function expected(error: unknown): SimpulError {
+// A program may load two copies of this package. `instanceof` recognizes the errors of either.
+for (const [name, errorClass] of Object.entries({ SimpulError, Retry, Reject })) {
+  const brand = Symbol.for(`simpul.${name}`);
+  Object.defineProperty(errorClass.prototype, brand, { value: true });
+  Object.defineProperty(errorClass, Symbol.hasInstance, {
+    value(this: unknown, value: unknown): boolean {
+      if (this !== errorClass) return Function.prototype[Symbol.hasInstance].call(this, value); // a subclass
+      return typeof value === "object" && value !== null && brand in value;
+    },
+  });
+}
+
+/** For `catch`: returns a SimpulError, and rethrows anything else. */
+export function asSimpulError(error: unknown): SimpulError {
   if (error instanceof SimpulError) return error;
   throw error;
 }
 
-/** One line about whatever was thrown. */
-export function described(error: unknown): string {
-  return error instanceof Error ? `${error.name}: ${error.message}` : inspect(error);
+export function clientClosed(waitedFor: string): SimpulError {
+  const action = "Await the call before close().";
+  return new SimpulError("client_closed", `The client was closed while it waited for ${waitedFor}.`, action);
 }

@@ -1,14 +1,18 @@
-/** The client of Simpul. What this file exports is public; nothing else is. */
+/** The client of Simpul. What this file and testing.ts export is public; nothing else is. */
 
 export type { Answer, Path, Request, Schemas } from "./api";
 export type { Cache, CacheEntry, GetOptions, GetOrPutOptions, PutOptions } from "./cache";
 export { Simpul, type SimpulOptions } from "./client";
 export { Reject, Retry, SimpulError } from "./errors";
-export type { Held } from "./lock/hold";
-export type { LockOptions } from "./lock/with-lock";
+export type { AroundJob, BeforePublish } from "./hooks";
+export type { LockOptions } from "./lock/acquire";
+export type { AcquiredLock, Held, HeldLocks } from "./lock/hold";
 export type { Log } from "./log";
 export { currentJob, type Message } from "./queue/delivery";
 export type { Job, JobStatus } from "./queue/job";
+export type { Published, PublishOptions } from "./queue/outgoing";
+export type { ScheduleOptions } from "./queue/schedules";
+export type { WorkerEvents } from "./queue/settler";
 export type { EnqueueOptions, Tasks } from "./queue/tasks";
-export type { Published, PublishOptions, Topic } from "./queue/topic";
-export type { Worker, WorkerOptions } from "./queue/worker";
+export type { Topic, TopicCounts } from "./queue/topic";
+export type { StopOptions, Worker, WorkerOptions } from "./queue/worker";

@@ -1,28 +1,77 @@
-/** JSON that loses nothing in silence. */
+/** JSON encoding that loses nothing silently. */
 
-/** An escaped backslash, or half a character: JSON.stringify escapes only surrogates that have no partner. */
+import type { Logger } from "./log";
+
+/** An escaped backslash, or a lone surrogate: JSON.stringify escapes no others. */
 const ESCAPE = /\\(?:\\|ud[89a-f][0-9a-f]{2})/g;
 /** Built-in objects whose content is not in their own properties. */
 const OPAQUE = [Error, Map, Set, RegExp, ArrayBuffer, Blob, URLSearchParams];
+/** Ends the fast check of a circular value. */
+const SIMPLE_DEPTH_MAX = 16;
 
 /**
- * Throws TypeError for a value that JSON.stringify would turn into `null` or `{}`, or cannot write at all.
- * Half a character, as `slice` leaves it, becomes U+FFFD as in all UTF-8 that Node writes. A node would refuse it.
+ * Throws TypeError for a value that JSON cannot represent, and logs a warning for one that changes its form. `subject`
+ * names the whole value in that warning.
+ * A lone surrogate, which `slice` may leave, becomes U+FFFD as in all UTF-8 that Node writes. A node would refuse it.
  */
-export function toJson(value: unknown): string {
-  const text = JSON.stringify(value, function (this: Record<string, unknown>, key, one: unknown) {
-    const kind = one === null && this[key] instanceof Date ? "an invalid Date" : lossyKind(one);
-    if (kind) throw new TypeError(`${key || "the value"}: ${kind} has no form in JSON. Convert it first.`);
-    return one;
-  });
-  return text.replace(ESCAPE, (escape) => (escape === "\\\\" ? escape : "\ufffd"));
+export function toJson(value: unknown, log: Logger, subject: string): string {
+  const text = isSimple(value, SIMPLE_DEPTH_MAX) ? JSON.stringify(value) : stringifyChecked(value, log, subject);
+  if (text === undefined) return "null"; // toJSON() returned nothing
+  return text.includes("\\ud") ? text.replace(ESCAPE, (escape) => (escape === "\\\\" ? escape : "\ufffd")) : text;
 }
 
-function lossyKind(value: unknown): string | undefined {
+/** Adds encoded members, such as `"a":1`, to the JSON text of an object. */
+export function withMembers(object: string, members: string): string {
+  return object === "{}" ? `{${members}}` : `${object.slice(0, -1)},${members}}`;
+}
+
+/** Whether it consists only of primitives, arrays and object literals. These need no replacer, which is slow. */
+function isSimple(value: unknown, depth: number): boolean {
+  if (typeof value === "string" || typeof value === "boolean" || value === undefined || value === null) return true;
+  if (typeof value !== "object") return Number.isFinite(value);
+  if (depth === 0) return false;
+  const prototype: unknown = Object.getPrototypeOf(value);
+  if (prototype === Array.prototype) return (value as unknown[]).every((item) => isSimple(item, depth - 1));
+  if (prototype !== Object.prototype) return false;
+  for (const key in value) if (!isSimple((value as Record<string, unknown>)[key], depth - 1)) return false;
+  return true;
+}
+
+function stringifyChecked(value: unknown, log: Logger, subject: string): string | undefined {
+  return JSON.stringify(value, function (this: Record<string, unknown>, key, converted: unknown) {
+    if (typeof converted === "string") return converted;
+    const original = this[key];
+    const refused = converted === null && original instanceof Date ? "an invalid Date" : refusedType(converted);
+    if (refused) throw new TypeError(`${key || "the value"}: ${refused} has no form in JSON. Convert it first.`);
+    const change = typeof converted === "object" && converted !== null && changeOf(original as object, converted);
+    if (change) log.warnOnce(`${subject} contains ${change}`);
+    return converted;
+  });
+}
+
+function isPlain(value: object): boolean {
+  const prototype = Object.getPrototypeOf(value) as object | null;
+  // Jest runs tests in a realm that has its own Object.prototype.
+  return Array.isArray(value) || prototype === null || Object.getPrototypeOf(prototype) === null;
+}
+
+function refusedType(value: unknown): string | undefined {
   if (typeof value === "number") return Number.isFinite(value) ? undefined : String(value);
   if (["bigint", "function", "symbol"].includes(typeof value)) return `a ${typeof value}`;
-  if (typeof value !== "object") return undefined;
+  if (typeof value !== "object" || value === null || isPlain(value)) return undefined;
   if (value instanceof Promise) return "a Promise that was not awaited";
-  const name = OPAQUE.find((kind) => value instanceof kind)?.name;
+  const name = OPAQUE.find((type) => value instanceof type)?.name;
   return name && `${/^[AE]/.test(name) ? "an" : "a"} ${name}`;
+}
+
+/** How the receiver's value differs from the original, if it does. `converted` is the result of `toJSON()`. */
+function changeOf(original: object, converted: object): string | undefined {
+  if (ArrayBuffer.isView(original)) {
+    const type = original.constructor.name;
+    return `binary data (${type}), which arrives as a plain object. Send a Base64 string or an array instead.`;
+  }
+  if (isPlain(converted) || Object.keys(converted).length > 0) return undefined;
+  if (converted instanceof String || converted instanceof Number || converted instanceof Boolean) return undefined;
+  const type = (converted.constructor as { name: string } | undefined)?.name || "a class";
+  return `an instance of ${type}, which arrives as {} without its content. Convert it to a plain object first.`;
 }

@@ -2,22 +2,31 @@
 
 import { inspect } from "node:util";
 
-/** Throws TypeError for an unknown option, such as `ttl` for `ttlMs`, and for a time that is none. */
+/** Throws TypeError for an unknown option, such as `ttl` for `ttlMs`, and for an invalid duration. */
 export function checkOptions<Options extends object>(options: Options, known: readonly (keyof Options)[]): void {
   if (typeof options !== "object" || options === null) {
-    throw new TypeError(`options: ${inspect(options)} is no object with some of ${known.join(", ")}`);
+    throw new TypeError(`options: expected an object with any of ${known.join(", ")}, but got ${typeof options}`);
   }
   for (const [name, value] of Object.entries(options) as [string, unknown][]) {
     if (!known.includes(name as keyof Options)) {
-      throw new TypeError(`${name} is no option here. These are: ${known.join(", ")}`);
+      throw new TypeError(`${name} is not a valid option. Valid options: ${known.join(", ")}`);
     }
     if (name.endsWith("Ms") && value !== undefined && !(typeof value === "number" && value >= 0)) {
-      throw new TypeError(`${name}: ${inspect(value)} is no number of milliseconds, 0 or more`);
+      throw new TypeError(`${name}: ${inspect(value)} is not a number of milliseconds, 0 or more`);
     }
   }
 }
 
-/** Nodes take whole milliseconds, and programs compute fractions. */
-export function whole(ms: number | undefined): number | undefined {
+export function checkPositiveInteger(name: string, value: number): number {
+  if (!Number.isInteger(value) || value < 1) throw new TypeError(`${name}: ${value} is not an integer of 1 or more`);
+  return value;
+}
+
+/** Nodes accept only whole milliseconds, but programs compute fractions. */
+export function wholeMs(ms: number | undefined): number | undefined {
   return ms === undefined ? undefined : Math.ceil(ms);
+}
+
+export function epochMs(date: Date | undefined): number | undefined {
+  return date && new Date(date).getTime();
 }

@@ -1,147 +1,191 @@
-/** A lock that is held: its renewal, and the signal that ends the work before the lease does. */
+/** A lock that is held: its renewal, and the signal that stops the work before the lease ends. */
 
 import type { Schemas } from "../api";
-import { now, pause } from "../clock";
-import { expected, SimpulError } from "../errors";
-import type { Transport } from "../transport/transport";
+import { now, sleep } from "../clock";
+import { asSimpulError, SimpulError } from "../errors";
+import { hide } from "../hide";
+import { CLEANUP_TIMEOUT_MS, type Timed, type Transport } from "../transport/transport";
 
-/** Shares of a lease: when it is renewed, how long before its end the work is stopped, and the pause after a failure. */
-const RENEWED_AFTER = 1 / 3;
-const STOPPED_BEFORE = 1 / 5;
-const RENEWAL_PAUSE = 1 / 20;
-const TRY_MS_MIN = 50;
+/** Fractions of a lease: when it is renewed, how long before its end the work is stopped, and the delay of a retry. */
+const RENEW_AFTER = 1 / 3;
+const STOP_BEFORE = 1 / 5;
+const RETRY_DELAY = 1 / 20;
+const RENEWAL_TIMEOUT_MS_MIN = 50;
 /** Timers do not count the time for which the machine is suspended, so the clock is read this often. */
-const LOOKS_EVERY_MS = 1_000;
+const CHECK_EVERY_MS = 1_000;
 
-/** What the function under a lock gets. */
+/** What the function under a lock receives. */
 export interface Held {
+  /** The name of the lock. For several locks, the first. */
   readonly name: string;
   readonly owner: string;
-  /** The fencing token. The protected resource can refuse a writer whose token is lower than one that it has seen. */
+  /** The fencing token of `name`. The protected resource can refuse a writer whose token is lower than the last. */
   readonly token: number;
   /** Aborted with `lock_lost` when the lock is lost, or only a fifth of its lease is left. */
   readonly signal: AbortSignal;
   /** For how long the lease is still valid unless it is renewed; 0 once the lock is lost or released. */
   readonly leftMs: number;
-  /** Throws `lock_lost`. It reads the clock, so it also works in code that keeps the event loop from running. */
+  /** Throws `lock_lost`. It reads the clock, so it also works in code that blocks the event loop. */
   check(): void;
 }
 
-export interface Grant {
-  answer: Schemas["Granted"];
-  sentAt: number;
+/** One or several locks that are held together. */
+export interface HeldLocks extends Held {
+  /** The fencing token of each lock, by name. */
+  readonly tokens: Readonly<Record<string, number>>;
 }
 
-export class Hold implements Held {
+/** What `acquire` returns. It also works with `await using`. */
+export interface AcquiredLock extends HeldLocks, AsyncDisposable {
+  /** Throws `lock_lost` if the lock was lost before. A second call releases nothing. */
+  release(): Promise<void>;
+}
+
+export type Grant = Timed<Schemas["Granted"] | Schemas["GrantedAll"]>;
+
+export class Hold implements AcquiredLock {
   readonly name: string;
   readonly owner: string;
   readonly token: number;
+  readonly tokens: Record<string, number>;
   private readonly lost = new AbortController();
   readonly signal: AbortSignal = this.lost.signal;
   /** Aborted when the lock is lost or released. */
-  private readonly over = new AbortController();
-  private endsAt: number;
+  private readonly ended = new AbortController();
+  /** How requests name this hold. */
+  private readonly identity;
+  private expiresAt: number;
   private lastFailure = "";
+  private releasing: Promise<void> | undefined;
 
   constructor(
     private readonly transport: Transport,
     private readonly ttlMs: number,
-    { answer, sentAt }: Grant,
+    { response, sentAt }: Grant,
   ) {
-    this.name = answer.resource;
-    this.owner = answer.owner;
-    this.token = answer.token;
-    this.endsAt = sentAt + answer.waited_ms + answer.ttl_ms;
+    const { owner } = response;
+    if ("resources" in response) {
+      this.name = response.resources[0]!;
+      this.tokens = response.tokens;
+      this.identity = { resources: response.resources, owner, tokens: this.tokens };
+    } else {
+      this.name = response.resource;
+      this.tokens = { [this.name]: response.token };
+      this.identity = { resource: this.name, owner, token: response.token };
+    }
+    this.owner = owner;
+    this.token = this.tokens[this.name]!;
+    this.expiresAt = sentAt + response.waited_ms + response.ttl_ms;
+    hide(this, "transport", "lost", "ended", "identity", "lastFailure", "releasing");
   }
 
   get leftMs(): number {
-    return this.over.signal.aborted ? 0 : Math.max(this.endsAt - now(), 0);
+    return this.ended.signal.aborted ? 0 : Math.max(this.expiresAt - now(), 0);
   }
 
   /** Whether the lease is so near its end that nobody may work under it. */
-  get isLate(): boolean {
+  get isExpiring(): boolean {
     return now() >= this.stopAt;
   }
 
   check(): void {
-    if (this.over.signal.aborted) this.lose(`${this.name} was released by this program.`);
-    else if (this.isLate) this.loseByTime();
+    if (this.ended.signal.aborted) this.lose(`${this.label} was released by this program.`);
+    else if (this.isExpiring) this.loseByTimeout();
     this.signal.throwIfAborted();
   }
 
-  /** Renews the lease until the lock is lost or released. */
-  keep(): void {
-    void this.watch();
+  /** Renews the lease until the lock is lost or released. `ref`: whether that keeps the process alive. */
+  startRenewing(ref: boolean): void {
+    void this.watch(ref);
     void this.renew();
   }
 
-  /** Afterwards `signal` says whether the lock was lost before. */
   async release(): Promise<void> {
-    const leftMs = this.endsAt - now();
-    if (leftMs <= 0) this.loseByTime(); // the program stood still, so that no timer has noticed
-    if (this.signal.aborted) return;
-    this.over.abort();
+    await this.end();
+    this.signal.throwIfAborted();
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.release();
+  }
+
+  /** Releases the lock without throwing. Afterwards `signal` says whether it was lost before. */
+  end(): Promise<void> {
+    return (this.releasing ??= this.sendRelease());
+  }
+
+  private async sendRelease(): Promise<void> {
+    const leftMs = this.expiresAt - now();
+    if (leftMs <= 0) this.loseByTimeout(); // the event loop was blocked, so no timer has noticed
+    if (this.signal.aborted) {
+      // If one of several locks was lost, the others may still be held. If this fails, they expire.
+      if (leftMs <= 0 || !this.identity.resources) return;
+      const options = { timeoutMs: CLEANUP_TIMEOUT_MS };
+      return void (await this.transport.post("/lock/release", this.identity, options).catch(asSimpulError));
+    }
+    this.ended.abort();
     try {
       const timeoutMs = Math.min(leftMs, this.transport.timeoutMs);
       await this.transport.post("/lock/release", this.identity, { timeoutMs });
     } catch (thrown) {
-      const error = expected(thrown);
+      const error = asSimpulError(thrown);
       if (error.code !== "lock_not_held" && error.code !== "token_stale") {
-        this.transport.log.warn(`${this.name} stays locked for up to ${Math.ceil(leftMs / 1000)} s: ${error.message}`);
+        this.transport.log.warn(`${this.label} stays locked for up to ${Math.ceil(leftMs / 1000)} s: ${error.message}`);
       } else if (!error.isRepeat) {
         this.loseByRefusal(error);
       }
     }
   }
 
-  private get identity() {
-    return { resource: this.name, owner: this.owner, token: this.token };
+  private get label(): string {
+    return Object.keys(this.tokens).join(" + ");
   }
 
   private get stopAt(): number {
-    return this.endsAt - this.ttlMs * STOPPED_BEFORE;
+    return this.expiresAt - this.ttlMs * STOP_BEFORE;
   }
 
-  private async watch(): Promise<void> {
-    while (!this.over.signal.aborted) {
-      if (this.isLate) this.loseByTime();
-      await pause(Math.min(this.stopAt - now(), LOOKS_EVERY_MS), this.over.signal);
+  private async watch(ref: boolean): Promise<void> {
+    while (!this.ended.signal.aborted) {
+      if (this.isExpiring) this.loseByTimeout();
+      await sleep(Math.min(this.stopAt - now(), CHECK_EVERY_MS), this.ended.signal, ref);
     }
   }
 
   private async renew(): Promise<void> {
-    const { signal } = this.over;
+    const { signal } = this.ended;
     while (!signal.aborted) {
-      // A random part, so that locks that were taken together are not all renewed at the same time.
-      const renewsAt = this.endsAt - this.ttlMs * (1 - RENEWED_AFTER + Math.random() / 10);
-      await pause(Math.max(renewsAt - now(), this.ttlMs * RENEWAL_PAUSE), signal);
+      // Jitter, so that locks that were acquired together are not all renewed at the same time.
+      const renewAt = this.expiresAt - this.ttlMs * (1 - RENEW_AFTER + Math.random() / 10);
+      await sleep(Math.max(renewAt - now(), this.ttlMs * RETRY_DELAY), signal, false);
+      if (signal.aborted) return;
       try {
-        // A silent node must leave time to ask another one.
-        const timeoutMs = Math.max((this.stopAt - now()) / 3, TRY_MS_MIN);
+        // A node that hangs must leave time to try another one.
+        const timeoutMs = Math.max((this.stopAt - now()) / 3, RENEWAL_TIMEOUT_MS_MIN);
         const request = { ...this.identity, ttl_ms: this.ttlMs };
-        const { answer, sentAt } = await this.transport.postTimed("/lock/renew", request, { timeoutMs, signal });
-        this.endsAt = Math.max(this.endsAt, sentAt + answer.ttl_ms);
+        const { response, sentAt } = await this.transport.postTimed("/lock/renew", request, { timeoutMs, signal });
+        this.expiresAt = Math.max(this.expiresAt, sentAt + response.ttl_ms);
         this.lastFailure = "";
       } catch (thrown) {
         if (signal.aborted) return;
-        const error = expected(thrown);
+        const error = asSimpulError(thrown);
         // Only a node can say that the hold has ended.
         if (error.retry === "no" && error.code !== "not_a_node") this.loseByRefusal(error);
-        else this.lastFailure = ` The last try: ${error.message}`;
+        else this.lastFailure = ` Last attempt: ${error.message}`;
       }
     }
   }
 
-  private loseByTime(): void {
-    this.lose(`${this.name} was not renewed in time, and may soon be granted to another.${this.lastFailure}`);
+  private loseByTimeout(): void {
+    this.lose(`${this.label} was not renewed in time, and may soon be granted to another owner.${this.lastFailure}`);
   }
 
   private loseByRefusal({ detail, fields: { reason } }: SimpulError): void {
-    this.lose(typeof reason === "string" ? `An operator ended the hold of ${this.name}: ${reason}.` : detail);
+    this.lose(typeof reason === "string" ? `An operator force-released ${this.label}: ${reason}.` : detail);
   }
 
   private lose(detail: string): void {
-    this.over.abort();
+    this.ended.abort();
     this.lost.abort(new SimpulError("lock_lost", detail, "Stop the work that the lock protects.", this.identity));
   }
 }

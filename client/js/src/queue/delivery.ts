@@ -1,169 +1,113 @@
-/** One delivery of a message: its function runs, its visibility is extended, and the cluster hears how it ended. */
+/** One delivery of a message to a worker, from its fetch until it is settled. */
 
 import { AsyncLocalStorage } from "node:async_hooks";
-import { inspect } from "node:util";
 
 import type { Schemas } from "../api";
-import { now, pause } from "../clock";
-import { described, expected, Reject, Retry, SimpulError } from "../errors";
+import { SimpulError } from "../errors";
 import { toJson } from "../json";
-import type { Transport } from "../transport/transport";
-import { tellFailure } from "./failure";
-import type { Source } from "./source";
+import type { Logger } from "../log";
 
 const PROGRESS_BYTES_MAX = 16 * 1024;
-const PROGRESS_EVERY_MS = 200;
-/** For how long a worker tries to tell how a message ended. Kubernetes kills a program 30 s after its SIGTERM. */
-const SETTLED_WITHIN_MS = 25_000;
 
-/** What the function of a worker gets. */
+/** What the function of a worker receives. */
 export interface Message<Data = unknown> {
   readonly topic: string;
   readonly id: string;
   readonly data: Data;
+  /** The name of the task, if the message is a job. */
+  readonly task?: string;
   /** 1 for the first delivery. */
   readonly attempt: number;
   readonly key: string | undefined;
   readonly headers: Readonly<Record<string, string>>;
-  /** Proof of this delivery, for an ack in `/atomic`. */
+  /** Identifies this delivery, for an ack in `/atomic`. */
   readonly receipt: string;
-  /** Aborted with `job_cancelled`, `time_limit_exceeded`, or the refusal that says that the delivery has ended. */
+  /** Aborted with `job_cancelled`, `time_limit_exceeded`, `worker_stopped`, or the error that ended the delivery. */
   readonly signal: AbortSignal;
-  /** Tells how far the work is, as any JSON. The latest value is sent in the background. Throws once aborted. */
+  /** Reports progress, as any JSON. The latest value is sent in the background. Throws once `signal` is aborted. */
   progress(value: unknown): void;
 }
 
 /** Its result is that of the job. */
 export type Handler = (message: Message) => unknown;
 
-const running = new AsyncLocalStorage<Message>();
+/** @internal A program may load two copies of this package. They share the current job. */
+export const jobStorage = ((globalThis as Record<symbol, unknown>)[Symbol.for("simpul.currentJob")] ??=
+  new AsyncLocalStorage()) as AsyncLocalStorage<Message>;
 
 /** The job or message that this code runs for. */
 export function currentJob(): Message {
-  const message = running.getStore();
-  if (!message) throw new Error("There is no current job: no worker has called this function. Use enqueue().");
+  const message = jobStorage.getStore();
+  if (!message) throw new Error("There is no current job: this function was not called by a worker. Use enqueue().");
   return message;
 }
 
+/** @internal */
 export class Delivery {
   readonly message: Message;
-  private readonly label: string;
-  private readonly address: Source & { receipt: string };
-  private readonly interrupted = new AbortController();
-  private readonly settled = new AbortController();
-  private unsentProgress: string | undefined;
+  /** Earlier deliveries lapsed, and this is the last. It may crash the process, so nothing else may run beside it. */
+  readonly mustRunAlone: boolean;
+  /** Why its function should stop, or not start. */
+  interruption: SimpulError | undefined;
+  /** As JSON. */
+  unsentProgress: string | undefined;
+  /** Created on demand, because it costs more than an empty job. */
+  private controller: AbortController | undefined;
 
   constructor(
-    private readonly transport: Transport,
-    source: Source,
-    { id, receipt, attempt, message }: Schemas["Delivery"],
-    private readonly visibilityMs: number,
+    topic: string,
+    { id, receipt, attempt, message, handle_alone }: Schemas["Delivery"],
+    readonly fetchedAt: number,
+    private readonly log: Logger,
   ) {
-    this.label = `message ${id} of ${source.topic}, attempt ${attempt},`;
-    this.address = { ...source, receipt };
+    this.mustRunAlone = handle_alone ?? false;
+    const task = (message.data as { task?: unknown } | null)?.task;
+    const getSignal = () => this.signal;
     this.message = {
-      topic: source.topic,
+      topic,
       id,
       data: message.data,
+      task: typeof task === "string" ? task : undefined,
       attempt,
       key: message.key ?? undefined,
       headers: (message.headers ?? {}) as Record<string, string>,
       receipt,
-      signal: this.interrupted.signal,
-      progress: (value) => this.noteProgress(value),
+      get signal() {
+        return getSignal();
+      },
+      progress: (value) => this.setProgress(value),
     };
   }
 
+  get label(): string {
+    const { task, id, topic } = this.message;
+    return task === undefined ? `Message ${id} of ${topic}` : `Job ${task} (id ${id}) of ${topic}`;
+  }
+
+  get isCancelled(): boolean {
+    return this.interruption?.code === "job_cancelled";
+  }
+
   cancel(): void {
-    const { id, topic } = this.message;
-    this.interrupted.abort(new SimpulError("job_cancelled", `${id} of ${topic} is cancelled.`, "Stop its work."));
+    this.interrupt(new SimpulError("job_cancelled", `${this.label} was cancelled.`, "Stop its work."));
   }
 
-  /** Nothing that the function throws, and nothing that a node answers, makes this reject. */
-  async handle(handler: Handler, timeLimitMs: number): Promise<void> {
-    const extending = this.extend();
-    try {
-      const work = running.run(this.message, async () => await handler(this.message));
-      await Promise.race([work, this.timeLimit(timeLimitMs)]).then(
-        (result) => this.acknowledge(result),
-        (error) => this.fail(error),
-      );
-    } catch (error) {
-      this.transport.log.warn(`${this.label} may be delivered again: ${described(error)}`);
-    } finally {
-      this.settled.abort();
-      await extending;
-    }
+  interrupt(reason: SimpulError): void {
+    this.interruption ??= reason;
+    this.controller?.abort(reason);
   }
 
-  private async timeLimit(ms: number): Promise<never> {
-    if (ms < Infinity) await pause(ms, this.settled.signal);
-    if (ms === Infinity || this.settled.signal.aborted) return new Promise(() => {});
-    const error = new SimpulError("time_limit_exceeded", `The function has run for more than ${ms} ms.`, "");
-    // After the race, so that the attempt fails with this error, and not with the function's answer to the signal.
-    setImmediate(() => this.interrupted.abort(error));
-    throw error;
+  private get signal(): AbortSignal {
+    this.controller ??= new AbortController();
+    if (this.interruption) this.controller.abort(this.interruption);
+    return this.controller.signal;
   }
 
-  private async acknowledge(result: unknown): Promise<void> {
-    try {
-      await this.transport.post("/queue/ack", { ...this.address, result }, { timeoutMs: SETTLED_WITHIN_MS });
-    } catch (error) {
-      if (!(error instanceof SimpulError) || error.status === 413 || error.code === "body_not_json") {
-        const { task } = this.message.data as { task: string };
-        return this.fail(new Reject(`result of ${task} cannot be kept: ${described(error)}`));
-      }
-      // An earlier attempt, or the function itself, has acknowledged it.
-      if (error.code !== "already_acked") throw error;
-    }
-  }
-
-  private async fail(error: unknown): Promise<void> {
-    const { log } = this.transport;
-    const isCancelled = (this.interrupted.signal.reason as SimpulError | undefined)?.code === "job_cancelled";
-    if (!isCancelled && !(error instanceof Retry)) log.warn(`${this.label} failed: ${inspect(error)}`);
-    const state = await tellFailure(this.transport, this.address, this.message.attempt, error, SETTLED_WITHIN_MS);
-    if (state === "dead") log.warn(`${this.label} is a dead letter now: it is not tried again unless you redrive it`);
-  }
-
-  private noteProgress(value: unknown): void {
-    this.interrupted.signal.throwIfAborted();
-    const text = toJson(value ?? null);
-    const bytes = Buffer.byteLength(text);
-    if (bytes > PROGRESS_BYTES_MAX)
-      throw new RangeError(`progress: ${bytes} bytes are more than ${PROGRESS_BYTES_MAX}`);
-    this.unsentProgress = text;
-  }
-
-  /** Keeps the message hidden from others, and sends its progress, until it is settled. */
-  private async extend(): Promise<void> {
-    const { signal } = this.settled;
-    // A silent node must leave time to ask another one.
-    const sending = { timeoutMs: Math.min(this.visibilityMs / 5, this.transport.timeoutMs), signal };
-    // Early, because nobody knows for how long the delivery was on its way.
-    let dueAt = now() + this.visibilityMs / 6;
-    for (;;) {
-      await pause(Math.min(this.visibilityMs / 20, PROGRESS_EVERY_MS), signal);
-      if (signal.aborted) return;
-      const text = this.unsentProgress;
-      if (text === undefined && now() < dueAt) continue;
-      this.unsentProgress = undefined;
-      try {
-        const progress: unknown = text && JSON.parse(text);
-        const request = { ...this.address, visibility_ms: this.visibilityMs, progress };
-        const { answer, sentAt } = await this.transport.postTimed("/queue/extend", request, sending);
-        dueAt = sentAt + this.visibilityMs / 3;
-        if (answer.cancelling) this.cancel();
-      } catch (thrown) {
-        if (signal.aborted) return;
-        const error = expected(thrown);
-        if (error.code === "already_acked") return;
-        // Progress that a node refuses is dropped, so that it cannot prevent the extension.
-        if (error.code === "no_answer") this.unsentProgress ??= text;
-        if (text === undefined && error.retry === "no" && error.code !== "not_a_node") {
-          return this.interrupted.abort(error);
-        }
-      }
-    }
+  private setProgress(value: unknown): void {
+    if (this.interruption) throw this.interruption;
+    const json = toJson(value ?? null, this.log, `The progress of a job of ${this.message.topic}`);
+    const bytes = Buffer.byteLength(json);
+    if (bytes > PROGRESS_BYTES_MAX) throw new RangeError(`progress: ${bytes} bytes exceed ${PROGRESS_BYTES_MAX}`);
+    this.unsentProgress = json;
   }
 }

@@ -1,64 +1,99 @@
-/** A job: a message whose end can be asked for. */
+/** A job: a message whose outcome can be queried. */
 
 import type { Schemas } from "../api";
 import { now } from "../clock";
-import { SimpulError } from "../errors";
+import type { Context } from "../context";
+import { clientClosed, SimpulError } from "../errors";
 import { newRequestId } from "../names";
 import { checkOptions } from "../options";
-import type { Transport } from "../transport/transport";
 
-/** The longest wait of one request. */
-const WAIT_MS_MAX = 60_000;
-const ENDED = ["done", "cancelled", "expired", "dead"];
+const LONG_POLL_MS = 60_000;
+const SHORT_POLL_MS = 1_000;
+const FINAL_STATES = ["done", "cancelled", "expired", "dead"];
 
-/** The answer of `/queue/find`: `state`, `attempts`, `progress`, `result`, `error` and more. */
+/** The response of `/queue/find`: `state`, `attempts`, `progress`, `result`, `error` and more. */
 export type JobStatus = Schemas["Found"];
 
 export class Job<Result = unknown> {
+  readonly #context: Context;
+
   /** @internal */
   constructor(
-    private readonly transport: Transport,
+    context: Context,
     readonly topic: string,
     readonly id: string,
-  ) {}
+  ) {
+    this.#context = context;
+  }
 
   status(): Promise<JobStatus> {
-    return this.transport.post("/queue/find", { topic: this.topic, id: this.id });
+    return this.#context.transport.post("/queue/find", { topic: this.topic, id: this.id });
   }
 
   /**
-   * What its function has returned, or null for nothing. It waits without polling, by default for as long as it takes.
-   * Throws `job_failed`, `job_cancelled`, or `job_pending` after `waitMs`.
+   * What its function returned, or null for nothing. By default it waits for as long as it takes.
+   * Throws `job_failed`, `job_cancelled`, `job_pending` after `waitMs`, or `client_closed` after `close()`.
    */
-  async result(options: { waitMs?: number; signal?: AbortSignal } = {}): Promise<Result> {
-    checkOptions(options, ["waitMs", "signal"]);
-    const { topic, id } = this;
-    const endsAt = now() + (options.waitMs ?? Infinity);
-    for (;;) {
-      const wait_ms = Math.min(Math.max(Math.ceil(endsAt - now()), 0), WAIT_MS_MAX);
-      const found = await this.transport.post("/queue/find", { topic, id, wait_ms }, { signal: options.signal });
-      if (found.state === "done" && !found.result_dropped) return (found.result ?? null) as Result;
-      if (ENDED.includes(found.state) || now() >= endsAt) throw whyNoResult(`The job ${id} of ${topic}`, found);
-    }
+  result(options: { waitMs?: number; signal?: AbortSignal } = {}): Promise<Result> {
+    const result: Promise<Result> = this.waitForResult(options).catch((error: unknown) => {
+      // A wait that the program has abandoned must not crash its shutdown with an unhandled rejection.
+      if (error instanceof SimpulError && error.code === "client_closed") result.catch(() => {});
+      throw error;
+    });
+    return result;
   }
 
-  /** A job that waits never begins, and a running one has its signal aborted. False if it had ended otherwise. */
+  /** A waiting job never starts, and a running one has its signal aborted. False if it had already ended otherwise. */
   async cancel(): Promise<boolean> {
     const request = { topic: this.topic, id: this.id, request_id: newRequestId() };
-    return (await this.transport.post("/queue/cancel", request)).cancelled;
+    return (await this.#context.transport.post("/queue/cancel", request)).cancelled;
+  }
+
+  private async waitForResult(options: { waitMs?: number; signal?: AbortSignal }): Promise<Result> {
+    checkOptions(options, ["waitMs", "signal"]);
+    const { transport } = this.#context;
+    const label = `job ${this.id} of ${this.topic}`;
+    const deadline = now() + (options.waitMs ?? Infinity);
+    const { closeCount } = transport;
+    const isClosed = () => transport.closeCount !== closeCount;
+    while (!isClosed()) {
+      const found = await this.poll(deadline, isClosed, options.signal).catch((error: unknown) => {
+        if (!isClosed()) throw error;
+      });
+      if (!found) break;
+      if (found.state === "done" && !found.result_dropped) return (found.result ?? null) as Result;
+      if (FINAL_STATES.includes(found.state) || now() >= deadline) throw whyNoResult(`The ${label}`, found);
+    }
+    throw clientClosed(`the result of ${label}`);
+  }
+
+  private async poll(deadline: number, isClosed: () => boolean, signal?: AbortSignal): Promise<JobStatus | undefined> {
+    const { transport, resultPolls } = this.#context;
+    const request = { topic: this.topic, id: this.id };
+    const isLong = resultPolls.long.tryAcquire();
+    if (!isLong && !(await resultPolls.short.acquire(deadline, signal))) {
+      return transport.post("/queue/find", request, { signal });
+    }
+    try {
+      if (isClosed()) return undefined;
+      const wait_ms = Math.min(Math.max(Math.ceil(deadline - now()), 0), isLong ? LONG_POLL_MS : SHORT_POLL_MS);
+      return await transport.post("/queue/find", { ...request, wait_ms }, { signal, lane: "unlimited" });
+    } finally {
+      (isLong ? resultPolls.long : resultPolls.short).release();
+    }
   }
 }
 
 function whyNoResult(job: string, { state, attempts = 0, reason = state, error, traceback }: JobStatus): SimpulError {
-  if (state === "cancelled") return new SimpulError("job_cancelled", `${job} is cancelled.`, "");
+  if (state === "cancelled") return new SimpulError("job_cancelled", `${job} was cancelled.`, "");
   if (state === "done") {
     const detail = `${job} is done, but its result was dropped because Redis was nearly full.`;
     return new SimpulError("job_failed", detail, "Give Redis more memory.", { reason: "result_dropped" });
   }
-  if (!ENDED.includes(state)) {
-    const action = "Wait longer, and see that a worker runs for its topic.";
-    return new SimpulError("job_pending", `${job} has not ended: it is ${state}.`, action, { state });
+  if (!FINAL_STATES.includes(state)) {
+    const action = "Wait longer, and check that a worker is running for its topic.";
+    return new SimpulError("job_pending", `${job} has not finished: it is ${state}.`, action, { state });
   }
-  const detail = `${job} has failed after ${attempts} attempt(s): ${(reason === "max_deliveries" && error) || reason}`;
+  const detail = `${job} failed after ${attempts} attempt(s): ${(reason === "max_deliveries" && error) || reason}`;
   return new SimpulError("job_failed", detail, "", { reason, error, traceback });
 }

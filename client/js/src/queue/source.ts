@@ -1,4 +1,4 @@
-/** A topic, or a subscription of it, as requests name it. */
+/** A topic, or one of its subscriptions, as requests name it. */
 export interface Source {
   topic: string;
   subscription?: string;

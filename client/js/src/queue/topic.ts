@@ -1,76 +1,81 @@
 /** A topic: messages of one kind, and the workers for them. */
 
 import type { Request, Schemas } from "../api";
+import type { Context } from "../context";
+import { hide } from "../hide";
 import { newRequestId } from "../names";
-import { checkOptions, whole } from "../options";
-import type { Transport } from "../transport/transport";
 import type { Message } from "./delivery";
+import { encodeMessage, type Published, type PublishOptions } from "./outgoing";
+import type { ScheduleOptions } from "./schedules";
 import type { Source } from "./source";
 import { Worker, type WorkerOptions } from "./worker";
 
-export interface PublishOptions {
-  /** Nothing is added while the topic has a message with this id. */
-  id?: string;
-  /** Messages with the same key are handled in order, one at a time. */
-  key?: string;
-  /** It is delivered after this time, up to a year. */
-  delayMs?: number;
-  /** It is delivered at this moment. A past one means now. */
-  at?: Date;
-  /** From 0 to 9. Messages with 9 come first. */
-  priority?: number;
-  /** It expires after this time. */
-  ttlMs?: number;
-  /** For how long after its end it is kept, with its result. */
-  keepMs?: number;
-  /** Texts that travel with it. */
-  headers?: Record<string, string>;
-}
-
-export interface Published {
-  id: string;
-  /** Whether the topic had a message with this id, so that nothing was added. */
-  duplicate: boolean;
-}
+/** How many messages a topic has in each state. `waiting` ones wait for an earlier message with the same key. */
+export type TopicCounts = Pick<Schemas["TopicState"], "ready" | "delayed" | "inflight" | "waiting" | "dead">;
 
 export class Topic<Data = unknown> {
   readonly name: string;
 
   /** @internal */
   constructor(
-    private readonly transport: Transport,
+    private readonly context: Context,
     private readonly source: Source,
-    private readonly workers: Set<Worker>,
   ) {
     this.name = source.topic;
+    hide(this, "context", "source");
   }
 
+  /** Concurrent calls share requests, and are stored in the order of the calls. */
   async publish(data: Data, options: PublishOptions = {}): Promise<Published> {
-    checkOptions(options, ["id", "key", "delayMs", "at", "priority", "ttlMs", "keepMs", "headers"]);
-    const { delayMs, at, ttlMs, keepMs, ...same } = options;
-    const { id, duplicate = false } = (await this.transport.post("/queue/publish", {
-      ...same,
-      topic: this.name,
-      data: data ?? null,
-      delay_ms: whole(delayMs),
-      deliver_at_ms: at && new Date(at).getTime(),
-      ttl_ms: whole(ttlMs),
-      keep_finished_ms: whole(keepMs),
-      request_id: newRequestId(),
-    })) as Schemas["Published"];
-    return { id, duplicate };
+    return await this.context.publishers.publish(this.name, encodeMessage(this.context, this.name, data, options));
   }
 
-  /** Changes the named settings in the cluster, for all programs, and returns all of them. */
+  /**
+   * Publishes any number of messages in order, with few requests. It is not atomic: if it throws, `fields.index` of the
+   * error is the first message that failed. Give messages an `id` to make a second call safe.
+   */
+  async publishMany(messages: Iterable<{ data: Data } & PublishOptions>): Promise<Published[]> {
+    const encoded = Array.from(messages, (message) => {
+      if (typeof message !== "object" || message === null || !("data" in message)) {
+        throw new TypeError("publishMany takes objects with data and options: publishMany([{ data, id }])");
+      }
+      const { data, ...options } = message;
+      return encodeMessage(this.context, this.name, data, options);
+    });
+    return await this.context.publishers.publishMany(this.name, encoded);
+  }
+
+  /**
+   * Creates or changes a schedule that publishes `data` repeatedly, and returns its next ticks. If Redis is emptied
+   * while this client is open, it declares the schedule again.
+   */
+  async schedule(name: string, data: Data, options: ScheduleOptions): Promise<Date[]> {
+    const headers = this.context.hooks.headersFor(this.name, options?.headers);
+    return await this.context.schedules.declare(this.name, name, data, { ...options, headers });
+  }
+
+  /** Removes a schedule. False if there was none. */
+  unschedule(name: string): Promise<boolean> {
+    return this.context.schedules.remove(this.name, name);
+  }
+
+  async counts(): Promise<TopicCounts> {
+    const path = `/queue/${encodeURIComponent(this.name)}`;
+    const query = { subscription: this.source.subscription };
+    const { ready, delayed, inflight, waiting, dead } = await this.context.transport.get<TopicCounts>(path, query);
+    return { ready, delayed, inflight, waiting, dead };
+  }
+
+  /** Changes the given settings in the cluster, for all programs, and returns all settings. */
   async configure(settings: Omit<Request<"/queue/settings">, keyof Source>): Promise<Schemas["TopicSettings"]> {
     const request = { request_id: newRequestId(), ...settings, ...this.source };
-    return (await this.transport.post("/queue/settings", request)).settings;
+    return (await this.context.transport.post("/queue/settings", request)).settings;
   }
 
-  /** Starts a worker. A message is done when `handle` returns, and is tried again later when it throws. */
+  /** Starts a worker. A message is done when `handle` returns, and is retried when it throws. */
   worker(handle: (message: Message<Data>) => unknown, options: WorkerOptions = {}): Worker {
-    if (typeof handle !== "function") throw new TypeError("worker takes its function first, and then options");
+    if (typeof handle !== "function") throw new TypeError("worker takes its function first, and then the options");
     const handler = async (message: Message) => void (await handle(message as Message<Data>));
-    return new Worker(this.transport, this.source, handler, options, this.workers);
+    return new Worker(this.context, this.source, handler, options);
   }
 }

@@ -1,21 +1,19 @@
 /** A worker fetches the messages of a topic, and runs a function for each until it is stopped. */
 
-import type { Schemas } from "../api";
-import { pause } from "../clock";
-import { expected } from "../errors";
-import { newName, newRequestId } from "../names";
-import { checkOptions } from "../options";
-import { GIVEN_BACK_WITHIN_MS, type Sending, type Transport } from "../transport/transport";
-import { Delivery, type Handler } from "./delivery";
-import { beat } from "./heartbeat";
-import type { Source } from "./source";
+import { EventEmitter } from "node:events";
 
-const WAIT_MS = 20_000;
-const BATCH_MAX = 1_000;
-/** The pause before a refused request is sent again, because the repeat may be refused, too. */
-const PAUSE_MS = 1_000;
-/** For how long a stopping worker waits for the answer to its last request, which may still bring messages. */
-const LAST_ANSWER_MS = 500;
+import { after, clearTimeout } from "../clock";
+import type { Context } from "../context";
+import { errorSummary, errorTrace } from "../error-text";
+import { hide } from "../hide";
+import type { Logger } from "../log";
+import { newName } from "../names";
+import { checkOptions, checkPositiveInteger } from "../options";
+import { Channel } from "./channel";
+import type { Handler } from "./delivery";
+import { Dispatcher } from "./dispatcher";
+import type { Emit, WorkerEvents } from "./settler";
+import type { Source } from "./source";
 
 export interface WorkerOptions {
   /** How many messages are handled at the same time. Default: 1. */
@@ -26,127 +24,77 @@ export interface WorkerOptions {
   timeLimitMs?: number;
 }
 
-export class Worker {
+export interface StopOptions {
+  /**
+   * How long running functions may take. Then their signals are aborted with `worker_stopped`, and their messages are
+   * requeued without counting the attempt. Default: no limit.
+   */
+  timeoutMs?: number;
+}
+
+export class Worker extends EventEmitter<WorkerEvents> {
   /** The name under which it is listed. */
   readonly name: string = newName("worker");
-  private readonly concurrency: number;
-  private readonly visibilityMs: number;
-  private readonly timeLimitMs: number;
-  private readonly running = new Map<Delivery, Promise<void>>();
-  private readonly stopping = new AbortController();
+  private readonly log: Logger;
+  private readonly dispatcher: Dispatcher;
   private readonly stopped: Promise<void>;
-  private wake = () => {};
-  /** A request for messages whose answer is not known yet. Its repeat brings the same messages. */
-  private asked: { max: number; request_id: string } | undefined;
 
   /** @internal */
-  constructor(
-    private readonly transport: Transport,
-    private readonly source: Source,
-    private readonly handler: Handler,
-    options: WorkerOptions,
-    siblings: Set<Worker>,
-  ) {
+  constructor({ transport, hooks, workers, log }: Context, source: Source, handler: Handler, options: WorkerOptions) {
+    super();
     checkOptions(options, ["concurrency", "visibilityMs", "timeLimitMs"]);
-    this.concurrency = options.concurrency ?? 1;
-    this.visibilityMs = Math.ceil(options.visibilityMs ?? 60_000);
-    this.timeLimitMs = options.timeLimitMs ?? Infinity;
-    if (!Number.isInteger(this.concurrency) || this.concurrency < 1) {
-      throw new TypeError(`concurrency: ${this.concurrency} is no whole number of 1 or more`);
+    const visibilityMs = Math.ceil(options.visibilityMs ?? 60_000);
+    if (visibilityMs === 0 || visibilityMs === Infinity) {
+      throw new TypeError(`visibilityMs: ${visibilityMs} is not a finite time above 0`);
     }
-    if (this.visibilityMs === 0 || this.visibilityMs === Infinity) {
-      throw new TypeError(`visibilityMs: ${this.visibilityMs} is no time after which others may get a message`);
-    }
-    siblings.add(this);
-    this.stopped = this.run().finally(() => siblings.delete(this));
+    this.log = log;
+    this.dispatcher = new Dispatcher(new Channel(transport, source), {
+      name: this.name,
+      concurrency: checkPositiveInteger("concurrency", options.concurrency ?? 1),
+      visibilityMs,
+      timeLimitMs: options.timeLimitMs ?? Infinity,
+      run: (message) => hooks.runJob(message, handler),
+      emit: this.emitSafely,
+    });
+    workers.add(this);
+    this.stopped = this.dispatcher.run().finally(() => workers.delete(this));
+    hide(this, "log", "dispatcher", "stopped", "emitSafely");
   }
 
-  /** Takes no more messages, and resolves when those that have begun are finished. */
-  stop(): Promise<void> {
-    this.stopping.abort();
-    this.wake();
-    return this.stopped;
+  /** Starts no more functions, requeues prefetched messages, and resolves when the running functions have finished. */
+  stop(options?: StopOptions): Promise<void> {
+    this.dispatcher.stop();
+    const timeoutMs = stopTimeout(options, this.log);
+    if (timeoutMs === undefined) return this.stopped;
+    const timer = after(timeoutMs, () => this.dispatcher.abandon());
+    return this.stopped.finally(() => clearTimeout(timer));
   }
 
-  private async run(): Promise<void> {
-    const finished = new AbortController();
-    const cancel = (id: string) => this.running.forEach((_, one) => one.message.id === id && one.cancel());
-    const about = { consumer: this.name, concurrency: this.concurrency };
-    const beating = beat(this.transport, this.source, about, cancel, finished.signal);
-    try {
-      await this.fetch();
-      await Promise.all(this.running.values());
-    } finally {
-      finished.abort();
-      await beating;
-    }
-  }
-
-  private async fetch(): Promise<void> {
-    const { signal } = this.stopping;
-    const unheard = new AbortController();
-    signal.addEventListener("abort", () => setTimeout(() => unheard.abort(), LAST_ANSWER_MS).unref());
-    let warnedOf = "";
-    while (await this.hasAtMost(this.concurrency - 1)) {
+  /** A listener that throws affects neither the job nor other listeners. */
+  private readonly emitSafely: Emit = (name, ...args) => {
+    const warn = (error: unknown) => this.log.warn(`A listener for "${name}" threw: ${errorTrace(error)}`);
+    for (const listener of (this as EventEmitter).rawListeners(name)) {
       try {
-        const deliveries = await this.ask(WAIT_MS, { signal: unheard.signal });
-        warnedOf = "";
-        // Earlier deliveries of such a message ended without an answer. It may end this process, and others with it.
-        const isAlone = deliveries.some((one) => one.handle_alone);
-        if (!(await this.hasAtMost(isAlone ? 0 : Infinity))) return await this.giveBack(deliveries);
-        deliveries.forEach((one) => this.begin(one));
-        if (isAlone) await this.hasAtMost(0);
-      } catch (thrown) {
-        if (signal.aborted) break;
-        const { code, message } = expected(thrown);
-        // That no node answers is logged once for all requests.
-        if (code !== warnedOf && code !== "no_answer") {
-          this.transport.log.warn(`no messages of ${this.source.topic}: ${message}`);
-        }
-        warnedOf = code;
-        await pause(PAUSE_MS, signal);
+        const returned: unknown = listener.apply(this, args);
+        if (returned instanceof Promise) returned.catch(warn);
+      } catch (error) {
+        warn(error);
       }
     }
-    if (this.asked) await this.ask(0, { timeoutMs: GIVEN_BACK_WITHIN_MS }).then((all) => this.giveBack(all), expected);
-  }
+  };
+}
 
-  /** Waits until no more than `count` functions run. False if the worker is stopping. */
-  private async hasAtMost(count: number): Promise<boolean> {
-    while (this.running.size > count && !this.stopping.signal.aborted) {
-      await new Promise<void>((resolve) => (this.wake = resolve));
-    }
-    return !this.stopping.signal.aborted;
-  }
-
-  private async ask(wait_ms: number, sending: Sending): Promise<Schemas["Delivery"][]> {
-    this.asked ??= { max: Math.min(this.concurrency - this.running.size, BATCH_MAX), request_id: newRequestId() };
-    const request = { ...this.source, ...this.asked, consumer: this.name, visibility_ms: this.visibilityMs, wait_ms };
-    const answer = await this.transport.post("/queue/consume", request, sending).catch((error: unknown) => {
-      const { retry, isRepeat } = expected(error);
-      if (retry === "no" || (retry === "later" && !isRepeat)) this.asked = undefined;
-      throw error;
-    });
-    this.asked = undefined;
-    return "messages" in answer ? answer.messages : "receipt" in answer ? [answer] : [];
-  }
-
-  private begin(delivered: Schemas["Delivery"]): void {
-    const delivery = new Delivery(this.transport, this.source, delivered, this.visibilityMs);
-    const handled = delivery.handle(this.handler, this.timeLimitMs).finally(() => {
-      this.running.delete(delivery);
-      this.wake();
-    });
-    this.running.set(delivery, handled);
-  }
-
-  /** Each message returns to its old place, and this delivery does not count. */
-  private async giveBack(deliveries: Schemas["Delivery"][]): Promise<void> {
-    if (deliveries.length === 0) return;
-    try {
-      await this.transport.post("/queue/undeliver", { ...this.source, receipts: deliveries.map((one) => one.receipt) });
-    } catch (error) {
-      const messages = `${deliveries.length} message(s) of ${this.source.topic}`;
-      this.transport.log.warn(`${messages} come again when their visibility ends: ${expected(error).message}`);
-    }
+/**
+ * @internal A shutdown is never refused, so invalid options only get a warning. What a signal or a test hook passes to
+ * a bound method is ignored.
+ */
+export function stopTimeout(options: StopOptions | undefined, log: Logger): number | undefined {
+  if (typeof options !== "number" && options?.constructor?.name !== "Object") return undefined;
+  try {
+    checkOptions(options, ["timeoutMs"]);
+    return options.timeoutMs;
+  } catch (error) {
+    log.warn(`Stopping without a time limit: ${errorSummary(error)}`);
+    return undefined;
   }
 }

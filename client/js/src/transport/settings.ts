@@ -4,7 +4,7 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 
-import { described } from "../errors";
+import { errorSummary } from "../error-text";
 
 const PORT = 8001;
 
@@ -14,17 +14,24 @@ export type Urls = string | URL | readonly (string | URL)[];
 export interface Addresses {
   /** Without user and password, so they may be shown. */
   urls: string[];
-  /** The header Authorization for each address that was named with a password. */
+  /** The Authorization header for each address that was given with a password. */
   logins: Map<string, string>;
-  /** What to do if none of them answers. */
+  /** What to do if none of them responds. */
   advice: string;
+}
+
+/** Secrets, and whom to trust with them. */
+export interface Credentials {
+  key: string | undefined;
+  logins: Addresses["logins"];
+  ca: string | undefined;
 }
 
 /** The given addresses, else those in SIMPUL_URL, else the cluster that runs in this folder or above, else port 8001. */
 export function findAddresses(given: Urls | undefined): Addresses {
-  if (given !== undefined) return parse(given, "urls", "See that the nodes run, and that these are their addresses.");
+  if (given !== undefined) return parse(given, "urls", "Check that the nodes are running at these addresses.");
   const set = process.env.SIMPUL_URL;
-  if (set) return parse(set, "SIMPUL_URL", "See that the nodes run, and that SIMPUL_URL names them.");
+  if (set) return parse(set, "SIMPUL_URL", "Check that the nodes are running at the addresses in SIMPUL_URL.");
   for (let folder = process.cwd(), below = ""; folder !== below; below = folder, folder = dirname(folder)) {
     const file = join(folder, ".simpul", "node-url");
     // Others may write into a folder above, as into /tmp, and would get this program's key.
@@ -32,24 +39,24 @@ export function findAddresses(given: Urls | undefined): Addresses {
       return parse(
         read(file, "urls"),
         file,
-        `\`simpul up\` in ${folder} wrote down this address: see that it still runs.`,
+        `\`simpul up\` in ${folder} recorded this address: check that it is still running.`,
       );
     }
   }
-  return parse("localhost", "urls", "Begin a cluster here with `simpul up`, or name the nodes of one in SIMPUL_URL.");
+  return parse("localhost", "urls", "Start a cluster here with `simpul up`, or set SIMPUL_URL.");
 }
 
-function parse(given: Urls, givenAs: string, advice: string): Addresses {
-  const typed = (Array.isArray(given) ? given.map(String) : String(given).split(/[,\s]+/)).map(bare).filter(Boolean);
-  if (typed.length === 0) throw new TypeError(`${givenAs}: name at least one node, as http://n1:8001`);
+function parse(given: Urls, setting: string, advice: string): Addresses {
+  const typed = (Array.isArray(given) ? given.map(String) : String(given).split(/[,\s]+/)).map(unquote).filter(Boolean);
+  if (typed.length === 0) throw new TypeError(`${setting}: specify at least one node, such as http://n1:8001`);
   const urls = new Set<string>();
   const logins = new Map<string, string>();
   for (const [index, text] of typed.entries()) {
     const url = urlOf(text);
     if (!url) {
       // A comma in a password splits it, so any part may be a secret.
-      const shown = typed.some((one) => one.includes("@")) ? `address ${index + 1}` : text;
-      throw new TypeError(`${givenAs}: ${shown} is not the address of a node, as http://n1:8001`);
+      const shown = typed.some((part) => part.includes("@")) ? `address ${index + 1}` : text;
+      throw new TypeError(`${setting}: ${shown} is not the address of a node, such as http://n1:8001`);
     }
     const address = url.origin + url.pathname.replace(/\/+$/, "");
     urls.add(address);
@@ -75,34 +82,34 @@ function urlOf(text: string): URL | undefined {
 /** The given key, else the one in SIMPUL_KEY, else the one in the file that SIMPUL_KEY_FILE names. */
 export function findKey(given: string | undefined): string | undefined {
   const { SIMPUL_KEY, SIMPUL_KEY_FILE } = process.env;
-  const key = bare(given || SIMPUL_KEY || (SIMPUL_KEY_FILE ? read(SIMPUL_KEY_FILE, "SIMPUL_KEY_FILE") : ""));
+  const key = unquote(given || SIMPUL_KEY || (SIMPUL_KEY_FILE ? read(SIMPUL_KEY_FILE, "SIMPUL_KEY_FILE") : ""));
   if (key && !/^simpul_[!-~]*$/.test(key)) {
     // The message never contains the key itself, because it may be logged.
-    throw new TypeError("a key is simpul_ and printable characters: see where SIMPUL_KEY or `key` comes from");
+    throw new TypeError("A key is simpul_ followed by printable characters. Check the value of SIMPUL_KEY or `key`.");
   }
   return key || undefined;
 }
 
 /** The given certificates or file, else the file in SSL_CERT_FILE. Undefined means the authorities that Node trusts. */
-export function findAuthority(given: string | Buffer | undefined): string | undefined {
-  const named = given?.toString() || process.env.SSL_CERT_FILE;
-  if (!named || named.includes("-----BEGIN")) return named || undefined;
-  const givenAs = given ? "ca" : "SSL_CERT_FILE";
-  const certificates = read(named, givenAs);
-  if (!certificates.includes("-----BEGIN")) throw new TypeError(`${givenAs}: ${named} holds no certificate`);
+export function findCertificateAuthority(given: string | Buffer | undefined): string | undefined {
+  const value = given?.toString() || process.env.SSL_CERT_FILE;
+  if (!value || value.includes("-----BEGIN")) return value || undefined;
+  const setting = given ? "ca" : "SSL_CERT_FILE";
+  const certificates = read(value, setting);
+  if (!certificates.includes("-----BEGIN")) throw new TypeError(`${setting}: ${value} contains no certificate`);
   return certificates;
 }
 
-function read(path: string, givenAs: string): string {
+function read(path: string, setting: string): string {
   try {
-    const bytes = readFileSync(bare(path).replace(/^~(?=\/)/, homedir()));
+    const bytes = readFileSync(unquote(path).replace(/^~(?=\/)/, homedir()));
     return bytes.toString(bytes[0] === 0xff ? "utf16le" : "utf8"); // PowerShell writes UTF-16
   } catch (error) {
-    throw new TypeError(`${givenAs}: ${path} cannot be read: ${described(error)}`, { cause: error });
+    throw new TypeError(`${setting}: ${path} cannot be read: ${errorSummary(error)}`, { cause: error });
   }
 }
 
 /** Files end with a line break, and quotes stay in a variable that comes from `docker run --env-file`. */
-function bare(text: string): string {
+function unquote(text: string): string {
   return text.trim().replace(/^["']|["']$/g, "");
 }

@@ -1,90 +1,226 @@
-/** Sends the requests of a client, again and to other nodes if need be. */
+/** Sends the requests of a client, with retries and failover, over a bounded number of connections. */
 
 import type { Answer, Path, Request, Schemas } from "../api";
-import { now, pause } from "../clock";
-import { toJson } from "../json";
-import type { Log } from "../log";
-import { Connections } from "./connections";
-import { Exchange } from "./exchange";
+import { now, sleep } from "../clock";
+import { Condition } from "../condition";
+import { toJson, withMembers } from "../json";
+import type { Logger } from "../log";
+import { Attempt, type AttemptPlan, type Failure, TIMED_OUT } from "./attempt";
+import type { Response } from "./connection";
+import { Limiter } from "./limiter";
 import { Nodes } from "./nodes";
-import { objectIn } from "./refusals";
-import { type Addresses, findAuthority } from "./settings";
+import { Pool } from "./pool";
+import { parseObject } from "./refusals";
+import { INACTIVITY_MS, RetryPolicy } from "./retry-policy";
+import type { Addresses, Credentials } from "./settings";
 
-const LOOK_WITHIN_MS = 2_000;
-/** For how long an aborted caller tries to give back what it may have been granted or sent. */
-export const GIVEN_BACK_WITHIN_MS = 1_000;
+/** For how long an aborted caller tries to release what it may have been granted or sent. */
+export const CLEANUP_TIMEOUT_MS = 1_000;
+const UPKEEP_CONNECTIONS = 32;
 
-export interface Sending {
+/**
+ * Each lane has its own limit of requests in flight, so none queues behind another.
+ * * `locks` and `deliveries` keep or end a lease.
+ * * `waits` are long polls. Only their start is limited: one that really waits stops counting.
+ * * `unlimited` is for callers that limit themselves.
+ */
+type Lane = "default" | "locks" | "deliveries" | "waits" | "unlimited";
+const LANES: Record<string, Lane> = {
+  "/lock/release": "locks",
+  "/lock/renew": "locks",
+  "/queue/ack": "deliveries",
+  "/queue/bury": "deliveries",
+  "/queue/extend": "deliveries",
+  "/queue/nack": "deliveries",
+  "/queue/undeliver": "deliveries",
+};
+
+export interface SendOptions {
   timeoutMs?: number;
   signal?: AbortSignal;
+  lane?: Lane;
+  /** Try each node once. For a caller that can do without the response. */
+  failFast?: boolean;
+}
+
+export interface Timed<Body> {
+  response: Body;
+  /** When the successful attempt was sent. Leases count from then. */
+  sentAt: number;
+}
+
+/** A request from its first attempt to its last. */
+interface Pending {
+  path: string;
+  /** The body, for the time that an attempt may still wait. */
+  body: (waitMs: number) => string;
+  waitMs: number;
+  lane: Lane;
+  policy: RetryPolicy;
+  signal: AbortSignal | undefined;
+  attempt?: Attempt;
+}
+
+export interface TransportSettings {
+  addresses: Addresses;
+  credentials: Credentials;
+  timeoutMs: number;
+  maxConnections: number;
+  log: Logger;
 }
 
 export class Transport {
+  readonly timeoutMs: number;
+  readonly log: Logger;
+  /** How often it was closed. A caller that waits with several requests gives up when this changes. */
+  closeCount = 0;
+  private readonly advice: string;
+  private readonly discoversNodes: boolean;
   private readonly nodes: Nodes;
-  private readonly connections: Connections;
+  private readonly pool: Pool;
+  private readonly limiters: Record<Lane, Limiter>;
+  private readonly pending = new Set<Pending>();
+  private readonly requestEnded = new Condition();
+  /** Probes and refreshes of the node list, which no caller waits for. */
+  private readonly background = new Set<Attempt>();
+  /** By node, the probe that its slow requests share. */
+  private readonly probes = new Map<string, Promise<boolean>>();
 
-  constructor(
-    private readonly addresses: Addresses,
-    key: string | undefined,
-    ca: string | Buffer | undefined,
-    readonly timeoutMs: number,
-    readonly log: Log,
-  ) {
-    const needsAuthority = ca !== undefined || addresses.urls.some((url) => url.startsWith("https:"));
+  constructor({ addresses, credentials, timeoutMs, maxConnections, log }: TransportSettings) {
+    this.timeoutMs = timeoutMs;
+    this.log = log;
+    this.advice = addresses.advice;
+    this.discoversNodes = credentials.logins.size === 0; // a password is only for the addresses that were given
     this.nodes = new Nodes(addresses.urls, log);
-    this.connections = new Connections(addresses.logins, key, needsAuthority ? findAuthority(ca) : undefined);
-    if (key && addresses.logins.size > 0) {
-      log.warn("The password in an address is not sent, because the key needs the header Authorization.");
-    }
+    this.pool = new Pool(credentials);
+    this.limiters = {
+      default: new Limiter(maxConnections),
+      waits: new Limiter(maxConnections),
+      locks: new Limiter(UPKEEP_CONNECTIONS),
+      deliveries: new Limiter(UPKEEP_CONNECTIONS),
+      unlimited: new Limiter(Infinity),
+    };
   }
 
-  /** The request may be sent more than once: it must have a request id, or a repeat must change nothing. */
-  async post<P extends Path>(path: P, request: Request<P>, sending?: Sending): Promise<Answer<P>> {
-    return (await this.postTimed(path, request, sending)).answer;
+  /** The request may be sent more than once: it must have a request id, or be idempotent. */
+  async post<P extends Path>(path: P, request: Request<P>, options?: SendOptions): Promise<Answer<P>> {
+    return (await this.postTimed(path, request, options)).response;
   }
 
-  /** Also tells when the answered request was sent. Leases count from then. */
-  async postTimed<P extends Path>(
-    path: P,
-    request: Request<P>,
-    { timeoutMs = this.timeoutMs, signal }: Sending = {},
-  ): Promise<{ answer: Answer<P>; sentAt: number }> {
+  postTimed<P extends Path>(path: P, request: Request<P>, options?: SendOptions): Promise<Timed<Answer<P>>> {
     // Locks are waited for in seconds, everything else in milliseconds.
-    const { wait_ms, timeout, ...rest } = request as { wait_ms?: number; timeout?: number };
+    const { wait_ms, timeout } = request as { wait_ms?: number; timeout?: number };
     const waitMs = wait_ms ?? (timeout ?? 0) * 1000;
-    const withWait = (ms: number) => toJson({ ...rest, wait_ms: wait_ms && ms, timeout: timeout && ms / 1000 });
-    const exchange = new Exchange(this.nodes, path, waitMs, timeoutMs, this.addresses.advice);
-    const body = withWait(waitMs); // once, because the caller may change its data meanwhile
-    for (;;) {
-      signal?.throwIfAborted();
-      const attempt = exchange.begin();
-      const sent = attempt.waitMs === waitMs ? body : withWait(attempt.waitMs);
-      const sentAt = now();
-      const outcome = await this.connections.send(attempt.node, path, sent, attempt.timeoutMs, signal);
-      if ("why" in outcome) {
-        signal?.throwIfAborted();
-        await pause(exchange.failed(outcome), signal);
-        continue;
+    const encode = (fields: unknown) => toJson(fields, this.log, `The request to ${path}`);
+    // Encoded now, because the caller may change its data later.
+    const json = encode(waitMs > 0 ? { ...(request as object), wait_ms: undefined, timeout: undefined } : request);
+    const wait = (ms: number) => encode({ wait_ms: wait_ms && ms, timeout: timeout && ms / 1000 }).slice(1, -1);
+    return waitMs > 0
+      ? this.send(path, (ms) => withMembers(json, wait(ms)), waitMs, options)
+      : this.send(path, () => json, 0, options);
+  }
+
+  /** Like `post`, for a request that is already encoded and does not wait. */
+  async postJson<P extends Path>(path: P, json: string, options?: SendOptions): Promise<Answer<P>> {
+    return (await this.send<Answer<P>>(path, () => json, 0, options)).response;
+  }
+
+  async get<Body>(path: string, query: Record<string, string | undefined> = {}, options?: SendOptions): Promise<Body> {
+    const given = Object.entries(query).filter((entry): entry is [string, string] => entry[1] !== undefined);
+    const target = given.length > 0 ? `${path}?${new URLSearchParams(given).toString()}` : path;
+    return (await this.send<Body>(target, () => "", 0, options)).response;
+  }
+
+  /** Ends the waits of long polls, lets all requests in flight finish, and closes the connections. */
+  async close(): Promise<void> {
+    this.closeCount++;
+    const remaining = [...this.pending];
+    for (const request of remaining.filter(({ waitMs }) => waitMs > 0)) {
+      // Its retry has the same request id, so it also returns a lock or a message that was granted just now.
+      request.policy.stopWaiting();
+      request.attempt?.interrupt();
+    }
+    for (const request of remaining) await this.requestEnded.until(() => !this.pending.has(request));
+    this.background.forEach((attempt) => attempt.interrupt());
+    this.pool.closeIdle();
+  }
+
+  private async send<Body>(
+    path: string,
+    body: Pending["body"],
+    waitMs: number,
+    { timeoutMs = this.timeoutMs, signal, lane, failFast = false }: SendOptions = {},
+  ): Promise<Timed<Body>> {
+    lane ??= waitMs > 0 ? "waits" : (LANES[path] ?? "default");
+    const policy = new RetryPolicy(this.nodes, path, { waitMs, timeoutMs, failFast }, this.advice);
+    const request: Pending = { path, body, waitMs, lane, policy, signal };
+    const interrupt = () => request.attempt?.interrupt();
+    signal?.addEventListener("abort", interrupt);
+    this.pending.add(request);
+    try {
+      for (;;) {
+        const { outcome, node, sentAt } = await this.attempt(request);
+        if ("reason" in outcome) signal?.throwIfAborted();
+        const response = "status" in outcome && outcome.status < 300 && parseObject(outcome.text);
+        if (response) {
+          this.nodes.responded();
+          if (this.discoversNodes && this.nodes.isRefreshDue()) void this.refreshNodes(node);
+          return { response: response as Body, sentAt };
+        }
+        await sleep("reason" in outcome ? policy.failed(outcome) : policy.refused(outcome), signal);
       }
-      const answer = outcome.status < 300 && objectIn(outcome.text);
-      if (answer) {
-        this.nodes.answered();
-        // A password is only for the addresses that were named.
-        if (this.addresses.logins.size === 0 && this.nodes.isLookDue()) void this.lookForNodes(attempt.node);
-        return { answer: answer as Answer<P>, sentAt };
-      }
-      await pause(exchange.refused(outcome), signal);
+    } finally {
+      signal?.removeEventListener("abort", interrupt);
+      this.pending.delete(request);
+      this.requestEnded.notify();
     }
   }
 
-  close(): void {
-    this.connections.close();
+  /** Makes one attempt as soon as the request's lane has room. */
+  private async attempt(request: Pending): Promise<{ outcome: Response | Failure; node: string; sentAt: number }> {
+    const { path, body, lane, policy, signal } = request;
+    const limiter = this.limiters[lane];
+    const isQueued = !limiter.tryAcquire();
+    let hasSlot = !isQueued || (await limiter.acquire(policy.deadline, signal));
+    const release = () => {
+      if (hasSlot) limiter.release();
+      hasSlot = false;
+    };
+    try {
+      signal?.throwIfAborted();
+      if (!hasSlot) throw policy.timedOutInQueue();
+      const plan = policy.nextAttempt(isQueued);
+      const sentAt = now();
+      const hooks = { probe: this.probe, onSlow: lane === "waits" ? release : undefined };
+      request.attempt = new Attempt(this.pool, plan, path, body(plan.waitMs), hooks);
+      return { outcome: await request.attempt.outcome, node: plan.node, sentAt };
+    } finally {
+      release();
+    }
   }
 
-  /** If this fails, the client asks again later. */
-  private async lookForNodes(node: string): Promise<void> {
-    const outcome = await this.connections.send(node, "/nodes", "", LOOK_WITHIN_MS);
-    const page = "text" in outcome ? (objectIn(outcome.text) as Partial<Schemas["Nodes"]> | undefined) : undefined;
-    if (Array.isArray(page?.nodes)) this.nodes.follow(node, page.nodes);
+  private readonly probe = (node: string): Promise<boolean> => {
+    let probe = this.probes.get(node);
+    if (!probe) {
+      probe = this.getInBackground(node, "/livez")
+        .then((outcome) => !("reason" in outcome) || outcome.reason !== TIMED_OUT)
+        .finally(() => this.probes.delete(node));
+      this.probes.set(node, probe);
+    }
+    return probe;
+  };
+
+  /** If this fails, the next refresh makes up for it. */
+  private async refreshNodes(node: string): Promise<void> {
+    const outcome = await this.getInBackground(node, "/nodes");
+    const page = "text" in outcome ? (parseObject(outcome.text) as Partial<Schemas["Nodes"]> | undefined) : undefined;
+    if (Array.isArray(page?.nodes)) this.nodes.adopt(node, page.nodes);
+  }
+
+  private getInBackground(node: string, path: string): Promise<Response | Failure> {
+    const plan: AttemptPlan = { node, inactivityMs: INACTIVITY_MS, deadline: Infinity };
+    const attempt = new Attempt(this.pool, plan, path, "");
+    this.background.add(attempt);
+    return attempt.outcome.finally(() => this.background.delete(attempt));
   }
 }

@@ -1,0 +1,27 @@
+/** What the topics, tasks, jobs and workers of one client share. */
+
+import { Hooks } from "./hooks";
+import type { Logger } from "./log";
+import { Publishers } from "./queue/publisher";
+import { Schedules } from "./queue/schedules";
+import type { Worker } from "./queue/worker";
+import { Limiter } from "./transport/limiter";
+import type { Transport } from "./transport/transport";
+
+const RESULT_POLLS = 128;
+
+export class Context {
+  readonly log: Logger;
+  readonly hooks = new Hooks();
+  readonly workers = new Set<Worker>();
+  readonly publishers: Publishers;
+  readonly schedules: Schedules;
+  /** Each wait for a result needs a connection. When the long polls are used up, further waits share short ones. */
+  readonly resultPolls = { long: new Limiter(RESULT_POLLS), short: new Limiter(RESULT_POLLS) };
+
+  constructor(readonly transport: Transport) {
+    this.log = transport.log;
+    this.publishers = new Publishers(transport);
+    this.schedules = new Schedules(transport);
+  }
+}

@@ -1,0 +1,101 @@
+/** Acquires locks, and runs a function under them. */
+
+import type { Request } from "../api";
+import { now } from "../clock";
+import { asSimpulError, clientClosed } from "../errors";
+import { newName, newRequestId } from "../names";
+import { checkOptions } from "../options";
+import { CLEANUP_TIMEOUT_MS, type SendOptions, type Transport } from "../transport/transport";
+import { type HeldLocks, Hold } from "./hold";
+
+/** The longest wait of one request. */
+const WAIT_MS_MAX = 300_000;
+
+export interface LockOptions {
+  /** The lease: how long others wait if this program dies. It is renewed while the lock is held. Default: 30 s. */
+  ttlMs?: number;
+  /** How long to wait for the lock: 0 not at all, Infinity forever. Default: 5 s. */
+  waitMs?: number;
+  /** Lets other shared holders in. */
+  shared?: boolean;
+  /** Makes it a semaphore with this many permits. */
+  limit?: number;
+  /** The holder's name, which others can see. By default each call has its own. */
+  owner?: string;
+  /** Any JSON, which others can see. */
+  metadata?: unknown;
+  /** Ends the wait for the lock. */
+  signal?: AbortSignal;
+}
+
+/** One lock, or up to 16 that are acquired together: all or none. */
+export type LockNames = string | readonly string[];
+
+export async function withLock<Result>(
+  transport: Transport,
+  names: LockNames,
+  options: LockOptions,
+  work: (held: HeldLocks) => Result,
+): Promise<Awaited<Result>> {
+  if (typeof work !== "function") throw new TypeError("withLock needs the function to run as its last argument");
+  const hold = await acquire(transport, names, options);
+  hold.startRenewing(true);
+  let result: Awaited<Result>;
+  try {
+    result = await work(hold);
+  } catch (error) {
+    await hold.end();
+    // Node's own functions wrap the reason of a signal in an AbortError. Any other error says more than the loss.
+    if ((error as Error | undefined)?.name === "AbortError") hold.signal.throwIfAborted();
+    throw error;
+  }
+  await hold.release();
+  return result;
+}
+
+/** The caller starts the renewals. */
+export async function acquire(transport: Transport, names: LockNames, options: LockOptions): Promise<Hold> {
+  checkOptions(options, ["ttlMs", "waitMs", "shared", "limit", "owner", "metadata", "signal"]);
+  const { waitMs = 5_000, signal } = options;
+  const request = acquireRequest(names, options);
+  const send = async (request_id: string, timeout: number, sendOptions: SendOptions) => {
+    const grant = await transport.postTimed("/lock/acquire", { ...request, timeout, request_id }, sendOptions);
+    return new Hold(transport, request.ttl_ms, grant);
+  };
+  const deadline = now() + waitMs;
+  const { closeCount } = transport;
+  for (let wasLate = false; ;) {
+    signal?.throwIfAborted();
+    const requestId = newRequestId();
+    const leftMs = Math.max(Math.ceil(deadline - now()), 0);
+    try {
+      const hold = await send(requestId, Math.min(leftMs, WAIT_MS_MAX) / 1000, { signal });
+      if (!hold.isExpiring) return hold;
+      if (wasLate) hold.check();
+      // The response was delayed, or the event loop was blocked.
+      wasLate = true;
+      await hold.end();
+    } catch (thrown) {
+      if (signal?.aborted) {
+        // The lock may have been granted meanwhile. A repeat of the request returns its token.
+        await send(requestId, 0, { timeoutMs: CLEANUP_TIMEOUT_MS }).then((hold) => hold.end(), asSimpulError);
+        signal.throwIfAborted();
+      }
+      const { code } = asSimpulError(thrown);
+      const isTaken = code === "lock_held" || code === "lock_quarantine";
+      if (isTaken && leftMs > 0 && transport.closeCount !== closeCount) throw clientClosed(`the lock ${String(names)}`);
+      // lock_released: it was granted, but the response arrived after the end of the lease.
+      if (!(isTaken && leftMs > WAIT_MS_MAX) && code !== "lock_released") throw thrown;
+    }
+  }
+}
+
+function acquireRequest(names: LockNames, options: LockOptions): Request<"/lock/acquire"> & { ttl_ms: number } {
+  const { owner = newName("lock"), shared, limit, metadata, ttlMs = 30_000 } = options;
+  const common = { owner, mode: shared ? ("shared" as const) : undefined, ttl_ms: Math.ceil(ttlMs) };
+  const resources = Array.isArray(names) ? [...new Set<string>(names)] : [names as string];
+  if (resources.length === 1) return { ...common, resource: resources[0]!, limit, metadata };
+  if (resources.length === 0) throw new TypeError("The list of locks is empty");
+  if (limit !== undefined || metadata !== undefined) throw new TypeError("limit and metadata need a single lock");
+  return { ...common, resources };
+}

@@ -1,0 +1,45 @@
+/** The requests of one worker. They name its topic, and all end when a `stop()` with a time limit gives up. */
+
+import { setMaxListeners } from "node:events";
+
+import type { Answer, Path, Request } from "../api";
+import { SimpulError } from "../errors";
+import { toJson, withMembers } from "../json";
+import type { Logger } from "../log";
+import type { SendOptions, Timed, Transport } from "../transport/transport";
+import type { Source } from "./source";
+
+type Fields<P extends Path> = Omit<Request<P>, keyof Source>;
+
+export class Channel {
+  readonly log: Logger;
+  private readonly aborted = new AbortController();
+  readonly signal: AbortSignal = this.aborted.signal;
+
+  constructor(
+    readonly transport: Transport,
+    readonly source: Source,
+  ) {
+    this.log = transport.log;
+    setMaxListeners(0, this.signal);
+  }
+
+  async post<P extends Path>(path: P, fields: Fields<P>, options?: SendOptions): Promise<Answer<P>> {
+    return (await this.postTimed(path, fields, options)).response;
+  }
+
+  postTimed<P extends Path>(path: P, fields: Fields<P>, options?: SendOptions): Promise<Timed<Answer<P>>> {
+    const request = { ...this.source, ...fields } as Request<P>;
+    return this.transport.postTimed(path, request, { signal: this.signal, ...options });
+  }
+
+  /** `members` are already encoded, as in `"a":1,"b":2`. */
+  postMembers<P extends Path>(path: P, members: string, options?: SendOptions): Promise<Answer<P>> {
+    const json = withMembers(toJson(this.source, this.log, "A topic"), members);
+    return this.transport.postJson(path, json, { signal: this.signal, ...options });
+  }
+
+  abort(): void {
+    this.aborted.abort(new SimpulError("worker_stopped", "No node responded before the worker stopped.", ""));
+  }
+}

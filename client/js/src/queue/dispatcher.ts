@@ -1,0 +1,218 @@
+/**
+ * The main loops of a worker. A delivery is fetched into the buffer, started when a slot is free, and passed to the
+ * settler when its function ends. `Leases` extends it during all of that.
+ */
+
+import { AsyncResource } from "node:async_hooks";
+
+import { after, clearInterval, clearTimeout, nextIteration, now, setInterval, waitAtMost } from "../clock";
+import { Condition } from "../condition";
+import { SimpulError } from "../errors";
+import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
+import type { Channel } from "./channel";
+import { Delivery, jobStorage, type Message } from "./delivery";
+import { type Fetched, Fetcher } from "./fetcher";
+import { sendHeartbeats } from "./heartbeat";
+import { Leases } from "./leases";
+import { Prefetch } from "./prefetch";
+import { type Emit, Settler } from "./settler";
+
+/** How often leases and progress are checked, unless the visibility timeout needs it more often. */
+const TICK_MS = 200;
+/** Prefetched messages that have waited this long for a slot are requeued, so that other workers can take them. */
+const PREFETCH_WAIT_MS_MAX = 1_000;
+/** Fetching pauses while this many finished deliveries are not settled yet. */
+const UNSETTLED_MAX = 2_000;
+
+export interface DispatcherSettings {
+  name: string;
+  concurrency: number;
+  visibilityMs: number;
+  timeLimitMs: number;
+  run: (message: Message) => Promise<unknown>;
+  emit: Emit;
+}
+
+interface Run {
+  startedAt: number;
+  timeLimit: NodeJS.Timeout | undefined;
+}
+
+export class Dispatcher {
+  private readonly buffer: Delivery[] = [];
+  private readonly running = new Map<Delivery, Run>();
+  private readonly changed = new Condition();
+  private readonly stopping = new AbortController();
+  private readonly prefetch = new Prefetch();
+  private readonly leases: Leases;
+  private readonly settler: Settler;
+  private readonly fetcher: Fetcher;
+  /** The last delivery that was fetched with `mustRunAlone`. */
+  private alone: Delivery | undefined;
+  private lastFinishedAt = 0;
+
+  constructor(
+    private readonly channel: Channel,
+    private readonly settings: DispatcherSettings,
+  ) {
+    const { name, visibilityMs, emit } = settings;
+    this.leases = new Leases(channel, visibilityMs, () => this.changed.notify());
+    this.settler = new Settler(channel, this.leases, emit);
+    this.fetcher = new Fetcher(channel, { consumer: name, visibility_ms: visibilityMs }, this.stopping.signal);
+  }
+
+  /** Resolves after `stop`, when all deliveries are settled. */
+  async run(): Promise<void> {
+    const { name, concurrency, visibilityMs } = this.settings;
+    const finished = new AbortController();
+    const cancel = (id: string) => this.leases.cancel(id);
+    const heartbeats = sendHeartbeats(this.channel, { consumer: name, concurrency }, cancel, finished.signal);
+    const ticker = setInterval(() => void this.maintain(), Math.min(visibilityMs / 20, TICK_MS));
+    try {
+      await Promise.all([this.fetchLoop(), this.startLoop()]);
+      await this.changed.until(() => this.leases.size === 0);
+    } finally {
+      clearInterval(ticker);
+      finished.abort();
+      await heartbeats;
+    }
+  }
+
+  /** Starts no more functions. */
+  stop(): void {
+    this.stopping.abort();
+    this.changed.notify();
+  }
+
+  /** After `stop`: aborts the running functions and requeues their messages. Then it gives up on the nodes. */
+  abandon(): void {
+    const deliveries = [...this.running.keys()];
+    for (const delivery of deliveries) {
+      this.finish(delivery);
+      delivery.interrupt(new SimpulError("worker_stopped", "The worker's time to stop is over.", "Stop this job."));
+      this.channel.log.warn(`${delivery.label} was still running when the worker stopped, and is requeued.`);
+    }
+    void this.settler.requeue(deliveries);
+    after(CLEANUP_TIMEOUT_MS, () => this.channel.abort()).unref();
+  }
+
+  private get isStopping(): boolean {
+    return this.stopping.signal.aborted;
+  }
+
+  /** How many buffered messages have no free slot. Negative if slots are left. */
+  private get surplus(): number {
+    return this.buffer.length + this.running.size - this.settings.concurrency;
+  }
+
+  /** How many messages to fetch now. The buffer is refilled when it is half empty. */
+  private get room(): number {
+    if (this.alone && (this.running.has(this.alone) || this.buffer.includes(this.alone))) return 0;
+    if (this.leases.size - this.buffer.length - this.running.size >= UNSETTLED_MAX) return 0;
+    const { count } = this.prefetch;
+    return this.surplus > count / 2 ? 0 : count - this.surplus;
+  }
+
+  private get canStart(): boolean {
+    const next = this.buffer[0];
+    if (!next) return false;
+    if (next.interruption) return true;
+    // If it crashes the process, no other message may be lost with it, not even one whose ack is in flight.
+    if (next.mustRunAlone) return this.leases.size === this.buffer.length;
+    return this.running.size < this.settings.concurrency;
+  }
+
+  private async fetchLoop(): Promise<void> {
+    for (;;) {
+      await this.changed.until(() => this.isStopping || this.room > 0);
+      if (this.isStopping) break;
+      this.receive(await this.fetcher.fetch(Math.max(this.room, 1)));
+    }
+    this.receive(await this.fetcher.recover());
+  }
+
+  private receive(fetched: Fetched | undefined): void {
+    if (!fetched) return;
+    if (!fetched.isFull) this.prefetch.reset();
+    const time = now();
+    for (const delivered of fetched.deliveries) {
+      const delivery = new Delivery(this.channel.source.topic, delivered, time, this.channel.log);
+      this.leases.add(delivery, fetched.requestedAt);
+      this.buffer.push(delivery);
+      if (delivery.mustRunAlone) this.alone = delivery;
+    }
+    if (this.isStopping) void this.settler.requeue(this.buffer.splice(0));
+    this.changed.notify();
+  }
+
+  /**
+   * A function may block the event loop. So each starts in an iteration of its own, and only after the extensions
+   * that are due have been confirmed.
+   */
+  private async startLoop(): Promise<void> {
+    while (!this.isStopping) {
+      if (!this.canStart) {
+        await this.changed.wait();
+        continue;
+      }
+      await nextIteration();
+      if (this.leases.isDue) await waitAtMost(this.leases.timeoutMs, this.maintain());
+      if (!this.isStopping && this.canStart) this.start(this.buffer.shift()!);
+    }
+    await this.settler.requeue(this.buffer.splice(0));
+  }
+
+  /** Requeues what has waited too long, and extends the rest. */
+  private maintain(): Promise<void> {
+    const firstSurplus = Math.max(this.settings.concurrency - this.running.size, 0);
+    if (now() - (this.buffer[firstSurplus]?.fetchedAt ?? Infinity) >= PREFETCH_WAIT_MS_MAX) {
+      this.prefetch.reset();
+      void this.settler.requeue(this.buffer.splice(firstSurplus));
+    }
+    return this.leases.extendDue();
+  }
+
+  private start(delivery: Delivery): void {
+    // It was cancelled, or its lease was lost, while it waited.
+    if (delivery.interruption) return void this.settler.requeue([delivery]);
+    const { run, timeLimitMs } = this.settings;
+    const timeLimit = timeLimitMs < Infinity ? after(timeLimitMs, () => this.exceedTimeLimit(delivery)) : undefined;
+    this.running.set(delivery, { startedAt: now(), timeLimit });
+    // A resource of its own keeps what one job sets with `enterWith` from leaking into the next.
+    new AsyncResource("SimpulJob")
+      .runInAsyncScope(() => jobStorage.run(delivery.message, run, delivery.message))
+      .then(
+        (result) => this.settle(delivery, () => this.settler.complete(delivery, result, this.buffer.length > 0)),
+        (error) => this.settle(delivery, () => void this.settler.fail(delivery, error)),
+      );
+  }
+
+  private exceedTimeLimit(delivery: Delivery): void {
+    const detail = `The function ran for more than ${this.settings.timeLimitMs} ms.`;
+    const error = new SimpulError("time_limit_exceeded", detail, "");
+    this.settle(delivery, () => void this.settler.fail(delivery, error));
+    delivery.interrupt(error);
+  }
+
+  private settle(delivery: Delivery, report: () => void): void {
+    if (!this.finish(delivery)) return;
+    const progress = this.leases.flushProgress(delivery);
+    if (progress) void waitAtMost(CLEANUP_TIMEOUT_MS, progress).then(report);
+    else report();
+  }
+
+  /** Frees the slot of a delivery. False if a time limit has already done so. */
+  private finish(delivery: Delivery): boolean {
+    const run = this.running.get(delivery);
+    if (!run) return false;
+    this.running.delete(delivery);
+    clearTimeout(run.timeLimit);
+    const time = now();
+    // Functions that wait overlap, but those that block the event loop run one after the other.
+    const exclusiveMs = time - Math.max(run.startedAt, this.lastFinishedAt);
+    this.prefetch.onFinished(Math.max((time - run.startedAt) / this.settings.concurrency, exclusiveMs));
+    this.lastFinishedAt = time;
+    this.changed.notify();
+    return true;
+  }
+}

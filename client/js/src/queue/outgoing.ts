@@ -1,0 +1,62 @@
+/** A message that is encoded and ready to be published. */
+
+import type { Context } from "../context";
+import { toJson } from "../json";
+import { checkOptions, epochMs, wholeMs } from "../options";
+
+export interface PublishOptions {
+  /** Nothing is added while the topic has a message with this id. */
+  id?: string;
+  /** Messages with the same key are handled in order, one at a time. */
+  key?: string;
+  /** It is delivered after this time, up to a year. */
+  delayMs?: number;
+  /** It is delivered at this moment. A moment in the past means now. */
+  at?: Date;
+  /** From 0 to 9. Messages with 9 come first. */
+  priority?: number;
+  /** It expires after this time. */
+  ttlMs?: number;
+  /** For how long it is kept after it has finished, with its result. */
+  keepMs?: number;
+  /** Strings that are delivered with it. */
+  headers?: Record<string, string>;
+}
+
+export interface Published {
+  id: string;
+  /** Whether the topic had a message with this id, so that nothing was added. */
+  duplicate: boolean;
+  /** Present if that message is a dead letter. It is not delivered unless you redrive it. */
+  dead?: true;
+}
+
+/** @internal */
+export interface Outgoing {
+  id: string | undefined;
+  /** An `OutgoingMessage` of the API. */
+  json: string;
+}
+
+/** @internal */
+export function encodeMessage(
+  { hooks, log }: Context,
+  topic: string,
+  data: unknown,
+  options: PublishOptions,
+): Outgoing {
+  checkOptions(options, ["id", "key", "delayMs", "at", "priority", "ttlMs", "keepMs", "headers"]);
+  const { id, key, priority, delayMs, at, ttlMs, keepMs, headers } = options;
+  const message = {
+    data: data ?? null,
+    id,
+    key,
+    priority,
+    delay_ms: wholeMs(delayMs),
+    deliver_at_ms: epochMs(at),
+    ttl_ms: wholeMs(ttlMs),
+    keep_finished_ms: wholeMs(keepMs),
+    headers: hooks.headersFor(topic, headers),
+  };
+  return { id: id ?? undefined, json: toJson(message, log, `A message for ${topic}`) };
+}

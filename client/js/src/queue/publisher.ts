@@ -1,0 +1,206 @@
+/** Combines the publishes to a topic into batches. One batch is in flight at a time, which keeps them in order. */
+
+import type { Schemas } from "../api";
+import { after, clearTimeout, nextIteration, now } from "../clock";
+import { Condition } from "../condition";
+import { SimpulError } from "../errors";
+import { toJson, withMembers } from "../json";
+import { newRequestId } from "../names";
+import { noResponse } from "../transport/retry-policy";
+import type { Transport } from "../transport/transport";
+import type { Outgoing, Published } from "./outgoing";
+
+const BATCH_MAX = 1_000;
+/** Below the default body limit of common proxies, even if each character takes three bytes. */
+const BATCH_LENGTH_MAX = 256 * 1024;
+const EXPIRY_PRECISION_MS = 250;
+
+/** A message, and the caller that waits for it. */
+interface Entry extends Outgoing {
+  deadline: number;
+  resolve: (published: Published) => void;
+  reject: (error: unknown) => void;
+}
+
+export class Publishers {
+  /** Only the topics that have messages to send. */
+  private readonly active = new Map<string, TopicPublisher>();
+
+  constructor(private readonly transport: Transport) {}
+
+  publish(topic: string, { id, json }: Outgoing): Promise<Published> {
+    const deadline = now() + this.transport.timeoutMs;
+    return new Promise((resolve, reject) => this.of(topic).add({ id, json, deadline, resolve, reject }));
+  }
+
+  /** Each batch has its own timeout. After a failed message, later batches are not sent. */
+  async publishMany(topic: string, messages: Outgoing[]): Promise<Published[]> {
+    const results: Published[] = [];
+    while (results.length < messages.length) {
+      const batch = nextBatch(messages, results.length);
+      const outcomes = await Promise.allSettled(batch.map((message) => this.publish(topic, message)));
+      for (const outcome of outcomes) {
+        if (outcome.status === "fulfilled") results.push(outcome.value);
+        else throw withProgress(outcome.reason, results.length, messages.length);
+      }
+    }
+    return results;
+  }
+
+  /** Resolves when the messages that are queued now have been sent, or have failed. */
+  async flush(): Promise<void> {
+    await Promise.all([...this.active.values()].map((publisher) => publisher.flush()));
+  }
+
+  private of(topic: string): TopicPublisher {
+    let publisher = this.active.get(topic);
+    if (!publisher) {
+      publisher = new TopicPublisher(this.transport, topic, () => this.active.delete(topic));
+      this.active.set(topic, publisher);
+    }
+    return publisher;
+  }
+}
+
+class TopicPublisher {
+  /** In the order of the calls, and so of the deadlines. Those before `next` were taken for sending. */
+  private queue: Entry[] = [];
+  private next = 0;
+  private addedCount = 0;
+  private settledCount = 0;
+  private readonly batchEnded = new Condition();
+  private readonly topicMember: string;
+  private expiry: NodeJS.Timeout | undefined;
+
+  constructor(
+    private readonly transport: Transport,
+    private readonly topic: string,
+    private readonly onIdle: () => void,
+  ) {
+    this.topicMember = `"topic":${toJson(topic, transport.log, "A topic")}`;
+    void this.run();
+  }
+
+  add(entry: Entry): void {
+    this.queue.push(entry);
+    this.addedCount++;
+  }
+
+  flush(): Promise<void> {
+    const { addedCount } = this;
+    return this.batchEnded.until(() => this.settledCount >= addedCount);
+  }
+
+  private async run(): Promise<void> {
+    // The wait lets all callers of this iteration add their messages, also those that the last batch has resumed.
+    for (await nextIteration(); this.next < this.queue.length; await nextIteration()) {
+      const batch = nextBatch(this.queue, this.next);
+      this.next += batch.length;
+      if (this.next > this.queue.length / 2) [this.queue, this.next] = [this.queue.slice(this.next), 0];
+      await this.send(batch);
+      this.settledCount += batch.length;
+      this.batchEnded.notify();
+    }
+    this.onIdle();
+  }
+
+  /** Settles every entry. Returns the error if the topic is full. */
+  private async send(entries: Entry[]): Promise<SimpulError | undefined> {
+    const time = now();
+    const batch = entries.filter((entry) => entry.deadline > time);
+    for (const entry of entries.slice(0, entries.length - batch.length)) entry.reject(this.timedOut(false));
+    if (batch.length === 0) return undefined;
+    try {
+      this.expireEarlier(batch);
+      await this.post(batch, batch.at(-1)!.deadline - time).finally(() => clearTimeout(this.expiry));
+      return undefined;
+    } catch (error) {
+      if (batch.length > 1 && maySucceedInParts(error)) return this.sendInHalves(batch);
+      for (const entry of batch) entry.reject(error);
+      return error instanceof SimpulError && error.code === "topic_full" ? error : undefined;
+    }
+  }
+
+  /** A batch is stored whole or not at all. Halving it finds the messages that cause the refusal. */
+  private async sendInHalves(batch: Entry[]): Promise<SimpulError | undefined> {
+    const rest = batch.slice(batch.length >> 1);
+    const topicFull = await this.send(batch.slice(0, batch.length >> 1));
+    if (!topicFull) return this.send(rest);
+    for (const entry of rest) entry.reject(topicFull);
+    return topicFull;
+  }
+
+  private async post(batch: Entry[], timeoutMs: number): Promise<void> {
+    // A node refuses a batch with the same id twice. The later one is a duplicate in any case.
+    const ids = new Set<string>();
+    const [distinct, repeated]: [Entry[], Entry[]] = [[], []];
+    for (const entry of batch) {
+      (entry.id !== undefined && ids.has(entry.id) ? repeated : distinct).push(entry);
+      if (entry.id !== undefined) ids.add(entry.id);
+    }
+    const fields =
+      distinct.length === 1 ? distinct[0]!.json : `{"messages":[${distinct.map(({ json }) => json).join()}]}`;
+    const body = withMembers(fields, `${this.topicMember},"request_id":"${newRequestId()}"`);
+    const results = resultsOf(await this.transport.postJson("/queue/publish", body, { timeoutMs }));
+    distinct.forEach((entry, index) => entry.resolve(results[index]!));
+    const dead = results.filter((result) => result.dead).map(({ id }) => id);
+    for (const { id, resolve } of repeated) resolve(published(id!, true, dead.includes(id!)));
+    if (dead.length === 0) return;
+    this.transport.log.warn(
+      `Not published: ${this.topic} has dead letters with the ids ${dead.join(", ")}. ` +
+        "Retry them with /queue/redrive, or remove them with /queue/purge and publish again.",
+    );
+  }
+
+  /** The request lasts until the latest deadline of its batch. Callers with an earlier one get their error in time. */
+  private expireEarlier(batch: Entry[]): void {
+    const { deadline } = batch[0]!;
+    if (batch.at(-1)!.deadline < deadline + EXPIRY_PRECISION_MS) return;
+    this.expiry = after(deadline + EXPIRY_PRECISION_MS - now(), () => {
+      const later = batch.findIndex((entry) => entry.deadline >= deadline + EXPIRY_PRECISION_MS);
+      for (const entry of batch.slice(0, later)) entry.reject(this.timedOut(true));
+      this.expireEarlier(batch.slice(later));
+    });
+  }
+
+  private timedOut(wasSent: boolean): SimpulError {
+    const detail = `A publish to ${this.topic} timed out${wasSent ? "" : " behind earlier ones"}.`;
+    return noResponse(detail, wasSent, "Check that the nodes are running. If so, raise `timeoutMs`.");
+  }
+}
+
+/** The messages from `start` on that fit into one request. */
+function nextBatch<Message extends Outgoing>(messages: Message[], start: number): Message[] {
+  let end = start + 1;
+  let length = messages[start]!.json.length;
+  while (end < messages.length && end - start < BATCH_MAX) {
+    length += messages[end]!.json.length;
+    if (length > BATCH_LENGTH_MAX) break;
+    end++;
+  }
+  return messages.slice(start, end);
+}
+
+function published(id: string, duplicate = false, dead = false): Published {
+  return dead ? { id, duplicate, dead } : { id, duplicate };
+}
+
+function resultsOf(response: Schemas["Published"] | Schemas["PublishedBatch"]): Published[] {
+  if (!("ids" in response)) return [published(response.id, response.duplicate, response.dead)];
+  const [duplicates, dead] = [new Set(response.duplicates), new Set(response.dead)];
+  return response.ids.map((id) => published(id, duplicates.has(id), dead.has(id)));
+}
+
+/** Whether nothing was stored, and the refusal may be due to the size of the batch or to some of its messages. */
+function maySucceedInParts(error: unknown): boolean {
+  if (!(error instanceof SimpulError)) return false;
+  if ([400, 413, 422].includes(error.status)) return true; // then an earlier attempt was refused as well
+  return !error.isRepeat && ["batch_too_large", "quota_exceeded", "topic_full"].includes(error.code);
+}
+
+function withProgress(error: unknown, index: number, count: number): unknown {
+  if (!(error instanceof SimpulError)) return error;
+  const detail = `Message ${index + 1} of ${count} failed; all before it were published, and later ones may be. ${error.detail}`;
+  const { code, action, fields, isRepeat } = error;
+  return Object.assign(new SimpulError(code, detail, action, { ...fields, index }), { isRepeat });
+}

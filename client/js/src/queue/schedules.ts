@@ -1,0 +1,167 @@
+/** The schedules that a program has declared. Redis stores them, so they are declared again after it was emptied. */
+
+import type { Schemas } from "../api";
+import { sleep } from "../clock";
+import { asSimpulError } from "../errors";
+import { toJson } from "../json";
+import { newRequestId } from "../names";
+import { checkOptions, epochMs, wholeMs } from "../options";
+import type { Transport } from "../transport/transport";
+
+const CHECK_EVERY_MS = 2_000;
+/** The reason with which a node refuses a schedule that has no tick left. */
+const HAS_ENDED = "is over before the first tick";
+
+export interface ScheduleOptions {
+  /** Minute, hour, day of month, month and day of week, or a macro such as `@daily`. */
+  cron?: string;
+  /** The interval, instead of `cron`. */
+  everyMs?: number;
+  /** The IANA time zone of `cron`. Default: UTC. */
+  timeZone?: string;
+  startsAt?: Date;
+  endsAt?: Date;
+  /** Which of the ticks that were missed during an outage are published afterwards. Default: "once". */
+  missed?: "once" | "skip" | "all";
+  paused?: boolean;
+  key?: string;
+  priority?: number;
+  ttlMs?: number;
+  headers?: Record<string, string>;
+}
+
+type Declaration = Schemas["ScheduleRequest"] & { topic: string };
+
+/** @internal */
+export class Schedules {
+  private readonly declared = new Map<string, Declaration>();
+  /** The keys of the declarations that have not been checked since Redis was emptied. */
+  private toRestore = new Set<string>();
+  private lastEmptied: Schemas["Emptied"] = { generation: 0, at_ms: 0 };
+  private watching: AbortController | undefined;
+
+  constructor(private readonly transport: Transport) {}
+
+  /** Creates or changes a schedule, and returns its next ticks. */
+  async declare(topic: string, name: string, data: unknown, options: ScheduleOptions): Promise<Date[]> {
+    const json = toJson(declarationOf(topic, name, data, options), this.transport.log, `A schedule of ${topic}`);
+    const declaration = JSON.parse(json) as Declaration; // a copy, because the caller may change its data
+    // What was emptied before the first declaration is no reason to restore anything.
+    if (!this.watching) await this.checkEmptied().catch(asSimpulError);
+    const ticks = await this.send(declaration);
+    if (!ticks) return this.retire(declaration);
+    this.declared.set(keyOf(topic, name), declaration);
+    if (!this.watching) void this.watch((this.watching = new AbortController()).signal);
+    return ticks.map((ms) => new Date(ms));
+  }
+
+  async remove(topic: string, name: string): Promise<boolean> {
+    this.declared.delete(keyOf(topic, name));
+    return (await this.transport.post("/queue/unschedule", { topic, name, request_id: newRequestId() })).unscheduled;
+  }
+
+  /** Stops watching. The schedules stay in the cluster. */
+  close(): void {
+    this.watching?.abort();
+    this.watching = undefined;
+    this.declared.clear();
+  }
+
+  /** Returns the next ticks, or undefined if the schedule has ended. */
+  private async send(declaration: Declaration, signal?: AbortSignal): Promise<number[] | undefined> {
+    try {
+      const request = { ...declaration, request_id: newRequestId() };
+      return (await this.transport.post("/queue/schedule", request, { signal })).next_ms;
+    } catch (error) {
+      if (asSimpulError(error).fields.reason === HAS_ENDED) return undefined;
+      throw error;
+    }
+  }
+
+  /** Programs declare their schedules at each start, also long after `endsAt`. That is not an error. */
+  private async retire({ topic, name, ends_at_ms }: Declaration): Promise<Date[]> {
+    this.declared.delete(keyOf(topic, name));
+    // With the same end, its last message may still be due, and the cluster removes it afterwards.
+    if ((await this.find(topic, name))?.ends_at_ms !== ends_at_ms) await this.remove(topic, name);
+    this.transport.log.warn(`The schedule ${name} of ${topic} has no tick left before its endsAt.`);
+    return [];
+  }
+
+  /** Undefined if the cluster has no such schedule, or the key may not read it. */
+  private async find(topic: string, name: string, signal?: AbortSignal): Promise<Schemas["Schedule"] | undefined> {
+    try {
+      for (let after: string | undefined; ;) {
+        const page = await this.transport.get<Schemas["SchedulePage"]>("/schedules", { topic, after }, { signal });
+        const found = page.schedules.find((schedule) => schedule.name === name);
+        if (found || !page.next) return found;
+        after = page.next;
+      }
+    } catch (error) {
+      if (asSimpulError(error).code === "scope_missing") return undefined;
+      throw error;
+    }
+  }
+
+  private async watch(signal: AbortSignal): Promise<void> {
+    while (!signal.aborted) {
+      await sleep(CHECK_EVERY_MS, signal, false);
+      try {
+        if (await this.checkEmptied(signal)) this.toRestore = new Set(this.declared.keys());
+        for (const key of this.toRestore) await this.restore(key, signal);
+      } catch (error) {
+        if (!signal.aborted) asSimpulError(error); // the next check retries
+      }
+    }
+  }
+
+  /** Whether Redis was emptied since the last check. At any other time, a missing schedule was removed on purpose. */
+  private async checkEmptied(signal?: AbortSignal): Promise<boolean> {
+    const emptied = await this.transport.get<Schemas["Emptied"]>("/cluster/emptied", {}, { signal, failFast: true });
+    // A node may lag behind, and a new cluster counts its generations from 1.
+    const isNew = emptied.generation > this.lastEmptied.generation || emptied.at_ms > this.lastEmptied.at_ms;
+    if (isNew) this.lastEmptied = emptied;
+    return isNew;
+  }
+
+  private async restore(key: string, signal: AbortSignal): Promise<void> {
+    const declaration = this.declared.get(key);
+    if (!declaration) return void this.toRestore.delete(key);
+    const { topic, name } = declaration;
+    const label = `the schedule ${name} of ${topic}`;
+    try {
+      const isMissing = !(await this.find(topic, name, signal)) && this.declared.get(key) === declaration;
+      if (isMissing && (await this.send(declaration, signal))) {
+        this.transport.log.warn(`Redis was emptied, so this program has declared ${label} again.`);
+      }
+    } catch (thrown) {
+      const { code, retry, message } = asSimpulError(thrown);
+      if (code === "no_answer") throw thrown;
+      if (retry !== "no") return;
+      this.transport.log.warn(`Redis was emptied, and this program cannot declare ${label} again: ${message}`);
+    }
+    this.toRestore.delete(key);
+  }
+}
+
+function keyOf(topic: string, name: string): string {
+  return JSON.stringify([topic, name]);
+}
+
+function declarationOf(topic: string, name: string, data: unknown, options: ScheduleOptions): Declaration {
+  const known = ["cron", "everyMs", "timeZone", "startsAt", "endsAt", "missed", "paused"] as const;
+  checkOptions(options, [...known, "key", "priority", "ttlMs", "headers"]);
+  const { everyMs, timeZone, startsAt, endsAt, ttlMs, ...same } = options;
+  if ((options.cron === undefined) === (everyMs === undefined))
+    throw new TypeError("A schedule needs either cron or everyMs");
+  return {
+    ...same,
+    topic,
+    name,
+    data: data ?? null,
+    every_ms: wholeMs(everyMs),
+    time_zone: timeZone,
+    starts_at_ms: epochMs(startsAt),
+    ends_at_ms: epochMs(endsAt),
+    ttl_ms: wholeMs(ttlMs),
+  };
+}

@@ -1,0 +1,130 @@
+/** One HTTP/1.1 connection to a node. It carries one request at a time, and never keeps the process alive. */
+
+import net from "node:net";
+import tls from "node:tls";
+
+import { HTTPParser } from "http-parser-js";
+
+/** All sockets read into this buffer. What must outlast a read is copied. */
+const readBuffer = Buffer.allocUnsafe(64 * 1024);
+
+/** Where and how to connect. It holds credentials, so keep it in `#private` fields only. */
+export interface Endpoint {
+  url: URL;
+  /** The path under which a proxy serves the node, or "". */
+  basePath: string;
+  authorization: string | undefined;
+  ca: string | undefined;
+}
+
+export interface Response {
+  status: number;
+  retryAfter: string | undefined;
+  text: string;
+}
+
+export interface ResponseListener {
+  /** The connection is established, and the request was passed to the operating system. */
+  onSent(): void;
+  onData(): void;
+  onResponse(response: Response): void;
+  onError(error: NodeJS.ErrnoException): void;
+}
+
+export interface Connection {
+  /** Whether it can carry another request. */
+  readonly isOpen: boolean;
+  /** Sends a POST, or a GET if the body is empty. */
+  send(path: string, body: string, listener: ResponseListener): void;
+  /** The listener is not called afterwards. */
+  destroy(): void;
+}
+
+/** Writes requests directly to a socket, which takes less than half the CPU time of `node:http`. */
+export class SocketConnection implements Connection {
+  isOpen = true;
+  readonly #socket: net.Socket;
+  readonly #basePath: string;
+  readonly #commonHeaders: string;
+  #isConnected = false;
+  #unsent = "";
+  #listener: ResponseListener | undefined;
+  readonly #parser = new HTTPParser("RESPONSE");
+  #head: { statusCode: number; headers: string[]; shouldKeepAlive: boolean } | undefined;
+  readonly #chunks: Buffer[] = [];
+
+  constructor({ url, basePath, authorization, ca }: Endpoint) {
+    this.#basePath = basePath;
+    this.#commonHeaders = `host: ${url.host}\r\nconnection: keep-alive\r\ncontent-type: application/json\r\n`;
+    if (authorization) this.#commonHeaders += `authorization: ${authorization}\r\n`;
+    const isSecure = url.protocol === "https:";
+    const host = url.hostname.replace(/^\[|\]$/g, "");
+    const onread = { buffer: readBuffer, callback: (bytes: number) => this.#onRead(bytes) };
+    const options = { host, port: Number(url.port || (isSecure ? 443 : 80)), onread };
+    const servername = net.isIP(host) ? undefined : host;
+    this.#socket = isSecure ? tls.connect({ ...options, ca, servername }) : net.connect(options);
+    this.#socket.setNoDelay().setKeepAlive(true, 1_000).unref();
+    this.#socket.once(isSecure ? "secureConnect" : "connect", () => {
+      this.#isConnected = true;
+      this.#flush();
+    });
+    this.#socket.on("error", (error) => this.#fail(error));
+    this.#socket.on("end", () => this.#onEnd()).on("close", () => this.#onEnd());
+    this.#parser[HTTPParser.kOnHeadersComplete] = (head) => void (this.#head = head);
+    this.#parser[HTTPParser.kOnBody] = (chunk) => void this.#chunks.push(Buffer.from(chunk));
+    this.#parser[HTTPParser.kOnMessageComplete] = () => this.#onMessageComplete();
+  }
+
+  send(path: string, body: string, listener: ResponseListener): void {
+    this.#listener = listener;
+    this.#parser.initialize("RESPONSE");
+    const head = `${this.#basePath}${path} HTTP/1.1\r\n${this.#commonHeaders}`;
+    this.#unsent = body ? `POST ${head}content-length: ${Buffer.byteLength(body)}\r\n\r\n${body}` : `GET ${head}\r\n`;
+    if (this.#isConnected) this.#flush();
+  }
+
+  destroy(): void {
+    this.isOpen = false;
+    this.#listener = undefined;
+    this.#socket.destroy();
+  }
+
+  #flush(): void {
+    this.#socket.write(this.#unsent);
+    this.#unsent = "";
+    this.#listener?.onSent();
+  }
+
+  #onMessageComplete(): void {
+    const { statusCode: status, headers, shouldKeepAlive } = this.#head!;
+    const chunks = this.#chunks.splice(0);
+    const listener = this.#listener;
+    if (status < 200) return;
+    this.#listener = undefined;
+    // A proxy may refuse a large request before it has read all of it.
+    if (!listener || !shouldKeepAlive || this.#socket.writableLength > 0) this.destroy();
+    const at = status < 300 ? -1 : headers.findIndex((name, index) => index % 2 === 0 && /^retry-after$/i.test(name));
+    const text = (chunks.length === 1 ? chunks[0]! : Buffer.concat(chunks)).toString();
+    listener?.onResponse({ status, retryAfter: at < 0 ? undefined : headers[at + 1], text });
+  }
+
+  #onRead(bytes: number): boolean {
+    this.#listener?.onData();
+    // Without a listener, the bytes arrived on an idle connection.
+    if (!this.#listener || typeof this.#parser.execute(readBuffer, 0, bytes) !== "number") {
+      this.#fail(Object.assign(new Error("invalid HTTP response"), { code: "HPE_INVALID" }));
+    }
+    return true;
+  }
+
+  #onEnd(): void {
+    this.#parser.finish(); // a response without a length ends with its connection
+    this.#fail(Object.assign(new Error("connection closed"), { code: "ECONNRESET" }));
+  }
+
+  #fail(error: Error): void {
+    const listener = this.#listener;
+    this.destroy();
+    listener?.onError(error);
+  }
+}

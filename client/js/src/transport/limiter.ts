@@ -1,0 +1,52 @@
+/** A semaphore that serves its waiters in order. */
+
+import { after, clearTimeout, now } from "../clock";
+
+/** Offers a slot to a waiter. Returns false if it no longer waits. */
+type Offer = () => boolean;
+
+export class Limiter {
+  private waiters: Offer[] = [];
+  private nextWaiter = 0;
+
+  constructor(private free: number) {}
+
+  tryAcquire(): boolean {
+    if (this.free === 0) return false;
+    this.free--;
+    return true;
+  }
+
+  /** Resolves to false if the deadline passes or the signal is aborted before a slot is free. */
+  acquire(deadline: number, signal?: AbortSignal): Promise<boolean> {
+    if (signal?.aborted) return Promise.resolve(false);
+    if (this.tryAcquire()) return Promise.resolve(true);
+    return new Promise((resolve) => {
+      let isWaiting = true;
+      const end = (hasSlot: boolean) => {
+        if (!isWaiting) return false;
+        isWaiting = false;
+        clearTimeout(timer);
+        signal?.removeEventListener("abort", giveUp);
+        resolve(hasSlot);
+        return true;
+      };
+      const giveUp = () => end(false);
+      const timer = after(deadline - now(), giveUp);
+      signal?.addEventListener("abort", giveUp);
+      this.waiters.push(() => end(true));
+    });
+  }
+
+  release(): void {
+    // Array.shift() would copy a long queue each time.
+    if (this.nextWaiter > this.waiters.length / 2) {
+      this.waiters = this.waiters.slice(this.nextWaiter);
+      this.nextWaiter = 0;
+    }
+    while (this.nextWaiter < this.waiters.length) {
+      if (this.waiters[this.nextWaiter++]!()) return;
+    }
+    this.free++;
+  }
+}

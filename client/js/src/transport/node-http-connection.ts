@@ -1,0 +1,61 @@
+/**
+ * A connection through `node:http`, for programs that intercept that module: with a forward proxy such as global-agent,
+ * with tracing, or with mocks. They would not see requests that are written directly to a socket.
+ */
+
+import http from "node:http";
+import https from "node:https";
+
+import type { Connection, Endpoint, ResponseListener } from "./connection";
+
+/** Whether `request` was replaced. That may have happened before this module was loaded, so its source is examined. */
+export function isIntercepted({ url }: Endpoint): boolean {
+  const { request } = url.protocol === "https:" ? https : http;
+  return !Function.prototype.toString.call(request).includes("ClientRequest");
+}
+
+export class NodeHttpConnection implements Connection {
+  isOpen = true;
+  readonly #endpoint: Endpoint;
+  readonly #module: typeof http | typeof https;
+  readonly #agent: http.Agent;
+  #request: http.ClientRequest | undefined;
+
+  constructor(endpoint: Endpoint) {
+    this.#endpoint = endpoint;
+    this.#module = endpoint.url.protocol === "https:" ? https : http;
+    this.#agent = new this.#module.Agent({ keepAlive: true, maxSockets: 1, ca: endpoint.ca });
+  }
+
+  send(path: string, body: string, listener: ResponseListener): void {
+    const { url, basePath, authorization } = this.#endpoint;
+    const headers = { "content-type": "application/json", ...(authorization && { authorization }) };
+    const options = { method: body ? "POST" : "GET", headers, agent: this.#agent };
+    const request = (this.#request = this.#module.request(url.origin + basePath + path, options));
+    const onError = (error: Error) => this.isOpen && listener.onError(error);
+    request.on("error", onError).on("socket", (socket) => {
+      const event = url.protocol === "https:" ? "secureConnect" : "connect";
+      if (socket.connecting) socket.once(event, () => listener.onSent());
+      else listener.onSent();
+    });
+    request.on("response", (response) => {
+      let text = "";
+      response.setEncoding("utf8").on("data", (chunk: string) => {
+        text += chunk;
+        listener.onData();
+      });
+      response.on("error", onError).on("end", () => {
+        this.#request = undefined;
+        const { statusCode: status = 0, headers } = response;
+        if (this.isOpen) listener.onResponse({ status, retryAfter: headers["retry-after"], text });
+      });
+    });
+    request.end(body);
+  }
+
+  destroy(): void {
+    this.isOpen = false;
+    this.#request?.destroy();
+    this.#agent.destroy();
+  }
+}

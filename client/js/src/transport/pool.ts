@@ -1,0 +1,73 @@
+/** The connections of a client that are not in use. It is the only holder of the credentials. */
+
+import { clearInterval, now, setInterval } from "../clock";
+import { type Connection, type Endpoint, SocketConnection } from "./connection";
+import { isIntercepted, NodeHttpConnection } from "./node-http-connection";
+import type { Credentials } from "./settings";
+
+/** Well below the idle timeouts of nodes (75 s) and of common load balancers, which may drop a connection silently. */
+export const IDLE_MS_MAX = 15_000;
+
+interface Idle {
+  connection: Connection;
+  since: number;
+}
+
+export class Pool {
+  readonly #credentials: Credentials;
+  /** By node, the most recently used last. */
+  readonly #idle = new Map<string, Idle[]>();
+  #sweeper: NodeJS.Timeout | undefined;
+
+  constructor(credentials: Credentials) {
+    this.#credentials = credentials;
+  }
+
+  takeIdle(node: string): Connection | undefined {
+    const idle = this.#idle.get(node);
+    for (let last = idle?.pop(); last; last = idle?.pop()) {
+      if (isUsable(last)) return last.connection;
+      last.connection.destroy();
+    }
+    return undefined;
+  }
+
+  connect(node: string): Connection {
+    const { key, logins, ca } = this.#credentials;
+    const url = new URL(node);
+    const authorization = key ? `Bearer ${key}` : logins.get(node);
+    const endpoint: Endpoint = { url, basePath: url.pathname.replace(/\/$/, ""), authorization, ca };
+    return isIntercepted(endpoint) ? new NodeHttpConnection(endpoint) : new SocketConnection(endpoint);
+  }
+
+  release(node: string, connection: Connection): void {
+    if (!connection.isOpen) return;
+    if (!this.#idle.has(node)) this.#idle.set(node, []);
+    this.#idle.get(node)!.push({ connection, since: now() });
+    this.#sweeper ??= setInterval(() => this.#closeUnless(isUsable), IDLE_MS_MAX / 3).unref();
+  }
+
+  /** Closes the idle connections to one node, or to all. */
+  closeIdle(onlyTo?: string): void {
+    this.#closeUnless((_, node) => onlyTo !== undefined && node !== onlyTo);
+  }
+
+  #closeUnless(keep: (idle: Idle, node: string) => boolean): void {
+    for (const [node, all] of this.#idle) {
+      const kept: Idle[] = [];
+      for (const idle of all) {
+        if (keep(idle, node)) kept.push(idle);
+        else idle.connection.destroy();
+      }
+      if (kept.length > 0) this.#idle.set(node, kept);
+      else this.#idle.delete(node);
+    }
+    if (this.#idle.size > 0) return;
+    clearInterval(this.#sweeper);
+    this.#sweeper = undefined;
+  }
+}
+
+function isUsable({ connection, since }: Idle): boolean {
+  return connection.isOpen && now() - since < IDLE_MS_MAX;
+}

@@ -1,0 +1,269 @@
+// Publishing and workers. test_package.py runs this beside the installed package, with a real node.
+import assert from "node:assert/strict";
+import { AsyncLocalStorage } from "node:async_hooks";
+import { once } from "node:events";
+import { test } from "node:test";
+
+import { currentJob, Reject, Simpul } from "simpul";
+
+import { block, gate, mockNode, range, recordingLog, until } from "./helpers.mjs";
+
+const KEEP = { keepMs: 600_000 };
+const EMPTY = { ready: 0, delayed: 0, inflight: 0, waiting: 0, dead: 0 };
+
+function client(t, options = {}) {
+  const log = recordingLog();
+  const sp = new Simpul({ log, timeoutMs: 60_000, ...options });
+  t.after(() => sp.close());
+  return { sp, log };
+}
+
+async function consumeAll(sp, topic) {
+  return (await sp.call("/queue/consume", { topic, max: 1000 })).messages;
+}
+
+test("in a combined publish, an invalid message, a repeated id and a full topic affect only their callers", async (t) => {
+  const { sp } = client(t);
+  const topic = sp.topic("combined");
+  const outcomes = (calls) =>
+    Promise.all(
+      calls.map((call) =>
+        call.then(
+          ({ duplicate }) => duplicate,
+          ({ code, fields }) => fields.field ?? code,
+        ),
+      ),
+    );
+  const calls = [
+    topic.publish(0, { id: "a" }),
+    topic.publish(1, { priority: 10 }),
+    topic.publish(2, { id: "a" }),
+    topic.publish("x".repeat(2 ** 20)),
+    topic.publish(4),
+  ];
+  assert.deepEqual(await outcomes(calls), [false, "priority", true, "data", false]);
+  await topic.configure({ max_length: 4 });
+  assert.deepEqual(await outcomes([5, 6, 7, 8, 9].map((n) => topic.publish(n))), [
+    false,
+    false,
+    ...Array(3).fill("topic_full"),
+  ]);
+  assert.deepEqual(
+    (await consumeAll(sp, "combined")).map(({ message }) => message.data),
+    [0, 4, 5, 6],
+  );
+});
+
+test("bulk enqueue keeps the order, says where it failed, and shows in the counts", async (t) => {
+  const { sp } = client(t);
+  const tasks = sp.tasks("bulk/é ?");
+  const jobs = await tasks.enqueueMany(
+    "add",
+    range(1100).map((n) => ({ args: [n], delayMs: n < 1000 ? 0 : 600_000 })),
+  );
+  assert.deepEqual(await tasks.topic.counts(), { ...EMPTY, ready: 1000, delayed: 100 });
+  const delivered = await consumeAll(sp, tasks.topic.name);
+  assert.deepEqual(
+    delivered.map(({ id, message }) => [id, ...message.data.args]),
+    range(1000).map((n) => [jobs[n].id, n]),
+  );
+  const error = await tasks.topic.publishMany([{ data: 0 }, { data: 1, priority: 10 }]).catch((error) => error);
+  assert.deepEqual([error.code, error.fields.index], ["field_invalid", 1]);
+  assert.deepEqual(await sp.topic("publish").counts(), EMPTY);
+});
+
+test("data that changes its form, and the id of a dead letter, are reported", async (t) => {
+  const { sp, log } = client(t);
+  const topic = sp.topic("lossy");
+  for (const data of [new Headers({ a: "b" }), new Headers(), Buffer.from("a"), Uint8Array.of(1), new Date(), {}, []]) {
+    await topic.publish({ data });
+  }
+  assert.deepEqual(
+    log.warnings.map((line) => /Headers|Buffer|Uint8Array/.exec(line)[0]),
+    ["Headers", "Buffer", "Uint8Array"],
+  );
+  const [{ id, receipt }] = await consumeAll(sp, "lossy");
+  await sp.call("/queue/bury", { topic: "lossy", receipt });
+  assert.deepEqual(await topic.publish(1, { id }), { id, duplicate: true, dead: true });
+  assert.deepEqual(
+    (await topic.publishMany([{ data: 1 }, { data: 1, id }])).map(({ dead }) => dead),
+    [undefined, true],
+  );
+  assert.equal(log.warnings.filter((line) => line.includes(`dead letters with the ids ${id}`)).length, 2);
+});
+
+test("a dead letter logs one error, and records only message, stack and causes", async (t) => {
+  const { sp, log } = client(t);
+  const tasks = sp.tasks("secrets", KEEP);
+  await tasks.topic.configure({ max_deliveries: 1 });
+  const config = { headers: { Authorization: "Bearer hunter2" } };
+  const cause = new AggregateError([Object.assign(new Error("refused"), { config })], "no route");
+  const errors = [
+    Object.assign(new Error("status 500", { cause }), { config }),
+    { config },
+    new Reject("no", { cause }),
+  ];
+  const failed = [];
+  tasks.worker({ post: (index) => Promise.reject(errors[index]) }).on("failed", (_, ...rest) => failed.push(rest));
+  const jobs = await tasks.enqueueMany(
+    "post",
+    range(3).map((index) => ({ args: [index] })),
+  );
+  await until(() => failed.length === 3);
+  const statuses = await Promise.all(jobs.map((job) => job.status()));
+  assert.doesNotMatch(JSON.stringify([statuses, log]), /hunter2/);
+  assert.match(statuses[0].traceback, /status 500[^]*queue\.mjs[^]*no route[^]*refused/);
+  assert.deepEqual([log.errors.length, log.warnings], [3, []]);
+  assert.ok(log.errors.some((line) => line.includes(jobs[0].id) && line.includes("status 500")));
+  assert.ok(failed.every(([error, { dead }]) => errors.includes(error) && dead));
+});
+
+test("a result that cannot be stored fails a job only if the job is kept, and no other job", async (t) => {
+  const { sp } = client(t);
+  const tasks = sp.tasks("results");
+  const circular = {};
+  circular.self = circular;
+  const results = [circular, "x".repeat(2 ** 20), range(200).reduce((inner) => [inner], []), "fine"];
+  const jobs = [{}, KEEP].flatMap((options) => range(4).map((index) => ({ args: [index], ...options })));
+  const kept = (await tasks.enqueueMany("post", jobs)).slice(4);
+  const completed = [];
+  tasks
+    .worker({ post: (index) => results[index] }, { concurrency: 8 })
+    .on("completed", (_, result) => completed.push(result));
+  for (const job of kept.slice(0, 3)) await assert.rejects(job.result(), /result of post cannot be kept/);
+  assert.equal(await kept[3].result(), "fine");
+  await until(() => completed.length === 5);
+  assert.deepEqual(await tasks.topic.counts(), { ...EMPTY, dead: 3 });
+});
+
+test("methods are tasks, also inherited ones, but constructors and getters are not", async (t) => {
+  class Service {
+    #from = "shop";
+    send(to) {
+      return `${this.#from} to ${to}`;
+    }
+    get client() {
+      return assert.fail;
+    }
+  }
+  const tasks = client(t).sp.tasks("methods", KEEP);
+  await tasks.topic.configure({ max_deliveries: 1 });
+  tasks.worker(new (class extends Service {})());
+  assert.equal(await (await tasks.enqueue("send", ["sari"])).result(), "shop to sari");
+  for (const job of await Promise.all(["constructor", "client", "__proto__"].map((name) => tasks.enqueue(name, [])))) {
+    await assert.rejects(job.result(), /unknown task \w+: this worker has send$/);
+  }
+});
+
+test("jobs that block the event loop for longer than their visibility in total each run once", async (t) => {
+  const { sp } = client(t);
+  const topic = sp.topic("blocking");
+  await topic.publishMany(range(8).map((data) => ({ data })));
+  const [runs, completed] = [[], []];
+  const handle = ({ data, attempt }) => (runs.push([data, attempt]), block(750));
+  topic.worker(handle, { concurrency: 8, visibilityMs: 3000 }).on("completed", ({ data }) => completed.push(data));
+  await until(async () => runs.length > 8 || completed.length === 8);
+  assert.deepEqual(
+    runs,
+    range(8).map((data) => [data, 1]),
+  );
+});
+
+test("a listener that throws affects neither the worker nor other listeners", async (t) => {
+  const { sp, log } = client(t);
+  const tasks = sp.tasks("events", KEEP);
+  const worker = tasks.worker({ double: (n) => (currentJob().progress("last"), 2 * n) });
+  worker.on("completed", () => assert.fail("sync")).on("completed", async () => assert.fail("async"));
+  for (const n of [1, 2]) {
+    const [[job, result]] = await Promise.all([once(worker, "completed"), tasks.enqueue("double", [n])]);
+    const { state, progress } = await sp.job("events", job.id).status();
+    assert.deepEqual([job.task, result, state, progress], ["double", 2 * n, "done", "last"]);
+  }
+  assert.equal(log.warnings.length, 4);
+});
+
+test("beforePublish runs for every way to publish", async (t) => {
+  const { sp } = client(t);
+  const remove = sp.beforePublish((topic, headers) => void (headers.tenant = topic));
+  const [topic, tasks, headers] = ["hooks", sp.tasks("hooks"), Object.freeze({ own: "kept" })];
+  await tasks.topic.publish(1, { headers });
+  await tasks.enqueueMany("a", [{ args: [], headers }]);
+  await tasks.schedule("yearly", "a", [], { cron: "@yearly", headers });
+  await sp.call("/queue/run-schedule", { topic, name: "yearly" });
+  await sp.call("/queue/publish", { topic, messages: [{ data: 1, headers }] });
+  await sp.call("/queue/batch", { topic, then: { data: 1, headers } });
+  await sp.call("/atomic", { operations: [{ op: "queue.publish", topic, data: 1, headers }] });
+  const delivered = (await consumeAll(sp, topic)).map(({ message: { headers } }) => [headers.own, headers.tenant]);
+  assert.deepEqual(delivered, Array(6).fill(["kept", "hooks"]));
+  remove();
+  sp.beforePublish(async () => {});
+  await assert.rejects(tasks.enqueue("a", []), /must not be async/);
+});
+
+test("aroundJob hooks nest, cannot hide an outcome, and no job sees the context of another", async (t) => {
+  const { sp } = client(t);
+  const [tenant, leaked, order] = [new AsyncLocalStorage(), new AsyncLocalStorage(), []];
+  sp.aroundJob((job, run) => (order.push("outer"), job.headers.skip ? undefined : tenant.run(job.headers.tenant, run)));
+  sp.aroundJob((_, run) => (order.push("inner"), run().catch(() => "hidden")));
+  const tasks = sp.tasks("around", KEEP);
+  await tasks.topic.configure({ max_deliveries: 1 });
+  const jobs = await tasks.enqueueMany(
+    "who",
+    [{ tenant: "a" }, { tenant: "b" }, {}, { skip: "yes" }].map((headers) => ({ args: [], headers })),
+  );
+  const who = () => {
+    const seen = [tenant.getStore().toUpperCase(), leaked.getStore()];
+    leaked.enterWith("job");
+    return seen;
+  };
+  leaked.run("worker", () => tasks.worker({ who }));
+  assert.deepEqual(
+    [await jobs[0].result(), await jobs[1].result()],
+    [
+      ["A", "worker"],
+      ["B", "worker"],
+    ],
+  );
+  await assert.rejects(jobs[2].result(), /TypeError/);
+  await assert.rejects(jobs[3].result(), /without calling run/);
+  assert.deepEqual(order.slice(0, 2), ["outer", "inner"]);
+});
+
+test("a schedule returns its ticks, can be removed, and may be declared after its end", async (t) => {
+  const { sp, log } = client(t);
+  const tasks = sp.tasks("scheduled");
+  const [tick] = await tasks.schedule("nightly", "report", [], { cron: "0 3 * * *", timeZone: "Asia/Jakarta" });
+  assert.equal(tick.getUTCHours(), 20);
+  assert.equal(await tasks.unschedule("nightly"), true);
+  await tasks.schedule("sale", "report", [], { everyMs: 3_600_000 });
+  assert.deepEqual(
+    await tasks.schedule("sale", "report", [], { everyMs: 3_600_000, endsAt: new Date("2020-01-01") }),
+    [],
+  );
+  assert.deepEqual([await tasks.unschedule("sale"), log.warnings.length], [false, 1]);
+});
+
+test("stop with a time limit aborts a job that hangs, and requeues it without counting the attempt", async (t) => {
+  const { sp } = client(t);
+  const started = gate();
+  const worker = sp.topic("hanging").worker(({ signal }) => new Promise(() => started.open(signal)));
+  await sp.topic("hanging").publish(1);
+  const signal = await started.opened;
+  await worker.stop({ timeoutMs: 10 });
+  assert.equal(signal.reason.code, "worker_stopped");
+  await until(async () => (await sp.topic("hanging").counts()).ready);
+  assert.equal((await consumeAll(sp, "hanging"))[0].attempt, 1);
+});
+
+test("stop with a time limit does not wait for a node that hangs", { timeout: 20_000 }, async (t) => {
+  const deliveries = [[200, { id: "a", receipt: "r", attempt: 1, message: { data: 1 } }]];
+  const { address, requests } = await mockNode(
+    t,
+    ({ path }) => (path === "/queue/consume" && deliveries.pop()) || new Promise(() => {}),
+  );
+  const { sp, log } = client(t, { urls: address });
+  sp.topic("t").worker(() => {});
+  await until(() => requests.some(({ path }) => path === "/queue/ack"));
+  await sp.close({ timeoutMs: 10 });
+  assert.match(log.warnings.join(), /Message a of t may be delivered again/);
+});

@@ -1,0 +1,177 @@
+// Connections, timeouts, secrets and shutdown. test_package.py runs this beside the installed package.
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import https from "node:https";
+import { createRequire } from "node:module";
+import { createServer } from "node:net";
+import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
+import { inspect } from "node:util";
+
+import { Simpul } from "simpul";
+
+import { block, gate, listen, mockNode, output, range, recordingLog, until } from "./helpers.mjs";
+
+const require = createRequire(import.meta.url);
+const log = recordingLog();
+const NEVER = new Promise(() => {});
+const GRANT = { resource: "a", owner: "me", token: 1, ttl_ms: 60_000, waited_ms: 0 };
+
+/** Changes a constant of the client for one test, so that the test does not take as long as the real timeout. */
+function shorten(t, file, name, value) {
+  const module = require(`./node_modules/simpul/dist/transport/${file}.js`);
+  const before = module[name];
+  module[name] = value;
+  t.after(() => (module[name] = before));
+}
+
+test("no object of the client shows the key or a password", async (t) => {
+  const { address } = await mockNode(t, ({ body }) =>
+    body.wait_ms ? NEVER : [200, { ...GRANT, id: "j", message: null }],
+  );
+  for (const options of [{ urls: address, key: "simpul_hunter2" }, { urls: `me:hunter2@${address}` }]) {
+    const sp = new Simpul({ ...options, log });
+    t.after(() => sp.close());
+    const tasks = sp.tasks("t");
+    const job = await tasks.enqueue("send", []);
+    await sp.withLock("a", (held) => {
+      for (const object of [job, sp, sp.cache, tasks, tasks.topic, tasks.worker({}), held]) {
+        const shown = inspect(object, { depth: Infinity, showHidden: true }) + JSON.stringify(object);
+        assert.equal(/hunter2/.test(shown) || shown.includes(btoa("me:hunter2")), false);
+      }
+    });
+    assert.equal(JSON.stringify(job), '{"topic":"t","id":"j"}');
+    assert.equal((await new Proxy(sp, {}).topic("t").publish(1)).id, "j");
+    await sp.close();
+  }
+});
+
+test("requests share a bounded pool, behind which waits, renewals and acks do not queue", async (t) => {
+  const reads = gate();
+  const { address, requests } = await mockNode(t, ({ path }) => (path === "/cache/get" ? reads.opened : [200, GRANT]));
+  const sp = new Simpul({ urls: address, maxConnections: 4, timeoutMs: 60_000, log });
+  const all = Promise.all(range(300).map(() => sp.cache.get("a")));
+  await until(() => requests.length >= 4);
+  await sp.withLock("a", () => Promise.all([sp.call("/lock/renew", GRANT), sp.call("/queue/ack", { id: "a" })]));
+  reads.open([200, {}]);
+  await all;
+  assert.ok(new Set(requests.map(({ port }) => port)).size <= 12); // with room for attempts that timed out
+});
+
+test("waits for locks are not limited once they really wait", async (t) => {
+  const grants = gate();
+  const { address, requests } = await mockNode(t, () => grants.opened);
+  const sp = new Simpul({ urls: address, maxConnections: 2, log });
+  const all = Promise.all(range(5).map(() => sp.withLock("a", { waitMs: 60_000 }, () => {})));
+  await until(() => requests.length === 5);
+  grants.open([200, GRANT]);
+  await all;
+});
+
+test("waits for many results share connections, and a finished job is not stuck behind the others", async (t) => {
+  const { address, requests } = await mockNode(t, async ({ body }) => {
+    if (body.id === "finished") return [200, { state: "done", result: 7 }];
+    return sleep(body.wait_ms, [200, { state: "ready" }], { ref: false });
+  });
+  const sp = new Simpul({ urls: address, log });
+  const pending = Promise.allSettled(range(400).map((id) => sp.job("t", `${id}`).result()));
+  assert.equal(await sp.job("t", "finished").result(), 7);
+  assert.ok(new Set(requests.map(({ port }) => port)).size < 400);
+  await sp.close();
+  assert.deepEqual(new Set((await pending).map(({ reason }) => reason.code)), new Set(["client_closed"]));
+});
+
+test("a program that blocks before its request is written does not blame the node", async (t) => {
+  const { address, requests } = await mockNode(t, () => [200, { version: 1 }]);
+  const put = new Simpul({ urls: address, timeoutMs: 20_000, log }).cache.put("a", 1);
+  block(3100);
+  assert.deepEqual([await put, requests.length], [1, 1]);
+});
+
+test("a slow upload or download is not inactivity, but timeoutMs still ends it", async (t) => {
+  let connections = 0;
+  const server = createServer(async (socket) => {
+    connections++;
+    const [first] = await once(socket, "data");
+    socket.pause();
+    if (first.includes("/cache/put")) await sleep(3500); // the line is busy with the upload
+    socket.resume().write("HTTP/1.1 200 OK\r\nconnection: close\r\n\r\n");
+    for (const part of ['{"version"', ":1,", '"value"', ":2}"])
+      socket.write(await sleep(first.includes("/cache/get") ? 900 : 0, part));
+    socket.end();
+  });
+  const urls = await listen(t, server);
+  const { cache } = new Simpul({ urls, timeoutMs: 20_000, log });
+  const tooSlow = assert.rejects(new Simpul({ urls, timeoutMs: 2000, log }).cache.get("a"), { code: "no_answer" });
+  assert.deepEqual(await Promise.all([cache.put("a", "x".repeat(900_000)), cache.get("a")]), [1, 2]);
+  await tooSlow;
+  assert.equal(connections, 3);
+});
+
+test("an idle connection is closed", async (t) => {
+  shorten(t, "pool", "IDLE_MS_MAX", 90);
+  const { address, requests } = await mockNode(t, () => [200, {}]);
+  await new Simpul(address).cache.get("a");
+  await until(() => requests[0].socket.destroyed);
+});
+
+test("a proxy may have a path, and send interim, split and chunked responses", async (t) => {
+  const body = Buffer.from(JSON.stringify({ version: 1, value: "é😀" }));
+  const head = "HTTP/1.1 103 Early Hints\r\n\r\nHTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n";
+  const response = Buffer.concat(
+    [`${head}${body.length.toString(16)}\r\n`, body, "\r\n0\r\n\r\n"].map((part) => Buffer.from(part)),
+  );
+  const server = createServer({ noDelay: true }, async (socket) => {
+    const [request] = await once(socket, "data");
+    if (!request.includes("POST /simpul/cache/get ")) return socket.end("SSH-2.0\r\n");
+    for (const byte of response) socket.write(await sleep(1, Buffer.of(byte)));
+  });
+  const address = await listen(t, server);
+  assert.equal(await new Simpul(`${address}/simpul/`).cache.get("a"), "é😀");
+  await assert.rejects(new Simpul({ urls: address, timeoutMs: 1500, log }).cache.get("a"), /not valid HTTP/);
+});
+
+test("a program that intercepts node:https, for a proxy or for tracing, sees the requests", async (t) => {
+  const request = t.mock.method(https, "request");
+  const sp = new Simpul({ log });
+  assert.equal(await sp.cache.get("intercepted"), undefined);
+  assert.equal(await sp.cache.increment("intercepted"), 1);
+  assert.ok(request.mock.callCount() >= 2);
+  await sp.close();
+});
+
+test("a publish fails at its own timeout, also if it shares a later request", async (t) => {
+  const { address } = await mockNode(t, () => NEVER);
+  const topic = new Simpul({ urls: address, timeoutMs: 2000, log }).topic("t");
+  const failed = [];
+  const publish = (name) => topic.publish(name).catch(({ code }) => failed.push([name, code]));
+  const calls = [publish("first")];
+  await sleep(100);
+  calls.push(publish("second"));
+  await sleep(1500);
+  const last = publish("third");
+  await Promise.all(calls);
+  assert.deepEqual(failed.flat(), ["first", "no_answer", "second", "no_answer"]);
+  await last;
+});
+
+test("after close() the process exits, with fake timers and pending waits, and no publish is lost", async () => {
+  const printed = await output(`
+    for (const name of ["setTimeout", "setInterval", "setImmediate", "queueMicrotask"]) globalThis[name] = () => ({});
+    const { Simpul } = require("simpul");
+    (async () => {
+      const sp = new Simpul();
+      const tasks = sp.tasks("closing", { keepMs: 60_000 });
+      await tasks.schedule("yearly", "never", [], { cron: "@yearly" });
+      sp.topic("idle").worker(() => {});
+      const running = sp.runWorkers();
+      const job = await tasks.enqueue("never", []);
+      await sp.acquire("closing");
+      job.result();
+      const waits = [job.result(), sp.acquire("closing", { waitMs: Infinity })].map((wait) => wait.catch((error) => error.code));
+      tasks.enqueue("never", []);
+      await Promise.all([sp.close(), running]);
+      console.log(...(await Promise.all(waits)), (await tasks.topic.counts()).ready);
+    })();`);
+  assert.equal(printed, "client_closed client_closed 2");
+});
