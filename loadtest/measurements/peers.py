@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 from functools import partial
 
-from loadtest.peers import Works, bullmq, jetstream, redis_lock, simpul_http, webdis
+from loadtest.peers import Works, jetstream, node_queues, redis_lock, simpul_http, webdis
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import Stage
 
-PEERS = {"BullMQ": bullmq, "JetStream": jetstream, "python-redis-lock": redis_lock, "webdis": webdis}
+PEERS = {"BullMQ": node_queues, "JetStream": jetstream, "python-redis-lock": redis_lock, "webdis": webdis}
 ROWS = {
     "delivery": ("from a publish to a waiting consumer, p50 ms", 100),
     "hand_offs": ("hand-offs of one lock among 32 waiters at one node", 640),
