@@ -9,7 +9,7 @@ import asyncio
 import logging
 from collections.abc import Callable, Iterable
 from functools import partial
-from typing import Any, Protocol
+from typing import Protocol
 
 import hiredis
 import msgspec
@@ -152,7 +152,7 @@ class Fence:
             raise refused
         self._follow_in_sync(link)
 
-    async def refused(self, seen: bytes | None, partition: int = 0) -> bool:
+    async def refused(self, seen: bytes | None, partition: int) -> bool:
         """Handle a call that Redis refused because the partition has the fence `seen`, or none, instead of ours.
         Returns True if the call should be sent again.
         """
@@ -170,18 +170,13 @@ class Fence:
             return self._answer is not None
         return self.text != before
 
-    @property
-    def refusal(self) -> SimpulError | None:
-        """For callers that do not name a partition."""
-        return self.refusal_of(0)
-
     def refusal_of(self, partition: int) -> SimpulError | None:
         """Why the leader cannot fence this partition, according to its last answer."""
-        return _refusal_in(self._answer, [partition])
+        return self._answer.refused((partition,)) if self._answer is not None else None
 
     def _refusal_at(self, link: Link, answer: Answer | None) -> SimpulError | None:
         partitions = [partition.number for partition in self._primaries.partitions_of(link)]
-        return _refusal_in(answer, partitions)
+        return answer.refused(partitions) if answer is not None else None
 
     def _settled(self, _: asyncio.Task[Answer | None]) -> None:
         self._settling = None
@@ -269,14 +264,6 @@ class Fence:
         for callback in self._on_news:
             callback()
         return error
-
-
-def _refusal_in(answer: Any, partitions: list[int]) -> SimpulError | None:
-    """The leader's refusal for these partitions. An answer without refusals by partition applies to all."""
-    if answer is None:
-        return None
-    error: SimpulError | None = answer.refused(partitions) if hasattr(answer, "partial_refusals") else answer.refused()
-    return error
 
 
 async def _load_all(script_set: ScriptSet, link: Link) -> tuple[SimpulError | None, str]:
