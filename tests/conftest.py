@@ -12,7 +12,7 @@ import pytest
 from hypothesis import HealthCheck, settings
 
 from simpul_server.decisions.node import fence_scripts
-from simpul_server.store import scripts
+from simpul_server.store.scripts import scripts
 from tests import server_flavours
 from tests.file_order import rank_of
 from tests.script_replies import kept_commands_of

@@ -20,21 +20,21 @@ from simpul_server.api.caller import PRESENT, Caller
 from simpul_server.api.names import NOT_REPEATED
 from simpul_server.api.operation import Declared, Perform, operations_in
 from simpul_server.api.read import reads_in
-from simpul_server.cache.audit import Auditor
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.filling import WaitingReaders
 from simpul_server.cache.key_names import KeyNames
-from simpul_server.cache.near_cache import NearCache
+from simpul_server.cache.near.audit import Auditor
+from simpul_server.cache.near.near_cache import NearCache
 from simpul_server.errors import SimpulError
 from simpul_server.keys import PARTITIONS, Keys
 from simpul_server.queue.context import QueueContext
-from simpul_server.queue.list_topics import TopicListing
-from simpul_server.queue.measured_rates import Rates
-from simpul_server.queue.waiting_consumers import WaitingConsumers
-from simpul_server.store.bundle import shipped
-from simpul_server.store.primaries import Primaries
-from simpul_server.store.script_call import Place, Request, Script
-from simpul_server.store.scripts import Scripts
+from simpul_server.queue.delivery.waiting_consumers import WaitingConsumers
+from simpul_server.queue.listing.list_topics import TopicListing
+from simpul_server.queue.listing.measured_rates import Rates
+from simpul_server.store.lua_build.bundle import shipped
+from simpul_server.store.scripts.script_call import Place, Request, Script
+from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.topology.primaries import Primaries
 from tests.support import DEADLINE_S
 
 _PACKAGES = ("simpul_server.queue", "simpul_server.cache")

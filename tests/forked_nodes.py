@@ -173,7 +173,7 @@ def main() -> None:
     from simpul_server import cli, node  # noqa: F401 - so that each fork has it
     from simpul_server.catalog import OPERATIONS, READS
     from simpul_server.http import operation_endpoint, query
-    from simpul_server.store import bundle
+    from simpul_server.store.lua_build import bundle
 
     cli.cli.get_command(click.Context(cli.cli), COMMAND[-1])
     shipped, pack = bundle.shipped(), bundle.pack

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Any
 
 from simpul_server.keys import Partition
-from simpul_server.store.cluster_map import slot_of
+from simpul_server.store.topology.cluster_map import slot_of
 from tests.support import DEFAULT_FLAVOUR, RedisServer, free_port, wait_until
 
 SERVICE = "mymaster"

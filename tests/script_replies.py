@@ -4,10 +4,10 @@ from collections.abc import Sequence
 from functools import cache, lru_cache
 from typing import Any
 
-from simpul_server.store.bundle import LuaScript, shipped
-from simpul_server.store.lua_header import Value, values_of
-from simpul_server.store.script_call import Commands, commands_of
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.lua_build.bundle import LuaScript, shipped
+from simpul_server.store.lua_build.lua_header import Value, values_of
+from simpul_server.store.scripts.script_call import Commands, commands_of
+from simpul_server.store.scripts.script_reply import Reply
 
 _values_of = cache(values_of)
 _commands_of = lru_cache(maxsize=512)(commands_of)  # `make mutants` builds thousands of scripts

@@ -261,7 +261,7 @@ def _answers(client: "redis.Redis") -> bool:
 def subscribes(sent: bytes) -> bool:
     """Whether a connection to Redis that sent this carries messages from now on.
 
-    One that carries calls only tries at its beginning whether it may subscribe (store/redis_permissions.py).
+    One that carries calls only tries at its beginning whether it may subscribe (store/connection/redis_permissions.py).
     """
     return b"\nSUBSCRIBE\r\n" in sent and b":rights:silent\r\n" not in sent
 

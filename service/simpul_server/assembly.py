@@ -20,18 +20,18 @@ from simpul_server.api.operation import Services
 from simpul_server.api.quotas.tenant_use import Quotas
 from simpul_server.api.traffic import Traffic
 from simpul_server.atomic.apply import AtomicContext
-from simpul_server.cache.audit import Auditor
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.filling import WaitingReaders
 from simpul_server.cache.key_names import KeyNames
 from simpul_server.cache.metrics import cache_metrics
-from simpul_server.cache.near_cache import NearCache
+from simpul_server.cache.near.audit import Auditor
+from simpul_server.cache.near.near_cache import NearCache
 from simpul_server.cluster.data_losses import loss_metrics
 from simpul_server.decisions.authority import Authority
 from simpul_server.decisions.member import Member, OpenDisk
-from simpul_server.decisions.metrics import decision_metrics
 from simpul_server.decisions.node.fence import Fence
-from simpul_server.decisions.node_health import ProbedHealth
+from simpul_server.decisions.status.metrics import decision_metrics
+from simpul_server.decisions.status.node_health import ProbedHealth
 from simpul_server.duties import Duty, DutyScheduler
 from simpul_server.duties.quarantine import LiftQuarantine
 from simpul_server.duties.queues import TendQueues
@@ -52,20 +52,20 @@ from simpul_server.lock.waiting.parked_requests import EVERY, Waiting
 from simpul_server.monitoring.history import Counted, History
 from simpul_server.monitoring.metrics import Metrics
 from simpul_server.queue.context import QueueContext
-from simpul_server.queue.list_topics import TopicListing
-from simpul_server.queue.measured_rates import Rates
+from simpul_server.queue.delivery.waiting_consumers import WaitingConsumers
+from simpul_server.queue.listing.list_topics import TopicListing
+from simpul_server.queue.listing.measured_rates import Rates
+from simpul_server.queue.listing.own_topics import OwnTopics
+from simpul_server.queue.listing.topic_stream import WatchedTopics
 from simpul_server.queue.metrics import TopicMetrics
-from simpul_server.queue.own_topics import OwnTopics
-from simpul_server.queue.topic_stream import WatchedTopics
-from simpul_server.queue.waiting_consumers import WaitingConsumers
-from simpul_server.raft.writer import Writer
+from simpul_server.raft.disk.writer import Writer
 from simpul_server.settings.config import Config
-from simpul_server.store.bundle import shipped
-from simpul_server.store.link import LinkSettings
+from simpul_server.store.connection.link import LinkSettings
+from simpul_server.store.connection.subscriber import Subscriber
+from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.metrics import store_metrics
-from simpul_server.store.primaries import Primaries, primaries_of
-from simpul_server.store.scripts import Scripts
-from simpul_server.store.subscriber import Subscriber
+from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.topology.primaries import Primaries, primaries_of
 from simpul_server.tls.certificates import Certificates
 
 DUE = b"@"

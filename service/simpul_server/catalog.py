@@ -2,7 +2,7 @@
 
 from simpul_server.api.operation import operations_in
 from simpul_server.api.read import reads_in
-from simpul_server.http.openapi import Section
+from simpul_server.http.api_document.openapi import Section
 
 
 def _section(name: str, about: str, *packages: str) -> Section:

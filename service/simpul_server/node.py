@@ -21,18 +21,18 @@ from simpul_server.api.invoke import Guards
 from simpul_server.api.quotas.refusal_pace import RefusalPace
 from simpul_server.assembly import NodeContext, assemble
 from simpul_server.catalog import OPERATIONS, READS, SECTIONS
+from simpul_server.http.api_document.openapi import ApiDocument
 from simpul_server.http.app import Application
-from simpul_server.http.openapi import ApiDocument
 from simpul_server.http.operation_endpoint import OperationEndpoint
 from simpul_server.http.protocol import protocol_for
 from simpul_server.raft.errors import RaftError
-from simpul_server.raft.listener import Listener
+from simpul_server.raft.peers.listener import Listener
 from simpul_server.runtime import background, logs
 from simpul_server.runtime.garbage_collection import ShortCollections
 from simpul_server.runtime.private_files import keep_new_files_private, make_private
 from simpul_server.settings import cluster_secret, redis_url
 from simpul_server.settings.config import Address, Config, ConfigError, is_loopback
-from simpul_server.store import movable_time
+from simpul_server.store.lua_build import movable_time
 from simpul_server.tls.certificates import CertificateError, Certificates
 from simpul_server.tls.protocol import TlsProtocol
 

@@ -18,8 +18,8 @@ from simpul_server.api.remote_caller import RemoteCaller
 from simpul_server.http.exchange import Exchange
 from simpul_server.http.operation_endpoint import OperationEndpoint
 from simpul_server.http.problem import Answer
-from simpul_server.queue.consume import Deliveries, Delivery
-from simpul_server.queue.message import Message
+from simpul_server.queue.delivery.consume import Deliveries, Delivery
+from simpul_server.queue.publishing.message import Message
 
 _W3C = TraceContextTextMapPropagator()
 _CONTEXT = (b"traceparent", b"tracestate")

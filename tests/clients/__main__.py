@@ -16,7 +16,7 @@ from pathlib import Path
 import msgspec
 
 from simpul_server.catalog import SECTIONS
-from simpul_server.http.openapi import document
+from simpul_server.http.api_document.openapi import document
 from tests.support import ROOT, cluster, redis_server
 
 HERE = Path(__file__).resolve().parent

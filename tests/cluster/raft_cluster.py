@@ -8,10 +8,10 @@ from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
-from simpul_server.raft.channel import Answer as Reply
-from simpul_server.raft.connection import Connection
-from simpul_server.raft.network import Network
-from simpul_server.raft.wire import PARCEL_BYTES_MAX
+from simpul_server.raft.peers.channel import Answer as Reply
+from simpul_server.raft.peers.connection import Connection
+from simpul_server.raft.peers.network import Network
+from simpul_server.raft.peers.wire import PARCEL_BYTES_MAX
 from tests.support import DEADLINE_S, START_MOST_S, Answer, HttpNode, NodeProcess, wait_until
 
 SETTING = "outcomes_kept"

@@ -8,8 +8,8 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from simpul_server.store import bundle
-from simpul_server.store.bundle import ScriptSet
+from simpul_server.store.lua_build import bundle
+from simpul_server.store.lua_build.bundle import ScriptSet
 from tests import forked_nodes
 from tests.support import DEADLINE_S, ROOT, Answer, HttpNode, NodeProcess, python_path
 

@@ -7,10 +7,11 @@ import pytest
 
 from simpul_server.error_registry import OutcomeUnknown
 from simpul_server.settings import redis_url
-from simpul_server.store import barrier, incarnation
-from simpul_server.store.barrier import Barrier, Copies
-from simpul_server.store.dial import dial
-from simpul_server.store.replication import Replication
+from simpul_server.store.connection import incarnation
+from simpul_server.store.connection.dial import dial
+from simpul_server.store.durability import barrier
+from simpul_server.store.durability.barrier import Barrier, Copies
+from simpul_server.store.durability.replication import Replication
 from tests.redis_servers import ask
 from tests.support import eventually, redis_server
 

@@ -13,8 +13,8 @@ from typing import Any
 
 import pytest
 
-from simpul_server.raft import wire
 from simpul_server.raft.messages import Heartbeat
+from simpul_server.raft.peers import wire
 from tests.cluster.raft_cluster import (
     decide,
     decided,

@@ -15,7 +15,7 @@ from typing import Any
 import pytest
 
 from simpul_server.keys import Keys, Partition
-from simpul_server.store.cluster_map import slot_of
+from simpul_server.store.topology.cluster_map import slot_of
 from tests.cluster.traffic import NAMES, Load, consume_all, load, ok, run_by_hand, use_every_operation
 from tests.redis_servers import FLAVOURS, RedisCluster, ask, redis_cluster
 from tests.support import DEFAULT_FLAVOUR, Answer, NodeProcess, RedisServer, cluster, wait_until

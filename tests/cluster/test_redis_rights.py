@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 import pytest
 
-from simpul_server.store.redis_permissions import WELCOME
+from simpul_server.store.connection.redis_permissions import WELCOME
 from tests.cluster.releases import STEP_OF_TWO, activate, release, scripts_of, simpul, stage, upgrade
 from tests.cluster.traffic import use_every_operation
 from tests.docs.pages import page as read_page

@@ -8,7 +8,7 @@ from typing import Any, Protocol
 
 import pytest
 
-from simpul_server.store.link import BACKOFF_MOST_S
+from simpul_server.store.connection.link import BACKOFF_MOST_S
 from tests.redis_servers import ask
 from tests.simulator.redis.server import DeterministicValkey
 from tests.simulator.timed import TimedCluster, on_virtual_time

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from simpul_server.store.bundle import ScriptSet, pack, shipped
+from simpul_server.store.lua_build.bundle import ScriptSet, pack, shipped
 from tests.cluster.raft_cluster import decided
 from tests.cluster.releases import (
     STEP_OF_TWO,

@@ -15,9 +15,9 @@ from simpul_server.decisions.replicated.commands import Command, CoverLeases, Ra
 from simpul_server.keys import GENERATION_MAX
 from simpul_server.lock.deadlock import wait_reports
 from simpul_server.lock.deadlock.wait_reports import ReportedWait, WaitReport
-from simpul_server.raft import wire
 from simpul_server.raft.messages import Heartbeat
-from simpul_server.raft.transport import PATHS
+from simpul_server.raft.peers import wire
+from simpul_server.raft.peers.transport import PATHS
 from tests.cluster.raft_cluster import decide, decided, joined, leader_of, others, say, secret_of, state
 from tests.support import Answer, NodeProcess, call, cluster, redis_server
 

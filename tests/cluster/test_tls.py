@@ -11,8 +11,8 @@ import uvloop
 from redis.asyncio import ConnectionPool
 
 from simpul_server.settings.redis_url import Server
-from simpul_server.store import tls
-from simpul_server.store.dial import dial
+from simpul_server.store.connection import tls
+from simpul_server.store.connection.dial import dial
 from tests.cluster.test_check import checked
 from tests.cluster.traffic import use_every_operation
 from tests.redis_servers import ask, redis_cluster, watched

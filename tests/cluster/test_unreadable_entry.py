@@ -3,8 +3,8 @@
 from dataclasses import replace
 from pathlib import Path
 
+from simpul_server.raft.disk.storage import Identity, Save, Storage
 from simpul_server.raft.messages import Entry, EntryKind
-from simpul_server.raft.storage import Identity, Save, Storage
 from tests.docs.pages import page
 from tests.support import DEADLINE_S, NodeProcess, RedisServer, cluster, wait_until
 

@@ -13,17 +13,17 @@ from simpul_server.api.names import NOT_REPEATED
 from simpul_server.error_registry import NotCommitted, RaftMessageInvalid, StoreUnavailable
 from simpul_server.keys import COUNTER_BITS, Keys
 from simpul_server.limits import LOCK_CYCLE_SHOWN_MAX
-from simpul_server.lock.claim import ACQUIRE, WAIT
 from simpul_server.lock.deadlock import detector, wait_reports
 from simpul_server.lock.deadlock.detector import DeadlockDetector
 from simpul_server.lock.deadlock.graph import Reduction
 from simpul_server.lock.deadlock.wait_reports import ReportedWait, WaitReport
-from simpul_server.lock.endings import RELEASE
+from simpul_server.lock.holds.claim import ACQUIRE, WAIT
+from simpul_server.lock.holds.endings import RELEASE
 from simpul_server.lock.lock_keys import LockKeys
 from simpul_server.raft.ready import Role, SoftState
-from simpul_server.store import bundle
-from simpul_server.store.script_call import ClusterValues, Place, Script, commands_of
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.lua_build import bundle
+from simpul_server.store.scripts.script_call import ClusterValues, Place, Script, commands_of
+from simpul_server.store.scripts.script_reply import Reply
 from tests.script_replies import read_reply
 from tests.support import RedisServer, eventually
 

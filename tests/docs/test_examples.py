@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from simpul_server.store import bundle
+from simpul_server.store.lua_build import bundle
 from tests.cluster.releases import STEP_OF_TWO, release, upgrade
 from tests.docs.pages import Block, Page, all_pages, steps
 from tests.docs.shell import COMMAND_S, INTERRUPT, Shell, fill, matches, run_until_interrupted

@@ -17,12 +17,12 @@ from simpul_server.atomic.fields import GroupOperation
 from simpul_server.catalog import OPERATIONS, READS
 from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS
 from simpul_server.error_registry import BY_CODE
-from simpul_server.queue.import_messages import ImportedMessage
-from simpul_server.queue.message import OutgoingMessage
+from simpul_server.queue.admin.import_messages import ImportedMessage
+from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.settings import config, redis_url_options
 from simpul_server.settings.definitions import SETTINGS
-from simpul_server.store import offers
-from simpul_server.store.bundle import shipped
+from simpul_server.store.connection import offers
+from simpul_server.store.lua_build.bundle import shipped
 from tests.docs.pages import Page, all_pages, page, table
 
 API = page("docs/reference/api.md")

@@ -9,7 +9,7 @@ import redis
 from simpul_server import limits
 from simpul_server.api.operation import Operation
 from simpul_server.catalog import OPERATIONS, SECTIONS
-from simpul_server.http import openapi
+from simpul_server.http.api_document import openapi
 from simpul_server.keys import PARTITIONS
 from tests.support import NodeProcess, RedisServer, cluster, redis_server, wait_until
 

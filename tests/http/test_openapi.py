@@ -15,7 +15,7 @@ from schemathesis.specs.openapi.checks import (
 )
 
 from simpul_server.catalog import OPERATIONS, READS, SECTIONS
-from simpul_server.http.openapi import document
+from simpul_server.http.api_document.openapi import document
 from tests.support import ROOT, NodeProcess
 
 CHECKS = [not_a_server_error, status_code_conformance, content_type_conformance, response_schema_conformance]

@@ -7,9 +7,9 @@ from typing import Any
 import msgspec
 
 from simpul_server.catalog import OPERATIONS, SECTIONS
-from simpul_server.http.descriptions import structs_in
+from simpul_server.http.api_document.descriptions import structs_in
+from simpul_server.http.api_document.openapi import document
 from simpul_server.http.event_stream import CONTENT_TYPE as EVENT_STREAM
-from simpul_server.http.openapi import document
 
 DOCUMENT: dict[str, Any] = document(SECTIONS)
 SCHEMAS: dict[str, Any] = DOCUMENT["components"]["schemas"]

@@ -9,9 +9,9 @@ from typing import Any
 import pytest
 
 from simpul_server import limits
-from simpul_server.queue.consume import CONSUME, WITHDRAW
-from simpul_server.queue.undeliver import UNDELIVER
-from simpul_server.store.script_call import Script
+from simpul_server.queue.delivery.consume import CONSUME, WITHDRAW
+from simpul_server.queue.delivery.undeliver import UNDELIVER
+from simpul_server.store.scripts.script_call import Script
 from tests.http.loop_node import LoopNode
 from tests.http.wire import HOST, Wire, connected, get, post
 from tests.support import eventually, wait_until

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from simpul_server.keys import PARTITIONS
-from simpul_server.queue import cached_list, own_topics
+from simpul_server.queue.listing import cached_list, own_topics
 from simpul_server.store.all_keys import how_many
 from tests.http.loop_node import LoopNode
 from tests.support import NewName, wait_until

@@ -11,10 +11,10 @@ from simpul_server.error_registry import OutcomeUnknown, StoreUnavailable
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys
 from simpul_server.limits import COPIED_AT_ONCE_MAX
-from simpul_server.queue import dead_letter_moves
-from simpul_server.queue.consume import ConsumeRequest, Delivery, consume
+from simpul_server.queue.dead_letters import dead_letter_moves
+from simpul_server.queue.delivery.consume import ConsumeRequest, Delivery, consume
 from simpul_server.runtime.clock import steady_s
-from simpul_server.store.script_call import Script
+from simpul_server.store.scripts.script_call import Script
 from tests.http.loop_node import LoopNode
 from tests.support import NewName
 

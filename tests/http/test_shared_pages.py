@@ -4,7 +4,7 @@ import asyncio
 import socket
 
 from simpul_server.catalog import SECTIONS
-from simpul_server.http.openapi import ApiDocument
+from simpul_server.http.api_document.openapi import ApiDocument
 from tests.http.loop_node import LoopNode
 from tests.http.wire import connected, get
 

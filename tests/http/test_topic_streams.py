@@ -4,7 +4,7 @@ from contextlib import ExitStack
 
 import pytest
 
-from simpul_server.queue import topic_stream
+from simpul_server.queue.listing import topic_stream
 from tests.event_stream import watching
 from tests.http.loop_node import LoopNode
 from tests.support import NewName, wait_until

@@ -41,10 +41,10 @@ from simpul_server.lock.renew import RenewAllRequest, RenewRequest, renew, renew
 from simpul_server.lock.upgrade import UpgradeRequest, upgrade
 from simpul_server.lock.waiting.parked_requests import Waiting
 from simpul_server.runtime.clock import steady_s, wall_s
-from simpul_server.store.bundle import shipped
-from simpul_server.store.incarnation import Incarnation
-from simpul_server.store.script_call import Script
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.connection.incarnation import Incarnation
+from simpul_server.store.lua_build.bundle import shipped
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.scripts import Scripts
 from tests.simulator.redis.server import DeterministicValkey
 from tests.unit.fenced_redis import Log
 

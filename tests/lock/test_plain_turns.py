@@ -9,8 +9,8 @@ import pytest
 
 from simpul_server.api.names import NOT_REPEATED, RequestIdentity
 from simpul_server.lock.lock_keys import lock_keys
-from simpul_server.store.bundle import shipped
-from simpul_server.store.script_call import ClusterValues
+from simpul_server.store.lua_build.bundle import shipped
+from simpul_server.store.scripts.script_call import ClusterValues
 from tests.lock.nodes import Redis
 from tests.script_replies import kept_commands_of, read_reply
 

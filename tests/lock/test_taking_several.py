@@ -13,7 +13,7 @@ from simpul_server.error_registry import LockHeld
 from simpul_server.limits import LEASE_MS_SHORT
 from simpul_server.lock.acquire import AcquireRequest, acquire
 from simpul_server.lock.lock_keys import grouped
-from simpul_server.store.memory_limit import LOCK_BYTES
+from simpul_server.store.connection.memory_limit import LOCK_BYTES
 from tests.lock.nodes import LockNode, Redis, loading, lost
 from tests.virtual_time import until
 

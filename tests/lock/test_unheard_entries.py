@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from simpul_server.api.caller import Caller
-from simpul_server.store.bundle import shipped
+from simpul_server.store.lua_build.bundle import shipped
 from tests.lock.nodes import LockNode, at_once, lost
 
 LOCK = {"resource": "r", "owner": "alice"}

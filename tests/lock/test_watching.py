@@ -21,7 +21,7 @@ from simpul_server.lock.events.watcher import QueuedEvent, WatchedLocks, Watcher
 from simpul_server.lock.inspect import InspectRequest, inspect
 from simpul_server.runtime import background
 from simpul_server.runtime.loop_turns import SharedTurns, Turn
-from simpul_server.store.script_call import Script
+from simpul_server.store.scripts.script_call import Script
 from tests.lock.nodes import LockNode, Redis, at_once, loading
 from tests.virtual_time import turns_of, until
 

@@ -8,8 +8,8 @@ import redis
 
 from simpul_server.api.names import NOT_REPEATED
 from simpul_server.keys import OF_OTHERS, Keys, key_form
-from simpul_server.store.bundle import shipped
-from simpul_server.store.script_call import ClusterValues, Commands, commands_of
+from simpul_server.store.lua_build.bundle import shipped
+from simpul_server.store.scripts.script_call import ClusterValues, Commands, commands_of
 
 SESSION = "5e5510"
 LEASE_MS = 600_000

@@ -15,17 +15,17 @@ import msgspec
 import redis
 
 from simpul_server.api.names import RequestIdentity
-from simpul_server.cache.reading import parsed
+from simpul_server.cache.near.reading import parsed
 from simpul_server.decisions.leader.hold_batches import batch_items
 from simpul_server.decisions.recovery.leases import KnownHold
 from simpul_server.keys import Keys, key_form
 from simpul_server.limits import CLOCK_DRIFT_MAX
-from simpul_server.queue.outgoing import pack_texts
+from simpul_server.queue.publishing.outgoing import pack_texts
 from simpul_server.queue.records import message_of
 from simpul_server.queue.topics import QUEUE_KEYS
-from simpul_server.store import bundle
-from simpul_server.store.bundle import LuaScript
-from simpul_server.store.script_call import ClusterValues
+from simpul_server.store.lua_build import bundle
+from simpul_server.store.lua_build.bundle import LuaScript
+from simpul_server.store.scripts.script_call import ClusterValues
 from tests.script_replies import check_reply, kept_commands_of, read_reply
 from tests.support import DEADLINE_S, RedisServer
 
@@ -1085,7 +1085,7 @@ def _fives(values: list[Any]) -> list[tuple[Any, ...]]:
 
 
 def delivery_named(receipt: str) -> dict[str, Any]:
-    """A receipt taken apart as simpul_server.queue.receipt_format does; a bare id stands for its current delivery."""
+    """A receipt taken apart as simpul_server.queue.delivery.receipt_format does; a bare id stands for its current delivery."""
     if "." not in receipt:
         return {"id": receipt, "delivery": "", "generation": ""}
     generation, attempt, delivered_ms, message_id = receipt.split(".", 3)

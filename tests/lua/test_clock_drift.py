@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from simpul_server.limits import CLOCK_DRIFT_MAX
-from simpul_server.store import bundle
+from simpul_server.store.lua_build import bundle
 from tests.chaos.faulty_redis import FAKETIME, why_no_other_clock
 from tests.lua.runner import Runner
 from tests.support import RedisServer

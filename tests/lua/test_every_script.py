@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from simpul_server.store import bundle
+from simpul_server.store.lua_build import bundle
 from tests.lua import groups
 from tests.lua import test_queue_fan_out as fan
 from tests.lua.runner import (

@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 
-from simpul_server.store.bundle import LuaScript
+from simpul_server.store.lua_build.bundle import LuaScript
 from tests.lua.runner import COUNTER_BITS, GENERATION, Message, Runner, detail, in_redis
 from tests.lua.test_queue_receipts import Settle, each_settle
 from tests.support import RedisServer

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from simpul_server.limits import LEASE_MS_SHORT
-from simpul_server.store import bundle
+from simpul_server.store.lua_build import bundle
 from tests.lua.runner import HANDED, WAKE_CHANNEL, Ending, Runner, detail, heard, out_of_memory, waiter_of
 
 MODES = ("exclusive", "shared")

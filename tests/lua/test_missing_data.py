@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from simpul_server.store.bundle import LuaScript
+from simpul_server.store.lua_build.bundle import LuaScript
 from tests.lua.runner import Runner
 from tests.lua.test_every_script import LINES, MUTATIONS, READS, STATES, call, prepare
 from tests.support import DEFAULT_FLAVOUR, RedisServer

@@ -3,7 +3,7 @@
 from typing import Any
 
 from simpul_server.limits import BATCH_KNOWN_MS
-from simpul_server.queue.outgoing import pack_texts
+from simpul_server.queue.publishing.outgoing import pack_texts
 from tests.lua.runner import Message, Reply, Runner, pack
 from tests.lua.test_queue_jobs import state
 

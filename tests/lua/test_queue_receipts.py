@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from simpul_server.store.bundle import LuaScript
+from simpul_server.store.lua_build.bundle import LuaScript
 from tests.lua import groups
 from tests.lua.runner import GENERATION, Runner, delivery_named
 

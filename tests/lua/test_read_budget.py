@@ -11,8 +11,8 @@ from typing import Any
 import pytest
 
 from simpul_server.limits import ATOMIC_OPERATIONS_MAX, PAYLOAD_BYTES_MAX
-from simpul_server.queue.outgoing import pack_texts
-from simpul_server.store.bundle import LuaScript
+from simpul_server.queue.publishing.outgoing import pack_texts
+from simpul_server.store.lua_build.bundle import LuaScript
 from tests.lua import groups
 from tests.lua import test_every_script as every
 from tests.lua.runner import Message, Runner, pack

@@ -17,10 +17,10 @@ from pathlib import Path
 from typing import Any
 from unittest.mock import patch
 
-from simpul_server.store import bundle
-from simpul_server.store.bundle import LuaScript, ScriptSet
-from simpul_server.store.lua_header import BundleError
-from simpul_server.store.lua_modules import LIMITS, Library, split_uses
+from simpul_server.store.lua_build import bundle
+from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet
+from simpul_server.store.lua_build.lua_header import BundleError
+from simpul_server.store.lua_build.lua_modules import LIMITS, Library, split_uses
 from tests.mutation import lua_operators
 from tests.mutation.mutant import ROOT, Location, Mutant
 from tests.support import DEFAULT_FLAVOUR

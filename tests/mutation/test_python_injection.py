@@ -3,7 +3,7 @@
 import gc
 from pathlib import Path
 
-from simpul_server.lock.hold import _hold, client_ms
+from simpul_server.lock.holds.hold import _hold, client_ms
 from tests.mutation.python_injection import PythonInjector, inject
 from tests.mutation.python_operators import mutants_of
 from tests.simulator.forks import in_fork
@@ -18,12 +18,12 @@ def test_a_line_is_recorded_for_each_test_that_runs_it() -> None:
             found.append({file for file, _ in covered})
         return found
 
-    assert in_fork(covered_twice) == [{"service/simpul_server/lock/hold.py"}] * 2
+    assert in_fork(covered_twice) == [{"service/simpul_server/lock/holds/hold.py"}] * 2
 
 
 def test_injection_works_while_a_node_freezes_objects() -> None:
-    name = "service/simpul_server/lock/hold.py:_hold:never:1"
-    (mutant,) = (one for one in mutants_of("service/simpul_server/lock/hold.py") if one.name == name)
+    name = "service/simpul_server/lock/holds/hold.py:_hold:never:1"
+    (mutant,) = (one for one in mutants_of("service/simpul_server/lock/holds/hold.py") if one.name == name)
 
     def is_changed() -> bool:
         before = _hold.__code__

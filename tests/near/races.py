@@ -17,28 +17,28 @@ import msgspec
 
 from simpul_server.atomic.apply import AtomicContext, apply
 from simpul_server.atomic.fields import AtomicRequest, InvalidateKey, PutValue, ValuePut
-from simpul_server.cache import anti_entropy
-from simpul_server.cache.audit import Auditor
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.filling import WaitingReaders
 from simpul_server.cache.get import GetRequest, get
 from simpul_server.cache.invalidate import InvalidateRequest, invalidate
 from simpul_server.cache.key_names import KeyNames
-from simpul_server.cache.near_cache import NearCache
+from simpul_server.cache.near import anti_entropy
+from simpul_server.cache.near.audit import Auditor
+from simpul_server.cache.near.near_cache import NearCache
 from simpul_server.cache.put import PutRequest, put
 from simpul_server.cache.value import FoundValue
 from simpul_server.decisions.recovery.leases import Leases
 from simpul_server.error_registry import OutcomeUnknown
 from simpul_server.keys import Keys
 from simpul_server.queue.context import QueueContext
-from simpul_server.queue.measured_rates import Rates
-from simpul_server.queue.waiting_consumers import WaitingConsumers
+from simpul_server.queue.delivery.waiting_consumers import WaitingConsumers
+from simpul_server.queue.listing.measured_rates import Rates
 from simpul_server.runtime.clock import steady_s
-from simpul_server.store.bundle import shipped
-from simpul_server.store.link import Link, LinkSettings
-from simpul_server.store.primaries import primaries_of
-from simpul_server.store.scripts import Scripts
-from simpul_server.store.subscriber import Subscriber
+from simpul_server.store.connection.link import Link, LinkSettings
+from simpul_server.store.connection.subscriber import Subscriber
+from simpul_server.store.lua_build.bundle import shipped
+from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.topology.primaries import primaries_of
 from tests.lua.runner import GENERATION, Runner
 from tests.near.redis_proxy import CALLS, MESSAGES, RedisProxy
 from tests.support import RedisServer, eventually

@@ -20,16 +20,17 @@ from unittest.mock import patch
 
 from msgspec import UNSET
 
-from simpul_server.cache import anti_entropy, filling, near_cache
+from simpul_server.cache import filling
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.filling import WaitingReaders
 from simpul_server.cache.get import GetRequest, get
 from simpul_server.cache.key_names import KeyNames
+from simpul_server.cache.near import anti_entropy, near_cache
 from simpul_server.cache.value import FoundValue, MissingValue
 from simpul_server.error_registry import OutcomeUnknown
 from simpul_server.keys import Keys
 from simpul_server.runtime import system_calls
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.scripts.script_reply import Reply
 from tests.script_replies import read_reply
 
 BOUND_S = 1.0

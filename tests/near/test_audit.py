@@ -5,8 +5,8 @@ import math
 
 import pytest
 
-from simpul_server.cache.audit import CacheAudit
 from simpul_server.cache.get import GetRequest, get
+from simpul_server.cache.near.audit import CacheAudit
 from tests.near.races import BOUND_MS, OTHER, K, Node, connected_node
 from tests.near.redis_proxy import CALLS, MESSAGES
 from tests.support import DEFAULT_FLAVOUR, RedisServer, eventually

@@ -3,9 +3,9 @@
 import socket
 from collections.abc import Mapping
 
-from simpul_server.raft.listener import Answering, Listener
-from simpul_server.raft.network import Network
-from simpul_server.raft.transport import Counts
+from simpul_server.raft.peers.listener import Answering, Listener
+from simpul_server.raft.peers.network import Network
+from simpul_server.raft.peers.transport import Counts
 from simpul_server.settings.config import PEER_PORT_OFFSET
 
 SECRET = "known-to-all-members"

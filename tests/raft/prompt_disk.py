@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import Callable
 
-from simpul_server.raft.storage import Job
+from simpul_server.raft.disk.storage import Job
 
 
 class PromptDisk:

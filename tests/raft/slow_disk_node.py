@@ -12,8 +12,8 @@ from pathlib import Path
 from typing import Any
 
 from simpul_server import cli
-from simpul_server.raft import writer
-from simpul_server.raft.storage import Storage
+from simpul_server.raft.disk import writer
+from simpul_server.raft.disk.storage import Storage
 
 HANGS_WHILE = "TEST_HANGS_WHILE"
 LOOK_AGAIN_S = 0.01

@@ -12,11 +12,11 @@ from typing import NamedTuple
 
 import pytest
 
-from simpul_server.raft import listener
-from simpul_server.raft.channel import GREETING, HELLO_BYTES_MAX, NONCE_BYTES, Answer, Hello
-from simpul_server.raft.connection import Connection, Unreachable
-from simpul_server.raft.listener import STRANGERS_MAX, Listener
-from simpul_server.raft.network import Network
+from simpul_server.raft.peers import listener
+from simpul_server.raft.peers.channel import GREETING, HELLO_BYTES_MAX, NONCE_BYTES, Answer, Hello
+from simpul_server.raft.peers.connection import Connection, Unreachable
+from simpul_server.raft.peers.listener import STRANGERS_MAX, Listener
+from simpul_server.raft.peers.network import Network
 from simpul_server.tls.certificates import Certificates
 from tests.certificates import make_certificates, settings_of
 from tests.raft.local_listener import SECRET, bound, listen, network

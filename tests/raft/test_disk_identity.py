@@ -5,8 +5,8 @@ from collections.abc import Callable
 import pytest
 
 from simpul_server.error_registry import RaftDiskReplaced
-from simpul_server.raft.disk_identity import Admission
-from simpul_server.raft.storage import Job, Register
+from simpul_server.raft.disk.disk_identity import Admission
+from simpul_server.raft.disk.storage import Job, Register
 
 
 class Saved:

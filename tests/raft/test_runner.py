@@ -9,6 +9,7 @@ import pytest
 
 from simpul_server.raft.config import Config
 from simpul_server.raft.core import Raft
+from simpul_server.raft.disk.storage import Compact, Save
 from simpul_server.raft.errors import NotLeader
 from simpul_server.raft.event_history import Chronicle
 from simpul_server.raft.events import StartedPreVote
@@ -27,7 +28,6 @@ from simpul_server.raft.messages import (
 from simpul_server.raft.ready import Role
 from simpul_server.raft.runner import Runner, Timing
 from simpul_server.raft.state import Stored
-from simpul_server.raft.storage import Compact, Save
 from simpul_server.raft.waiting import Superseded, Unknown
 from tests.raft.prompt_disk import PromptDisk
 from tests.support import eventually

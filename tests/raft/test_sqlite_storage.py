@@ -15,9 +15,7 @@ from typing import Any, ClassVar
 
 import pytest
 
-from simpul_server.raft.members import Members
-from simpul_server.raft.messages import Entry, EntryKind, HardState, Snapshot
-from simpul_server.raft.storage import (
+from simpul_server.raft.disk.storage import (
     Compact,
     Identity,
     Job,
@@ -28,7 +26,9 @@ from simpul_server.raft.storage import (
     StorageFailed,
     StorageRefused,
 )
-from simpul_server.raft.writer import Writer
+from simpul_server.raft.disk.writer import Writer
+from simpul_server.raft.members import Members
+from simpul_server.raft.messages import Entry, EntryKind, HardState, Snapshot
 from tests.support import ROOT, eventually
 
 MEMBERS = ("http://a", "http://b", "http://c")
@@ -163,7 +163,7 @@ _WRITES_FOR_EVER = """
 import sys
 from pathlib import Path
 from simpul_server.raft.messages import HardState
-from simpul_server.raft.storage import Save, Storage
+from simpul_server.raft.disk.storage import Save, Storage
 from tests.raft.test_sqlite_storage import IDENTITY, entries
 storage = Storage(Path(sys.argv[1]))
 start = len(storage.load(IDENTITY).stored.entries) + 1
@@ -177,7 +177,7 @@ _STOPS_IN_A_TRANSACTION = """
 import os, sys
 from pathlib import Path
 from simpul_server.raft.messages import HardState
-from simpul_server.raft.storage import Save, Storage
+from simpul_server.raft.disk.storage import Save, Storage
 from tests.raft.test_sqlite_storage import IDENTITY, entries
 storage = Storage(Path(sys.argv[1]))
 storage.load(IDENTITY)

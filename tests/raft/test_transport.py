@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 
-from simpul_server.raft import wire
+from simpul_server.raft.disk.storage import Identity
 from simpul_server.raft.members import Members
 from simpul_server.raft.messages import (
     AppendReply,
@@ -18,8 +18,8 @@ from simpul_server.raft.messages import (
     VoteReply,
     VoteRequest,
 )
-from simpul_server.raft.storage import Identity
-from simpul_server.raft.transport import PATHS, QUEUE_MESSAGES_MAX, Events, Transport
+from simpul_server.raft.peers import wire
+from simpul_server.raft.peers.transport import PATHS, QUEUE_MESSAGES_MAX, Events, Transport
 from tests.raft.local_listener import bound, listen, network
 from tests.support import eventually
 

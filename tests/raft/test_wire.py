@@ -9,7 +9,6 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from simpul_server.raft import wire
 from simpul_server.raft.members import Members
 from simpul_server.raft.messages import (
     AppendRequest,
@@ -20,7 +19,8 @@ from simpul_server.raft.messages import (
     Message,
     Snapshot,
 )
-from simpul_server.raft.wire import Assembly, Parcel, SnapshotChunk, WireError
+from simpul_server.raft.peers import wire
+from simpul_server.raft.peers.wire import Assembly, Parcel, SnapshotChunk, WireError
 
 _counts = st.integers(0, 2**63 - 1)
 _entries = st.lists(

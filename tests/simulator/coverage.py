@@ -6,7 +6,7 @@ from string import ascii_letters
 
 from rich.table import Table
 
-from simpul_server.store.bundle import shipped
+from simpul_server.store.lua_build.bundle import shipped
 from tests.simulator.faults import FAULTS
 from tests.simulator.operator_changes import OPERATOR_CHANGES
 from tests.simulator.run import RunResult

@@ -1,6 +1,6 @@
 """A node's simulated disk. It gives SQLite's guarantees without SQLite.
 
-Jobs submitted during a transaction go into the next one, as in raft/writer.py. Transactions are atomic. A crash
+Jobs submitted during a transaction go into the next one, as in raft/disk/writer.py. Transactions are atomic. A crash
 either keeps or loses the transaction in flight.
 """
 
@@ -11,9 +11,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from simpul_server.decisions.replicated.commands import decode
+from simpul_server.raft.disk.storage import Compact, Identity, Job, Loaded, Register, Save
 from simpul_server.raft.messages import Entry, EntryKind, HardState, NodeId, Snapshot
 from simpul_server.raft.state import Stored
-from simpul_server.raft.storage import Compact, Identity, Job, Loaded, Register, Save
 from simpul_server.runtime.histogram import LatencyHistogram
 from tests.simulator.injection_points import InjectionPoints
 from tests.simulator.world import MS, World
@@ -95,7 +95,7 @@ class Disk:
 
 
 class Writer:
-    """The stand-in for simpul_server.raft.writer.Writer in one simulated process."""
+    """The stand-in for simpul_server.raft.disk.writer.Writer in one simulated process."""
 
     def __init__(self, disk: Disk, loop: Loop) -> None:
         self.pending = 0

@@ -29,10 +29,12 @@ from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS
 from simpul_server.decisions.replicated.rules import settings
 from simpul_server.http.operation_endpoint import checks_of
 from simpul_server.queue import request_batcher
-from simpul_server.queue.schedule_times import zone_of
+from simpul_server.queue.schedules.schedule_times import zone_of
 from simpul_server.raft.config import Config as RaftConfig
 from simpul_server.runtime import background, system_calls
-from simpul_server.store import bundle, redis_error_texts, scripts
+from simpul_server.store.connection import redis_error_texts
+from simpul_server.store.lua_build import bundle
+from simpul_server.store.scripts import scripts
 from tests.script_replies import kept_commands_of
 
 if TYPE_CHECKING:

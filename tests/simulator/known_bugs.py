@@ -17,10 +17,13 @@ from simpul_server.decisions.leader import generation_control, raise_limit, rest
 from simpul_server.decisions.recovery import announcement, highest_tokens, leases
 from simpul_server.decisions.replicated.rules import forced_releases
 from simpul_server.error_registry import OutcomeUnknown, StoreRefused
-from simpul_server.lock import acquisition, claim, hold
-from simpul_server.queue import consume, dead_letter_moves, request_batcher
+from simpul_server.lock.holds import acquisition, claim, hold
+from simpul_server.queue import request_batcher
+from simpul_server.queue.dead_letters import dead_letter_moves
+from simpul_server.queue.delivery import consume
 from simpul_server.runtime.clock import steady_s
-from simpul_server.store import barrier, scripts, withdrawals
+from simpul_server.store.durability import barrier
+from simpul_server.store.scripts import scripts, withdrawals
 from tests.simulator.forks import in_fork
 from tests.simulator.patches import Edit, before, constants, function, never, replace, replace_in_lua, text
 from tests.simulator.plan import Spec

@@ -9,7 +9,7 @@ from typing import Any, cast
 from simpul_server.assembly import NodeContext, assemble
 from simpul_server.node import Server
 from simpul_server.settings import config
-from simpul_server.store import bundle
+from simpul_server.store.lua_build import bundle
 from tests.simulator import fake_system
 from tests.simulator.disk import opener
 from tests.simulator.loop import Loop

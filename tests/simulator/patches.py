@@ -10,7 +10,7 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
-from simpul_server.store import bundle
+from simpul_server.store.lua_build import bundle
 
 Edit = Callable[[str], str]
 """A function that transforms the source of one Lua file."""

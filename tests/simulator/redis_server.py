@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection
 from functools import cache
 
-from simpul_server.store.bundle import shipped
+from simpul_server.store.lua_build.bundle import shipped
 from tests.simulator.machine import Machine
 from tests.simulator.network import Acceptor, Network
 from tests.simulator.pipe import Pipe, Segment

@@ -3,8 +3,8 @@
 from dataclasses import replace
 from functools import cache
 
-from simpul_server.store import bundle
-from simpul_server.store.bundle import ScriptSet
+from simpul_server.store.lua_build import bundle
+from simpul_server.store.lua_build.bundle import ScriptSet
 
 CHANGED = ("lock.acquire", "lock.wait", "lock.renew", "queue.publish", "queue.consume", "cache.put")
 """The scripts that differ. They get another comment, and thus another hash."""

@@ -14,7 +14,7 @@ from multiprocessing.queues import SimpleQueue
 from multiprocessing.sharedctypes import Synchronized
 from typing import Generic, NamedTuple, TypeVar
 
-from simpul_server.store import bundle
+from simpul_server.store.lua_build import bundle
 from tests.chaos.world import SETTINGS
 from tests.simulator import fake_system, releases
 from tests.simulator.checkpoint import Checkpoint

@@ -31,7 +31,7 @@ import pytest
 
 from simpul_server.decisions.node import reporter
 from simpul_server.decisions.node.reporter import REPORTS_PER_DELEGATION
-from simpul_server.store.bundle import ScriptSet
+from simpul_server.store.lua_build.bundle import ScriptSet
 from tests import support
 from tests.simulator.checkpoint import Checkpoint
 from tests.simulator.cluster import Cluster, simulated_cluster

@@ -20,8 +20,8 @@ from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.error_registry import OutcomeUnknown, StoreUnavailable
 from simpul_server.keys import COUNTER_BITS, PARTITIONS, Keys, Partition
 from simpul_server.runtime.clock import wall_s
-from simpul_server.store.bundle import pack, shipped
-from simpul_server.store.incarnation import Incarnation
+from simpul_server.store.connection.incarnation import Incarnation
+from simpul_server.store.lua_build.bundle import pack, shipped
 from tests.support import DEADLINE_S
 from tests.unit.small_script_set import small_set
 

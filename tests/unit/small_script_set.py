@@ -3,7 +3,7 @@
 from dataclasses import replace
 from hashlib import sha1
 
-from simpul_server.store.bundle import ScriptSet, pack, shipped, unpack
+from simpul_server.store.lua_build.bundle import ScriptSet, pack, shipped, unpack
 
 
 def small_set(number: int, **of_set: object) -> ScriptSet:

@@ -10,9 +10,9 @@ import pytest
 
 from simpul_server.decisions.authority import Authority
 from simpul_server.decisions.member import storage_path
-from simpul_server.decisions.metrics import decision_metrics
 from simpul_server.decisions.node.fence import Fence
 from simpul_server.decisions.replicated.commands import EnforceKeys
+from simpul_server.decisions.status.metrics import decision_metrics
 from simpul_server.error_registry import NodeRemoved
 from simpul_server.keys import PARTITIONS, Keys
 from simpul_server.runtime.clock import steady_s

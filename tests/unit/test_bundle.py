@@ -6,8 +6,8 @@ from pathlib import Path
 import pytest
 
 from simpul_server.limits import PEEK_MAX
-from simpul_server.store import bundle
-from simpul_server.store.lua_header import BundleError
+from simpul_server.store.lua_build import bundle
+from simpul_server.store.lua_build.lua_header import BundleError
 
 SCRIPT = """\
 --- noun.act: does something.
@@ -272,7 +272,7 @@ def test_the_words_of_a_header_do_not_change_the_version(root: Path) -> None:
 def test_sources_come_from_the_checkout_or_from_the_installed_package(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(bundle, "__file__", str(tmp_path / "service/simpul_server/store/bundle.py"))
+    monkeypatch.setattr(bundle, "__file__", str(tmp_path / "service/simpul_server/store/lua_build/bundle.py"))
     assert bundle.sources_dir() == tmp_path / "lua"
     (tmp_path / "service/simpul_server/_lua").mkdir(parents=True)
     assert bundle.sources_dir() == tmp_path / "service/simpul_server/_lua"

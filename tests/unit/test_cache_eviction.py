@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from simpul_server.cache import eviction
-from simpul_server.store.memory_limit import MemoryLimit
+from simpul_server.store.connection.memory_limit import MemoryLimit
 from tests.direct_node import DirectLink, DirectNode
 from tests.support import RedisServer, wait_until
 

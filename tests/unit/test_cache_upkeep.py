@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
-from simpul_server.cache import anti_entropy, audit, near_cache
-from simpul_server.cache.audit import Auditor
+from simpul_server.cache.near import anti_entropy, audit, near_cache
+from simpul_server.cache.near.audit import Auditor
 from simpul_server.error_registry import StoreLoading
 from tests.direct_node import DirectNode
 from tests.support import eventually

@@ -22,8 +22,8 @@ from simpul_server.development import evalsha
 from simpul_server.keys import COUNTER_BITS, OF_OTHERS, Keys, key_form
 from simpul_server.settings import config
 from simpul_server.settings.definitions import SETTINGS
-from simpul_server.store.bundle import LuaScript, ScriptSet, shipped
-from simpul_server.store.lua_header import Argument
+from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet, shipped
+from simpul_server.store.lua_build.lua_header import Argument
 from tests.support import ROOT
 
 SCRIPTS = sorted(shipped().scripts)

@@ -16,7 +16,7 @@ from simpul_server.decisions.recovery.leases import Leases
 from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS
 from simpul_server.decisions.replicated.state import Cover, Generation, Node, State
 from simpul_server.limits import CLOCK_DRIFT_MAX
-from simpul_server.lock.hold import client_ms
+from simpul_server.lock.holds.hold import client_ms
 
 ME = "http://one"
 TTL_S = 600

@@ -3,7 +3,7 @@
 import pytest
 
 from simpul_server.keys import PARTITIONS, Keys
-from simpul_server.store.cluster_map import owners, slot_of, view
+from simpul_server.store.topology.cluster_map import owners, slot_of, view
 
 PARTITIONS_OF_ONE = Keys("simpul").partitions
 FIRST = PARTITIONS_OF_ONE[0]

@@ -8,7 +8,7 @@ import pytest
 from simpul_server.api.caller import Caller
 from simpul_server.api.scope import Access, Scope
 from simpul_server.error_registry import OutcomeUnknown, StoreLoading
-from simpul_server.queue import dead_letter_moves
+from simpul_server.queue.dead_letters import dead_letter_moves
 from tests.direct_node import DirectNode
 from tests.support import eventually
 

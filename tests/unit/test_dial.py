@@ -11,7 +11,7 @@ import pytest
 import uvloop
 
 from simpul_server.settings.redis_url import Server
-from simpul_server.store.dial import DialError, dial
+from simpul_server.store.connection.dial import DialError, dial
 
 TRIES = 100
 _NO_LINGER = struct.pack("ii", 1, 0)

@@ -6,8 +6,8 @@ from typing import Any, cast
 from simpul_server.duties.scheduler import DutyAssignment
 from simpul_server.duties.schedules import PARTITIONS_AT_ONCE, FireSchedules
 from simpul_server.keys import Keys
-from simpul_server.store.script_reply import Reply
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.scripts import Scripts
 from tests.script_replies import read_reply
 
 

@@ -19,7 +19,7 @@ from simpul_server.error_registry import (
     StoreUnavailable,
 )
 from simpul_server.errors import SimpulError
-from simpul_server.store.error_replies import typed_error
+from simpul_server.store.connection.error_replies import typed_error
 from tests.redis_servers import ask
 from tests.support import FLAVOURS, RedisServer, wait_until
 

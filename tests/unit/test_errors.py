@@ -9,7 +9,7 @@ import pytest
 from simpul_server.error_registry import BY_CODE, LockHeld
 from simpul_server.errors import SimpulError
 from simpul_server.generate.error_entries import ErrorEntry, read
-from simpul_server.store.bundle import sources_dir
+from simpul_server.store.lua_build.bundle import sources_dir
 from tests.support import ROOT
 
 ENTRIES = read(sources_dir() / "errors.toml")

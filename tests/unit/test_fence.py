@@ -7,7 +7,6 @@ from typing import Any
 
 import pytest
 
-from simpul_server.decisions import node_health
 from simpul_server.decisions.node import fence as fences
 from simpul_server.decisions.node.delegation import Delegation
 from simpul_server.decisions.node.fence import BLESSING_S, Fence
@@ -24,12 +23,13 @@ from simpul_server.decisions.replicated.commands import (
     refused,
 )
 from simpul_server.decisions.replicated.rules import script_sets
+from simpul_server.decisions.status import node_health
 from simpul_server.error_registry import NodeRemoved, StoreReadOnly, StoreUnavailable
 from simpul_server.errors import SimpulError
 from simpul_server.keys import COUNTER_BITS
 from simpul_server.runtime.clock import steady_s
-from simpul_server.store.bundle import ScriptSet, pack
-from simpul_server.store.script_call import Script
+from simpul_server.store.lua_build.bundle import ScriptSet, pack
+from simpul_server.store.scripts.script_call import Script
 from tests.support import DEFAULT_FLAVOUR, RedisServer
 from tests.unit.fenced_redis import SET, FencedRedis, Log, Primary
 from tests.unit.small_script_set import small_set

@@ -1,8 +1,8 @@
-"""What a node may conclude from messages and answers: the rules of simpul_server/cache/freshness.py, one by one."""
+"""What a node may conclude from messages and answers: the rules of simpul_server/cache/near/freshness.py, one by one."""
 
 import pytest
 
-from simpul_server.cache.freshness import GRACE, RENEW, Asked, Freshness, Verdict
+from simpul_server.cache.near.freshness import GRACE, RENEW, Asked, Freshness, Verdict
 
 P = 3
 BOUND_S = 1.0

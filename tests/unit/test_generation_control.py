@@ -7,16 +7,16 @@ from typing import Any
 
 import pytest
 
-from simpul_server.decisions.inspection import read_partitions
 from simpul_server.decisions.leader.generation_control import Disputed, Foreign, GenerationControl
 from simpul_server.decisions.leader.raise_limit import RAISES_AN_HOUR
 from simpul_server.decisions.node.fence_scripts import CHECK, INSTALL, Refused, closed_fence
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
 from simpul_server.decisions.replicated.commands import ActivateScripts, AdoptData, RaiseGeneration, StageScripts
+from simpul_server.decisions.status.inspection import read_partitions
 from simpul_server.error_registry import GenerationMoved
 from simpul_server.errors import SimpulError
 from simpul_server.keys import COUNTER_BITS, PARTITIONS
-from simpul_server.store.bundle import pack
+from simpul_server.store.lua_build.bundle import pack
 from tests.support import DEFAULT_FLAVOUR, RedisServer
 from tests.unit.fenced_redis import SET, FencedRedis, Log
 from tests.unit.small_script_set import small_set

@@ -8,10 +8,10 @@ from pathlib import Path
 
 from simpul_server.error_registry import BY_CODE
 from simpul_server.generate.error_entries import read
-from simpul_server.store import bundle
-from simpul_server.store.bundle import LuaScript
-from simpul_server.store.lua_header import OK, Argument
-from simpul_server.store.script_call import Script
+from simpul_server.store.lua_build import bundle
+from simpul_server.store.lua_build.bundle import LuaScript
+from simpul_server.store.lua_build.lua_header import OK, Argument
+from simpul_server.store.scripts.script_call import Script
 from tests.support import ROOT, RedisServer
 
 SCRIPTS = bundle.shipped().scripts

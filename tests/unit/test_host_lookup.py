@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from simpul_server.raft import network
+from simpul_server.raft.peers import network
 from simpul_server.runtime import host_lookup
 from tests.support import DEADLINE_S
 

@@ -1,7 +1,7 @@
 """When a Redis is the one that it was, told from what INFO says."""
 
-from simpul_server.store import incarnation
-from simpul_server.store.incarnation import UNKNOWN, Incarnation
+from simpul_server.store.connection import incarnation
+from simpul_server.store.connection.incarnation import UNKNOWN, Incarnation
 
 NEVER = "0" * 40
 

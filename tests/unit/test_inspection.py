@@ -2,11 +2,11 @@
 
 import pytest
 
-from simpul_server.decisions import inspection
 from simpul_server.decisions.replicated import commands
 from simpul_server.decisions.replicated.commands import ChangeSetting, Request
 from simpul_server.decisions.replicated.machine import DecisionMachine
-from simpul_server.store.offers import GUARDS, Offers
+from simpul_server.decisions.status import inspection
+from simpul_server.store.connection.offers import GUARDS, Offers
 
 SAFE = {"run_id": "a", "master_replid": "b", "maxmemory": "0", "used_memory": "1", "maxmemory_policy": "noeviction"}
 SAFE |= {"aof_enabled": "1"}

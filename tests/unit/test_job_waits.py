@@ -8,7 +8,7 @@ import pytest
 
 from simpul_server.error_registry import StoreNearlyFull
 from simpul_server.limits import SMALL_RESULT_BYTES_MAX
-from simpul_server.store.bundle import shipped
+from simpul_server.store.lua_build.bundle import shipped
 from tests.direct_node import GENERATION, DirectNode
 
 

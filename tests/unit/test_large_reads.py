@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from simpul_server.cache import reading
+from simpul_server.cache.near import reading
 from tests.direct_node import DirectNode
 
 KEYS = [f"{{p}}{number}" for number in range(20)]

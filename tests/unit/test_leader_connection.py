@@ -7,7 +7,7 @@ from typing import Any, cast
 import pytest
 
 from simpul_server.decisions.node.leader_connection import LeaderConnection
-from simpul_server.raft.connection import Unreachable
+from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.raft.runner import Runner
 from tests.raft.local_listener import bound, network
 

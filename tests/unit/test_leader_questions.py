@@ -18,8 +18,8 @@ from simpul_server.decisions.node.leader_connection import LeaderConnection, Not
 from simpul_server.decisions.node.reports import Report
 from simpul_server.decisions.replicated.commands import RegisterNode
 from simpul_server.error_registry import DecisionUnknown, DiskInUse, DiskNotRegistered, NotCommitted, RaftMessageInvalid
-from simpul_server.raft.channel import Answer
-from simpul_server.raft.connection import Unreachable
+from simpul_server.raft.peers.channel import Answer
+from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.runtime.clock import steady_s
 from tests.unit.fenced_redis import Log
 from tests.virtual_time import VIRTUAL_TIME, Backend

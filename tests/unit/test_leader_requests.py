@@ -9,7 +9,7 @@ from simpul_server.decisions.leader.leader_requests import LeaderClient
 from simpul_server.decisions.node.leader_connection import LeaderConnection
 from simpul_server.decisions.replicated.commands import Outcome, refused
 from simpul_server.error_registry import MemberUnknown
-from simpul_server.raft.connection import Unreachable
+from simpul_server.raft.peers.connection import Unreachable
 
 GONE, NEW = "http://gone", "http://new"
 

@@ -9,15 +9,16 @@ from pathlib import Path
 
 import pytest
 
-from simpul_server.decisions import decide, raft_status
+from simpul_server.decisions import decide
 from simpul_server.decisions.member import EXIT_CODE, JOIN_AGAIN_S, Member, _end_process, storage_path
 from simpul_server.decisions.replicated.commands import ChangeSetting, EnforceKeys, ReplaceDisk
+from simpul_server.decisions.status import raft_status
 from simpul_server.error_registry import DecisionUnknown, NotCommitted
+from simpul_server.raft.disk.storage import Compact, Register
 from simpul_server.raft.errors import RaftError
-from simpul_server.raft.listener import JOIN_PATH
 from simpul_server.raft.members import name_of
 from simpul_server.raft.messages import Snapshot
-from simpul_server.raft.storage import Compact, Register
+from simpul_server.raft.peers.listener import JOIN_PATH
 from simpul_server.runtime.clock import steady_s
 from tests.unit.wired_members import Wire, url_of
 from tests.virtual_time import VIRTUAL_TIME, Backend, until

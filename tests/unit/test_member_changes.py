@@ -36,7 +36,7 @@ class Cluster(Members):
         self.one, self.other = (id for id in self.all if id != self.lead.id)
 
     async def is_at(self, node: str, url: str) -> bool:
-        """As simpul_server.raft.network, which reaches the other nodes."""
+        """As simpul_server.raft.peers.network, which reaches the other nodes."""
         return node != self.lead.id and self.urls[node] == url
 
     def membership(self, at: Member | None = None) -> Membership:

@@ -3,7 +3,7 @@
 import pytest
 
 from simpul_server.error_registry import StoreNearlyFull
-from simpul_server.store.memory_limit import MemoryLimit
+from simpul_server.store.connection.memory_limit import MemoryLimit
 
 
 def info(used: int, maxmemory: int = 1_000, uncounted: int = 0) -> bytes:

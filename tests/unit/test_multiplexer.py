@@ -9,9 +9,9 @@ import hiredis
 import pytest
 
 from simpul_server.error_registry import OutcomeUnknown, StoreBusy, StoreUnavailable
-from simpul_server.store import multiplexer
-from simpul_server.store.congestion import CALLS_MIN, Rank
-from simpul_server.store.multiplexer import Multiplexer
+from simpul_server.store.connection import multiplexer
+from simpul_server.store.connection.congestion import CALLS_MIN, Rank
+from simpul_server.store.connection.multiplexer import Multiplexer
 
 Serve = Callable[[asyncio.StreamReader, asyncio.StreamWriter], Awaitable[None]]
 

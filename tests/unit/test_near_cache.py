@@ -5,9 +5,9 @@ from typing import NamedTuple
 
 import pytest
 
-from simpul_server.cache import near_cache
-from simpul_server.cache.freshness import Asked
-from simpul_server.cache.near_cache import Entry, Fill, NearCache
+from simpul_server.cache.near import near_cache
+from simpul_server.cache.near.freshness import Asked
+from simpul_server.cache.near.near_cache import Entry, Fill, NearCache
 
 P = 7
 """The partition of every key here."""
@@ -49,7 +49,7 @@ def begin(cache: NearCache, key: bytes) -> Read:
 
 
 def end(cache: NearCache, key: bytes, read: Read, entry: Entry | None, *, counter: int = 1) -> None:
-    """What simpul_server.cache.reading does with an answer."""
+    """What simpul_server.cache.near.reading does with an answer."""
     may_keep = cache.answered(P, counter, read.asked)
     written = cache.end_fill(key, read.fill)
     if entry is not None and may_keep and entry.version >= written:

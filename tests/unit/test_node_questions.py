@@ -12,11 +12,11 @@ from simpul_server.decisions.recovery import ended_leases
 from simpul_server.decisions.recovery.ended_leases import TELL_EVERY_S, EndedLeases
 from simpul_server.decisions.recovery.leases import Leases
 from simpul_server.error_registry import RaftMessageInvalid, ScriptSetNotInstalled
-from simpul_server.raft.channel import Answer
-from simpul_server.raft.connection import Unreachable
+from simpul_server.raft.peers.channel import Answer
+from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
-from simpul_server.store.bundle import pack
+from simpul_server.store.lua_build.bundle import pack
 from tests.unit.fenced_redis import Log
 from tests.unit.small_script_set import small_set
 from tests.virtual_time import VIRTUAL_TIME, Backend

@@ -6,8 +6,8 @@ import msgspec
 import pytest
 
 from simpul_server.limits import HEADERS_BYTES_MAX
-from simpul_server.queue.message import OutgoingMessage
-from simpul_server.queue.outgoing import PublishOptions, arguments, batch_arguments, options_of
+from simpul_server.queue.publishing.message import OutgoingMessage
+from simpul_server.queue.publishing.outgoing import PublishOptions, arguments, batch_arguments, options_of
 
 ONE = msgspec.Raw(b"1")
 

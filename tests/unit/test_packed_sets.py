@@ -8,9 +8,9 @@ import msgspec
 import pytest
 
 from simpul_server.decisions.decide import REQUEST_BYTES_MAX
-from simpul_server.store import bundle
-from simpul_server.store.bundle import UNPACKED_BYTES_MAX, pack, shipped, unpack
-from simpul_server.store.lua_header import BundleError
+from simpul_server.store.lua_build import bundle
+from simpul_server.store.lua_build.bundle import UNPACKED_BYTES_MAX, pack, shipped, unpack
+from simpul_server.store.lua_build.lua_header import BundleError
 
 PUT = shipped().scripts["cache.put"]
 

@@ -18,14 +18,14 @@ from simpul_server.error_registry import OutcomeUnknown, ScriptAbsent, StoreRefu
 from simpul_server.keys import Keys, Place
 from simpul_server.runtime import system_calls
 from simpul_server.settings.redis_url import parse
-from simpul_server.store.bundle import pack, shipped
-from simpul_server.store.cluster import REDIRECTIONS_MAX
-from simpul_server.store.dial import DialError
-from simpul_server.store.link import Link, LinkSettings
-from simpul_server.store.primaries import Primaries, primaries_of
-from simpul_server.store.script_call import Script
-from simpul_server.store.scripts import Scripts
-from simpul_server.store.sentinel import Sentinels
+from simpul_server.store.connection.dial import DialError
+from simpul_server.store.connection.link import Link, LinkSettings
+from simpul_server.store.lua_build.bundle import pack, shipped
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.topology.cluster import REDIRECTIONS_MAX
+from simpul_server.store.topology.primaries import Primaries, primaries_of
+from simpul_server.store.topology.sentinel import Sentinels
 from tests.support import eventually
 
 KEYS = Keys("simpul")
@@ -419,14 +419,14 @@ async def test_a_server_that_answers_unlike_a_sentinel_names_no_primary(answer: 
 
 
 async def test_a_failover_announced_during_an_attempt_ends_the_back_off(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("simpul_server.store.link.BACKOFF_FIRST_S", 3600.0)
-    monkeypatch.setattr("simpul_server.store.link.BACKOFF_MOST_S", 3600.0)
+    monkeypatch.setattr("simpul_server.store.connection.link.BACKOFF_FIRST_S", 3600.0)
+    monkeypatch.setattr("simpul_server.store.connection.link.BACKOFF_MOST_S", 3600.0)
 
     def announce(command: list[bytes]) -> bytes | None:
         if command[0] != b"INFO":
             return None
         node.answer = lambda _: None
-        monkeypatch.setattr("simpul_server.store.link.BACKOFF_FIRST_S", 0.01)
+        monkeypatch.setattr("simpul_server.store.connection.link.BACKOFF_FIRST_S", 0.01)
         primaries.links[0].reconnect("a failover")
         return error("LOADING Redis is loading")
 

@@ -28,8 +28,8 @@ from simpul_server.error_registry import (
     RaftMessageInvalid,
     ScriptSetInvalid,
 )
-from simpul_server.raft.channel import Answer
-from simpul_server.raft.connection import Unreachable
+from simpul_server.raft.peers.channel import Answer
+from simpul_server.raft.peers.connection import Unreachable
 from tests.unit.raft_members import Member, Members
 from tests.virtual_time import VIRTUAL_TIME, Backend, until
 

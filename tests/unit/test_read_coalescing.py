@@ -4,7 +4,7 @@ import asyncio
 
 import pytest
 
-from simpul_server.cache.read_coalescing import ReadCoalescer
+from simpul_server.cache.near.read_coalescing import ReadCoalescer
 from simpul_server.error_registry import StoreLoading
 
 

@@ -4,14 +4,14 @@ from typing import Any, cast
 
 import pytest
 
-from simpul_server.cache import near_cache
 from simpul_server.cache.metrics import cache_metrics
-from simpul_server.cache.near_cache import NearCache
-from simpul_server.cache.reading import Reader
+from simpul_server.cache.near import near_cache
+from simpul_server.cache.near.near_cache import NearCache
+from simpul_server.cache.near.reading import Reader
 from simpul_server.keys import Keys
 from simpul_server.runtime.clock import steady_s
-from simpul_server.store.script_reply import Reply
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.scripts import Scripts
 from tests.direct_node import DirectNode
 from tests.script_replies import read_reply
 

@@ -3,7 +3,7 @@
 import pytest
 
 from simpul_server.error_registry import FieldInvalid
-from simpul_server.queue.receipt_format import ReceiptParts, parse, parse_all
+from simpul_server.queue.delivery.receipt_format import ReceiptParts, parse, parse_all
 
 
 @pytest.mark.parametrize(

@@ -2,8 +2,8 @@
 
 import re
 
-from simpul_server.store import bundle
-from simpul_server.store.redis_permissions import CALLS
+from simpul_server.store.connection.redis_permissions import CALLS
+from simpul_server.store.lua_build import bundle
 from tests.support import RedisServer
 
 

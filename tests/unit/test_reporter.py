@@ -27,9 +27,9 @@ from simpul_server.decisions.replicated.commands import (
 )
 from simpul_server.error_registry import NoDelegation, NotCommitted
 from simpul_server.keys import PARTITIONS
-from simpul_server.raft.connection import Unreachable
+from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.runtime.clock import steady_s
-from simpul_server.store.bundle import pack
+from simpul_server.store.lua_build.bundle import pack
 from tests.support import DEFAULT_FLAVOUR, RedisServer
 from tests.unit.fenced_redis import FencedRedis, Log
 from tests.unit.small_script_set import small_set

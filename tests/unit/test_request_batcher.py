@@ -10,7 +10,7 @@ import pytest
 
 from simpul_server.error_registry import OutcomeUnknown
 from simpul_server.queue.request_batcher import PAYLOAD_BYTES_MAX, REQUESTS_MAX
-from simpul_server.store.bundle import shipped
+from simpul_server.store.lua_build.bundle import shipped
 from tests.direct_node import GENERATION, DirectNode
 
 

@@ -15,7 +15,7 @@ from simpul_server.error_registry import (
     ScriptSetNotLoaded,
     ScriptSetUnknown,
 )
-from simpul_server.store.bundle import pack
+from simpul_server.store.lua_build.bundle import pack
 from tests.unit.fenced_redis import Log
 from tests.unit.small_script_set import small_set
 

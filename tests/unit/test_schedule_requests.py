@@ -7,7 +7,7 @@ import pytest
 from simpul_server.api.caller import Caller
 from simpul_server.api.scope import Access, Scope
 from simpul_server.limits import SCHEDULES_MAX, TICKS_SHOWN
-from simpul_server.queue import schedule
+from simpul_server.queue.schedules import schedule
 from tests.direct_node import DirectNode
 
 MINUTE_MS = 60_000

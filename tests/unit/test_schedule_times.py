@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from simpul.queue.cron import normalised
 
 from simpul_server.limits import COPIED_AT_ONCE_MAX, MISSED_AFTER_MS
-from simpul_server.queue.schedule_times import Times, Turn, turn, zone_names, zone_of, zone_spelt
+from simpul_server.queue.schedules.schedule_times import Times, Turn, turn, zone_names, zone_of, zone_spelt
 
 BERLIN = "Europe/Berlin"
 HOUR_MS = 3_600_000

@@ -7,10 +7,10 @@ import pytest
 
 from simpul_server.api.names import NOT_REPEATED
 from simpul_server.keys import Keys, Place
-from simpul_server.store.bundle import LuaScript
-from simpul_server.store.lua_header import Argument
-from simpul_server.store.script_call import ClusterValues, commands_of
-from simpul_server.store.script_reply import Unfit
+from simpul_server.store.lua_build.bundle import LuaScript
+from simpul_server.store.lua_build.lua_header import Argument
+from simpul_server.store.scripts.script_call import ClusterValues, commands_of
+from simpul_server.store.scripts.script_reply import Unfit
 
 KEYS = Keys("test")
 ABSENT = b""

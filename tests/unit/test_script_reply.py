@@ -4,9 +4,9 @@ from typing import Any
 
 import pytest
 
-from simpul_server.store.bundle import LuaScript
-from simpul_server.store.lua_header import BundleError, Reply, values_of
-from simpul_server.store.script_reply import Unfit, readers_of
+from simpul_server.store.lua_build.bundle import LuaScript
+from simpul_server.store.lua_build.lua_header import BundleError, Reply, values_of
+from simpul_server.store.scripts.script_reply import Unfit, readers_of
 
 
 def script(**replies: str) -> LuaScript:

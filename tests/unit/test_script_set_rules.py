@@ -9,7 +9,7 @@ from simpul_server.decisions.replicated.commands import ActivateScripts, Place, 
 from simpul_server.decisions.replicated.rules import script_sets
 from simpul_server.decisions.replicated.rules.script_sets import SETS_KEPT
 from simpul_server.decisions.replicated.state import State, StoredSet
-from simpul_server.store.bundle import LuaScript, pack, shipped, unpack
+from simpul_server.store.lua_build.bundle import LuaScript, pack, shipped, unpack
 
 
 def stage(state: State, number: int) -> str:

@@ -5,8 +5,8 @@ from typing import Any
 
 import pytest
 
-from simpul_server.decisions import inspection
 from simpul_server.decisions.replicated.commands import Blessed, RaiseGeneration
+from simpul_server.decisions.status import inspection
 from simpul_server.error_registry import StoreLoading
 from tests.support import DEFAULT_FLAVOUR, RedisServer
 from tests.unit.fenced_redis import FencedRedis, Log

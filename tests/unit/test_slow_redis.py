@@ -6,8 +6,8 @@ from collections import Counter
 import pytest
 
 from simpul_server.errors import SimpulError
-from simpul_server.store.congestion import Rank
-from simpul_server.store.multiplexer import Multiplexer
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.multiplexer import Multiplexer
 from tests.virtual_time import VIRTUAL_TIME
 
 CALL = b"c"

@@ -6,14 +6,14 @@ from typing import Any, cast
 import pytest
 
 from simpul_server.keys import Keys, Partition
-from simpul_server.queue.list_topics import TopicListing
-from simpul_server.queue.measured_rates import TOLD_MAX, Rates
-from simpul_server.queue.topic_counts import TOPICS as TOPICS_SCRIPT
-from simpul_server.queue.topic_summaries import REPORTS
+from simpul_server.queue.listing.list_topics import TopicListing
+from simpul_server.queue.listing.measured_rates import TOLD_MAX, Rates
+from simpul_server.queue.listing.topic_counts import TOPICS as TOPICS_SCRIPT
+from simpul_server.queue.listing.topic_summaries import REPORTS
 from simpul_server.queue.topics import Topics
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.scripts import Scripts
 from tests.http.loop_node import Turns, slowness
 from tests.script_replies import read_reply
 

@@ -8,14 +8,14 @@ import pytest
 
 from simpul_server.error_registry import StoreLoading
 from simpul_server.keys import Keys
-from simpul_server.queue import cached_list, list_topics, own_topics, topic_summaries
-from simpul_server.queue import measured_rates as rates
-from simpul_server.queue.cached_list import KEPT_FROM, KEPT_S, CachedList
-from simpul_server.queue.list_topics import _listed
+from simpul_server.queue.listing import cached_list, list_topics, own_topics, topic_summaries
+from simpul_server.queue.listing import measured_rates as rates
+from simpul_server.queue.listing.cached_list import KEPT_FROM, KEPT_S, CachedList
+from simpul_server.queue.listing.list_topics import _listed
+from simpul_server.queue.listing.own_topics import COUNTED_S, OwnTopics
+from simpul_server.queue.listing.topic_counts import Counted
+from simpul_server.queue.listing.topic_summaries import summary_of
 from simpul_server.queue.metrics import TopicMetrics
-from simpul_server.queue.own_topics import COUNTED_S, OwnTopics
-from simpul_server.queue.topic_counts import Counted
-from simpul_server.queue.topic_summaries import summary_of
 from tests.direct_node import DirectNode
 from tests.support import eventually
 

@@ -10,8 +10,8 @@ import pytest
 
 from simpul_server.api.event_stream_limits import EventStreams
 from simpul_server.error_registry import StoreLoading
-from simpul_server.queue import topic_stream
-from simpul_server.queue.topic_stream import WatchedTopics, topic_states
+from simpul_server.queue.listing import topic_stream
+from simpul_server.queue.listing.topic_stream import WatchedTopics, topic_states
 from tests.direct_node import DirectNode
 from tests.support import eventually
 

@@ -10,9 +10,9 @@ from simpul_server.limits import NAME_BYTES_MAX
 from simpul_server.lock.deadlock import wait_reports
 from simpul_server.lock.deadlock.wait_reporter import AGAIN_S, ENDS_AFTER_S, GRACE_S, WaitReporter
 from simpul_server.lock.deadlock.wait_reports import BATCH_MAX, ReportedWait, WaitReport
-from simpul_server.raft.connection import Unreachable
+from simpul_server.raft.peers.connection import Unreachable
+from simpul_server.raft.peers.wire import PARCEL_BYTES_MAX
 from simpul_server.raft.ready import Role, SoftState
-from simpul_server.raft.wire import PARCEL_BYTES_MAX
 from simpul_server.runtime.clock import steady_s
 from tests.virtual_time import VIRTUAL_TIME, Backend, until
 

@@ -7,7 +7,7 @@ import pytest
 
 from simpul_server.api.remote_caller import RemoteCaller
 from simpul_server.error_registry import KeyUnknown, OutcomeUnknown, StoreLoading
-from simpul_server.queue import waiting_consumers
+from simpul_server.queue.delivery import waiting_consumers
 from tests.direct_node import DirectNode
 from tests.support import eventually
 

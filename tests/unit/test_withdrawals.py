@@ -6,8 +6,8 @@ import pytest
 
 from simpul_server.error_registry import OutcomeUnknown
 from simpul_server.keys import Keys
-from simpul_server.store import withdrawals
-from simpul_server.store.withdrawals import Withdraw, Withdrawals
+from simpul_server.store.scripts import withdrawals
+from simpul_server.store.scripts.withdrawals import Withdraw, Withdrawals
 
 PARTITION = Keys("simpul").partitions[0]
 

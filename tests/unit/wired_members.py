@@ -10,12 +10,12 @@ from typing import Any
 import pytest
 
 from simpul_server.decisions.member import Member
-from simpul_server.raft.channel import Answer, Request
-from simpul_server.raft.connection import Connection, Unreachable
-from simpul_server.raft.listener import Answering, Listener
+from simpul_server.raft.disk.storage import Compact, Identity, Job, Loaded, Save
+from simpul_server.raft.peers.channel import Answer, Request
+from simpul_server.raft.peers.connection import Connection, Unreachable
+from simpul_server.raft.peers.listener import Answering, Listener
+from simpul_server.raft.peers.transport import Counts
 from simpul_server.raft.state import Stored
-from simpul_server.raft.storage import Compact, Identity, Job, Loaded, Save
-from simpul_server.raft.transport import Counts
 from simpul_server.runtime.histogram import LatencyHistogram
 from simpul_server.settings import config
 from tests.raft.local_listener import SECRET

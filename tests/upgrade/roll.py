@@ -15,7 +15,7 @@ from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
 
-from simpul_server.store.bundle import shipped
+from simpul_server.store.lua_build.bundle import shipped
 from tests.cluster.releases import active, simpul
 from tests.cluster.upgrade_load import Load
 from tests.support import ROOT, NodeProcess, founders, redis_server, running, wait_until

@@ -19,7 +19,7 @@ from typing import Any
 
 import redis
 
-from simpul_server.raft import storage
+from simpul_server.raft.disk import storage
 from simpul_server.raft.messages import Entry
 from tests.support import NodeProcess, free_port
 

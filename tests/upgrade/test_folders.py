@@ -10,9 +10,9 @@ import pytest
 import redis
 
 from simpul_server.development import local_redis
-from simpul_server.raft import storage
-from simpul_server.raft.storage import Identity, StorageRefused
-from simpul_server.raft.writer import Writer
+from simpul_server.raft.disk import storage
+from simpul_server.raft.disk.storage import Identity, StorageRefused
+from simpul_server.raft.disk.writer import Writer
 from simpul_server.runtime import folder_format
 from tests.cluster.test_up import Up
 from tests.support import call, free_port, redis_server, require

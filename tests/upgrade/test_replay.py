@@ -13,7 +13,7 @@ from simpul_server.decisions.replicated import commands, rules, state
 from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS, ActivateScripts, ChangeSetting, StageScripts
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.keys import partition_number
-from simpul_server.store.bundle import pack
+from simpul_server.store.lua_build.bundle import pack
 from tests.unit.fenced_redis import Log
 from tests.unit.small_script_set import small_set
 

@@ -10,7 +10,7 @@ import pytest
 from simpul_server.decisions.replicated import commands
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.keys import Keys
-from simpul_server.store import bundle
+from simpul_server.store.lua_build import bundle
 from tests.cluster import releases
 from tests.redis_servers import redis_cluster
 from tests.support import DEFAULT_FLAVOUR, ROOT, NodeProcess, RedisServer, running, wait_until

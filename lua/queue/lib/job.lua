@@ -9,7 +9,7 @@
 --   cancelling_band + hash of consumer   a message in flight whose cancel was asked for
 --
 -- Nodes hear of jobs on one channel: `e` or `c`, the queue's key `ready`, <nul>, and the id of a message that has ended or the
--- consumer whose message is being cancelled (simpul_server/queue/job_notices.py).
+-- consumer whose message is being cancelled (simpul_server/queue/jobs/job_notices.py).
 --- @use limits, queue/lib/due, queue/lib/message, queue/lib/read_budget, queue/lib/record
 
 local finished_band, cancelling_band = 281474976710656, 562949953421312

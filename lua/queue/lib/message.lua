@@ -106,7 +106,7 @@ local function is_being_moved(queue, reason)
   return claimed_until(reason) > (queue.config.dead_letter_topic and 0 or queue.now_ms)
 end
 
--- A dead letter that another topic sent here has the reason in its headers (simpul_server/queue/dead_letter_moves.py).
+-- A dead letter that another topic sent here has the reason in its headers (simpul_server/queue/dead_letters/dead_letter_moves.py).
 local function was_sent_here(record)
   return string.find(headers_of(record), '"dead-reason":', 1, true) ~= nil
 end

@@ -1,4 +1,4 @@
--- The options of a published message. Nodes send them as a list (PublishOptions in simpul_server/queue/outgoing.py).
+-- The options of a published message. Nodes send them as a list (PublishOptions in simpul_server/queue/publishing/outgoing.py).
 
 -- Names the values of that list. `list` is nil for a message without options. Scripts may add `batch`, the id of its batch.
 local function named_options(list)

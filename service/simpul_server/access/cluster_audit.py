@@ -6,9 +6,9 @@ from itertools import chain
 import msgspec
 
 from simpul_server.api.audit_log import LATEST_BYTES_MAX, AuditEntry, AuditLog
-from simpul_server.raft.connection import ask_once
 from simpul_server.raft.messages import NodeId
-from simpul_server.raft.network import Network
+from simpul_server.raft.peers.connection import ask_once
+from simpul_server.raft.peers.network import Network
 
 PATH = "/raft/audit"
 DEADLINE_S = 1.0

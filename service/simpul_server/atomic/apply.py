@@ -46,13 +46,13 @@ from simpul_server.error_registry import (
 from simpul_server.errors import SimpulError
 from simpul_server.keys import COUNTER_BITS, Partition
 from simpul_server.limits import INTEGER_MAX, SMALL_RESULT_BYTES_MAX
-from simpul_server.queue import receipt_format
 from simpul_server.queue.context import QueueContext
+from simpul_server.queue.delivery import receipt_format
 from simpul_server.queue.refusals import refusal
 from simpul_server.runtime.loop_turns import Turn
-from simpul_server.store.congestion import Rank
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
 
 APPLY = Script("atomic.apply", rank=Rank.BEGINNING)
 _APPLY_AND_STORE = APPLY._replace(needs_memory=True)

@@ -11,7 +11,7 @@ from simpul_server.cache.fields import Lifetime, Summand, Tags, Version
 from simpul_server.limits import ATOMIC_OPERATIONS_MAX
 from simpul_server.lock.fields import Token
 from simpul_server.queue.fields import Receipt
-from simpul_server.queue.message import OutgoingMessage
+from simpul_server.queue.publishing.message import OutgoingMessage
 
 
 class CheckLock(msgspec.Struct, tag_field="op", tag="lock.check", forbid_unknown_fields=True):

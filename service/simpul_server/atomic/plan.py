@@ -21,8 +21,9 @@ from simpul_server.error_registry import FieldInvalid, PayloadTooLarge, TagNotSh
 from simpul_server.keys import Keys, Partition, hash_part
 from simpul_server.limits import ATOMIC_BYTES_MAX
 from simpul_server.lock.lock_keys import LockKeys
-from simpul_server.queue import outgoing, receipt_format
-from simpul_server.queue.ack import checked_result
+from simpul_server.queue.delivery import receipt_format
+from simpul_server.queue.delivery.ack import checked_result
+from simpul_server.queue.publishing import outgoing
 from simpul_server.queue.topics import Topic
 
 _SHARED_KEYS = 6

@@ -4,19 +4,19 @@ from collections.abc import Callable
 from typing import Any, Protocol
 
 from simpul_server.api.names import encode_name, identity_of
-from simpul_server.cache.anti_entropy import AntiEntropy
 from simpul_server.cache.eviction import Evictor
 from simpul_server.cache.fields import tag_keys
 from simpul_server.cache.filling import Filler, WaitingReaders
 from simpul_server.cache.key_names import KeyNames
-from simpul_server.cache.near_cache import NearCache
-from simpul_server.cache.reading import Reader
+from simpul_server.cache.near.anti_entropy import AntiEntropy
+from simpul_server.cache.near.near_cache import NearCache
+from simpul_server.cache.near.reading import Reader
 from simpul_server.error_registry import RequestIdReused
 from simpul_server.keys import Keys, Partition, Place
 from simpul_server.limits import INTEGER_MAX
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.scripts import Scripts
 
 
 class Subscriptions(Protocol):

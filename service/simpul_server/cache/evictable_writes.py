@@ -9,8 +9,8 @@ from msgspec import Meta
 from simpul_server.cache.context import CacheContext
 from simpul_server.error_registry import StoreOutOfMemory
 from simpul_server.keys import Partition
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
 
 Skipped = Annotated[
     Literal[True],

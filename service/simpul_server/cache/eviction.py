@@ -20,15 +20,15 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Any
 
-from simpul_server.cache.near_cache import NearCache
+from simpul_server.cache.near.near_cache import NearCache
 from simpul_server.errors import SimpulError
 from simpul_server.keys import PARTITIONS, Partition
 from simpul_server.runtime import background
-from simpul_server.store.joint_calls import all_at_once
-from simpul_server.store.link import Link
-from simpul_server.store.primaries import Primaries
-from simpul_server.store.script_call import Script
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.connection.link import Link
+from simpul_server.store.scripts.multi_call_requests import all_at_once
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.cache")
 

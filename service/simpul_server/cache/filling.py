@@ -19,9 +19,9 @@ from msgspec import UNSET
 from simpul_server.api.caller import Caller
 from simpul_server.cache.fields import Consistency
 from simpul_server.cache.key_names import KeyNames
-from simpul_server.cache.near_cache import Entry, NearCache
-from simpul_server.cache.read_coalescing import ReadCoalescer
-from simpul_server.cache.reading import Reader
+from simpul_server.cache.near.near_cache import Entry, NearCache
+from simpul_server.cache.near.read_coalescing import ReadCoalescer
+from simpul_server.cache.near.reading import Reader
 from simpul_server.cache.value import FoundValue, MissingValue, answer_of
 from simpul_server.cache.watching import Watches
 from simpul_server.error_registry import StoreDiskFailed, StoreOutOfMemory, StoreTooFewReplicas
@@ -31,7 +31,7 @@ from simpul_server.runtime import system_calls
 from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.loop_turns import SharedTurns
 from simpul_server.runtime.wakeup import Wakeup
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.scripts.script_reply import Reply
 
 log = logging.getLogger("simpul.cache")
 

@@ -12,7 +12,7 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.fields import Consistency
-from simpul_server.cache.near_cache import Entry
+from simpul_server.cache.near.near_cache import Entry
 from simpul_server.cache.value import ValueSource
 from simpul_server.error_registry import FieldInvalid
 from simpul_server.keys import Partition

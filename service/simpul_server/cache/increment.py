@@ -10,7 +10,7 @@ from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.fields import FOR_EVER_MS, Lifetime, Summand, Tags
 from simpul_server.error_registry import KeyAbsent, StoreNearlyFull, ValueNotInteger
-from simpul_server.store.script_call import Script
+from simpul_server.store.scripts.script_call import Script
 
 INCREMENT = Script("cache.increment", needs_memory=True)
 

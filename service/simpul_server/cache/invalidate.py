@@ -16,8 +16,8 @@ from simpul_server.error_registry import FieldInvalid, FieldMissing, FillSuperse
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Partition, Place
 from simpul_server.limits import INTEGER_MAX, INVALIDATE_BATCH_MAX, NAME_BYTES_MAX, PREFIX_BYTES_MIN, REMOVED_MAX
-from simpul_server.store.joint_calls import Changes, all_at_once
-from simpul_server.store.script_call import Script
+from simpul_server.store.scripts.multi_call_requests import Changes, all_at_once
+from simpul_server.store.scripts.script_call import Script
 
 INVALIDATE = Script("cache.invalidate")
 BEGIN_TAG_REMOVAL = Script("cache.begin_tag_removal")

@@ -19,11 +19,11 @@ from simpul_server.errors import SimpulError
 from simpul_server.keys import NAMES_MARK, PARTITIONS, Keys, Partition
 from simpul_server.runtime import background, system_calls
 from simpul_server.store.all_keys import scanned
-from simpul_server.store.primaries import Primaries
 from simpul_server.store.scan_cursor import Cursor, literal_pattern
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.cache")
 

@@ -4,8 +4,8 @@ from collections.abc import Iterator
 
 from prometheus_client.core import Metric
 
-from simpul_server.cache.audit import Auditor
 from simpul_server.cache.context import CacheContext
+from simpul_server.cache.near.audit import Auditor
 from simpul_server.runtime.prometheus_helpers import counter, counters, gauges, histograms
 
 

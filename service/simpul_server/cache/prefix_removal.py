@@ -8,7 +8,7 @@ from simpul_server.cache.key_names import KEYS_WITH_PREFIX, REMOVE_UP_TO_VERSION
 from simpul_server.error_registry import StoreOutOfMemory
 from simpul_server.keys import Partition
 from simpul_server.limits import INTEGER_MAX, PREFIX_REMOVED_MAX
-from simpul_server.store.joint_calls import Changes, all_at_once
+from simpul_server.store.scripts.multi_call_requests import Changes, all_at_once
 
 AT_A_TIME = 100
 """Number of values that one call removes. It is limited because Redis does nothing else meanwhile."""

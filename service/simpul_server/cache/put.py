@@ -25,9 +25,9 @@ from simpul_server.error_registry import (
     VersionMismatch,
 )
 from simpul_server.keys import Place
-from simpul_server.store.congestion import Rank
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
 
 PUT = Script("cache.put", needs_memory=True, rank=Rank.BEGINNING)
 PUT_WITH_OPTIONS = Script("cache.put_with_options", needs_memory=True, rank=Rank.BEGINNING)

@@ -19,9 +19,9 @@ from simpul_server.error_registry import FieldInvalid, PayloadTooLarge, RequestI
 from simpul_server.keys import Partition
 from simpul_server.limits import MPUT_MAX
 from simpul_server.runtime.loop_turns import Turn
-from simpul_server.store.joint_calls import all_at_once
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.scripts.multi_call_requests import all_at_once
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
 
 PUT_MANY = Script("cache.put_many", needs_memory=True)
 

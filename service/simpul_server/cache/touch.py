@@ -10,7 +10,7 @@ from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.fields import Lifetime, Tags
 from simpul_server.error_registry import KeyAbsent
-from simpul_server.store.script_call import Script
+from simpul_server.store.scripts.script_call import Script
 
 TOUCH = Script("cache.touch")
 

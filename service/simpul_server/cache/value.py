@@ -5,7 +5,7 @@ from typing import Literal
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from simpul_server.cache.near_cache import Entry
+from simpul_server.cache.near.near_cache import Entry
 
 ValueSource = Literal["local", "redis"]
 """`local` if the copy of the node was used, `redis` if Redis was asked."""

@@ -34,7 +34,7 @@ def check(redis_url: str | None, as_json: bool) -> None:
     """
     import asyncio  # noqa: PLC0415
 
-    from simpul_server.decisions.copy_risks import risks_before_start  # noqa: PLC0415
+    from simpul_server.decisions.status.copy_risks import risks_before_start  # noqa: PLC0415
     from simpul_server.keys import Keys  # noqa: PLC0415
     from simpul_server.store.check import Check  # noqa: PLC0415
 
@@ -65,7 +65,7 @@ def check(redis_url: str | None, as_json: bool) -> None:
 
 
 def _promises(findings: Sequence["Finding"]) -> dict[str, bool]:
-    from simpul_server.store.offers import Promise  # noqa: PLC0415
+    from simpul_server.store.connection.offers import Promise  # noqa: PLC0415
 
     broken = {promise for one in findings for risk in one.risks for promise in risk.breaks}
     return {promise.name.lower(): promise not in broken for promise in Promise}
@@ -79,7 +79,7 @@ def _faults(findings: Sequence["Finding"]) -> Iterable[str]:
 
 
 def _lines(findings: Sequence["Finding"]) -> Iterable[str]:
-    from simpul_server.store.offers import Promise  # noqa: PLC0415
+    from simpul_server.store.connection.offers import Promise  # noqa: PLC0415
 
     yield from entry("yes", "Simpul works on this Redis", "green")
     for one in findings:

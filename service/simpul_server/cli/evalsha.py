@@ -18,7 +18,7 @@ from simpul_server.settings.redis_url import Server, Topology, parse, without_pa
 
 if TYPE_CHECKING:
     from simpul_server.development.evalsha import Standing
-    from simpul_server.store.bundle import ScriptSet
+    from simpul_server.store.lua_build.bundle import ScriptSet
 
 _ASK_S = 2.0
 """How many seconds Redis, a sentinel or a node may take to answer."""
@@ -61,8 +61,8 @@ def evalsha(
     Example: simpul evalsha lock.acquire resource=r1 owner=alice
     """
     from simpul_server.development.evalsha import EvalshaError, invocation  # noqa: PLC0415
-    from simpul_server.store import by_hand  # noqa: PLC0415
-    from simpul_server.store.bundle import shipped  # noqa: PLC0415
+    from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
+    from simpul_server.store.topology import by_hand  # noqa: PLC0415
 
     settings = config.load(_with_redis(redis_url, data))
     redis = None if offline else _Redis(settings)
@@ -104,7 +104,7 @@ def _active(version: str, own: "ScriptSet", node: Node) -> "ScriptSet":
     """The cluster's active scripts, which may differ from those of this installation. If no node answers, these are
     used.
     """
-    from simpul_server.store.lua_header import Argument  # noqa: PLC0415
+    from simpul_server.store.lua_build.lua_header import Argument  # noqa: PLC0415
 
     differ = f"the cluster runs script set {version}, this installation has {own.version}"
     try:
@@ -171,8 +171,8 @@ class _Redis:
         from redis import Redis  # noqa: PLC0415
         from redis.exceptions import RedisError  # noqa: PLC0415
 
-        from simpul_server.store.by_hand import holder_of  # noqa: PLC0415
-        from simpul_server.store.dial import DialError  # noqa: PLC0415
+        from simpul_server.store.connection.dial import DialError  # noqa: PLC0415
+        from simpul_server.store.topology.by_hand import holder_of  # noqa: PLC0415
 
         try:
             self.server = asyncio.run(holder_of(partition, parse(self._settings.redis_url), _ASK_S))

@@ -99,6 +99,6 @@ def show_config() -> None:
 @click.command(cls=OperatorCommand)
 def version() -> None:
     """Print the version of the program and of its script set."""
-    from simpul_server.store.bundle import shipped  # noqa: PLC0415
+    from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
 
     click.echo(f"simpul {__version__}, script set {shipped().version}, Python {sys.version.split()[0]}")

@@ -18,7 +18,7 @@ from simpul_server.cli.node_requests import Node, NodeAway, Refusal, from_each, 
 from simpul_server.cli.table import table, when
 
 if TYPE_CHECKING:
-    from simpul_server.store.bundle import LuaScript, ScriptSet
+    from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet
 
 _LOOK_S = 2.0
 """How many seconds `list` waits for each node. An incomplete list is better than none."""
@@ -36,7 +36,7 @@ def scripts() -> None:
 def list_sets(node: Node, as_json: bool) -> None:
     """List the scripts of this installation, with the SHA-1 for EVALSHA and a description. If a node answers, also list
     the cluster's script sets: which one is active, and where each is loaded."""
-    from simpul_server.store.bundle import shipped  # noqa: PLC0415
+    from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
 
     script_set = shipped()
     away, seen = "", None
@@ -92,7 +92,7 @@ def _cluster_lines(seen: Mapping[str, Any]) -> Iterable[str]:
 def show(names: tuple[str, ...]) -> None:
     """Describe scripts of this installation: what each promises, its keys, arguments and replies. Without NAME,
     describe all. An optional name ends with ?, one with a default with =DEFAULT, and a place that repeats with +."""
-    from simpul_server.store.bundle import shipped  # noqa: PLC0415
+    from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
 
     own = shipped().scripts
     for name in names:
@@ -119,7 +119,7 @@ def _description(script: "LuaScript") -> Iterable[str]:
 @click.argument("folder", type=click.Path(file_okay=False, path_type=Path))
 def dump(folder: Path) -> None:
     """Write the scripts of this installation into FOLDER, in the form that `redis-cli --ldb --eval` accepts."""
-    from simpul_server.store.bundle import shipped  # noqa: PLC0415
+    from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
 
     write_sources(folder, {name: script.source for name, script in shipped().scripts.items()})
 
@@ -139,7 +139,7 @@ def write_sources(folder: Path, sources: Mapping[str, str]) -> None:
 def stage(node: Node, as_json: bool) -> None:
     """Make this installation's script set known to the cluster. At least one node of the cluster must have the same set
     installed. Every node loads the set, but does not use it yet."""
-    from simpul_server.store.bundle import shipped  # noqa: PLC0415
+    from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
 
     told = node.post("/scripts/stage", version=shipped().version)
     _print_result(
@@ -219,7 +219,7 @@ def _print_result(told: Any, as_json: bool, sentence: str) -> None:
 def diff(*, a: str | None, b: str | None, node: Node) -> None:
     """Show the changes in the scripts from script set A to B. By default, A is the active set, and B is the one of this
     installation."""
-    from simpul_server.store.bundle import shipped  # noqa: PLC0415
+    from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
 
     own = shipped()
     before = _sources(node, a or node.get("/scripts")["version"], own)

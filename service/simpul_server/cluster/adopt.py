@@ -13,7 +13,7 @@ from simpul_server.decisions.authority import Authority
 from simpul_server.decisions.replicated.commands import AdoptData
 from simpul_server.error_registry import ClusterForeign, FieldInvalid
 from simpul_server.limits import LEASE_MS_MAX
-from simpul_server.store.primaries import Primaries
+from simpul_server.store.topology.primaries import Primaries
 
 
 class AdoptRequest(msgspec.Struct, forbid_unknown_fields=True):

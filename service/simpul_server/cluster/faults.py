@@ -5,7 +5,7 @@ import msgspec
 from simpul_server.cluster.guidance import page_about
 from simpul_server.cluster.nodes import ClusterNode
 from simpul_server.decisions.authority import Authority
-from simpul_server.decisions.node_health import NodeHealth
+from simpul_server.decisions.status.node_health import NodeHealth
 from simpul_server.error_registry import NoDelegation, OutcomeUnknown, StoreUnavailable
 from simpul_server.errors import SimpulError
 from simpul_server.keys import PARTITIONS

@@ -9,13 +9,13 @@ from simpul_server.api.scope import Need
 from simpul_server.cluster.data_losses import DataLoss, recent_losses
 from simpul_server.cluster.faults import ClusterFault, faults_of
 from simpul_server.cluster.nodes import ClusterNode, nodes_of
-from simpul_server.decisions import inspection, node_health
 from simpul_server.decisions.authority import Authority
-from simpul_server.decisions.inspection import PartitionsView, RedisView
 from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS
+from simpul_server.decisions.status import inspection, node_health
+from simpul_server.decisions.status.inspection import PartitionsView, RedisView
 from simpul_server.error_registry import NotCommitted
 from simpul_server.lock.force_release import EndedHold
-from simpul_server.store.primaries import Primaries
+from simpul_server.store.topology.primaries import Primaries
 
 
 class InspectClusterRequest(msgspec.Struct, forbid_unknown_fields=True):

@@ -6,9 +6,9 @@ import msgspec
 
 from simpul_server.api.read import read
 from simpul_server.api.scope import FOR_EVERYBODY
-from simpul_server.decisions import raft_status
 from simpul_server.decisions.authority import Authority
-from simpul_server.decisions.raft_status import Leadership, RaftPeer, RoleChange
+from simpul_server.decisions.status import raft_status
+from simpul_server.decisions.status.raft_status import Leadership, RaftPeer, RoleChange
 
 
 class RaftState(Leadership):

@@ -39,13 +39,13 @@ from simpul_server.decisions.recovery.leases import Leases
 from simpul_server.decisions.recovery.token_file import TokenFile
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys, Partition
-from simpul_server.raft.listener import JOIN_PATH, Answering
 from simpul_server.raft.messages import NodeId
+from simpul_server.raft.peers.listener import JOIN_PATH, Answering
 from simpul_server.runtime.clock import steady_s
 from simpul_server.settings.config import Config
-from simpul_server.store.bundle import ScriptSet
-from simpul_server.store.primaries import Primaries
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.lua_build.bundle import ScriptSet
+from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.decisions")
 

@@ -15,10 +15,10 @@ from simpul_server.decisions.replicated.commands import BY_ITSELF, BY_LEADER, Co
 from simpul_server.error_registry import DecisionUnknown, FieldInvalid, NotCommitted, RaftMessageInvalid
 from simpul_server.errors import SimpulError
 from simpul_server.raft.batch import first_batch
-from simpul_server.raft.connection import Connection, Unreachable
 from simpul_server.raft.errors import NotLeader, Refused
 from simpul_server.raft.messages import NodeId
-from simpul_server.raft.network import Network
+from simpul_server.raft.peers.connection import Connection, Unreachable
+from simpul_server.raft.peers.network import Network
 from simpul_server.raft.ready import Role
 from simpul_server.raft.runner import Runner
 from simpul_server.raft.waiting import ReadLost, Unknown

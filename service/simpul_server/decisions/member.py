@@ -19,18 +19,18 @@ from simpul_server.error_registry import RaftDiskReplaced
 from simpul_server.errors import SimpulError
 from simpul_server.raft import runner
 from simpul_server.raft.config import Config as RaftConfig
-from simpul_server.raft.connection import Connection, Unreachable
 from simpul_server.raft.core import Raft
-from simpul_server.raft.disk_identity import Admission
+from simpul_server.raft.disk.disk_identity import Admission
+from simpul_server.raft.disk.storage import Identity, Loaded, StorageRefused
+from simpul_server.raft.disk.writer import Writer
 from simpul_server.raft.event_history import Chronicle
-from simpul_server.raft.listener import JOIN_PATH, Answering
 from simpul_server.raft.members import Members, name_of
 from simpul_server.raft.messages import Message, NodeId
-from simpul_server.raft.network import Network
+from simpul_server.raft.peers.connection import Connection, Unreachable
+from simpul_server.raft.peers.listener import JOIN_PATH, Answering
+from simpul_server.raft.peers.network import Network
+from simpul_server.raft.peers.transport import PATHS, Events, Transport
 from simpul_server.raft.runner import Runner, Timing
-from simpul_server.raft.storage import Identity, Loaded, StorageRefused
-from simpul_server.raft.transport import PATHS, Events, Transport
-from simpul_server.raft.writer import Writer
 from simpul_server.runtime import background, system_calls
 from simpul_server.runtime.histogram import LatencyHistogram
 from simpul_server.settings.config import Config

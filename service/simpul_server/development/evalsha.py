@@ -31,12 +31,12 @@ from simpul_server.keys import (
 )
 from simpul_server.limits import LEASE_MS_DEFAULT, LOCK_WAIT_S_DEFAULT, NAME_BYTES_MAX, VISIBILITY_MS_DEFAULT
 from simpul_server.lock.waiting.parked_requests import SESSION_MS
-from simpul_server.queue import receipt_format
-from simpul_server.queue.receipt_format import ReceiptParts
+from simpul_server.queue.delivery import receipt_format
+from simpul_server.queue.delivery.receipt_format import ReceiptParts
 from simpul_server.queue.topics import Topic
 from simpul_server.settings.config import Config
-from simpul_server.store.bundle import LuaScript, ScriptSet
-from simpul_server.store.lua_header import Argument
+from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet
+from simpul_server.store.lua_build.lua_header import Argument
 
 
 class EvalshaError(Exception):
@@ -101,7 +101,7 @@ class Invocation:
     partition: Partition
 
     def evalsha_line(self, redis_cli: list[str]) -> str:
-        """The redis-cli line. `redis_cli` are the words before the command (see simpul_server/store/by_hand.py)."""
+        """The redis-cli line. `redis_cli` are the words before the command (see simpul_server/store/topology/by_hand.py)."""
         call = ["EVALSHA", self.script.sha, str(len(self.keys)), *_texts(self.keys + self.args)]
         if not all(word.isprintable() or (word.isascii() and "\0" not in word) for word in call):
             return shlex.join([*redis_cli, "--quoted-input", *map(_escaped, call)])  # a shell cannot pass all bytes

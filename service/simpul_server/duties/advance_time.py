@@ -14,11 +14,11 @@ from simpul_server.duties import DutyScheduler
 from simpul_server.error_registry import FieldInvalid
 from simpul_server.keys import Keys
 from simpul_server.settings.config import Config
-from simpul_server.store import movable_time
-from simpul_server.store.error_replies import typed_error
-from simpul_server.store.movable_time import MOVED_MS_MAX
-from simpul_server.store.primaries import Primaries
-from simpul_server.store.subscriber import Subscriber
+from simpul_server.store.connection.error_replies import typed_error
+from simpul_server.store.connection.subscriber import Subscriber
+from simpul_server.store.lua_build import movable_time
+from simpul_server.store.lua_build.movable_time import MOVED_MS_MAX
+from simpul_server.store.topology.primaries import Primaries
 
 DUTIES_S_MAX = 10.0
 """How long a request goes on with the work that has become due."""

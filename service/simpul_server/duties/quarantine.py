@@ -2,8 +2,8 @@
 
 from simpul_server.duties.scheduler import DutyAssignment, check_duty
 from simpul_server.keys import Partition
-from simpul_server.store.script_call import Script
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.scripts import Scripts
 
 END_QUARANTINE = Script("lock.end_quarantine")
 

@@ -9,11 +9,11 @@ import logging
 from simpul_server.duties.scheduler import DutyAssignment, check_duty
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Partition
-from simpul_server.queue.dead_letter_moves import DeadLetterMoves
+from simpul_server.queue.dead_letters.dead_letter_moves import DeadLetterMoves
+from simpul_server.queue.subscriptions.unsubscribe import expire
 from simpul_server.queue.topics import Topic, Topics
-from simpul_server.queue.unsubscribe import expire
-from simpul_server.store.script_call import Script
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.scripts import Scripts
 
 log = logging.getLogger("simpul.duties")
 

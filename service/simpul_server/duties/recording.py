@@ -5,7 +5,7 @@ from simpul_server.duties.scheduler import DutyAssignment
 from simpul_server.keys import Partition
 from simpul_server.limits import LOCK_EVENTS_KEEP_MS
 from simpul_server.lock.events.partition_reader import RECORD
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.scripts import Scripts
 
 
 class RecordEvents:

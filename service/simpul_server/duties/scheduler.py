@@ -13,7 +13,7 @@ from simpul_server.error_registry import DutyStale
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys, Partition
 from simpul_server.runtime import background
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.scripts.script_reply import Reply
 
 log = logging.getLogger("simpul.duties")
 

@@ -11,15 +11,15 @@ import msgspec
 
 from simpul_server.duties.scheduler import DutyAssignment, check_duty
 from simpul_server.keys import Partition
-from simpul_server.queue.fan_out import FanOut
-from simpul_server.queue.measured_rates import Rates
-from simpul_server.queue.schedule_spec import options_of, parse
-from simpul_server.queue.schedule_times import turn
+from simpul_server.queue.listing.measured_rates import Rates
+from simpul_server.queue.publishing.fan_out import FanOut
+from simpul_server.queue.schedules.schedule_spec import options_of, parse
+from simpul_server.queue.schedules.schedule_times import turn
 from simpul_server.queue.topics import Topic, Topics
 from simpul_server.runtime.clock import steady_s
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.scripts import Scripts
 
 log = logging.getLogger("simpul.duties")
 

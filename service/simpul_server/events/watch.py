@@ -16,7 +16,7 @@ from simpul_server.limits import NAME_BYTES_MAX, WATCHED_MAX
 from simpul_server.lock.events.dispatch import Watching
 from simpul_server.lock.events.stream import lock_events
 from simpul_server.lock.events.watcher import WatchedLocks
-from simpul_server.queue.topic_stream import WatchedTopics, topic_states
+from simpul_server.queue.listing.topic_stream import WatchedTopics, topic_states
 
 Names = Annotated[
     tuple[Annotated[str, Meta(min_length=1, max_length=NAME_BYTES_MAX)], ...], Meta(max_length=WATCHED_MAX)

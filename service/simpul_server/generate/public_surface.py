@@ -24,9 +24,9 @@ from simpul_server.development import evalsha
 from simpul_server.error_registry import BY_CODE
 from simpul_server.generate import ROOT
 from simpul_server.generate.client_pages import _CLASSES, _attributes
-from simpul_server.http.openapi import document
+from simpul_server.http.api_document.openapi import document
 from simpul_server.settings.definitions import SETTINGS
-from simpul_server.store.bundle import shipped
+from simpul_server.store.lua_build.bundle import shipped
 
 PATH = "docs/public_surface.txt"
 _ELASTIC = re.compile(r"(.+: (at least|at most|requires)) (.*)")

@@ -12,10 +12,10 @@ from simpul_server.catalog import OPERATIONS, READS, SECTIONS
 from simpul_server.generate.errors import ENTRIES
 from simpul_server.generate.page_parts import table, with_parts
 from simpul_server.generate.request_tables import api_page
-from simpul_server.http.openapi import document
+from simpul_server.http.api_document.openapi import document
 from simpul_server.keys import Keys
 from simpul_server.settings.definitions import SETTINGS
-from simpul_server.store.redis_permissions import OF_SENTINEL, Rights
+from simpul_server.store.connection.redis_permissions import OF_SENTINEL, Rights
 
 
 def _configuration_page() -> str:

@@ -11,8 +11,8 @@ from simpul_server.catalog import OPERATIONS, READS
 from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS
 from simpul_server.generate import ROOT
 from simpul_server.generate.page_parts import table, with_parts
-from simpul_server.http import descriptions
-from simpul_server.http.openapi_schemas import PAYLOAD_BYTES_MAX
+from simpul_server.http.api_document import descriptions
+from simpul_server.http.api_document.openapi_schemas import PAYLOAD_BYTES_MAX
 
 _PAGE = "docs/reference/api.md"
 _EXPLAINED_IN = {

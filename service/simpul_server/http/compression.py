@@ -11,7 +11,7 @@ from typing import get_args
 import msgspec
 
 from simpul_server.error_registry import EncodingUnsupported
-from simpul_server.http.descriptions import structs_in
+from simpul_server.http.api_document.descriptions import structs_in
 from simpul_server.runtime.shielding import shielded
 
 GZIP_BYTES_MIN = 16 * 1024

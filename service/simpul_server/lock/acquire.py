@@ -36,10 +36,10 @@ from simpul_server.limits import (
     LOCK_METADATA_BYTES_MAX,
     LOCK_WAIT_S_DEFAULT,
 )
-from simpul_server.lock.acquisition import Acquisition
-from simpul_server.lock.claim import Claim
 from simpul_server.lock.context import LockContext
 from simpul_server.lock.fields import LeaseMs, LockMode, MultiLockMode, Resources, WaitS, identity_without_timeout
+from simpul_server.lock.holds.acquisition import Acquisition
+from simpul_server.lock.holds.claim import Claim
 from simpul_server.lock.lock_keys import grouped, lock_keys
 
 HoldMs = Annotated[

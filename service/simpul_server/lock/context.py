@@ -13,8 +13,8 @@ from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys
 from simpul_server.lock.lock_keys import Group
 from simpul_server.lock.waiting.parked_requests import Waiting
-from simpul_server.store.script_call import Script
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.scripts import Scripts
 
 
 @dataclass(frozen=True, slots=True)

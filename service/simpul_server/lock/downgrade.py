@@ -18,9 +18,9 @@ from simpul_server.error_registry import (
 )
 from simpul_server.lock.context import LockContext
 from simpul_server.lock.fields import Token
-from simpul_server.lock.mode_change import ModeChange
-from simpul_server.store.congestion import Rank
-from simpul_server.store.script_call import Script
+from simpul_server.lock.holds.mode_change import ModeChange
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
 
 DOWNGRADE = Script("lock.downgrade", rank=Rank.ENDING)
 

@@ -23,8 +23,8 @@ from simpul_server.lock.context import LockContext
 from simpul_server.lock.fields import Token
 from simpul_server.lock.inspect import state_of
 from simpul_server.lock.lock_keys import LockKeys
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
 
 log = logging.getLogger("simpul.lock")
 

@@ -6,8 +6,8 @@ at locks must not take it for free.
 
 import asyncio
 
-from simpul_server.decisions.inspection import read_partitions
-from simpul_server.store.primaries import Primaries
+from simpul_server.decisions.status.inspection import read_partitions
+from simpul_server.store.topology.primaries import Primaries
 
 
 async def forgotten_for_ms(primaries: Primaries) -> int:

@@ -6,7 +6,7 @@ import msgspec
 from msgspec import UNSET, UnsetType
 
 from simpul_server.lock.fields import LockMode
-from simpul_server.store.script_reply import Record
+from simpul_server.store.scripts.script_reply import Record
 
 
 class LockHolder(msgspec.Struct):

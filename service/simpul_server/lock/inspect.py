@@ -14,9 +14,9 @@ from simpul_server.lock.events.entries import LockEvent, read_entry, with_inferr
 from simpul_server.lock.events.lock_state import LockHistory, LockState, LockWaiter
 from simpul_server.lock.holders import LockHolder, read_holders
 from simpul_server.lock.lock_keys import lock_keys
-from simpul_server.store.congestion import Rank
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
 
 INSPECT = Script("lock.inspect", rank=Rank.BEGINNING)
 HISTORY = Script("lock.history")

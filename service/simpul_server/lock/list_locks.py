@@ -23,8 +23,8 @@ from simpul_server.lock.context import LockContext
 from simpul_server.lock.fields import LockMode
 from simpul_server.lock.forgotten_holders import forgotten_for_ms
 from simpul_server.lock.inspect import state_of
-from simpul_server.store.primaries import Primaries
 from simpul_server.store.scan_cursor import Cursor, literal_pattern
+from simpul_server.store.topology.primaries import Primaries
 
 KEYS_LOOKED_AT_MAX = 5_000
 """Number of keys examined for one page. The last call of SCAN may exceed it."""

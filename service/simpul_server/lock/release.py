@@ -13,11 +13,11 @@ from simpul_server.api.scope import Need
 from simpul_server.error_registry import LockNotHeld, TokenStale
 from simpul_server.errors import SimpulError
 from simpul_server.lock.context import LockContext
-from simpul_server.lock.endings import release_holds
 from simpul_server.lock.fields import Resources, Token, Tokens, check_tokens
+from simpul_server.lock.holds.endings import release_holds
 from simpul_server.lock.lock_keys import grouped, lock_keys
-from simpul_server.store.joint_calls import all_at_once
-from simpul_server.store.lua_header import OK
+from simpul_server.store.lua_build.lua_header import OK
+from simpul_server.store.scripts.multi_call_requests import all_at_once
 
 NOT_HELD: Literal["lock_not_held"] = "lock_not_held"
 ReleaseOutcome = Literal["released", "lock_not_held", "token_stale"]

@@ -20,10 +20,10 @@ from simpul_server.error_registry import (
 from simpul_server.errors import SimpulError
 from simpul_server.lock.context import LockContext
 from simpul_server.lock.fields import LeaseMs, Resources, Token, Tokens, check_tokens
-from simpul_server.lock.hold import RENEW, call_and_record_leases
+from simpul_server.lock.holds.hold import RENEW, call_and_record_leases
 from simpul_server.lock.lock_keys import Group, grouped, lock_keys, tokens_of
-from simpul_server.store.joint_calls import all_at_once
-from simpul_server.store.lua_header import OK
+from simpul_server.store.lua_build.lua_header import OK
+from simpul_server.store.scripts.multi_call_requests import all_at_once
 
 
 class RenewRequest(msgspec.Struct, forbid_unknown_fields=True):

@@ -29,15 +29,15 @@ from simpul_server.error_registry import (
 )
 from simpul_server.limits import LOCK_WAIT_S_DEFAULT, LOCK_WAIT_S_MAX
 from simpul_server.lock.context import LockContext
-from simpul_server.lock.endings import leave_queues
 from simpul_server.lock.fields import LeaseMs, Token, identity_without_timeout
-from simpul_server.lock.hold import Answer, client_ms
-from simpul_server.lock.mode_change import ModeChange
+from simpul_server.lock.holds.endings import leave_queues
+from simpul_server.lock.holds.hold import Answer, client_ms
+from simpul_server.lock.holds.mode_change import ModeChange
 from simpul_server.lock.waiting.parked_requests import SESSION_MS
 from simpul_server.lock.waiting.queued_request import WAITS, QueuedRequest
 from simpul_server.runtime.clock import steady_s
-from simpul_server.store.congestion import Rank
-from simpul_server.store.script_call import Script
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
 
 UPGRADE = Script("lock.upgrade", rank=Rank.BEGINNING)
 

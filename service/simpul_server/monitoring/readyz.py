@@ -9,11 +9,11 @@ from simpul_server.api.scope import FOR_EVERYBODY
 from simpul_server.cluster.data_losses import DataLoss, recent_losses
 from simpul_server.cluster.faults import in_words
 from simpul_server.decisions.authority import Authority
-from simpul_server.decisions.node_health import ProbedHealth
+from simpul_server.decisions.status.node_health import ProbedHealth
 from simpul_server.error_registry import KeysUnconfirmed, LocksHeldBack, NoDelegation, StoreUnavailable
 from simpul_server.errors import SimpulError
-from simpul_server.store.primaries import Primaries
-from simpul_server.store.subscriber import Subscriber
+from simpul_server.store.connection.subscriber import Subscriber
+from simpul_server.store.topology.primaries import Primaries
 
 
 class ReadyRequest(msgspec.Struct, forbid_unknown_fields=True):

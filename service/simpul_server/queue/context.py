@@ -8,22 +8,22 @@ from typing import Any
 
 from simpul_server.api.names import RequestIdentity, identity_of
 from simpul_server.keys import Keys, Partition
-from simpul_server.queue import receipt_format
-from simpul_server.queue.dead_letter_moves import DeadLetterMoves
-from simpul_server.queue.fan_out import FanOut
-from simpul_server.queue.measured_rates import Rates
+from simpul_server.queue.dead_letters.dead_letter_moves import DeadLetterMoves
+from simpul_server.queue.delivery import receipt_format
+from simpul_server.queue.delivery.waiting_consumers import WaitingConsumers
+from simpul_server.queue.listing.measured_rates import Rates
 from simpul_server.queue.memory import QueueMemory
-from simpul_server.queue.message import OutgoingMessage
+from simpul_server.queue.publishing.fan_out import FanOut
+from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.refusals import refusal
 from simpul_server.queue.request_batcher import RequestBatcher
 from simpul_server.queue.topics import Topics
-from simpul_server.queue.waiting_consumers import WaitingConsumers
 from simpul_server.runtime import system_calls
 from simpul_server.runtime.loop_turns import SharedTurns
-from simpul_server.store.congestion import Rank
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.scripts import Scripts
 
 _OF_LAYOUT_4 = Script("queue.cancel")
 _PUBLISH_EACH = Script("queue.publish_each", needs_memory=True, rank=Rank.BEGINNING, is_sent_at_once=True)

@@ -18,8 +18,8 @@ from simpul_server.limits import (
     TINY_TEXT_BYTES_MAX,
 )
 from simpul_server.queue.records import RESULT_DROPPED
-from simpul_server.store.script_call import Script
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.scripts import Scripts
 
 _OUTCOME_BYTES = 256
 """About how much memory the outcome of a request id needs."""

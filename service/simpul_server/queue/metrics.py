@@ -8,9 +8,9 @@ from collections.abc import Iterator
 from prometheus_client.core import GaugeMetricFamily, Metric
 
 from simpul_server.errors import SimpulError
-from simpul_server.queue.own_topics import OwnTopics
-from simpul_server.queue.topic_counts import Counted
-from simpul_server.queue.waiting_consumers import WaitingConsumers
+from simpul_server.queue.delivery.waiting_consumers import WaitingConsumers
+from simpul_server.queue.listing.own_topics import OwnTopics
+from simpul_server.queue.listing.topic_counts import Counted
 from simpul_server.runtime.prometheus_helpers import gauges
 
 log = logging.getLogger("simpul.queue")

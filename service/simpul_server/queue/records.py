@@ -5,7 +5,7 @@ from typing import Literal, NamedTuple
 
 import msgspec
 
-from simpul_server.queue.message import Message
+from simpul_server.queue.publishing.message import Message
 
 _ATTRIBUTES = re.compile(rb"(\d+)\t(\d) (\d+) (\d+) (\d+) ")
 _TAB = ord("\t")

@@ -5,7 +5,7 @@ from typing import Any
 from simpul_server.error_registry import BY_CODE, AlreadyAcked, ReceiptExpired, ReceiptSuperseded, SubscriptionUnknown
 from simpul_server.errors import SimpulError
 from simpul_server.limits import SCHEDULES_MAX
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.scripts.script_reply import Reply
 
 DELIVERY_ERRORS = (ReceiptExpired, ReceiptSuperseded, AlreadyAcked, SubscriptionUnknown)
 """Refusals of operations on one delivery."""

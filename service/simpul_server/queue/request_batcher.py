@@ -15,8 +15,8 @@ from simpul_server.api.names import NOT_REPEATED, RequestIdentity
 from simpul_server.error_registry import OutcomeUnknown, ScriptAbsent
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime import background
-from simpul_server.store.script_call import Script
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.scripts import Scripts
 
 REQUESTS_MAX = 12
 """In one call. With more, the node would be idle for longer while Redis works."""

@@ -6,9 +6,9 @@ from typing import Any
 from simpul_server.api.names import NOT_REPEATED, RequestIdentity, encode_name
 from simpul_server.error_registry import SubscriptionUnknown
 from simpul_server.keys import SUBSCRIPTION_MARK, Keys, Partition
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.scripts import Scripts
 
 QUEUE_KEYS = (
     *("messages", "ready", "delayed", "inflight", "settings", "urgent", "expiring"),

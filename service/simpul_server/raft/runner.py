@@ -13,12 +13,12 @@ from typing import Any, NamedTuple, Protocol
 
 from simpul_server.raft.config import Config
 from simpul_server.raft.core import Raft
+from simpul_server.raft.disk.storage import Compact, Job, Save
 from simpul_server.raft.errors import InvariantBroken, NotLeader, Refused
 from simpul_server.raft.event_history import Chronicle
 from simpul_server.raft.message_checks import Reader, objection
 from simpul_server.raft.messages import Entry, EntryKind, Message, NodeId, Snapshot
 from simpul_server.raft.ready import Proposed, Ready, Role, SoftState
-from simpul_server.raft.storage import Compact, Job, Save
 from simpul_server.raft.waiting import Proposals, Reads
 
 log = logging.getLogger("simpul.raft")

@@ -7,7 +7,7 @@ from simpul_server.api.scope import Need
 from simpul_server.cluster.fields import Short
 from simpul_server.decisions.authority import Authority
 from simpul_server.error_registry import ScriptSetUnknown
-from simpul_server.store.lua_header import Argument
+from simpul_server.store.lua_build.lua_header import Argument
 
 
 class ShowSetRequest(msgspec.Struct, forbid_unknown_fields=True):

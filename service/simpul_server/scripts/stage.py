@@ -13,7 +13,7 @@ from simpul_server.cluster.fields import DECISION_ERRORS, RequestId, Short
 from simpul_server.decisions.authority import Authority
 from simpul_server.error_registry import FieldInvalid, FieldMissing, ScriptSetNotInstalled
 from simpul_server.scripts.fields import DECIDED_EXAMPLE, ScriptSetNamed
-from simpul_server.store import bundle
+from simpul_server.store.lua_build import bundle
 
 _PACKED_CHARS_MAX = 1 << 20
 

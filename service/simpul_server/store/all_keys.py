@@ -6,8 +6,8 @@ from collections.abc import AsyncIterator
 import hiredis
 
 from simpul_server.error_registry import StoreUnsettled
-from simpul_server.store.error_replies import typed_error
-from simpul_server.store.primaries import Primaries
+from simpul_server.store.connection.error_replies import typed_error
+from simpul_server.store.topology.primaries import Primaries
 
 SCAN_COUNT = 500
 """How many keys one call of SCAN examines."""

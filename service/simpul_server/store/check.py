@@ -17,19 +17,19 @@ from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys, Partition
 from simpul_server.runtime import system_calls
 from simpul_server.settings.redis_url import RedisUrl, Server, Topology
-from simpul_server.store import incarnation
-from simpul_server.store.barrier import Barrier, Copies
-from simpul_server.store.by_hand import holders_of
-from simpul_server.store.dial import DialError, dial
-from simpul_server.store.error_replies import refusal
-from simpul_server.store.examination import examine, read_info
-from simpul_server.store.incarnation import Incarnation
-from simpul_server.store.memory_limit import MemoryLimit
-from simpul_server.store.multiplexer import Multiplexer
-from simpul_server.store.offers import Offers, Risk
-from simpul_server.store.redis_permissions import Rights, Send
-from simpul_server.store.replica_probe import Probe, ReplicaProber
-from simpul_server.store.replication import Replication, replication_of
+from simpul_server.store.connection import incarnation
+from simpul_server.store.connection.dial import DialError, dial
+from simpul_server.store.connection.error_replies import refusal
+from simpul_server.store.connection.examination import examine, read_info
+from simpul_server.store.connection.incarnation import Incarnation
+from simpul_server.store.connection.memory_limit import MemoryLimit
+from simpul_server.store.connection.multiplexer import Multiplexer
+from simpul_server.store.connection.offers import Offers, Risk
+from simpul_server.store.connection.redis_permissions import Rights, Send
+from simpul_server.store.durability.barrier import Barrier, Copies
+from simpul_server.store.durability.replica_probe import Probe, ReplicaProber
+from simpul_server.store.durability.replication import Replication, replication_of
+from simpul_server.store.topology.by_hand import holders_of
 
 _CLIENT_NAME = "simpul-check"
 _WRITE_AND_PUBLISH = """

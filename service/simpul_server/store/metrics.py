@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from prometheus_client.core import GaugeMetricFamily, Metric
 
 from simpul_server.runtime.prometheus_helpers import counters, gauges, histograms
-from simpul_server.store.offers import GUARDS
-from simpul_server.store.primaries import Primaries
-from simpul_server.store.scripts import Scripts
-from simpul_server.store.subscriber import Subscriber
+from simpul_server.store.connection.offers import GUARDS
+from simpul_server.store.connection.subscriber import Subscriber
+from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.topology.primaries import Primaries
 
 
 def store_metrics(scripts: Scripts, primaries: Primaries, subscriber: Subscriber) -> Iterator[Metric]:

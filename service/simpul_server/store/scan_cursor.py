@@ -10,9 +10,9 @@ import msgspec
 
 from simpul_server.api.names import encode_name
 from simpul_server.error_registry import FieldInvalid
-from simpul_server.store.error_replies import typed_error
-from simpul_server.store.link import Link
-from simpul_server.store.primaries import Primaries
+from simpul_server.store.connection.error_replies import typed_error
+from simpul_server.store.connection.link import Link
+from simpul_server.store.topology.primaries import Primaries
 
 
 class Cursor(msgspec.Struct, array_like=True, frozen=True):

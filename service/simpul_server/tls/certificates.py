@@ -84,7 +84,7 @@ def _of_nodes(nodes_ca: str) -> tuple[ssl.SSLContext, ssl.SSLContext]:
     """Raises CertificateError."""
     contexts = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER), ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     for context in contexts:
-        # The cluster secret proves the identity of a node, so its host name is not checked: see raft/channel.py.
+        # The cluster secret proves the identity of a node, so its host name is not checked: see raft/peers/channel.py.
         context.check_hostname = False
         context.verify_mode = ssl.CERT_REQUIRED
         try:

@@ -83,7 +83,7 @@ class Network:
             self._deliver(message.to, message)
 
     def _is_admitted(self, parcel: _Parcel) -> bool:
-        """Nodes refuse what a lost disk said, and what was meant for one (simpul_server.raft.disk_identity)."""
+        """Nodes refuse what a lost disk said, and what was meant for one (simpul_server.raft.disk.disk_identity)."""
         sender, to = parcel.message.sender, parcel.message.to
         return parcel.disk == self._known_disk(to, sender) and parcel.to_disk in (None, self._disks[to])
 

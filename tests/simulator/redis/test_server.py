@@ -8,8 +8,8 @@ from typing import Any
 import hiredis
 import pytest
 
-from simpul_server.store import bundle
-from simpul_server.store.incarnation import parse
+from simpul_server.store.connection.incarnation import parse
+from simpul_server.store.lua_build import bundle
 from tests.simulator.forks import in_fork
 from tests.simulator.redis import determinism
 from tests.simulator.redis.connection import StuckError

@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from simpul_server.decisions.leader.loss_reason import MISSING, OLDER
 from simpul_server.decisions.node.fence_scripts import closed_fence
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.scripts.script_reply import Reply
 
 
 class Finding(NamedTuple):

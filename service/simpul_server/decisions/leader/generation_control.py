@@ -33,10 +33,10 @@ from simpul_server.error_registry import GenerationDelayed, GenerationMoved, Out
 from simpul_server.errors import SimpulError
 from simpul_server.keys import COUNTER_BITS, Keys, Partition
 from simpul_server.runtime.clock import steady_s, wall_s
-from simpul_server.store.incarnation import Incarnation
-from simpul_server.store.link import Link
-from simpul_server.store.primaries import Primaries
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.connection.incarnation import Incarnation
+from simpul_server.store.connection.link import Link
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.decisions")
 

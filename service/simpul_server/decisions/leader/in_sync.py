@@ -26,11 +26,11 @@ from simpul_server.decisions.replicated.commands import SINCE, InSync, KeepInSyn
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.raft.messages import NodeId
 from simpul_server.runtime.clock import steady_s
-from simpul_server.store.incarnation import Incarnation, fields_of
-from simpul_server.store.link import Link
-from simpul_server.store.primaries import Primaries
-from simpul_server.store.replica_probe import Problem, ReplicaProber
-from simpul_server.store.replication import Replication, replication_of
+from simpul_server.store.connection.incarnation import Incarnation, fields_of
+from simpul_server.store.connection.link import Link
+from simpul_server.store.durability.replica_probe import Problem, ReplicaProber
+from simpul_server.store.durability.replication import Replication, replication_of
+from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.decisions")
 

@@ -22,10 +22,10 @@ from simpul_server.error_registry import StoreUnavailable, StoreUnsettled
 from simpul_server.keys import Partition
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.all_keys import SCAN_COUNT
-from simpul_server.store.error_replies import refusal
-from simpul_server.store.incarnation import Incarnation
-from simpul_server.store.link import Link
-from simpul_server.store.primaries import Primaries
+from simpul_server.store.connection.error_replies import refusal
+from simpul_server.store.connection.incarnation import Incarnation
+from simpul_server.store.connection.link import Link
+from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.decisions")
 

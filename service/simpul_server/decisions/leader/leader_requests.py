@@ -14,8 +14,8 @@ from simpul_server.decisions.node.leader_connection import LeaderConnection, Not
 from simpul_server.decisions.replicated.commands import Outcome, refused
 from simpul_server.error_registry import DecisionUnknown, MemberUnknown, NotCommitted, RaftMessageInvalid
 from simpul_server.errors import SimpulError
-from simpul_server.raft.connection import Unreachable
 from simpul_server.raft.messages import NodeId
+from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.raft.runner import Runner
 from simpul_server.runtime import system_calls
 from simpul_server.runtime.clock import steady_s

@@ -24,7 +24,7 @@ from simpul_server.raft.changes import ANSWER_HEARTBEATS
 from simpul_server.raft.core import Raft
 from simpul_server.raft.errors import ChangeRefused, Obstacle, Refused, UnknownMember
 from simpul_server.raft.messages import NodeId
-from simpul_server.raft.network import Network
+from simpul_server.raft.peers.network import Network
 from simpul_server.raft.ready import Proposed
 from simpul_server.raft.runner import Runner
 from simpul_server.raft.waiting import Unknown

@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from simpul_server.decisions.node.fence_scripts import Refused
 from simpul_server.error_registry import NotCommitted
 from simpul_server.errors import SimpulError
-from simpul_server.store.link import Link
+from simpul_server.store.connection.link import Link
 
 
 class PrimaryFailures:

@@ -33,8 +33,8 @@ from simpul_server.error_registry import FenceMissing, NotCommitted
 from simpul_server.keys import COUNTER_BITS, Keys, Partition
 from simpul_server.raft.messages import NodeId
 from simpul_server.runtime.clock import steady_s
-from simpul_server.store.primaries import Primaries
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.decisions")
 

@@ -11,8 +11,8 @@ from simpul_server.decisions.replicated.commands import ActivateScripts, StageSc
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.replicated.rules.script_sets import MIGRATED_LAYOUT
 from simpul_server.error_registry import RequestIdReused, ScriptSetFirst, ScriptSetNotLoaded, ScriptSetUnknown
-from simpul_server.store import bundle
-from simpul_server.store.bundle import ScriptSet
+from simpul_server.store.lua_build import bundle
+from simpul_server.store.lua_build.bundle import ScriptSet
 
 log = logging.getLogger("simpul.decisions")
 

@@ -9,9 +9,9 @@ from contextlib import suppress
 
 from simpul_server.decisions.decide import Decisions
 from simpul_server.error_registry import NotCommitted
-from simpul_server.raft.connection import ask_once
 from simpul_server.raft.messages import NodeId
-from simpul_server.raft.network import Network
+from simpul_server.raft.peers.connection import ask_once
+from simpul_server.raft.peers.network import Network
 
 PATH = "/raft/catch-up"
 DEADLINE_S = 0.5

@@ -24,13 +24,13 @@ from simpul_server.errors import SimpulError
 from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.shielding import shielded
-from simpul_server.store.bundle import ScriptSet
-from simpul_server.store.error_replies import refusal
-from simpul_server.store.incarnation import Incarnation
-from simpul_server.store.link import Link
-from simpul_server.store.primaries import Primaries
-from simpul_server.store.redis_error_texts import own_words
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.connection.error_replies import refusal
+from simpul_server.store.connection.incarnation import Incarnation
+from simpul_server.store.connection.link import Link
+from simpul_server.store.connection.redis_error_texts import own_words
+from simpul_server.store.lua_build.bundle import ScriptSet
+from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.decisions")
 

@@ -15,12 +15,12 @@ from simpul_server.error_registry import (
 )
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys, Partition
-from simpul_server.store.bundle import ScriptSet
-from simpul_server.store.error_replies import is_lack_of_rights, refusal
-from simpul_server.store.link import Link
-from simpul_server.store.primaries import Primaries
-from simpul_server.store.script_call import ClusterValues, Place, commands_of
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.connection.error_replies import is_lack_of_rights, refusal
+from simpul_server.store.connection.link import Link
+from simpul_server.store.lua_build.bundle import ScriptSet
+from simpul_server.store.scripts.script_call import ClusterValues, Place, commands_of
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.topology.primaries import Primaries
 
 INSTALL, CHECK, SHORTEN_QUARANTINE, REMOVE = "fence.install", "fence.check", "fence.shorten_quarantine", "fence.remove"
 CHECK_WRITABLE, RESTORE_HOLD = "fence.check_writable", "fence.restore_hold"

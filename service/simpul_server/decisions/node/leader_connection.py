@@ -4,10 +4,10 @@ import asyncio
 from collections import defaultdict
 from collections.abc import Mapping
 
-from simpul_server.raft.connection import Connection, Unreachable
-from simpul_server.raft.listener import Answering
 from simpul_server.raft.messages import NodeId
-from simpul_server.raft.network import Network
+from simpul_server.raft.peers.connection import Connection, Unreachable
+from simpul_server.raft.peers.listener import Answering
+from simpul_server.raft.peers.network import Network
 from simpul_server.raft.runner import Runner
 
 ANSWER_BYTES_MAX = 1 << 20

@@ -12,9 +12,9 @@ from collections.abc import Callable
 from simpul_server.decisions.member import Member
 from simpul_server.error_registry import NodeMoved, NodeRemoved, RaftStranger
 from simpul_server.errors import SimpulError
-from simpul_server.raft.channel import Answer
-from simpul_server.raft.connection import ask_once
 from simpul_server.raft.messages import NodeId
+from simpul_server.raft.peers.channel import Answer
+from simpul_server.raft.peers.connection import ask_once
 from simpul_server.runtime import background
 
 log = logging.getLogger("simpul.raft")

@@ -17,13 +17,13 @@ from simpul_server.decisions.recovery.leases import Leases
 from simpul_server.decisions.replicated import commands
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.errors import SimpulError
-from simpul_server.raft.connection import Unreachable
 from simpul_server.raft.messages import NodeId
+from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.raft.runner import Runner
 from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.shielding import shielded
-from simpul_server.store.primaries import Primaries
+from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.decisions")
 

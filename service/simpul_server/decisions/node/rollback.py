@@ -20,11 +20,11 @@ from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Partition
 from simpul_server.runtime import background
-from simpul_server.store.link import Link
-from simpul_server.store.primaries import Primaries
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.connection.link import Link
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.topology.primaries import Primaries
 
 RAISE_TOKEN_COUNTER = Script("lock.raise_token_counter")
 LOOK_EVERY_S = 1.0

@@ -10,12 +10,12 @@ from simpul_server.decisions.decide import REQUEST_BYTES_MAX, Decisions
 from simpul_server.decisions.replicated.commands import StageScripts
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.error_registry import ScriptSetNotInstalled
-from simpul_server.raft.connection import ask_once
 from simpul_server.raft.messages import NodeId
-from simpul_server.raft.network import Network
-from simpul_server.store import bundle
-from simpul_server.store.bundle import ScriptSet
-from simpul_server.store.lua_header import BundleError
+from simpul_server.raft.peers.connection import ask_once
+from simpul_server.raft.peers.network import Network
+from simpul_server.store.lua_build import bundle
+from simpul_server.store.lua_build.bundle import ScriptSet
+from simpul_server.store.lua_build.lua_header import BundleError
 
 PATH = "/raft/scripts"
 DEADLINE_S = 3.0

@@ -4,9 +4,9 @@ from dataclasses import replace
 
 from simpul_server.decisions.replicated.state import StoredSet
 from simpul_server.error_registry import StoreUnavailable
-from simpul_server.store import bundle
-from simpul_server.store.bundle import ScriptSet
-from simpul_server.store.lua_header import BundleError
+from simpul_server.store.lua_build import bundle
+from simpul_server.store.lua_build.bundle import ScriptSet
+from simpul_server.store.lua_build.lua_header import BundleError
 
 
 def usable_set(version: str, stored: StoredSet) -> ScriptSet | str:

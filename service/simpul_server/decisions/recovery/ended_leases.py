@@ -12,9 +12,9 @@ import msgspec
 from simpul_server.decisions.recovery.leases import ENDED, Leases
 from simpul_server.error_registry import RaftMessageInvalid
 from simpul_server.raft.batch import first_batch
-from simpul_server.raft.connection import Connection, Unreachable
 from simpul_server.raft.messages import NodeId
-from simpul_server.raft.network import Network
+from simpul_server.raft.peers.connection import Connection, Unreachable
+from simpul_server.raft.peers.network import Network
 from simpul_server.runtime import background
 
 PATH = "/raft/ended-leases"

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable
 
 from simpul_server.decisions.recovery.grant_times import GrantTimes
 from simpul_server.keys import COUNTER_BITS, PARTITIONS, Partition
-from simpul_server.store.link import Link
+from simpul_server.store.connection.link import Link
 
 
 class HighestTokens:

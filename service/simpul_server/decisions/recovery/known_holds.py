@@ -9,8 +9,8 @@ import msgspec
 from simpul_server.decisions.member import Member
 from simpul_server.decisions.recovery.leases import KnownHold, Leases
 from simpul_server.error_registry import NotCommitted, RaftMessageInvalid
-from simpul_server.raft.connection import Connection, Unreachable
 from simpul_server.raft.messages import NodeId
+from simpul_server.raft.peers.connection import Connection, Unreachable
 from simpul_server.runtime.clock import steady_s
 
 PATH = "/raft/known-holds"

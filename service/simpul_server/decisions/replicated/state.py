@@ -34,7 +34,7 @@ class Generation(msgspec.Struct, array_like=True, frozen=True):
 
 
 class StoredSet(msgspec.Struct, array_like=True, frozen=True):
-    """A staged script set. `packed` is the format of simpul_server.store.bundle."""
+    """A staged script set. `packed` is the format of simpul_server.store.lua_build.bundle."""
 
     packed: bytes
     layout: int

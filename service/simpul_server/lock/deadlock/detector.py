@@ -38,9 +38,9 @@ from simpul_server.raft.runner import Runner
 from simpul_server.runtime import background
 from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.histogram import LatencyHistogram
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.scripts import Scripts
 
 log = logging.getLogger("simpul.lock")
 

@@ -14,11 +14,11 @@ from simpul_server.lock.deadlock.detector import DeadlockDetector
 from simpul_server.lock.deadlock.graph import Wait, WaitQueue, blocks_wait
 from simpul_server.lock.deadlock.wait_graph_reader import WaitGraphReader
 from simpul_server.lock.forgotten_holders import forgotten_for_ms
-from simpul_server.raft.connection import Unreachable
 from simpul_server.raft.messages import NodeId
+from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.raft.runner import Runner
 from simpul_server.runtime.loop_turns import Turn
-from simpul_server.store.primaries import Primaries
+from simpul_server.store.topology.primaries import Primaries
 
 PATH = "/raft/waits/shown"
 DEADLINE_S = 5.0

@@ -8,9 +8,9 @@ from simpul_server.lock.deadlock.graph import Hold, Wait, WaitQueue
 from simpul_server.lock.deadlock.wait_reports import ReportedWait
 from simpul_server.lock.lock_keys import LockKeys
 from simpul_server.runtime.loop_turns import Turn
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.scripts import Scripts
 
 BLOCKERS = Script("lock.blockers")
 _READ_AT_ONCE = 100

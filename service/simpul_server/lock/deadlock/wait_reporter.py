@@ -14,8 +14,8 @@ from simpul_server.error_registry import NotCommitted
 from simpul_server.lock.deadlock import wait_reports
 from simpul_server.lock.deadlock.wait_reports import BATCH_MAX, DEADLINE_S, PATH, ReportedWait, WaitReport
 from simpul_server.raft.batch import first_batch
-from simpul_server.raft.connection import Unreachable
 from simpul_server.raft.messages import NodeId
+from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.raft.runner import Runner
 from simpul_server.runtime import background, system_calls
 

@@ -8,12 +8,12 @@ from simpul_server.lock.deadlock.detector import DeadlockDetector
 from simpul_server.lock.deadlock.overview import PATH, Overview, OverviewClient
 from simpul_server.lock.deadlock.wait_graph_reader import WaitGraphReader
 from simpul_server.lock.deadlock.wait_reporter import WaitReporter
-from simpul_server.raft.listener import Answering
 from simpul_server.raft.messages import NodeId
-from simpul_server.raft.network import Network
+from simpul_server.raft.peers.listener import Answering
+from simpul_server.raft.peers.network import Network
 from simpul_server.raft.runner import Runner
-from simpul_server.store.primaries import Primaries
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.topology.primaries import Primaries
 
 
 class Deadlocks:

@@ -27,7 +27,7 @@ from simpul_server.lock.events.watcher import (
 from simpul_server.lock.waiting.parked_requests import EVERY
 from simpul_server.runtime import background
 from simpul_server.runtime.loop_turns import SharedTurns
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.scripts import Scripts
 
 STATE_READS_MAX = 3
 """Largest number of times that the state of a lock is read again because the lock changed during the read."""

@@ -25,9 +25,9 @@ from simpul_server.limits import LOCK_EVENTS_KEEP_MS, LOCK_EVENTS_MAX
 from simpul_server.lock.events.entries import Entry, LockEvent, OpenHold, OpenHolds, read_entry
 from simpul_server.runtime import background
 from simpul_server.runtime.loop_turns import SharedTurns, Turn
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
-from simpul_server.store.scripts import Scripts
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.scripts import Scripts
 
 log = logging.getLogger("simpul.lock")
 

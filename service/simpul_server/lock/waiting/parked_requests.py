@@ -25,10 +25,10 @@ from simpul_server.lock.lock_keys import Group, LockKeys
 from simpul_server.runtime import background, system_calls
 from simpul_server.runtime.loop_turns import SharedTurns
 from simpul_server.runtime.wakeup import Wakeup
-from simpul_server.store.script_call import Script
-from simpul_server.store.script_reply import Reply
-from simpul_server.store.scripts import Scripts
-from simpul_server.store.withdrawals import Withdrawals
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.scripts.withdrawals import Withdrawals
 
 log = logging.getLogger("simpul.lock")
 

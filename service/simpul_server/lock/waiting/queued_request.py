@@ -10,7 +10,7 @@ from simpul_server.api.scope import Access
 from simpul_server.errors import SimpulError
 from simpul_server.lock.lock_keys import Group
 from simpul_server.lock.waiting.parked_requests import SESSION_MS, Waiting
-from simpul_server.store.script_reply import Reply
+from simpul_server.store.scripts.script_reply import Reply
 
 log = logging.getLogger("simpul.lock")
 

@@ -1,0 +1,120 @@
+"""Keeps the copies in the near cache valid. It subscribes to invalidations, asks Redis for the version counters of
+partitions, and compares doubted copies.
+
+Partitions that nobody reads are left out. If nobody reads the near cache, it costs nothing at all: its copies lapse,
+the subscription ends, and the next read checks them again.
+"""
+
+import asyncio
+import logging
+from collections.abc import Callable, Sequence
+
+from simpul_server.cache.near.near_cache import NearCache
+from simpul_server.errors import SimpulError
+from simpul_server.keys import Keys, Partition
+from simpul_server.limits import FILL_MS_MAX
+from simpul_server.runtime import background
+from simpul_server.runtime.clock import steady_s
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.scripts import Scripts
+
+log = logging.getLogger("simpul.cache")
+
+FIND_STALE = Script("cache.find_stale")
+
+ROUNDS = 4
+"""Number of rounds within the time for which a copy may be served."""
+COMPARED_MAX = 500
+"""Number of copies of one partition that are compared after a loss of messages. The others are dropped, and read again
+when needed."""
+SUBSCRIBED_S = FILL_MS_MAX / 1000
+"""The subscription to invalidations ends when nobody has read for so long. No reader waits longer for a value."""
+
+
+class AntiEntropy(background.Daemon, work="near cache keeper"):
+    def __init__(
+        self,
+        scripts: Scripts,
+        keys: Keys,
+        near: NearCache,
+        *,
+        subscribe: Callable[[], None],
+        unsubscribe: Callable[[], None],
+    ) -> None:
+        self._scripts = scripts
+        self._partitions = keys.partitions
+        self._near = near
+        self._subscribe = subscribe
+        self._unsubscribe = unsubscribe
+        self._wanted = asyncio.Event()
+        self._rests = True
+        self.repairs = 0
+
+    def look(self, number: int) -> None:
+        """Ask for a round soon, because no copy of this partition could answer a reader."""
+        if self._rests or self._near.freshness.is_doubted(number):
+            self._wanted.set()
+
+    def listen(self) -> None:
+        """Hear of writes for the next SUBSCRIBED_S at least, because a reader waits for one."""
+        if self._rests:
+            self._wanted.set()
+
+    def begin(self) -> None:
+        """Start over: invalidations are heard from now on. Copies that were read lately are compared at once."""
+        self._near.turn_on()
+        self._wanted.set()
+
+    async def _run(self) -> None:
+        while True:
+            await self._wanted.wait()
+            self._subscribe()
+            await self._renew_while_read()
+            self._unsubscribe()
+
+    async def _renew_while_read(self) -> None:
+        pause_s = self._near.freshness.bound_s / ROUNDS
+        while True:
+            self._wanted.clear()
+            self._rests = not await self.round()
+            try:
+                async with asyncio.timeout(SUBSCRIBED_S if self._rests else pause_s):
+                    await self._wanted.wait()
+            except TimeoutError:
+                if self._rests:
+                    return
+
+    async def round(self) -> bool:
+        """Renew the partitions in use. Returns whether another round is needed, because copies were read since the last
+        one."""
+        freshness, now = self._near.freshness, steady_s()
+        if not freshness.is_on:
+            return False
+        freshness.overdue(now)
+        in_use = any(freshness.used)
+        await asyncio.gather(*(self._see_to(self._partitions[number]) for number in freshness.to_renew(now)))
+        return in_use
+
+    async def _see_to(self, partition: Partition) -> None:
+        try:
+            await self.compare(partition, COMPARED_MAX if self._near.freshness.is_doubted(partition.number) else 0)
+        except SimpulError as error:
+            # The copies lapse. The next reader asks for a round again.
+            log.debug("partition %d not compared: %s", partition.number, error.detail)
+
+    async def compare(self, partition: Partition, most: int) -> None:
+        """Ask Redis for the partition's counter, and for doubted copies also which of them are current."""
+        near, number = self._near, partition.number
+        asked = near.ask(number)
+        copies = near.copies(number, most)
+        counter, is_current = await self._ask(partition, copies)
+        if not near.freshness.is_doubted(number):
+            near.answered(number, counter, asked)
+            return
+        self.repairs += 1
+        current = {key: version for (key, version), same in zip(copies.items(), is_current, strict=True) if same}
+        near.compared(number, counter, asked, current)
+
+    async def _ask(self, partition: Partition, copies: dict[bytes, int]) -> tuple[int, Sequence[int]]:
+        reply = await self._scripts.call(FIND_STALE, partition, keys=[*copies], items=[*copies.values()])
+        return reply.counter, reply.is_current

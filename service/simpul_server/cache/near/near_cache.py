@@ -1,0 +1,271 @@
+"""This node's copies of values that it read lately. They are limited in number and in bytes, and the least recently
+used are evicted first.
+
+When a write replaces a value, the message that publishes the write drops the copy. `freshness` determines for each
+partition how long copies may be served if such messages are lost. Two races are handled here:
+
+* An answer read before a write may arrive after the message about that write. So each read is announced before Redis is
+  asked. If a message about the key arrives meanwhile, older values are not kept.
+* Messages may be lost. Values that were read before a loss are not kept, and existing copies are compared before they
+  are served.
+"""
+
+from collections import OrderedDict
+from collections.abc import Collection, Mapping
+from typing import NamedTuple
+
+from simpul_server.cache.near.freshness import Asked, Freshness, Verdict
+from simpul_server.keys import PARTITIONS
+from simpul_server.limits import INTEGER_MAX
+from simpul_server.runtime.clock import steady_s
+from simpul_server.runtime.histogram import LatencyHistogram
+
+ECHOES = 16
+"""One out of this many of the node's own writes is timed until its message comes back."""
+
+
+class Entry(NamedTuple):
+    version: int
+    value: bytes
+    """The value; empty if it is known that there is none."""
+    expires_at: float
+    """Time when the value ends, in seconds of this machine's steady clock; infinity if it never ends."""
+    number: int
+    """Number of the partition."""
+    delta_ms: int = 0
+    """Milliseconds that it took to make the value; 0 if unknown."""
+    read_at: float = 0.0
+    """Time when Redis was asked for the value. It was the latest value then."""
+    is_evictable: bool = False
+
+
+class Fill:
+    """Reads of one key that are in progress, and the newest write of the key that was reported meanwhile."""
+
+    __slots__ = ("readers", "written")
+
+    def __init__(self) -> None:
+        self.readers = 0
+        self.written = 0
+
+
+class NearCache:
+    """The near cache of one node. Keys are Redis keys, and `number` is the number of their partition."""
+
+    def __init__(self, *, entries_max: int, bytes_max: int, bound_ms: int) -> None:
+        self.freshness = Freshness(bound_ms / 1000)
+        self._good_until = self.freshness.good_until
+        self._used = self.freshness.used
+        self._entries: OrderedDict[bytes, Entry] = OrderedDict()
+        self._in_partition: list[dict[bytes, None]] = [{} for _ in range(PARTITIONS)]
+        self._fills: dict[bytes, Fill] = {}
+        self.evictable_reads: list[dict[bytes, None]] = [{} for _ in range(PARTITIONS)]
+        """For each partition, the evictable keys that were served from a copy or from Redis. The evictor takes them."""
+        self._entries_max = entries_max
+        self._bytes_max = bytes_max
+        self.bytes = 0
+        self.hits = 0
+        self.misses = 0
+        self.lapsed = 0
+        self.evictions = 0
+        self.invalidations = 0
+        self.unchanged = 0
+        self.sent = 0
+        self.not_found = 0
+        self.lag = LatencyHistogram()
+        self._echo = (0, 0, 0.0)
+
+    def __len__(self) -> int:
+        return len(self._entries)
+
+    def get(self, key: bytes, number: int, min_version: int | None = None) -> Entry | None:
+        """The copy of this key, if it may be served to a reader who must see the write of `min_version`."""
+        self._used[number] = 1
+        entry = self._entries.get(key)
+        if entry is None:
+            self.misses += 1
+            return None
+        now = steady_s()
+        if entry.expires_at <= now:
+            self._drop(key)
+            self.misses += 1
+            return None
+        if self._good_until[number] <= now and self._has_lapsed(entry, now):
+            self.lapsed += 1
+            return None
+        if min_version is not None and entry.version < min_version and not self.freshness.covers(number, min_version):
+            # The write may have been to another key. Once this node has heard of it, it has also heard of all earlier
+            # writes to this key, so the copy is new enough.
+            self.misses += 1
+            return None
+        self._entries.move_to_end(key)
+        self.hits += 1
+        if entry.is_evictable:
+            self.evictable_reads[number][key] = None
+        return entry
+
+    def _has_lapsed(self, entry: Entry, now: float) -> bool:
+        """Whether the copy may no longer be served even by the time of its own read. A copy that was read within the
+        bound is known to have been the latest then, even if messages about other keys are missing."""
+        return entry.read_at + self.freshness.bound_s <= now or self.freshness.is_doubted(entry.number)
+
+    def servable(self, key: bytes) -> Entry | None:
+        """What `get` would return now, but without side effects. The read is not counted, and does not keep the copy
+        fresh."""
+        entry, now = self._entries.get(key), steady_s()
+        if entry is None or entry.expires_at <= now:
+            return None
+        if self._good_until[entry.number] <= now and self._has_lapsed(entry, now):
+            return None
+        return entry
+
+    def sizes(self) -> list[int]:
+        """Number of copies in each partition."""
+        return [len(keys) for keys in self._in_partition]
+
+    def keys_of(self, number: int) -> Collection[bytes]:
+        """Keys of the copies of this partition."""
+        return self._in_partition[number].keys()
+
+    def is_used(self, number: int) -> bool:
+        """Whether copies of this partition are held and were wanted lately. A `strong` read wants none."""
+        return bool(self._used[number] and self._in_partition[number])
+
+    def held(self, key: bytes) -> Entry | None:
+        """The copy of this key. It may be served only if Redis confirms that it is the latest."""
+        return self._entries.get(key)
+
+    # -- reads
+
+    def ask(self, number: int) -> Asked:
+        """Record a request about this partition. Call this before asking Redis."""
+        return self.freshness.ask(number, steady_s())
+
+    def begin_fill(self, key: bytes) -> Fill:
+        """Announce a read of this key. Call this before asking Redis."""
+        fill = self._fills.get(key)
+        if fill is None:
+            fill = self._fills[key] = Fill()
+        fill.readers += 1
+        return fill
+
+    def end_fill(self, key: bytes, fill: Fill) -> int:
+        """End a read, with or without an answer. Returns the lowest version that may be kept."""
+        fill.readers -= 1
+        if fill.readers == 0 and self._fills.get(key) is fill:
+            del self._fills[key]
+        return fill.written
+
+    def answered(self, number: int, counter: int, asked: Asked) -> bool:
+        """Process the counter in an answer from Redis. Returns whether the state of the partition allows keeping the
+        values of that answer."""
+        if not self._in_partition[number]:
+            self.freshness.emptied(number)
+        verdict = self.freshness.answered(number, counter, asked)
+        if verdict is Verdict.EMPTY:
+            self._empty(number)
+        return verdict is Verdict.KEEP
+
+    def keep(self, key: bytes, entry: Entry) -> None:
+        """Keep a value that was read, unless a newer copy exists."""
+        held = self._entries.get(key)
+        size = len(key) + len(entry.value)
+        if size > self._bytes_max or not self._entries_max:
+            return
+        if held is not None:
+            if held.version > entry.version:
+                return
+            self._drop(key)
+        self._entries[key] = entry
+        self._in_partition[entry.number][key] = None
+        self.bytes += size
+        while len(self._entries) > self._entries_max or self.bytes > self._bytes_max:
+            oldest = next(iter(self._entries))
+            self._drop(oldest)
+            self.evictions += 1
+
+    def confirm(self, key: bytes, copy: Entry, asked: Asked) -> None:
+        """Note that Redis confirmed the copy as the latest. If it was dropped meanwhile, it stays dropped."""
+        held = self._entries.get(key)
+        if held is None or held.version != copy.version:
+            return
+        self._entries[key] = held._replace(read_at=asked.at)
+        self._entries.move_to_end(key)
+
+    # -- writes
+
+    def heard(self, key: bytes, number: int, version: int) -> None:
+        """Process the message of a script that wrote or removed the key."""
+        self.invalidations += 1
+        self.written(key, version)
+        self.freshness.heard(number, version)
+        if number == self._echo[0] and version >= self._echo[1] > 0:
+            self.lag.observe(steady_s() - self._echo[2])
+            self._echo = (0, 0, 0.0)
+
+    def wrote(self, key: bytes, number: int, version: int) -> None:
+        """Process the answer to a write of this node. Readers on this node see the write from now on."""
+        self.written(key, version)
+        if version % ECHOES == 0 and not self.freshness.covers(number, version):
+            self._echo = (number, version, steady_s())
+
+    def written(self, key: bytes, version: int) -> None:
+        """Drop an older copy, because an answer or a message reported that the key was written or removed."""
+        fill = self._fills.get(key)
+        if fill is not None:
+            fill.written = max(fill.written, version)
+        entry = self._entries.get(key)
+        if entry is not None and entry.version < version:
+            self._drop(key)
+
+    # -- the subscription
+
+    def turn_on(self) -> None:
+        """Start listening: every message from now on should be heard."""
+        self.freshness.begin(steady_s())
+        self._echo = (0, 0, 0.0)
+
+    def turn_off(self) -> None:
+        """Stop listening. Copies are kept, but compared before they are served again."""
+        self.freshness.end()
+
+    def begin_anew(self) -> None:
+        """Forget everything, because a new generation has begun."""
+        for number in range(PARTITIONS):
+            self._empty(number)
+        for fill in self._fills.values():
+            fill.written = INTEGER_MAX
+        self._fills.clear()
+        self.freshness.begin_anew(steady_s())
+
+    # -- doubted copies
+
+    def copies(self, number: int, most: int) -> dict[bytes, int]:
+        """Versions of some copies of the partition, by key. The most recently read come first."""
+        keys = list(self._in_partition[number])
+        return {key: self._entries[key].version for key in keys[: -most - 1 : -1]}
+
+    def compared(self, number: int, counter: int, asked: Asked, current: Mapping[bytes, int]) -> None:
+        """Process a comparison with Redis: the partition's counter, and the copies that are current, with their
+        versions."""
+        verdict = self.freshness.compared(number, counter, asked)
+        if verdict is Verdict.EMPTY:
+            self._empty(number)
+        elif verdict is Verdict.KEEP:
+            for key in [key for key in self._in_partition[number] if self._entries[key].version != current.get(key)]:
+                self._drop(key)
+
+    def drop_stale(self, key: bytes, version: int) -> None:
+        """Drop this copy, because Redis has another value."""
+        entry = self._entries.get(key)
+        if entry is not None and entry.version == version:
+            self._drop(key)
+
+    def _empty(self, number: int) -> None:
+        for key in list(self._in_partition[number]):
+            self._drop(key)
+
+    def _drop(self, key: bytes) -> None:
+        entry = self._entries.pop(key)
+        del self._in_partition[entry.number][key]
+        self.bytes -= len(key) + len(entry.value)

@@ -1,0 +1,147 @@
+"""Reads from Redis. The near cache keeps what they find, unless a write or a lost message interferes."""
+
+from collections.abc import Callable, Sequence
+from itertools import count
+from math import inf
+
+from simpul_server.cache.near.near_cache import Entry, NearCache
+from simpul_server.keys import Partition, Place
+from simpul_server.runtime import system_calls
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Record, Reply
+from simpul_server.store.scripts.scripts import Scripts
+
+GET = Script("cache.get", rank=Rank.BEGINNING)
+STRONG_GET = GET._replace(is_relied_on=True)
+GET_WITHIN_BUDGET = Script("cache.get_within_budget", rank=Rank.BEGINNING)
+GET_OR_LEASE = Script("cache.get_or_lease", rank=Rank.BEGINNING)
+
+UNSPLIT_KEYS_MAX = 8
+"""So many values are read with one command, whatever their size. More could stall Redis if they are large."""
+SPLIT_CALLS_MAX = 50
+"""Twice what the largest read needs. Beyond that, values change faster than they are read, and the rest is read at
+once."""
+
+_LEFT_OUT = b"?"
+_UNCHANGED = b"="
+_NOTHING = b""
+
+
+class Reader:
+    def __init__(self, scripts: Scripts, near: NearCache, request_check: Callable[[int], None]) -> None:
+        """`request_check` is called with the number of a partition whose copies should be servable soon."""
+        self._scripts = scripts
+        self._near = near
+        self._request_check = request_check
+
+    async def read(self, partition: Partition, keys: Sequence[bytes], *, is_strong: bool = False) -> list[Entry | None]:
+        """The latest values of keys in one partition, all from the same moment. Raises what the store raises."""
+        near, number = self._near, partition.number
+        held = [near.held(key) for key in keys]
+        fills = [near.begin_fill(key) for key in keys]
+        asked = near.ask(number)
+        may_keep = False
+        try:
+            known = [b"" if entry is None else entry.version for entry in held]
+            if len(keys) > UNSPLIT_KEYS_MAX and self._scripts.has(GET_WITHIN_BUDGET):
+                reply = await self._read_in_parts(partition, keys, known, is_strong=is_strong)
+            else:
+                reply = await self._scripts.call(STRONG_GET if is_strong else GET, partition, keys=keys, items=known)
+            may_keep = near.answered(number, reply.counter, asked)
+        finally:
+            # A list and not a generator, because every fill must be ended.
+            written = [near.end_fill(key, fill) for key, fill in zip(keys, fills, strict=True)]
+        found: list[Entry | None] = []
+        for at, key in enumerate(keys):
+            sent, copy = reply.entries[at], held[at]
+            stored, left_ms = sent.entry, sent.left_ms
+            if copy is not None:
+                if stored == _UNCHANGED:
+                    near.unchanged += 1
+                    if may_keep:
+                        near.confirm(key, copy, asked)
+                    found.append(copy)
+                    continue
+                near.drop_stale(key, copy.version)
+            # Counted from before the request, so that the copy never outlives the original.
+            expires_at = asked.at + left_ms / 1000 if left_ms >= 0 else inf
+            entry = self._counted(stored, expires_at, number)
+            if entry is not None and may_keep and entry.version >= written[at]:
+                near.keep(key, entry._replace(read_at=asked.at))
+            found.append(entry)
+        for key, entry in zip(keys, found, strict=True):
+            if entry is not None and entry.is_evictable:
+                near.evictable_reads[number][key] = None
+        if near.is_used(number):
+            self._request_check(number)
+        return found
+
+    async def _read_in_parts(
+        self, partition: Partition, keys: Sequence[bytes], known: Sequence[bytes | int], *, is_strong: bool
+    ) -> Reply:
+        """The same reply as that of cache.get, from as many calls as the size of the values needs. Each call also
+        checks the values of the earlier ones, so all are current at the last."""
+        versions, received = list(known), dict[int, Record]()
+        for calls in count():
+            script = GET_WITHIN_BUDGET if calls < SPLIT_CALLS_MAX else GET
+            reply: Reply = await self._scripts.call(
+                script._replace(is_relied_on=is_strong), partition, keys=keys, items=versions
+            )
+            for at, sent in enumerate(reply.entries):
+                if sent.entry == _UNCHANGED:
+                    reply.entries[at] = received.get(at, sent)
+                elif sent.entry not in (_NOTHING, _LEFT_OUT):
+                    received[at], versions[at] = sent, parsed(sent.entry, inf, partition.number).version
+            if all(sent.entry != _LEFT_OUT for sent in reply.entries):
+                break
+        return reply
+
+    async def read_or_fill(
+        self, partition: Partition, key: bytes, *, fill_ms: int, stale_ms: int = 0, is_early: bool = False
+    ) -> tuple[Reply, Entry | None]:
+        """The reply of cache.get_or_lease, and the entry in it. A fresh entry is kept in the near cache. Raises what
+        the store raises."""
+        place = Place(partition, key.removeprefix(partition.cache))
+        near, number = self._near, partition.number
+        fill = near.begin_fill(key)
+        asked = near.ask(number)
+        may_keep = False
+        try:
+            reply = await self._scripts.call(
+                GET_OR_LEASE, place, fill_ms=fill_ms, stale_ms=stale_ms, nonce=system_calls.token(), early=int(is_early)
+            )
+            may_keep = near.answered(number, reply.counter, asked)
+        finally:
+            written = near.end_fill(key, fill)
+        # The reader may have to wait for the message that another caller has made the value.
+        self._request_check(number)
+        stored, left_ms = reply.entry, reply.left_ms
+        if stored == _NOTHING:
+            near.not_found += 1
+            return reply, None
+        is_fresh = reply.state == "fresh" or (reply.state == "granted" and left_ms != 0)
+        near.sent += 1
+        entry = parsed(stored, asked.at + left_ms / 1000 if left_ms >= 0 else inf, number)
+        if is_fresh and may_keep and entry.version >= written:
+            near.keep(key, entry._replace(read_at=asked.at))
+        if entry.is_evictable:
+            near.evictable_reads[number][key] = None
+        return reply, entry
+
+    def _counted(self, stored: bytes, expires_at: float, number: int) -> Entry | None:
+        if stored == _NOTHING:
+            self._near.not_found += 1
+            return None
+        self._near.sent += 1
+        return parsed(stored, expires_at, number)
+
+
+def parsed(stored: bytes, expires_at: float, number: int) -> Entry:
+    """Decode an entry as stored in Redis. lua/cache/lib/entry.lua describes the format."""
+    head, _, value = stored.partition(b" ")
+    if b"~" not in head:
+        return Entry(int(head), value, expires_at, number)
+    version, _, marks = head.partition(b"~")
+    _, delta_ms, _, _, absent, *evictable = marks.split(b".")
+    return Entry(int(version) or int(absent), value, expires_at, number, int(delta_ms), is_evictable=bool(evictable))

@@ -1,0 +1,1 @@
+"""Health, metrics and inspection of the cluster, for probes and operators."""

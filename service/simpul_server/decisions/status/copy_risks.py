@@ -1,0 +1,89 @@
+"""What a crash or a failover of one primary would lose now, given what responses wait for."""
+
+from collections.abc import Iterator, Mapping
+
+from simpul_server.decisions.replicated.commands import InSync, Replica
+from simpul_server.store.connection.offers import FAILOVER_LOSES, Offers, Promise, Risk
+from simpul_server.store.durability.replica_probe import Probe, Problem
+from simpul_server.store.durability.replication import Replication
+
+_KEPT = (Promise.MESSAGES_KEPT,)
+_BLOCKS_LOCKS = "blocks new locks while a node is missing"
+_UNVERIFIED: dict[Problem | None, tuple[str, str]] = {
+    Problem.UNREACHABLE: (
+        "Simpul cannot connect to the replica {address} ({error})",
+        "If you run the replica, give it the credentials of REDIS_URL, and set replica-announce-ip and "
+        "replica-announce-port to an address that the nodes can reach. If a managed Redis does not allow that, keep "
+        "all nodes running during failovers, and lower the alert SimpulRedisRestarted to a ticket",
+    ),
+    Problem.WRONG_SERVER: (
+        "the address {address} does not identify one replica of this primary",
+        "Set replica-announce-ip and replica-announce-port so that each replica has an address of its own",
+    ),
+    Problem.SYNCHRONIZING: ("the replica {address} is still loading its copy", "Wait until it has finished"),
+    Problem.CLOCK_AHEAD: ("the clock of the replica {address} is ahead of the primary's", "Synchronize the clocks"),
+    None: ("the leader has not verified the replica {address}", "If this persists, run `simpul check` on the leader"),
+}
+"""The cause and the action for each problem. None: the probe of this node found no problem, but the leader's did."""
+
+
+def risks_of(
+    offers: Offers,
+    replication: Replication | None,
+    in_sync: InSync | None,
+    durability: str,
+    probes: Mapping[str, Probe],
+) -> list[Risk]:
+    """The risks of the server and of its replicas. `durability` is the setting of this node, and `probes` has the
+    results for `replicas_to_probe`."""
+    risks = offers.risks
+    if durability == "fsync" and offers.can_fsync and offers.appendfsync == "no":
+        cause, effect = "SIMPUL_DURABILITY=fsync with appendfsync no", "Redis never fsyncs, so writes are refused"
+        risks.insert(0, Risk("fsync_disabled", cause, effect, "Set appendfsync always or everysec", ()))
+    if durability == "fsync" and offers.can_fsync:
+        risks = [risk for risk in risks if risk.name not in ("crash_loses", "crash_unknown")]
+    elif durability == "fsync":
+        risks += offers.fsync_off
+    if replication is None or any(risk.name == "failover_loses" for risk in risks):
+        return risks
+    if durability == "primary" and in_sync is None and replication.copied:
+        return [*risks, Risk("failover_loses", "SIMPUL_DURABILITY=primary", FAILOVER_LOSES, "", _KEPT)]
+    return [*risks, *_of_replicas(replication, in_sync.replicas if in_sync else (), probes)]
+
+
+def risks_before_start(
+    offers: Offers, replication: Replication | None, probes: Mapping[str, Probe], durability: str
+) -> list[Risk]:
+    """The risks that a node would report once the replicas have joined the in-sync set."""
+    members = (Replica(address, probe.run_id, True) for address, probe in probes.items() if not probe.is_backup)
+    in_sync = None if durability == "primary" else InSync("", "", tuple(members), 0)
+    return risks_of(offers, replication, in_sync, durability, probes)
+
+
+def replicas_to_probe(replication: Replication, in_sync: InSync | None) -> list[str]:
+    """The connected replicas whose state the log does not explain: all but the verified members of the in-sync set."""
+    verified = {replica.address for replica in in_sync.replicas if replica.run_id} if in_sync else set()
+    return sorted(replication.copied.keys() - verified)
+
+
+def _of_replicas(replication: Replication, members: tuple[Replica, ...], probes: Mapping[str, Probe]) -> Iterator[Risk]:
+    outside = sorted(replication.copied.keys() - {replica.address for replica in members})
+    backups = [address for address in outside if probes.get(address, Probe()).is_backup]
+    if lagging := ", ".join(address for address in outside if address not in backups):
+        action = "Find out why it lags. In a new cluster, replicas join once every node is up"
+        yield Risk("failover_loses", f"the replica {lagging} is not in sync", FAILOVER_LOSES, action, _KEPT)
+    if joining := ", ".join(replica.address for replica in members if replica.run_id and not replica.is_complete):
+        effect = f"it may lack writes, and a failover to it {_BLOCKS_LOCKS}"
+        yield Risk("replica_joining", f"the replica {joining} is catching up", effect, "", _KEPT)
+    if unverified := sorted(replica.address for replica in members if not replica.run_id):
+        yield _unverified({address: probes.get(address, Probe()) for address in unverified})
+    if backups:
+        effect = "writes wait for it only if the minimum of replicas needs it, so promoting it by hand may lose writes"
+        yield Risk("replica_excluded", f"the replica {', '.join(backups)} has replica-priority 0", effect, "", ())
+
+
+def _unverified(probes: Mapping[str, Probe]) -> Risk:
+    causes = (_UNVERIFIED[probe.problem][0].format(address=at, error=probe.error) for at, probe in probes.items())
+    actions = dict.fromkeys(_UNVERIFIED[probe.problem][1] for probe in probes.values())
+    effect = f"writes still wait for it, but a failover to it is reported as a possible loss, and {_BLOCKS_LOCKS}"
+    return Risk("replica_unknown", "; ".join(causes), effect, ". ".join(actions), ())

@@ -1,0 +1,162 @@
+"""Whether locks, queues and caches work on this node. The result comes from the same checks that decide about
+requests.
+"""
+
+import asyncio
+from functools import partial
+from typing import NamedTuple
+
+from simpul_server.decisions.authority import Authority
+from simpul_server.decisions.node.fence_scripts import Refused
+from simpul_server.decisions.status import inspection
+from simpul_server.decisions.status.inspection import PartitionKeys, PartitionsView
+from simpul_server.error_registry import FenceMissing, LocksHeldBack, NoDelegation, OutcomeUnknown
+from simpul_server.errors import SimpulError
+from simpul_server.keys import COUNTER_BITS, PARTITIONS
+from simpul_server.runtime.clock import steady_s
+from simpul_server.runtime.throttled_call import ThrottledCall
+from simpul_server.store.connection.link import Link
+from simpul_server.store.topology.primaries import Primaries
+
+REDIS_ANSWERS_S = 0.5
+"""How many seconds to wait for Redis."""
+REPAIR_S = 0.5
+"""How many seconds to wait for the repair of a lost counter. A longer wait could make a readiness probe time out."""
+LEADERLESS_S = 3.0
+"""A node whose reports have not been answered for so many seconds has no leader."""
+PROBED_EVERY_S = 0.025
+"""The least time between two checks for readiness probes."""
+
+
+class NodeHealth(NamedTuple):
+    """The errors with which requests are refused at present; None where requests work."""
+
+    store: SimpulError | None
+    """For everything that needs Redis: queues, caches and locks."""
+    store_partitions: int
+    """How many partitions this affects."""
+    locks: SimpulError | None
+    """For new locks: `store`, or a problem that affects only locks."""
+    storing: SimpulError | None
+    """For new messages, cache values and schedules: `store`, or a lack of memory in Redis."""
+    storing_partitions: int
+    """How many partitions this affects."""
+    caches: SimpulError | None
+    """A problem that affects only caches."""
+    partitions: PartitionsView
+    is_stranded: bool = False
+    """Whether Redis refuses all writes while no leader answers. This node is then probably cut off together with a
+    primary that has been replaced, and the other nodes work."""
+
+    @property
+    def is_useless(self) -> bool:
+        """Whether no request that needs Redis can be answered, because no partition has the fence that this node
+        uses.
+        """
+        return len(self.partitions.astray) == PARTITIONS
+
+
+class _Look(NamedTuple):
+    """The state of one primary: the error with which it refuses requests, if any, and its data about its partitions."""
+
+    refusal: SimpulError | None
+    partitions: int
+    keys: dict[int, PartitionKeys]
+    lost_tokens: tuple[int, ...] = ()
+    """The partitions whose counter of fencing tokens is missing or went back. They grant no locks."""
+    lost_versions: tuple[int, ...] = ()
+    """The partitions whose counter of cache versions is lost. They store no values."""
+
+
+class ProbedHealth:
+    """The check for readiness probes. Anybody may send them, so concurrent ones share one check."""
+
+    def __init__(self, primaries: Primaries, authority: Authority) -> None:
+        self._throttled = ThrottledCall(partial(check, primaries, authority), PROBED_EVERY_S)
+
+    async def check(self) -> NodeHealth:
+        return await self._throttled.result()
+
+
+async def check(primaries: Primaries, authority: Authority) -> NodeHealth:
+    """Ask Redis now, without changing anything there."""
+    looks, shown = await _look(primaries, authority)
+    astray = _astray(shown)
+    damaged = [*astray, *(number for one in looks for number in (*one.lost_tokens, *one.lost_versions))]
+    if damaged and await _ask_for_repair(authority, damaged, None if astray else REPAIR_S):
+        looks, shown = await _look(primaries, authority)
+    refusals = [(one.refusal, one.partitions) for one in looks if one.refusal is not None and one.partitions]
+    if unfenced := _refusal_for_lost(authority, _astray(shown)):
+        refusals.append((unfenced, len(shown.astray)))
+    store, concerned = max(refusals, key=lambda refusal: refusal[1], default=(None, 0))
+    full = [link.memory.refusal for link in primaries.table if link.memory.refusal is not None]
+    storing, concerned_of_storing = (store, concerned) if store or not full else (full[0], len(full))
+    locks = store or _refusal_of_locks(authority, looks, shown)
+    caches = _refusal_for_lost(authority, [number for one in looks for number in one.lost_versions])
+    is_stranded = concerned == PARTITIONS and steady_s() - authority.delegation.heard_at_s > LEADERLESS_S
+    return NodeHealth(store, concerned, locks, storing, concerned_of_storing, caches, shown, is_stranded)
+
+
+def _astray(shown: PartitionsView) -> list[int]:
+    return [int(name.removeprefix("p")) for name in shown.astray]
+
+
+async def _ask_for_repair(authority: Authority, partitions: list[int], within_s: float | None) -> bool:
+    """Ask the leader to repair a wrong fence or a lost counter. Returns whether to look at Redis again.
+
+    A refused request does the same and is then sent again. So a repaired partition counts as working.
+    """
+    repairable = (number for number in partitions if authority.fence.refusal_of(number) is None)
+    try:
+        async with asyncio.timeout(within_s):
+            return await authority.fence.refused(None, next(repairable, partitions[0]))
+    except TimeoutError:
+        return False
+
+
+async def _look(primaries: Primaries, authority: Authority) -> tuple[list[_Look], PartitionsView]:
+    looks = await asyncio.gather(*(_look_at(link, primaries, authority) for link in dict.fromkeys(primaries.table)))
+    found = {number: keys for one in looks for number, keys in one.keys.items()}
+    return looks, inspection.partitions(found, authority.fence)
+
+
+async def _look_at(link: Link, primaries: Primaries, authority: Authority) -> _Look:
+    partitions = primaries.partitions_of(link)
+    keys: dict[int, PartitionKeys] = {}
+    refusal = link.barrier.refusal if link.barrier else None
+    if not link.is_up:
+        return _Look(link.refusal, len(partitions), keys)
+    # These are noted before Redis is read, because a token that is given out in between is higher than the counter.
+    generation = authority.fence.generation
+    floors = {p.number: authority.fence.tokens.floor(p, generation) for p in partitions}
+    try:
+        async with asyncio.timeout(REDIS_ANSWERS_S):
+            keys = await inspection.read_partitions(primaries, link)
+            if partitions:
+                await authority.fence_scripts.try_write(link, partitions[0], authority.fence.text)
+    except Refused as refused:
+        refusal = refused.error
+    except SimpulError as error:
+        refusal = error
+    except TimeoutError:
+        refusal = OutcomeUnknown(reason=f"Redis did not answer within {REDIS_ANSWERS_S:g} s")
+    first_version = generation << COUNTER_BITS
+    lost_tokens = tuple(number for number, found in keys.items() if found.next_token <= floors.get(number, 0))
+    lost_versions = tuple(number for number, found in keys.items() if found.last_version < first_version)
+    return _Look(refusal, len(partitions), keys, lost_tokens, lost_versions)
+
+
+def _refusal_of_locks(authority: Authority, looks: list[_Look], shown: PartitionsView) -> SimpulError | None:
+    try:
+        authority.delegation.check()
+    except NoDelegation as error:
+        return error
+    if lost := _refusal_for_lost(authority, [number for one in looks for number in one.lost_tokens]):
+        return lost
+    return LocksHeldBack(left_ms=shown.quarantine_left_ms) if shown.quarantine_left_ms > 0 else None
+
+
+def _refusal_for_lost(authority: Authority, partitions: list[int]) -> SimpulError | None:
+    if not partitions:
+        return None
+    return authority.fence.refusal_of(min(partitions)) or FenceMissing(partition=min(partitions))

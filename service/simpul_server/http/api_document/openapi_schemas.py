@@ -1,0 +1,149 @@
+"""The JSON schemas of the API document, in a form that works well with client generators.
+
+msgspec generates them from the types. They are then changed, for the following reasons:
+
+* every integer is an `int64`, so that Go and Java hold tokens whole;
+* words to choose from have a name (`LockMode`), so that no client calls them `Mode7`;
+* a default is said in words, since TypeScript takes a field with a default for one that is always there;
+* a field of a request that may be left out is not also null, since null means the same;
+* a boolean has no constant value: the Java client would not compile (openapi-generator, issue 9005).
+"""
+
+from collections.abc import Iterable
+from typing import Any
+
+import msgspec
+
+from simpul_server import limits
+from simpul_server.http.api_document import descriptions
+
+Schema = dict[str, Any]
+REF = "#/components/schemas/{name}"
+_NULL = {"type": "null"}
+_JSON_TYPES: dict[type, str] = {str: "string", int: "integer"}
+PAYLOAD_BYTES_MAX = {
+    "data": limits.PAYLOAD_BYTES_MAX,
+    "value": limits.PAYLOAD_BYTES_MAX,
+    "result": limits.PAYLOAD_BYTES_MAX,
+    "progress": limits.PROGRESS_BYTES_MAX,
+    "metadata": limits.LOCK_METADATA_BYTES_MAX,
+}
+
+
+def components(requests: Iterable[descriptions.Struct], answers: Iterable[descriptions.Struct]) -> dict[str, Schema]:
+    """The schema of each type and of those that it needs, by name."""
+    made: dict[str, Schema] = {}
+    requests, answers = list(requests), list(answers)
+    choices = descriptions.choices_in(list(descriptions.structs_in([*requests, *answers]).values()))
+    for kinds, is_request in ((requests, True), (answers, False)):
+        _, found = msgspec.json.schema_components(kinds, ref_template=REF)
+        structs = descriptions.structs_in(kinds)
+        made |= {name: _of_struct(structs[name], schema, choices, is_request) for name, schema in found.items()}
+        used = msgspec.json.encode(made).decode()
+        made |= {
+            name: {"type": "string", "enum": list(words), **({"description": text} if text else {})}
+            for words, (name, text) in choices.items()
+            if f'"{REF.format(name=name)}"' in used
+        }
+    return made
+
+
+def any_of(kinds: Iterable[descriptions.Struct]) -> Schema:
+    """A schema for one of these types."""
+    refs = [{"$ref": REF.format(name=kind.__name__)} for kind in kinds]
+    return refs[0] if len(refs) == 1 else {"anyOf": refs}
+
+
+def any_answer_of(kinds: Iterable[descriptions.Struct]) -> Schema:
+    """A schema for one of these answers. Clients take the first type that fits, so the one with most required fields
+    comes first.
+    """
+    return any_of(sorted(kinds, key=lambda kind: len(_always_sent(kind)), reverse=True))
+
+
+def _always_sent(kind: descriptions.Struct) -> list[str]:
+    """Fields that are always in an answer: those without a default, and those whose default is sent, too."""
+    config = kind.__struct_config__
+    tag = [config.tag_field] if config.tag_field else []
+    fields = msgspec.structs.fields(kind)
+    has_all = not config.omit_defaults
+    return tag + [one.encode_name for one in fields if one.required or (has_all and one.default is not msgspec.UNSET)]
+
+
+def _of_struct(kind: descriptions.Struct, schema: Schema, choices: descriptions.Choices, is_request: bool) -> Schema:
+    properties = {
+        name: _described(kind, name, about, choices, is_request) for name, about in schema["properties"].items()
+    }
+    required = schema.get("required", []) if is_request else _always_sent(kind)
+    return {
+        "type": "object",
+        "description": schema.get("description", ""),
+        "properties": properties,
+        **({"required": [name for name in properties if name in required]} if required else {}),
+        **({"additionalProperties": False} if is_request else {}),
+    }
+
+
+def _described(
+    kind: descriptions.Struct, name: str, about: Schema, choices: descriptions.Choices, is_request: bool
+) -> Schema:
+    if name == kind.__struct_config__.tag_field:
+        return {**_tidied(about, choices), "description": "Identifies the operation."}
+    default = about.get("default")
+    schema = _tidied({key: value for key, value in about.items() if key != "default"}, choices)
+    if is_request and "default" in about and default is None:
+        schema = _without_null(schema)
+    if schema == _NULL:
+        schema = {}  # most languages could not declare this
+    text = descriptions.of_field(kind, name, schema.pop("description", ""))
+    if is_request and not schema and name in PAYLOAD_BYTES_MAX:
+        text += f" At most {PAYLOAD_BYTES_MAX[name]} bytes."
+    if is_request and default is not None:
+        text += f" Default: {_in_json(default)}."
+    return {**schema, "description": text}
+
+
+def _in_json(value: Any) -> str:
+    return f"`{value:g}`" if isinstance(value, float) else f"`{msgspec.json.encode(value).decode()}`"
+
+
+def _without_null(schema: Schema) -> Schema:
+    if isinstance(schema.get("type"), list):
+        return {**schema, "type": schema["type"][0]}
+    if "anyOf" in schema:
+        kept = [one for one in schema["anyOf"] if one != _NULL]
+        return kept[0] if len(kept) == 1 else {**schema, "anyOf": kept}
+    return schema
+
+
+def _tidied(schema: Schema, choices: descriptions.Choices) -> Schema:
+    """The same values in a form that client generators understand."""
+    if "anyOf" in schema:
+        return _tidied_union(schema, choices)
+    if "enum" in schema:
+        words = schema["enum"]
+        if isinstance(words[0], bool):
+            return {"type": "boolean"}
+        if len(words) == 1:
+            return {"type": _JSON_TYPES[type(words[0])], "const": words[0]}
+        names = (name for known, (name, _) in choices.items() if set(words) <= set(known))
+        return next(({"$ref": REF.format(name=name)} for name in names), {"type": "string", **schema})
+    made = dict(schema)
+    if made.get("type") == "integer":
+        made["format"] = "int64"
+    for key in ("items", "additionalProperties"):
+        if isinstance(made.get(key), dict):
+            made[key] = _tidied(made[key], choices)
+    return made
+
+
+def _tidied_union(schema: Schema, choices: descriptions.Choices) -> Schema:
+    kinds = [_tidied(one, choices) for one in schema["anyOf"]]
+    others = [one for one in kinds if one != _NULL]
+    if {} in kinds:
+        return {}
+    if len(others) == 1 and len(kinds) == 2 and "type" in others[0]:
+        return {**others[0], "type": [others[0]["type"], "null"]}
+    if "discriminator" in schema:
+        return {"oneOf": kinds, "discriminator": schema["discriminator"]}
+    return {**schema, "anyOf": kinds}

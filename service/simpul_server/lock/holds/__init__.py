@@ -1,0 +1,1 @@
+"""The steps that lock operations share: granting, changing and ending holds."""

@@ -1,0 +1,258 @@
+"""What one acquire request has in Redis, and the calls that change it: its grants, and its places in wait queues."""
+
+import asyncio
+import math
+from collections.abc import Awaitable, Iterator, Sequence
+from contextlib import contextmanager
+from functools import partial
+from hashlib import blake2b
+from typing import Any, Protocol
+
+from simpul_server.api.names import NOT_REPEATED, RequestIdentity, encode_name, own_identity
+from simpul_server.api.scope import Access
+from simpul_server.error_registry import OutcomeUnknown
+from simpul_server.errors import SimpulError
+from simpul_server.limits import LEASE_MS_SHORT
+from simpul_server.lock.context import LockContext
+from simpul_server.lock.holds.endings import Withdrawn, leave_queues, release_holds, withdraw
+from simpul_server.lock.holds.hold import RENEW, Answer, Hold, call_and_record_leases
+from simpul_server.lock.lock_keys import Group, tokens_of
+from simpul_server.lock.waiting.parked_requests import SESSION_MS
+from simpul_server.lock.waiting.queued_request import QueuedRequest
+from simpul_server.runtime import system_calls
+from simpul_server.runtime.clock import steady_s
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+
+ACQUIRE = Script("lock.acquire", rank=Rank.BEGINNING)
+WAIT = Script("lock.wait")
+
+_RENEWED_AFTER = 1 / 3
+"""Part of a lease after which it is renewed, as clients are advised to do."""
+_KEPT_BEYOND_WAIT_MS = 60_000
+_NOT_GIVEN_BACK = "some of the locks were granted, and Redis did not answer when they were given back"
+
+
+class Request(Protocol):
+    """Fields that requests for one lock and for several have in common."""
+
+    owner: str
+    ttl_ms: int
+    timeout: float
+    request_id: str | None
+
+
+class Claim:
+    def __init__(
+        self,
+        context: LockContext,
+        groups: tuple[Group, ...],
+        request: Request,
+        identity: RequestIdentity,
+        mode: str,
+        *,
+        detail: bytes = b"",
+        is_reentrant: bool = False,
+    ) -> None:
+        """`detail` has the options of a single lock (lua/lock/lib/grant). Raises FieldInvalid, LongLeaseRefused."""
+        self._context, self.groups, self.request, self._identity = context, groups, request, identity
+        self._mode, self._detail, self._is_reentrant = mode, detail, is_reentrant
+        self._owner = encode_name("owner", request.owner)
+        self._caller_id = system_calls.token().encode() if identity.fingerprint else b""
+        """Identifies this sending of the request. A repeat has the same request id but another caller id."""
+        self._waiter = b"0"
+        """Id of the request in the wait queues. A repeat has the same id, whichever node it goes to."""
+        self.taken: list[Answer] = []
+        """For each group that the request holds, the latest answer about its leases."""
+        self.is_pending = False
+        """Whether Redis may have a grant or places for the next group."""
+        self.positions: dict[bytes, int] = {}
+        """Last places in the queues, after a wait that ended without the lock."""
+        if len(groups) > 1 or len(groups[0]) > 1 or is_reentrant:
+            self.identify()
+        if request.ttl_ms > LEASE_MS_SHORT:
+            for locks in groups:
+                text_bytes = sum(len(lock.name_in_keys) + len(self._owner) + len(detail) for lock in locks)
+                context.scripts.take_long_leases(locks[0].partition, len(locks), text_bytes)
+
+    @property
+    def next_group(self) -> Group:
+        return self.groups[len(self.taken)]
+
+    def identify(self) -> None:
+        """Give the request an identity if it has none.
+
+        Every request that waits, is re-entrant or takes several locks needs one: if an answer is lost, its locks must
+        be found again or given back.
+        """
+        keep_ms = round(self.request.timeout * 1000) + _KEPT_BEYOND_WAIT_MS if len(self.groups) > 1 else SESSION_MS
+        if not self._identity.fingerprint:
+            self._identity = own_identity(keep_ms)
+            self._caller_id = self._waiter = self._identity.fingerprint
+            return
+        self._identity.keep_ms = max(self._context.outcome_keep_ms, keep_ms)
+        names = b"\n".join(lock.name_in_keys for locks in self.groups for lock in locks)
+        self._waiter = blake2b(names + b"\n\n" + self._identity.key_suffix, digest_size=16).hexdigest().encode()
+
+    # Asking for the next group
+
+    def may_join_at_once(self) -> bool:
+        """Whether a first try can be left out: others wait here for the lock, so it would be refused.
+
+        A try is still made where it may have another outcome than a wait. It is made while Redis is busy, because only
+        a try is held back then. And it is made if answers wait for replicas: without it, the request would pass earlier
+        ones at other nodes.
+        """
+        context, lock = self._context, self.groups[0][0]
+        if not context.waiting.may_follow_others(lock) or self.request.timeout <= 0:
+            return False
+        is_plain = self._mode == "exclusive" and not self._is_reentrant and self.groups == ((lock,),)
+        return is_plain and context.scripts.is_prompt(ACQUIRE, lock.partition)
+
+    async def try_next(self) -> Answer:
+        """Ask for the next group without joining its queues."""
+        locks = self.next_group
+        self.is_pending = True
+        waiting = self._context.waiting
+        waiting.count_try(locks, 1)
+        try:
+            while True:
+                answer = await self._call(ACQUIRE, locks)
+                reply = answer.reply
+                if reply.code != "lock_held" or self.request.timeout > 0 or not reply.waiting:
+                    break
+                is_blocked_by_holders = reply.mode and not reply.mode == self._mode == "shared"
+                # If nobody waits after a hand-over, only waiters of dead nodes were in the way.
+                if is_blocked_by_holders or await waiting.hand_over(locks[reply.number - 1]):
+                    break
+        finally:
+            waiting.count_try(locks, -1)
+        self.is_pending = False
+        return answer
+
+    @contextmanager
+    def queued(self, deadline: float, access: Access) -> Iterator[QueuedRequest[Answer]]:
+        """The request as a waiter for the next group. Raises NodeStopping, LockWaitersFull."""
+        locks, waiting, waiter = self.next_group, self._context.waiting, self._waiter
+
+        def ask(wait_ms: int) -> Awaitable[Answer]:
+            return self._call(
+                WAIT, locks, waiter=waiter, session=waiting.session, session_ms=SESSION_MS, wait_ms=wait_ms
+            )
+
+        queued = QueuedRequest(waiting, locks, ask, deadline, owner=self._owner, waiter=waiter, access=access)
+        self.is_pending = True
+        try:
+            yield queued
+        finally:
+            self.is_pending = queued.leave()
+
+    async def _call(self, script: Script, locks: Group, **more: Any) -> Answer:
+        """Call a script that grants. Raises NoDelegation, LeaseNotCovered, OutcomeUnknown, or what the store raises."""
+        context = self._context
+        if context.scripts.may_evict(locks[0].partition) and context.scripts.accepts(script, "guard"):
+            more["guard"] = 1
+        answer = await call_and_record_leases(
+            context,
+            script,
+            locks,
+            self._identity,
+            owner=self._owner,
+            mode=b"" if self._mode == "exclusive" else self._mode,
+            ttl_ms=self.request.ttl_ms,
+            detail=self._detail,
+            caller=self._caller_id,
+            has_new_token=True,
+            undo=self._undo,
+            may_prove=self._is_reentrant,
+            **more,
+        )
+        if not self._caller_id or not answer.holds or not (forced := self._ended_by_force(answer.holds)):
+            return answer
+        for hold in forced:
+            await release_holds(context, (hold.keys,), self._owner, (hold.token,), whole=True)
+        if self.request.request_id is None and self._is_reentrant and script is ACQUIRE:
+            self._identity = NOT_REPEATED  # its outcome is the entry into the hold that has ended
+            self.identify()
+        return await self._call(script, locks, **more)
+
+    def _ended_by_force(self, holds: Sequence[Hold]) -> list[Hold]:
+        """The holds that an operator had ended. A repeat or a re-entry may find one again, after a failover."""
+        return [hold for hold in holds if self._context.forced.has_ended(hold.keys.lock, hold.token)]
+
+    # Keeping the groups that are taken
+
+    def renewal_in_s(self) -> float:
+        if not self.taken:
+            return math.inf
+        first_end_at = min(answer.sent_at + answer.ttl_ms / 1000 for answer in self.taken)
+        return first_end_at - self.request.ttl_ms / 1000 * (1 - _RENEWED_AFTER) - steady_s()
+
+    def may_have_lost_some(self, *, has_waited: bool) -> bool:
+        """Whether leases that were taken first may have ended, through a loss of data or because time has passed."""
+        # For a repeated request Redis renews nothing and reports the remaining times.
+        is_repeat = all(answer.ttl_ms < self.request.ttl_ms for answer in self.taken)
+        return self._spans_generations() or (not is_repeat and (has_waited or self.renewal_in_s() <= 0))
+
+    def _spans_generations(self) -> bool:
+        return any(answer.generation != self._context.scripts.generation for answer in self.taken)
+
+    async def renew(self) -> bool:
+        """Renew all leases in one generation. Returns False if one of them has ended."""
+        while True:
+            answers = await asyncio.gather(*(self._renew(*_locks_and_tokens(one.holds)) for one in self.taken))
+            if not all(answer.is_ok for answer in answers):
+                return False
+            self.taken = answers
+            if not self._spans_generations():
+                return True
+
+    def _renew(self, locks: Group, tokens: Sequence[int]) -> Awaitable[Answer]:
+        return call_and_record_leases(
+            self._context, RENEW, locks, NOT_REPEATED, owner=self._owner, tokens=tokens_of(tokens)
+        )
+
+    # Giving back
+
+    async def leave_queues(self) -> None:
+        """Give up only the places. So the grant of a last try stays, even if Redis handles this call later."""
+        if self.is_pending:
+            locks = self.next_group
+            places = await leave_queues(self._context, locks, owner=self._owner, waiter=self._waiter)
+            self.positions.update({lock.lock: place for lock, place in zip(locks, places, strict=False) if place})
+
+    def give_back_later(self) -> None:
+        """Give everything back in the background, for a caller that has disconnected or that got OutcomeUnknown."""
+        if self.taken or self.is_pending:
+            self._context.waiting.take_backs.start(self._withdraw_all())
+
+    async def give_back(self, because: SimpulError | None = None) -> None:
+        """Give everything back. Raises OutcomeUnknown if some of it may still be held."""
+        if (self.taken or self.is_pending) and not await self._withdraw_all():
+            raise OutcomeUnknown(reason=_NOT_GIVEN_BACK) from because
+
+    async def _withdraw_all(self) -> bool:
+        """Returns False if a grant may still be held. Its withdrawal is then repeated later, so the request must not
+        ask for these locks again."""
+        back, held = [_locks_and_tokens(answer.holds) for answer in self.taken], len(self.taken)
+        if self.is_pending and self._identity.fingerprint:
+            back.append((self.next_group, []))
+        self.taken, self.is_pending = [], False
+        run = self._context.waiting.withdrawals.run
+        are_back = await asyncio.gather(
+            *(run(locks[0].partition, self._waiter, partial(self._withdraw, locks, tokens)) for locks, tokens in back)
+        )
+        # Nothing is held of a pending group, or the call that asked for it has already reported an unknown outcome.
+        return all(are_back[:held])
+
+    async def _undo(self, holds: Sequence[Hold]) -> None:
+        if (await self._withdraw(*_locks_and_tokens(holds))).hold_stays:
+            raise OutcomeUnknown(reason="the owner has taken or released the hold since this request took it")
+
+    async def _withdraw(self, locks: Group, tokens: Sequence[int]) -> Withdrawn:
+        known = {"owner": self._owner, "caller": self._caller_id, "waiter": self._waiter}
+        return await withdraw(self._context, locks, self._identity, tokens=tokens, **known)
+
+
+def _locks_and_tokens(holds: Sequence[Hold]) -> tuple[Group, list[int]]:
+    return tuple(hold.keys for hold in holds), [hold.token for hold in holds]

@@ -1,0 +1,142 @@
+"""Calls that end holds or give up places in wait queues. The node notes each end, so that the hold is not restored."""
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from simpul_server.api.names import NOT_REPEATED, RequestIdentity
+from simpul_server.decisions.recovery.leases import ENDED, HoldDetails
+from simpul_server.error_registry import RequestIdReused
+from simpul_server.lock.context import LockContext
+from simpul_server.lock.lock_keys import Group, keys_of_others, tokens_of
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.lua_build.lua_header import OK
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+
+RELEASE = Script("lock.release", rank=Rank.ENDING)
+WITHDRAW = Script("lock.withdraw")
+
+
+class Ending(NamedTuple):
+    """Outcome of ending one hold. Scripts return records with the same fields."""
+
+    outcome: str = OK
+    """OK, or the code of a refusal."""
+    holds: int = -1
+    """Number of times that the owner still holds the lock; -1 unless the hold is re-entrant."""
+    long_token: int = 0
+    """Token of the hold, if its lease was long or the request named an earlier token; otherwise 0."""
+
+
+_PLAIN_ENDING = Ending()
+
+
+class Withdrawn(NamedTuple):
+    """Result of withdrawing a request."""
+
+    positions: tuple[int, ...]
+    """Places that the request had in the queues, 0 for none."""
+    hold_stays: bool
+    """Whether its hold stays, because the owner has used the hold since and relies on it."""
+
+
+async def release_holds(
+    context: LockContext,
+    locks: Group,
+    owner: bytes,
+    tokens: Sequence[int | None],
+    identity: RequestIdentity = NOT_REPEATED,
+    *,
+    whole: bool,
+) -> list[Ending]:
+    """Release the owner's holds of one group. With `whole`, a re-entrant hold ends completely.
+
+    Raises RequestIdReused, and what the store raises.
+    """
+    reply: Reply = await context.scripts.call(
+        RELEASE,
+        locks[0],
+        identity,
+        keys=keys_of_others(locks),
+        owner=owner,
+        tokens=tokens_of(tokens),
+        all=1 if whole else b"",
+    )
+    if not reply.is_ok:
+        raise RequestIdReused(request_id=identity.key_suffix.decode())
+    endings: list[Ending] = reply.endings or [_PLAIN_ENDING]
+    if not reply.is_repeat:  # otherwise the owner may have acquired the locks again since
+        exits = 0 if whole else reply.exits if reply.endings else 1
+        known = reply.token or tokens[0], *tokens[1:]
+        _note_endings(context, locks, owner, known, endings, exits=exits, fingerprint=identity.fingerprint)
+    return endings
+
+
+async def withdraw(
+    context: LockContext,
+    locks: Group,
+    identity: RequestIdentity,
+    *,
+    owner: bytes,
+    waiter: bytes,
+    caller: bytes = b"",
+    tokens: Sequence[int] = (),
+) -> Withdrawn:
+    """Withdraw a request.
+
+    The grant ends unless another caller of the same request also got it as an answer. `tokens` are those of the grant,
+    if known.
+
+    Raises what the store raises.
+    """
+    reply: Reply = await context.scripts.call(
+        WITHDRAW,
+        locks[0],
+        identity,
+        keys=keys_of_others(locks),
+        tokens=tokens_of(tokens),
+        owner=owner,
+        caller=caller,
+        waiter=waiter,
+        session=context.waiting.session,
+    )
+    if tokens:
+        _note_endings(context, locks, owner, tokens, reply.locks, exits=1)
+    hold_stays = any(one.outcome == "lock_held" for one in reply.locks)
+    return Withdrawn(tuple(one.position for one in reply.locks), hold_stays)
+
+
+async def leave_queues(context: LockContext, locks: Group, *, owner: bytes, waiter: bytes) -> tuple[int, ...]:
+    """Give up the places in the queues, but no grant, and return the places. If Redis does not answer, this is repeated
+    later, and the result is empty."""
+    places: list[tuple[int, ...]] = []
+
+    async def leave() -> None:
+        places.append((await withdraw(context, locks, NOT_REPEATED, owner=owner, waiter=waiter)).positions)
+
+    await context.waiting.withdrawals.run(locks[0].partition, waiter, leave, only_places=True)
+    return places[0] if places else ()
+
+
+def _note_endings(
+    context: LockContext,
+    locks: Group,
+    owner: bytes,
+    tokens: Sequence[int | None],
+    endings: Sequence[Ending],
+    *,
+    exits: int,
+    fingerprint: bytes = b"",
+) -> None:
+    """Note releases that a script has just made. `exits`: how often the hold was released at least; 0 = completely."""
+    for lock, known, ending in zip(locks, tokens, endings, strict=True):
+        token = ending.long_token or known or context.leases.token_of(lock.lock, owner)
+        if ending.outcome != OK or not token:
+            continue
+        if ending.holds > 0:
+            left = HoldDetails(ending.holds, exits=exits, last_release=fingerprint)
+            context.leases.released_once(lock.lock, owner, token, left)
+            continue
+        context.leases.ended(lock.lock, owner, token, exits or ENDED)
+        if ending.long_token:
+            context.ended_leases.note(lock.lock, owner, token, exits or ENDED)

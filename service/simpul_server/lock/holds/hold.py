@@ -1,0 +1,202 @@
+"""Calls that grant, renew or change holds, with the check that this node may answer for the lease.
+
+After a loss of data, the leader restores the leases that the nodes have recorded. For a silent node, it assumes the
+longest lease that the node's delegation allows.
+
+So a node may answer for a lease on two conditions. It recorded the lease in the same generation in which it called
+Redis, and its delegation covers the lease. Check and record are one step: nothing is awaited between them.
+
+A script that grants gets the highest token that this node knows in the partition, or the first token of the generation.
+If the counter in Redis is lower, its data went back in time, and the script grants nothing (see
+simpul_server/decisions/node/rollback.py).
+"""
+
+from collections.abc import Awaitable, Callable, Sequence
+from typing import Any, NamedTuple
+
+from simpul_server.api.names import RequestIdentity
+from simpul_server.decisions.recovery.leases import PLAIN, UNCOUNTED, HoldDetails
+from simpul_server.error_registry import OutcomeUnknown
+from simpul_server.errors import SimpulError
+from simpul_server.limits import CLOCK_DRIFT_MAX
+from simpul_server.lock.context import LockContext
+from simpul_server.lock.lock_keys import Group, LockKeys, keys_of_others, tokens_of
+from simpul_server.runtime.clock import steady_s
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Record, Reply
+
+RENEW = Script("lock.renew", rank=Rank.ENDING)
+
+ROUNDS_MAX = 3
+"""Number of times that a call is sent if a new generation begins each time before this node can answer for the
+holds."""
+
+
+class Hold(NamedTuple):
+    """A hold that a script has just granted, renewed or changed."""
+
+    keys: LockKeys
+    token: int
+    ttl_ms: int
+    """Milliseconds for which the owner may rely on the hold, counted from sending the call. 0 means that it is just
+    ending."""
+    mode: str = "exclusive"
+    details: HoldDetails = PLAIN
+
+
+class Answer(NamedTuple):
+    """Reply of a script, with the holds. There are none if the script refused."""
+
+    reply: Reply
+    holds: list[Hold]
+    sent_at: float
+    """Time when the call was sent (simpul_server.runtime.clock). The leases run from this time or later."""
+    generation: int
+
+    @property
+    def is_ok(self) -> bool:
+        return self.reply.is_ok
+
+    @property
+    def ttl_ms(self) -> int:
+        """Milliseconds for which the owner may rely on all of the holds, counted from sending the call."""
+        return min(hold.ttl_ms for hold in self.holds)
+
+
+Undo = Callable[[Sequence[Hold]], Awaitable[None]]
+"""Gives a grant back. Raises SimpulError if it may still exist."""
+
+
+async def call_and_record_leases(
+    context: LockContext,
+    script: Script,
+    locks: Group,
+    request: RequestIdentity,
+    /,
+    *,
+    owner: bytes,
+    has_new_token: bool = False,
+    may_prove: bool = False,
+    undo: Undo | None = None,
+    **arguments: Any,
+) -> Answer:
+    """Run a script that grants, renews or changes holds of one owner, and record their leases.
+
+    Set `has_new_token` if the script issues tokens. Set `may_prove` if the script may go on in a quarantine with holds
+    that are proven. `undo` is for grants only.
+
+    Raises NoDelegation or LeaseNotCovered if nothing was changed or everything was given back. Raises OutcomeUnknown if
+    Redis has changed a hold but this node may not answer for it. Also raises what the store raises.
+    """
+    delegation, scripts, partition = context.delegation, context.scripts, locks[0].partition
+    asked_ms = arguments.get("ttl_ms") or 0
+    if not delegation.covers(asked_ms):
+        await delegation.obtain(asked_ms)
+    for _ in range(ROUNDS_MAX):
+        generation, sent_at = scripts.generation, steady_s()
+        if has_new_token:
+            arguments["highest_token"] = context.tokens.floor(partition, generation)
+        keys = keys_of_others(locks)
+        reply: Reply = await scripts.call(script, locks[0], request, keys=keys, owner=owner, **arguments)
+        if not reply.is_ok:
+            if reply.code != "lock_quarantine" or not may_prove or not context.is_proven(script, locks, owner):
+                return Answer(reply, [], sent_at, generation)
+            generation = scripts.generation
+            reply = await scripts.call(
+                script, locks[0], request, keys=keys, owner=owner, proven=generation, **arguments
+            )
+            if not reply.is_ok:
+                return Answer(reply, [], sent_at, generation)
+        holds = read_holds(reply, locks, asked_ms)
+        answer = Answer(reply, holds, sent_at, generation)
+        if _record_leases(context, owner, answer, asked_ms):
+            return answer
+        latest = await _renew_until_covered(context, owner, answer, undo)
+        if latest is not None:
+            return latest
+    raise OutcomeUnknown(reason="Redis may have lost its data before this node could answer for the lease")
+
+
+def read_holds(reply: Reply, locks: Group, asked_ms: int) -> list[Hold]:
+    """The holds in a reply of lua/lock/lib/grant. `asked_ms` is the length of the requested lease."""
+    if not reply.ttl_ms:
+        return [Hold(locks[0], reply.token, asked_ms)]
+    return [_hold(lock, one) for lock, one in zip(locks, (reply, *reply.others), strict=True)]
+
+
+def _hold(lock: LockKeys, told: Reply | Record) -> Hold:
+    ttl_ms = max(0, told.ttl_ms)
+    if not told.about:
+        return Hold(lock, told.token, ttl_ms)
+    mode, *numbers, last = told.about.split()
+    holds, permits, limit, hold_left_ms = map(int, numbers)
+    # The scripts of release 0.1.0 have a flag at the end.
+    first_token, exits, last_release = last.split(b",") if b"," in last else (0, UNCOUNTED if holds else 0, b"")
+    details = HoldDetails(holds, permits, limit, hold_left_ms, int(first_token), int(exits), last_release)
+    return Hold(lock, told.token, ttl_ms, mode.decode(), details)
+
+
+def _record_leases(context: LockContext, owner: bytes, answer: Answer, asked_ms: int = 0) -> bool:
+    """Record the leases if this node may answer for them, and return whether it may. Not a coroutine, so that check and
+    record are one step."""
+    if context.scripts.generation != answer.generation:
+        return False
+    for hold in answer.holds:
+        if not hold.ttl_ms or not context.delegation.covers(hold.ttl_ms):
+            return False
+    for keys, token, ttl_ms, mode, details in answer.holds:
+        context.tokens.note(keys.partition, token)
+        context.leases.granted(
+            keys.lock, owner, token, mode, ttl_ms, sent_at=answer.sent_at, length_ms=asked_ms, details=details
+        )
+    return True
+
+
+async def _renew_until_covered(context: LockContext, owner: bytes, answer: Answer, undo: Undo | None) -> Answer | None:
+    """Renew the holds until this node may answer for them. Returns None if the call must be sent again.
+
+    Needed if a generation began before Redis answered, or if the delegation does not cover a lease.
+    """
+    holds, scripts = answer.holds, context.scripts
+    locks, tokens = tuple(hold.keys for hold in holds), tokens_of([hold.token for hold in holds])
+    keys = keys_of_others(locks)
+    # A renewal shows that a new hold is still there. It does not show that Redis has kept the change of an older one.
+    is_new = undo is not None and holds[0].details.holds <= 1
+    try:
+        while True:
+            await context.delegation.obtain(max(hold.ttl_ms for hold in holds))
+            if not is_new and scripts.generation != answer.generation:
+                return None
+            generation, sent_at = scripts.generation, steady_s()
+            renewal: Reply = await scripts.call(RENEW, locks[0], keys=keys, owner=owner, tokens=tokens)
+            if not renewal.is_ok:
+                break
+            holds = read_holds(renewal, locks, 0)
+            answer = Answer(answer.reply, holds, sent_at, generation)
+            if _record_leases(context, owner, answer):
+                return answer
+    except SimpulError:
+        await _undo(undo, holds)
+        raise
+    if is_new:
+        await _undo(undo, holds)
+    return None
+
+
+async def _undo(undo: Undo | None, holds: Sequence[Hold]) -> None:
+    """Give a grant back. Raises OutcomeUnknown if some of it may still exist."""
+    if undo is not None:
+        try:
+            await undo(holds)
+        except SimpulError:
+            pass
+        else:
+            return
+    raise OutcomeUnknown(reason="this node may not answer for the lease that Redis gave")
+
+
+def client_ms(node_s: float) -> int:
+    """Milliseconds that a client's clock has counted at least while this node measured `node_s`. The client's clock may
+    be slower."""
+    return int(node_s * 1000 * (1 - CLOCK_DRIFT_MAX) / (1 + CLOCK_DRIFT_MAX))

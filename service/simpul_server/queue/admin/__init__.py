@@ -1,0 +1,1 @@
+"""Operators' operations on one topic: settings, inspection, removal, export and import."""

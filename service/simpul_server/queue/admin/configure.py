@@ -1,0 +1,120 @@
+"""Change the settings of a topic."""
+
+from typing import Annotated
+
+import msgspec
+from msgspec import UNSET, Meta, UnsetType
+
+from simpul_server.api.answer_guarantees import CHANGED
+from simpul_server.api.names import Name, RequestId, encode_name
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import FieldInvalid, FieldMissing, SubscriptionUnknown, TopicInUse
+from simpul_server.limits import (
+    CONCURRENCY_MAX,
+    DEDUP_MS_MAX,
+    DELAY_MS_MAX,
+    KEEP_FINISHED_MS_MAX,
+    KEY_CONCURRENCY_MAX,
+    MAX_DELIVERIES_MAX,
+    PER_MS_MAX,
+    RATE_MAX,
+    RATE_PER_S_MAX,
+    RETENTION_MS_MAX,
+    TOPIC_LENGTH_MAX,
+)
+from simpul_server.queue.admin.settings import DEFAULT, Configured, OverflowPolicy, TopicSettings, change
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT, VisibilityMs
+
+BackoffMs = Annotated[int, Meta(ge=1, le=DELAY_MS_MAX)]
+Rate = Annotated[int, Meta(ge=1, le=RATE_MAX)]
+RetentionMs = Annotated[int, Meta(ge=1_000, le=RETENTION_MS_MAX)]
+
+
+class SettingsRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Settings that are not named stay as they are. null resets a setting to its default."""
+
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    max_deliveries: Annotated[int, Meta(ge=1, le=MAX_DELIVERIES_MAX)] | UnsetType | None = UNSET
+    """Number of deliveries without an acknowledgement after which a message becomes a dead letter."""
+    visibility_ms: VisibilityMs | UnsetType | None = UNSET
+    """Milliseconds for which a delivered message is hidden, if the consume request names no time."""
+    max_length: Annotated[int, Meta(ge=1, le=TOPIC_LENGTH_MAX)] | UnsetType | None = UNSET
+    """Largest number of messages in the topic, not counting dead letters."""
+    overflow: OverflowPolicy | UnsetType | None = UNSET
+    """What happens beyond `max_length`. `reject`: a publish is refused. `drop_oldest`: the messages that would be
+    delivered next are removed, the lowest priority first."""
+    backoff_ms: BackoffMs | UnsetType | None = UNSET
+    """Delay in milliseconds after a nack that names no delay. It doubles with each delivery."""
+    backoff_max_ms: BackoffMs | UnsetType | None = UNSET
+    """Largest back-off delay, in milliseconds."""
+    backoff_jitter: Annotated[int, Meta(ge=0, le=100)] | UnsetType | None = UNSET
+    """Largest share of the delay, in percent, that is randomly taken off."""
+    dead_letter_topic: Name | UnsetType | None = UNSET
+    """Topic to which dead letters move automatically. Without it, they stay."""
+    retention_ms: RetentionMs | UnsetType | None = UNSET
+    """Longest life of a message, in milliseconds. A message can have a shorter `ttl_ms`. A change applies to messages
+    that are published afterwards."""
+    dead_retention_ms: RetentionMs | UnsetType | None = UNSET
+    """Milliseconds for which a dead letter is kept."""
+    dedup_ms: Annotated[int, Meta(ge=1, le=DEDUP_MS_MAX)] | UnsetType | None = UNSET
+    """Milliseconds after a publication during which a message with the same id is not stored again, even if the first
+    was acknowledged."""
+    concurrency: Annotated[int, Meta(ge=1, le=CONCURRENCY_MAX)] | UnsetType | None = UNSET
+    """Largest number of messages in flight at one time."""
+    key_concurrency: Annotated[int, Meta(ge=1, le=KEY_CONCURRENCY_MAX)] | UnsetType | None = UNSET
+    """Largest number of messages of one ordering key in flight at one time."""
+    rate_per_s: Annotated[int, Meta(ge=1, le=RATE_PER_S_MAX)] | UnsetType | None = UNSET
+    """Largest number of messages delivered per second on average. After an idle second, as many more may come at
+    once. For a strict limit, use `rate`."""
+    rate: Rate | UnsetType | None = UNSET
+    """Largest number of deliveries in any window of `per_ms`, over all consumers."""
+    key_rate: Rate | UnsetType | None = UNSET
+    """Largest number of deliveries of one ordering key in any window of `per_ms`. Other keys do not wait for it."""
+    per_ms: Annotated[int, Meta(ge=1, le=PER_MS_MAX)] | UnsetType | None = UNSET
+    """Length of the window of `rate` and `key_rate`, in milliseconds."""
+    per: Annotated[float, Meta(ge=0.001, le=PER_MS_MAX / 1000)] | UnsetType | None = UNSET
+    """The same in seconds, instead of `per_ms`."""
+    keep_finished_ms: Annotated[int, Meta(ge=0, le=KEEP_FINISHED_MS_MAX)] | UnsetType | None = UNSET
+    """Milliseconds for which a message is kept after its end, with its result, unless it names a time of its own. A
+    change applies to messages that end afterwards."""
+    request_id: RequestId | None = None
+
+
+@operation(
+    CHANGED,
+    name="changeTopicSettings",
+    needs=(Need("queue:manage", "topic"), Need("queue:publish", "dead_letter_topic")),
+    path="/queue/settings",
+    errors=(SubscriptionUnknown, TopicInUse),
+    examples=(
+        Example(
+            {"topic": "t", "max_deliveries": 3, "backoff_ms": 1000},
+            Configured("t", TopicSettings(max_deliveries=3, backoff_ms=1000)),
+        ),
+    ),
+)
+async def configure(queues: QueueContext, request: SettingsRequest) -> Configured:
+    """Change settings of a topic. Settings that are not named stay as they are, and null resets one to its default."""
+    changes = {
+        name: DEFAULT if value is None else value
+        for name in SettingsRequest.__struct_fields__
+        if name not in ("topic", "subscription", "request_id")
+        and not isinstance(value := getattr(request, name), UnsetType)
+    }
+    if not changes:
+        raise FieldMissing(field="a setting")
+    if "per" in changes:
+        if "per_ms" in changes:
+            raise FieldInvalid(field="per", reason="cannot be combined with per_ms")
+        del changes["per"]
+        changes["per_ms"] = round(request.per * 1000) if request.per else DEFAULT
+    if changes.get("keep_finished_ms") == 0:
+        changes["keep_finished_ms"] = DEFAULT
+    if request.dead_letter_topic is not None and not isinstance(request.dead_letter_topic, UnsetType):
+        encode_name("dead_letter_topic", request.dead_letter_topic)
+        if request.dead_letter_topic == request.topic:
+            raise FieldInvalid(field="dead_letter_topic", reason="is this topic itself")
+    return await change(queues, request, changes)

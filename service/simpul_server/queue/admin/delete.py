@@ -1,0 +1,57 @@
+"""Remove a topic with all its messages and settings."""
+
+import msgspec
+
+from simpul_server.api.answer_guarantees import CHANGED
+from simpul_server.api.names import Name
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import TopicInUse, TopicUnknown
+from simpul_server.queue.admin.purge import PURGE
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.refusals import refusal
+from simpul_server.store.scripts.multi_call_requests import Changes
+
+_CALLS_MAX = 1_000
+
+
+class DeleteRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Which topic to remove."""
+
+    topic: Name
+    force: bool = False
+    """Whether to remove the topic even if messages are in flight."""
+
+
+class Deleted(msgspec.Struct):
+    """What was removed."""
+
+    deleted: bool
+    """Whether the topic is gone. If `false`, there is more to remove: send the request again."""
+    purged: int
+
+
+@operation(
+    CHANGED,
+    name="deleteTopic",
+    needs=(Need("queue:manage", "topic"),),
+    errors=(TopicInUse, TopicUnknown),
+    examples=(Example({"topic": "t"}, Deleted(deleted=True, purged=1)),),
+)
+async def delete(queues: QueueContext, request: DeleteRequest) -> Deleted:
+    """Remove a topic with all its messages and settings."""
+    topic, purged = queues.topics.get(request.topic), 0
+    with Changes() as changes:
+        for _ in range(_CALLS_MAX):
+            # Messages that are delivered after the first call are removed too: half a topic is of no use.
+            is_forced = 1 if request.force or changes.are_made else b""
+            reply = await queues.topics.call_with_all(PURGE, topic, state="topic", is_forced=is_forced)
+            if reply.code == "topic_unknown" and changes.are_made:
+                return Deleted(True, purged)
+            if not reply.is_ok:
+                raise refusal(reply, request.topic)
+            changes.note()
+            purged += reply.removed
+            if not reply.more:
+                return Deleted(True, purged)
+    return Deleted(False, purged)

@@ -1,0 +1,197 @@
+"""Read all messages of a queue with all their fields, for /queue/import."""
+
+from base64 import urlsafe_b64decode, urlsafe_b64encode
+from typing import Annotated, Literal, get_args
+
+import msgspec
+from msgspec import UNSET, Meta, UnsetType
+
+from simpul_server.api.answer_guarantees import SHOWN
+from simpul_server.api.names import Name
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import FieldInvalid, SubscriptionUnknown
+from simpul_server.limits import NACK_ERROR_LENGTH_MAX, NAME_BYTES_MAX, TRACEBACK_CHARS_MAX
+from simpul_server.queue.admin.inspect import INSPECT
+from simpul_server.queue.admin.peek import MessageState
+from simpul_server.queue.admin.settings import is_subscription
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT, KeepFinishedMs, Priority
+from simpul_server.queue.records import RESULT_DROPPED, FinishedState, Job, last_delivery, message_of
+from simpul_server.queue.topics import Topic
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Record
+
+EXPORT = Script("queue.export", rank=Rank.BEGINNING)
+
+Part = Literal["inflight", "delayed", "waiting", "urgent", "ready", "dead", "finished"]
+"""In the order of reading. While deliveries are paused, messages move only to later parts, so none is missed."""
+_PARTS: tuple[Part, ...] = get_args(Part)
+_TIME_MS_MAX = 10**13 - 1
+"""The record of a delivery has 13 digits for its time."""
+MomentMs = Annotated[int, Meta(ge=1, le=_TIME_MS_MAX)]
+
+
+class ExportedMessage(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
+    """All that is stored of a message. Times are in milliseconds since 1970. Empty fields are left out."""
+
+    id: Name
+    """Id of the message."""
+    state: MessageState
+    """State of the message."""
+    published_ms: MomentMs
+    """Time of the publication."""
+    data: msgspec.Raw
+    """The payload, byte for byte."""
+    priority: Priority = 0
+    key: Name | None = None
+    headers: dict[str, str] | None = None
+    """Texts beside the payload, by name."""
+    expires_ms: MomentMs | None = None
+    """When it is removed and no longer delivered."""
+    until_ms: Annotated[float, Meta(ge=1, le=_TIME_MS_MAX)] | None = None
+    """When a `delayed` one is due, when a `dead` one died, or until when a `finished` one is kept. Fractions order
+    messages that are due together."""
+    keep_finished_ms: KeepFinishedMs | None = None
+    attempts: Annotated[int, Meta(ge=0, le=10**9)] = 0
+    """Number of deliveries so far."""
+    delivered_ms: MomentMs | None = None
+    """Time of the last delivery."""
+    consumer: Annotated[str, Meta(max_length=NAME_BYTES_MAX)] = ""
+    """Name of the last consumer that had it."""
+    error: Annotated[str, Meta(max_length=NACK_ERROR_LENGTH_MAX)] = ""
+    """Last error that a consumer reported."""
+    reason: Annotated[str, Meta(max_length=NAME_BYTES_MAX)] = ""
+    """Reason why it is a dead letter."""
+    traceback: Annotated[str, Meta(max_length=TRACEBACK_CHARS_MAX)] = ""
+    """End of the traceback with which it became a dead letter."""
+    progress: msgspec.Raw | UnsetType = UNSET
+    """What its consumer reported last."""
+    ended: FinishedState | None = None
+    """How a `finished` one ended."""
+    finished_ms: MomentMs | None = None
+    """When a `finished` one ended."""
+    result: msgspec.Raw | UnsetType = UNSET
+    """Result of a `finished` one."""
+    result_dropped: bool = False
+    """Whether its result was not stored, because Redis was nearly full."""
+    cancelling: bool = False
+    """Whether it is in flight although its cancel was asked for. It is imported as a dead letter."""
+    in_batch: bool = False
+    """Whether it is a member of a batch. It is imported without the batch."""
+    follows_batch: bool = False
+    """Whether it waits for a batch to end. It is imported as a dead letter."""
+
+
+class ExportRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Which page of the messages to export."""
+
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    cursor: Annotated[str, Meta(max_length=4 * NAME_BYTES_MAX, pattern="^[A-Za-z0-9_=-]*$")] = ""
+    """Value of `cursor` in the previous page."""
+
+
+class ExportedPage(msgspec.Struct, omit_defaults=True):
+    """One page of the messages."""
+
+    messages: list[ExportedMessage]
+    """Messages of this page. Any page may be empty."""
+    cursor: str | None
+    """Value of `cursor` for the next page; null on the last page."""
+    idle_ms: int | None = None
+    """On the first page of a temporary subscription: its `idle_ms`."""
+
+
+class _Cursor(msgspec.Struct, array_like=True):
+    part: Part
+    member: bytes = b""
+    place: Annotated[float, Meta(ge=0, le=2**53)] = 0
+
+    def encode(self) -> str:
+        return urlsafe_b64encode(msgspec.msgpack.encode(self)).decode()
+
+
+class _Job(Job):
+    keep_ms: int | None = None
+
+
+_decode_job = msgspec.msgpack.Decoder(_Job).decode
+EXAMPLE = ExportedMessage("order-17", "ready", 1_763_890_000_123, msgspec.Raw(b'{"x":1}'), key="customer-7")
+
+
+@operation(
+    SHOWN,
+    name="exportMessages",
+    needs=(Need("queue:read", "topic"),),
+    errors=(SubscriptionUnknown,),
+    examples=(Example({"topic": "t"}, ExportedPage([EXAMPLE], None)),),
+)
+async def export(queues: QueueContext, request: ExportRequest) -> ExportedPage:
+    """Show all messages with all their fields, page by page.
+
+    While deliveries are paused, no message that stays in the topic is missed. One whose state changes may come twice.
+    """
+    topic, at = queues.topics.get(request.topic, request.subscription), _cursor_in(request.cursor)
+    page = await _page_at(queues, topic, at)
+    if topic.subscription is not None and not request.cursor:
+        settings = (await queues.scripts.call(INSPECT, topic)).settings
+        if not is_subscription(settings):
+            raise SubscriptionUnknown(topic=topic.name, subscription=topic.subscription)
+        page.idle_ms = msgspec.msgpack.decode(settings).get("idle_ms")
+    return page
+
+
+async def _page_at(queues: QueueContext, topic: Topic, at: _Cursor) -> ExportedPage:
+    """Empty parts are passed over."""
+    for part in _PARTS[_PARTS.index(at.part) :]:
+        at = at if part == at.part else _Cursor(part)
+        place = str(int(at.place)) if part == "ready" else repr(at.place)
+        page = await queues.scripts.call(EXPORT, topic, part=part, member=at.member, place=place)
+        messages = [_exported(part, one) for one in page.messages]
+        if page.more:
+            return ExportedPage(messages, _Cursor(part, page.member, float(page.place)).encode())
+        if messages and part != _PARTS[-1]:
+            return ExportedPage(messages, _Cursor(_PARTS[_PARTS.index(part) + 1]).encode())
+    return ExportedPage(messages, None)
+
+
+def _cursor_in(text: str) -> _Cursor:
+    try:
+        return msgspec.msgpack.decode(urlsafe_b64decode(text), type=_Cursor) if text else _Cursor(_PARTS[0])
+    except ValueError:
+        raise FieldInvalid(field="cursor", reason="is not the `cursor` of a previous page") from None
+
+
+def _exported(part: Part, one: Record) -> ExportedMessage:
+    message, last = message_of(one.record), last_delivery(one.delivered)
+    job = _decode_job(one.job) if one.job else _Job()
+    # A message that is held back by a rate, or claimed for a move, returns to the head of the ready ones.
+    state: MessageState = "ready" if part == "urgent" or (part == "delayed" and one.has_turn) else part
+    return ExportedMessage(
+        id=one.id,
+        state=state,
+        published_ms=round(message.ts * 1000),
+        data=message.data,
+        priority=message.priority,
+        key=message.key,
+        headers=None if message.headers is None else msgspec.json.decode(message.headers),
+        expires_ms=one.expires_at or None,
+        until_ms=float(one.score) if state in ("delayed", "dead", "finished") else None,
+        keep_finished_ms=job.keep_ms,
+        attempts=last.attempts,
+        delivered_ms=last.at_ms,
+        consumer=last.consumer,
+        error=last.error,
+        reason=one.reason if state in ("dead", "finished") else "",
+        traceback=one.traceback,
+        progress=msgspec.Raw(one.progress) if one.progress else UNSET,
+        ended=job.state,
+        finished_ms=job.finished_ms,
+        result=UNSET if one.result in (b"", RESULT_DROPPED) else msgspec.Raw(one.result),
+        result_dropped=one.result == RESULT_DROPPED,
+        cancelling=job.is_cancelled,
+        in_batch=job.batch is not None and state not in ("dead", "finished"),
+        follows_batch=bool(one.follows_batch),
+    )

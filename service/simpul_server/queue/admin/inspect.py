@@ -1,0 +1,176 @@
+"""State of a topic: its message counts and settings."""
+
+import asyncio
+from typing import Annotated
+
+import msgspec
+from msgspec import Meta
+
+from simpul_server.api.names import Name
+from simpul_server.api.read import read
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import SubscriptionUnknown
+from simpul_server.limits import NAME_BYTES_MAX
+from simpul_server.queue.admin.settings import TopicSettings, is_subscription, subscriptions_in, unpack
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.records import last_delivery
+from simpul_server.queue.topics import Topic
+from simpul_server.store.scripts.script_call import Script
+
+INSPECT = Script("queue.inspect")
+_unpack_errors = msgspec.msgpack.Decoder(list[tuple[str, int, str, str]]).decode
+
+
+class InspectTopicRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Which topic to show."""
+
+    topic: Name
+    subscription: Annotated[str, Meta(max_length=NAME_BYTES_MAX)] = ""
+    """Subscription to show instead of the topic's own queue."""
+
+
+class SubscriptionCounts(msgspec.Struct):
+    """How many messages a subscription has."""
+
+    ready: int
+    delayed: int
+    inflight: int
+    waiting: int
+    dead: int
+    consumers: int
+
+
+class TopicError(msgspec.Struct):
+    """Why a delivery failed."""
+
+    id: str
+    at_ms: int
+    """Time of the report, in milliseconds since 1970 by the clock of Redis."""
+    consumer: str
+    """Name of the consumer that had the message."""
+    error: str
+    """First 200 characters of the error that the nack reported. Without one, the reason why the message is a dead
+    letter."""
+
+
+class TopicState(msgspec.Struct):
+    """State of a topic or a subscription."""
+
+    topic: str
+    ready: int
+    """Messages that can be delivered now."""
+    delayed: int
+    """Messages whose delay has not ended."""
+    inflight: int
+    """Messages that were delivered and not yet acknowledged."""
+    oldest_age_ms: int | None
+    """Milliseconds since the publication of the message that is delivered next; null if there is none."""
+    partition: int
+    """Number of the partition that holds the topic."""
+    owner: str | None
+    """Name of the node that does the partition's duties."""
+    dead: int
+    """Dead letters."""
+    waiting: int
+    """Messages that wait for another message of their ordering key."""
+    consumers: int
+    """Requests that wait for a message."""
+    expired: int
+    """Messages that expired."""
+    dropped: int
+    """Messages that `drop_oldest` removed."""
+    settings: TopicSettings
+    """Settings of the topic."""
+    subscription: str | None = None
+    """The subscription that is shown; null for the topic's own queue."""
+    subscriptions: dict[str, SubscriptionCounts] = {}
+    """Subscriptions of the topic, by name."""
+    errors: list[TopicError] = []
+    """The last five errors, newest first. The errors of a subscription are shown with its own state."""
+    exists: bool = True
+    """False if the topic has no messages and no settings. The name may be wrong."""
+    longest_delivery_ms: int | None = None
+    """How long the longest running delivery has lasted, extensions included, in milliseconds; null if there is none. Of
+    more than 20, it is looked for among those whose time is up next."""
+
+
+@read(
+    "/queue/{topic}",
+    name="getTopic",
+    needs=(Need("queue:read", "topic"),),
+    errors=(SubscriptionUnknown,),
+    example=TopicState(
+        topic="t",
+        ready=3,
+        delayed=0,
+        inflight=1,
+        oldest_age_ms=1_200,
+        partition=12,
+        owner="n2",
+        dead=0,
+        waiting=0,
+        consumers=0,
+        expired=0,
+        dropped=0,
+        settings=TopicSettings(),
+        errors=[TopicError("order-17", 1_763_890_300_000, "c1", "no paper")],
+        longest_delivery_ms=350,
+    ),
+    is_brief=True,
+)
+async def inspect(queues: QueueContext, request: InspectTopicRequest) -> TopicState:
+    """State of a topic or a subscription, with its message counts and settings."""
+    return await state_of(queues, request.topic, request.subscription or None)
+
+
+async def state_of(queues: QueueContext, topic_name: str, subscription: str | None = None) -> TopicState:
+    """State of a topic or of a subscription. Raises SubscriptionUnknown."""
+    topic = queues.topics.get(topic_name, subscription)
+    state, settings = await _look(queues, topic)
+    if subscription is not None and not is_subscription(settings):
+        raise SubscriptionUnknown(topic=topic_name, subscription=subscription)
+    names = subscriptions_in(settings)
+    found = await asyncio.gather(*(_look(queues, queues.topics.get(topic_name, name)) for name in names))
+    state.subscriptions = {
+        name: SubscriptionCounts(one.ready, one.delayed, one.inflight, one.waiting, one.dead, one.consumers)
+        for name, (one, _) in zip(names, found, strict=True)
+    }
+    return state
+
+
+async def check_known(queues: QueueContext, topic: Topic) -> None:
+    """Check that a subscription exists, for scripts that only read and do not check it themselves.
+
+    Raises SubscriptionUnknown.
+    """
+    if topic.subscription is not None:
+        _, settings = await _look(queues, topic)
+        if not settings:
+            raise SubscriptionUnknown(topic=topic.name, subscription=topic.subscription)
+
+
+async def _look(queues: QueueContext, topic: Topic) -> tuple[TopicState, bytes]:
+    """State of the topic, and its settings as stored."""
+    reply = await queues.scripts.call(INSPECT, topic)
+    counts = (reply.ready, reply.delayed, reply.inflight, reply.waiting, reply.dead)
+    errors = _unpack_errors(reply.errors) if reply.errors else ()  # see lua/queue/lib/last_errors.lua
+    state = TopicState(
+        topic=topic.name,
+        ready=reply.ready,
+        delayed=reply.delayed,
+        inflight=reply.inflight,
+        oldest_age_ms=reply.oldest_age_ms if reply.oldest_age_ms >= 0 else None,
+        longest_delivery_ms=reply.longest_delivery_ms if reply.inflight else None,
+        partition=topic.partition.number,
+        owner=queues.owner_of(topic.partition),
+        dead=reply.dead,
+        waiting=reply.waiting,
+        consumers=reply.waiting_consumers,
+        expired=reply.expired,
+        dropped=reply.dropped,
+        settings=unpack(reply.settings),
+        subscription=topic.subscription,
+        errors=[TopicError(one, at_ms, last_delivery(by.encode()).consumer, text) for one, at_ms, by, text in errors],
+        exists=any((*counts, reply.expired, reply.dropped, reply.settings, reply.errors)),
+    )
+    return state, reply.settings

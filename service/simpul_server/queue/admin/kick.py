@@ -1,0 +1,75 @@
+"""Make delayed messages ready now."""
+
+import msgspec
+
+from simpul_server.api.answer_guarantees import CHANGED
+from simpul_server.api.names import Name, RequestId
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import SubscriptionUnknown
+from simpul_server.limits import QUEUE_MOVE_MAX
+from simpul_server.queue.admin.inspect import state_of
+from simpul_server.queue.call_identities import CallIdentities
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT, Ids, MoveMax, checked_ids
+from simpul_server.store.scripts.multi_call_requests import Changes
+from simpul_server.store.scripts.script_call import Script
+
+KICK = Script("queue.kick")
+
+
+class KickRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Which messages to make ready: those in `ids`, or the first `max`."""
+
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    ids: Ids | None = None
+    """Ids of the delayed messages."""
+    max: MoveMax = QUEUE_MOVE_MAX
+    """Without `ids`: number of messages to make ready. Those that are due first come first."""
+    request_id: RequestId | None = None
+
+
+class Kicked(msgspec.Struct):
+    """Number of messages that were made ready and that are left."""
+
+    kicked: int
+    """Number of messages that were made ready."""
+    left: int
+    """Number of delayed messages that are left."""
+
+
+@operation(
+    CHANGED,
+    name="kickMessages",
+    needs=(Need("queue:manage", "topic"),),
+    errors=(SubscriptionUnknown,),
+    examples=(Example({"topic": "t", "max": 10}, Kicked(kicked=1, left=0)),),
+)
+async def kick(queues: QueueContext, request: KickRequest) -> Kicked:
+    """Make delayed messages ready now."""
+    if request.ids == []:
+        return Kicked(0, (await state_of(queues, request.topic, request.subscription)).delayed)
+    identities = CallIdentities("queue.kick", request, request.request_id)
+    return await make_ready(queues, request, identities, checked_ids(request.ids), request.max, state="delayed")
+
+
+async def make_ready(
+    queues: QueueContext,
+    request: msgspec.Struct,
+    identities: CallIdentities,
+    ids: list[str],
+    count: int,
+    **arguments: object,
+) -> Kicked:
+    """Make the messages with these ids ready; without ids, the first `count`. Large messages take several calls."""
+    reply = await queues.call(KICK, request, items=ids, max=count, **arguments)
+    kicked, offset = reply.kicked, 0
+    with Changes(are_made=True):
+        while count := reply.unexamined:
+            ids, offset = ids[-count:], offset + reply.skipped
+            reply = await queues.call(
+                KICK, request, identities.next(), items=ids, max=count, offset=offset, **arguments
+            )
+            kicked += reply.kicked
+    return Kicked(kicked, reply.left)

@@ -1,0 +1,45 @@
+"""Pause or resume publishing to a topic and consuming from it."""
+
+from typing import Any
+
+import msgspec
+from msgspec import UNSET, UnsetType
+
+from simpul_server.api.answer_guarantees import CHANGED
+from simpul_server.api.names import Name, RequestId
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import FieldMissing, SubscriptionUnknown
+from simpul_server.queue.admin.settings import DEFAULT, Configured, TopicSettings, change
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT
+
+
+class PauseRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """What to pause. Fields that are not given stay as they are."""
+
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    publish: bool | UnsetType = UNSET
+    """`true` refuses all publishes. `false` allows them again."""
+    consume: bool | UnsetType = UNSET
+    """`true` stops all deliveries. `false` resumes them."""
+    request_id: RequestId | None = None
+
+
+@operation(
+    CHANGED,
+    name="pauseTopic",
+    needs=(Need("queue:manage", "topic"),),
+    errors=(SubscriptionUnknown,),
+    examples=(Example({"topic": "t", "consume": True}, Configured("t", TopicSettings(paused_out=True))),),
+)
+async def pause(queues: QueueContext, request: PauseRequest) -> Configured:
+    """Pause or resume publishing to a topic and consuming from it."""
+    changes: dict[str, Any] = {}
+    for name, paused in (("paused_in", request.publish), ("paused_out", request.consume)):
+        if isinstance(paused, bool):
+            changes[name] = True if paused else DEFAULT
+    if not changes:
+        raise FieldMissing(field="publish")
+    return await change(queues, request, changes)

@@ -1,0 +1,76 @@
+"""Remove messages for good."""
+
+from typing import Literal
+
+import msgspec
+from msgspec import UNSET, UnsetType
+
+from simpul_server.api.answer_guarantees import CHANGED
+from simpul_server.api.names import Name, RequestId
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import FieldInvalid, FieldMissing, SubscriptionUnknown
+from simpul_server.limits import QUEUE_MOVE_MAX
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.dead_letters.dead_groups import GroupName, ids_in_group
+from simpul_server.queue.fields import TOPIC_DEFAULT, Ids, checked_ids
+from simpul_server.store.scripts.script_call import Script
+
+PURGE = Script("queue.purge")
+
+RestingState = Literal["ready", "delayed", "waiting", "dead", "finished"]
+"""State of a message that is not in flight."""
+
+
+class PurgeRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Which messages to remove: those in `ids`, in `state`, or in `group`."""
+
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    state: RestingState | None = None
+    """Removes the messages in this state. Messages in flight stay."""
+    ids: Ids | None = None
+    """Removes the messages with these ids."""
+    group: GroupName | UnsetType = UNSET
+    """Removes the dead letters of this group of /queue/dead-groups."""
+    request_id: RequestId | None = None
+
+
+class Purged(msgspec.Struct):
+    """Number of removed messages, and whether there are more."""
+
+    purged: int
+    more: bool
+    """Whether there are more messages to remove. If so, send the request again."""
+    inflight: list[str] | UnsetType = UNSET
+    """Those of `ids` that stay because they are in flight; /queue/cancel ends them. Given only if there are any."""
+
+
+@operation(
+    CHANGED,
+    name="purgeMessages",
+    needs=(Need("queue:manage", "topic"),),
+    errors=(SubscriptionUnknown,),
+    examples=(Example({"topic": "t", "state": "dead"}, Purged(purged=1, more=False)),),
+)
+async def purge(queues: QueueContext, request: PurgeRequest) -> Purged:
+    """Remove messages for good."""
+    if isinstance(request.group, str):
+        return await _purge_group(queues, request, request.group)
+    if (request.state is None) == (request.ids is None):
+        if request.state is None:
+            raise FieldMissing(field="state")
+        raise FieldInvalid(field="ids", reason="cannot be combined with state")
+    if request.state == "finished":
+        queues.require_layout_4("finished")
+    reply = await queues.call(PURGE, request, items=checked_ids(request.ids), state=request.state or b"")
+    return Purged(reply.removed, reply.more == 1, [one.decode() for one in reply.inflight or ()] or UNSET)
+
+
+async def _purge_group(queues: QueueContext, request: PurgeRequest, group: str) -> Purged:
+    if request.ids is not None or request.state not in (None, "dead"):
+        raise FieldInvalid(field="group", reason="cannot be combined with ids, or with a state other than dead")
+    topic = queues.topics.get(request.topic, request.subscription)
+    ids = await ids_in_group(queues, topic, group, QUEUE_MOVE_MAX)
+    reply = await queues.call(PURGE, request, items=ids, state="dead")
+    return Purged(reply.removed, reply.more == 1 or QUEUE_MOVE_MAX in (len(ids), reply.removed))

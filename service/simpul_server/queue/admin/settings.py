@@ -1,0 +1,97 @@
+"""Settings of a topic."""
+
+from typing import Any, Literal
+
+import msgspec
+
+from simpul_server.limits import (
+    BACKOFF_MAX_MS_DEFAULT,
+    DEAD_RETENTION_MS_DEFAULT,
+    MAX_DELIVERIES_DEFAULT,
+    PER_MS_DEFAULT,
+    VISIBILITY_MS_DEFAULT,
+)
+from simpul_server.queue.context import QueueContext
+from simpul_server.store.scripts.script_call import Script
+
+CONFIGURE = Script("queue.configure")
+DEFAULT = ""
+"""Value that resets a setting to its default."""
+_NEWER = ("rate", "key_rate", "per_ms", "keep_finished_ms")
+"""Settings that are refused while the scripts of 0.2.0 are active."""
+
+OverflowPolicy = Literal["reject", "drop_oldest"]
+"""What happens to a publish when the topic has reached `max_length`."""
+
+
+class TopicSettings(msgspec.Struct):
+    """Current settings of a topic; null means no limit, or none."""
+
+    max_deliveries: int = MAX_DELIVERIES_DEFAULT
+    visibility_ms: int = VISIBILITY_MS_DEFAULT
+    """Milliseconds for which a delivered message is hidden, if the consume request names no time."""
+    max_length: int | None = None
+    overflow: OverflowPolicy = "reject"
+    backoff_ms: int | None = None
+    backoff_max_ms: int = BACKOFF_MAX_MS_DEFAULT
+    backoff_jitter: int = 0
+    dead_letter_topic: str | None = None
+    retention_ms: int | None = None
+    dead_retention_ms: int = DEAD_RETENTION_MS_DEFAULT
+    dedup_ms: int | None = None
+    concurrency: int | None = None
+    key_concurrency: int = 1
+    rate_per_s: int | None = None
+    rate: int | None = None
+    key_rate: int | None = None
+    per_ms: int = PER_MS_DEFAULT
+    keep_finished_ms: int = 0
+    paused_in: bool = False
+    """Whether publishing is paused."""
+    paused_out: bool = False
+    """Whether deliveries are paused."""
+
+
+class Configured(msgspec.Struct):
+    """Current settings of the topic."""
+
+    topic: str
+    settings: TopicSettings
+    """All settings, including those that were not changed."""
+
+
+class _Kept(TopicSettings):
+    """Settings as stored, which also include the subscriptions of the topic."""
+
+    subscription: bool = False
+    subscriptions: list[str] = []
+
+
+_pack = msgspec.msgpack.Encoder().encode
+_settings_of = msgspec.msgpack.Decoder(TopicSettings).decode
+_kept_of = msgspec.msgpack.Decoder(_Kept).decode
+_EMPTY = (b"", b"\x90")
+"""Packed forms of no settings. The Lua packer writes an empty table as an empty list."""
+
+
+def unpack(packed: bytes) -> TopicSettings:
+    return TopicSettings() if packed in _EMPTY else _settings_of(packed)
+
+
+def is_subscription(packed: bytes) -> bool:
+    """Whether these are the settings of a subscription that exists."""
+    return packed not in _EMPTY and _kept_of(packed).subscription
+
+
+def subscriptions_in(packed: bytes) -> list[str]:
+    """Names of the topic's subscriptions."""
+    return [] if packed in _EMPTY else _kept_of(packed).subscriptions
+
+
+async def change(queues: QueueContext, request: Any, changes: dict[str, Any]) -> Configured:
+    """Change settings of the topic that a request names. Raises TopicInUse, RequestIdReused, SubscriptionUnknown."""
+    for name in _NEWER:
+        if changes.get(name):
+            queues.require_layout_4(name)
+    reply = await queues.call(CONFIGURE, request, changes=_pack(changes))
+    return Configured(request.topic, unpack(reply.settings))

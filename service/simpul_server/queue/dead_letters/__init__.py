@@ -1,0 +1,1 @@
+"""Dead letters: creating, grouping, moving and redriving them."""

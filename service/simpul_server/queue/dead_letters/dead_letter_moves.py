@@ -1,0 +1,337 @@
+"""Moves of dead letters to another topic.
+
+A move skips deduplication by message id. Instead, an id is made for each moved message, by which a repeat of this move
+is recognised. The headers of the message say where it came from.
+
+A move has three steps: claim the message here, store it there, remove it here. If the node dies in between, the message
+may be in both topics, and the next move finds it already stored. After the claim has ended, another request may have
+the message, so nothing is stored any more.
+"""
+
+from __future__ import annotations
+
+from contextlib import AsyncExitStack
+from hashlib import blake2b
+from typing import Any, Literal, NamedTuple
+
+import msgspec
+
+from simpul_server.api.names import NOT_REPEATED, RequestIdentity
+from simpul_server.api.scope import Access
+from simpul_server.error_registry import (
+    BatchTooLarge,
+    ClaimExpired,
+    ScopeMissing,
+    SubscriptionUnknown,
+    TopicFull,
+    TopicPaused,
+)
+from simpul_server.errors import SimpulError
+from simpul_server.limits import COPIED_AT_ONCE_MAX, NAME_BYTES_MAX
+from simpul_server.queue.call_identities import CallIdentities
+from simpul_server.queue.publishing.fan_out import FanOut
+from simpul_server.queue.publishing.message import Message
+from simpul_server.queue.publishing.outgoing import HEADERS_OF_DEAD_LETTERS, WHY_IT_DIED, PublishOptions
+from simpul_server.queue.records import last_delivery, message_of
+from simpul_server.queue.refusals import refusal
+from simpul_server.queue.topics import Topic, Topics
+from simpul_server.runtime.clock import steady_s
+from simpul_server.store.scripts.multi_call_requests import Changes, promises_no_change
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Record, Reply
+from simpul_server.store.scripts.scripts import Scripts
+
+CLAIM = Script("queue.claim")
+END_CLAIM = Script("queue.end_claim")
+MOVE_IN = Script("queue.move_in")
+MOVE_TO_ANOTHER_SERVER = MOVE_IN._replace(needs_memory=True)
+"""Between two servers a move needs free memory. Within one server it frees as much as it takes."""
+
+CLAIM_MS = 5_000
+"""How long dead letters stay claimed after the node that moves them died or lost Redis."""
+_CLAIM_MS_ELSEWHERE = 4_500
+"""How much of `CLAIM_MS` counts by the clock of another server, which may run faster or slower."""
+_SEARCH_S = 2.0
+"""How long a redrive looks for other letters behind refused ones. The claims on refused letters must last longer."""
+_TAKES_NONE = (ScopeMissing, TopicFull, TopicPaused, SubscriptionUnknown)
+"""Refusals that concern one destination only. Other topics may still accept messages."""
+_OTHERS_MAY_BE_READY = 2
+_pack = msgspec.msgpack.Encoder().encode
+_encode = msgspec.json.Encoder().encode
+_headers_of = msgspec.json.Decoder(dict[str, str]).decode
+
+Which = Literal["dead", "sent", "all"]
+"""Which dead letters to claim: the topic's own, those that other topics sent to it, or both."""
+
+
+class _Letter(NamedTuple):
+    id: str
+    message: Message
+    headers: dict[str, str]
+    why: dict[str, str]
+    last_delivered: str
+    is_ready: bool
+
+
+class _Move(NamedTuple):
+    letter: _Letter
+    name: str
+    """Id that the message gets in the other topic if it is free. If empty or taken, the message gets the id made for
+    the move."""
+    headers: dict[str, str]
+
+
+class _Claim(NamedTuple):
+    until: int
+    """End of the claim, by the clock of the server that has the letters."""
+    asked_at_s: float
+    """Time of the request, by the clock of this node."""
+    claimed: int
+    """Number of letters that this request claimed. A repeated request gets the same number, even if the letters are
+    gone."""
+    unexamined: int
+    """Number of the given ids that the script did not reach."""
+    has_more: bool
+    may_be_ready: bool
+    """Whether there may be more dead letters among the ready messages."""
+    letters: list[_Letter]
+
+
+class _Refused(NamedTuple):
+    error: SimpulError
+    moves: list[_Move]
+
+
+class Moved(NamedTuple):
+    redriven: int
+    refused: int
+    """Number of dead letters among the ready messages that no topic accepted."""
+    may_be_ready: bool
+    """Whether there may be more dead letters among the ready messages."""
+
+
+class DeadLetterMoves:
+    def __init__(self, scripts: Scripts, topics: Topics, fan_out: FanOut) -> None:
+        self._scripts = scripts
+        self._topics = topics
+        self._fan_out = fan_out
+
+    async def send_dead(self, source: Topic, to: str) -> None:
+        """Move dead letters to the topic's dead-letter topic, oldest first and at most COPIED_AT_ONCE_MAX.
+
+        Raises what a publish raises.
+        """
+        claim = await self._claim(source, NOT_REPEATED, "dead", COPIED_AT_ONCE_MAX, [])
+        moves = [_Move(letter, "", _explained(source, letter)) for letter in claim.letters]
+        refused = await self._move(source, claim, self._topics.get(to), moves)
+        if refused is not None:
+            if promises_no_change(refused.error):
+                await self._release(source, claim, [move.letter for move in refused.moves])
+            raise refused.error.with_traceback(None)
+
+    async def redrive(
+        self,
+        source: Topic,
+        to: str | None,
+        most: int,
+        ids: list[str],
+        identities: CallIdentities,
+        *,
+        access: Access,
+        redriven: int = 0,
+    ) -> Moved:
+        """Move dead letters to another topic, or back to the topic where each came from.
+
+        A letter stays if the destination refuses it or if `access` does not allow publishing there. `redriven` is the
+        number of letters that the request has already redriven in place; they count towards `most`.
+
+        Raises the refusal when nothing was redriven, and OutcomeUnknown when it is unknown what was redriven.
+        """
+        which: Which = "sent" if to is None else "all"
+        until_s, refused, has_more = steady_s() + _SEARCH_S, 0, True
+        errors: dict[Topic, SimpulError] = {}
+        # Refused letters stay claimed until the end, so that the next call claims the letters behind them. The last
+        # claim is ended first, because returned letters go to the head.
+        with Changes(are_made=redriven > 0) as changes:
+            async with AsyncExitStack() as at_the_end:
+                while has_more:
+                    asked = ids[:COPIED_AT_ONCE_MAX]
+                    at_most = min(most - redriven, COPIED_AT_ONCE_MAX)
+                    claim = await self._claim(source, identities.next(), which, at_most, asked)
+                    ids = ids[max(len(asked) - claim.unexamined, 0) :]
+                    staying = await self._move_each(source, claim, to, errors, access)
+                    if staying:
+                        at_the_end.push_async_callback(self._release, source, claim, staying)
+                    if len(staying) < len(claim.letters):
+                        changes.note()
+                    redriven += claim.claimed - len(staying)
+                    refused += sum(letter.is_ready for letter in staying)
+                    has_more = bool(ids) if asked else claim.has_more and claim.claimed > 0
+                    if redriven >= most or (errors and (to is not None or _should_stop_searching(errors, until_s))):
+                        break
+        for error in sorted(errors.values(), key=promises_no_change):
+            if not redriven or not promises_no_change(error):
+                raise error
+        return Moved(redriven, refused, claim.may_be_ready)
+
+    async def _move_each(
+        self, source: Topic, claim: _Claim, to: str | None, errors: dict[Topic, SimpulError], access: Access
+    ) -> list[_Letter]:
+        """Move each claimed letter to its destination and return those to release. Refusals are added to `errors`. A
+        destination that is already in `errors` is not tried again."""
+        staying: set[str] = set()
+        for destination, moves in self._destinations(source, claim.letters, to).items():
+            error, left = errors.get(destination), moves
+            if error is None:
+                refused = _not_allowed(access, destination, moves) or await self._move(
+                    source, claim, destination, moves
+                )
+                if refused is None:
+                    continue
+                error, left = refused
+                errors[destination] = error
+            # If a letter may still be stored, it stays claimed until that is impossible.
+            if promises_no_change(error):
+                staying.update(move.letter.id for move in left)
+        return [letter for letter in claim.letters if letter.id in staying]
+
+    def _destinations(self, source: Topic, letters: list[_Letter], to: str | None) -> dict[Topic, list[_Move]]:
+        found: dict[Topic, list[_Move]] = {}
+        for letter in letters:
+            destination, move = self._destination(source, letter, to)
+            found.setdefault(destination, []).append(move)
+        return found
+
+    def _destination(self, source: Topic, letter: _Letter, to: str | None) -> tuple[Topic, _Move]:
+        origin = letter.headers
+        came_from = origin.get("dead-topic"), origin.get("dead-subscription")
+        if to is None or came_from == (to, None):
+            headers = {name: value for name, value in origin.items() if name not in HEADERS_OF_DEAD_LETTERS}
+            home = self._topics.get(came_from[0] or source.name, came_from[1])
+            return home, _Move(letter, origin.get("dead-id", letter.id), headers)
+        headers = {name: value for name, value in _explained(source, letter).items() if name not in WHY_IT_DIED}
+        return self._topics.get(to), _Move(letter, "", headers)
+
+    async def _claim(self, source: Topic, identity: RequestIdentity, which: Which, most: int, ids: list[str]) -> _Claim:
+        asked_at_s = steady_s()
+        reply = await self._topics.call_with_all(
+            CLAIM, source, identity, items=ids, claim_ms=CLAIM_MS, which=which, max=most
+        )
+        if not reply.is_ok:
+            raise refusal(reply, source.name, request_id=identity.key_suffix.decode())
+        letters = [_letter(claimed) for claimed in reply.letters]
+        may_be_ready = reply.more == _OTHERS_MAY_BE_READY
+        return _Claim(
+            reply.claimed_until, asked_at_s, reply.count, reply.unexamined, reply.more > 0, may_be_ready, letters
+        )
+
+    async def _move(self, source: Topic, claim: _Claim, to: Topic, moves: list[_Move]) -> _Refused | None:
+        """Store the letters in the other topic and remove them here. If there is no room for all, move the first
+        ones."""
+        at_once = len(moves)
+        while moves:
+            some = moves[:at_once]
+            try:
+                await self._store(source, claim, to, some)
+                with Changes(are_made=True):
+                    await self._end_claim(source, claim, [move.letter for move in some], has_moved=1)
+            except SimpulError as error:
+                if not isinstance(error, TopicFull | BatchTooLarge) or len(some) == 1:
+                    return _Refused(error, moves)
+                at_once = len(some) // 2  # the topic accepts all of them or none
+            else:
+                moves = moves[at_once:]
+        return None
+
+    async def _release(self, source: Topic, claim: _Claim, letters: list[_Letter]) -> None:
+        with Changes(are_made=True):
+            await self._end_claim(source, claim, letters, has_moved=b"")
+
+    async def _end_claim(self, source: Topic, claim: _Claim, letters: list[_Letter], *, has_moved: Any) -> None:
+        ids = [letter.id for letter in letters]
+        await self._topics.call_with_all(END_CLAIM, source, items=ids, claimed_until=claim.until, has_moved=has_moved)
+
+    async def _store(self, source: Topic, claim: _Claim, to: Topic, moves: list[_Move]) -> None:
+        """Store the letters in the other topic. Raises ClaimExpired, and what a publish raises."""
+        options, items = _pack([_options(move) for move in moves]), list[Any]()
+        for move in moves:
+            items += (_id_of_move(source, move.letter), move.name, bytes(move.letter.message.data))
+        is_near = self._scripts.are_on_one_server(source.partition, to.partition)
+        script = MOVE_IN if is_near else MOVE_TO_ANOTHER_SERVER
+        # On another server, the first call only asks for the time there.
+        until = claim.until if is_near else 0
+
+        async def send() -> Reply:
+            reply: Reply = await self._scripts.call(
+                script,
+                to,
+                keys=self._fan_out.queue_keys(to),
+                items=items,
+                subscription=to.subscription or "",
+                claimed_until=until,
+                options=options,
+            )
+            return reply
+
+        reply = await self._fan_out.until_known(to, send)
+        if reply.code == "claim_expired" and not is_near:
+            passed_ms = round((steady_s() - claim.asked_at_s) * 1000)
+            until = reply.now_ms + _CLAIM_MS_ELSEWHERE - passed_ms
+            reply = await self._fan_out.until_known(to, send)
+        if reply.code == "claim_expired":
+            raise ClaimExpired(topic=source.name, limit_ms=CLAIM_MS)
+        if reply.code == "subscription_unknown":
+            raise SubscriptionUnknown(topic=to.name, subscription=to.subscription)
+        if not reply.is_ok:
+            raise refusal(reply, to.name)
+
+
+def _not_allowed(access: Access, to: Topic, moves: list[_Move]) -> _Refused | None:
+    try:
+        access.require("queue:publish", to.name)
+    except ScopeMissing as error:
+        return _Refused(error, moves)
+    return None
+
+
+def _should_stop_searching(errors: dict[Topic, SimpulError], until_s: float) -> bool:
+    """Whether to stop looking for letters to other topics: the time is up, or an error concerns more than one
+    destination."""
+    return steady_s() > until_s or not all(isinstance(error, _TAKES_NONE) for error in errors.values())
+
+
+def _letter(claimed: Record) -> _Letter:
+    message, last = message_of(claimed.record), last_delivery(claimed.delivered)
+    headers = _headers_of(message.headers) if message.headers is not None else {}
+    why = {"dead-reason": claimed.reason, "dead-attempts": str(last.attempts), "dead-consumer": last.consumer}
+    if last.error:
+        why["dead-error"] = last.error
+    if claimed.traceback:
+        why["dead-traceback"] = claimed.traceback
+    return _Letter(claimed.id, message, headers, why, last.time, claimed.reason == "redrive")
+
+
+def _explained(source: Topic, letter: _Letter) -> dict[str, str]:
+    """Headers of the letter, with the topic in which it first died, the reason, and the consumer that had it."""
+    if "dead-reason" in letter.headers:
+        return letter.headers
+    origin = {"dead-topic": source.name, "dead-id": letter.id}
+    if source.subscription is not None:
+        origin["dead-subscription"] = source.subscription
+    return {**letter.headers, **origin, **letter.why}
+
+
+def _options(move: _Move) -> PublishOptions:
+    message = move.letter.message
+    headers = _encode(move.headers).decode() if move.headers else ""
+    return PublishOptions(priority=message.priority, key=message.key or "", headers=headers)
+
+
+def _id_of_move(source: Topic, letter: _Letter) -> str:
+    """Id for this move: the same when the move is repeated, and different for every other message. If a message is
+    redriven and dies again, that is another move, because it was delivered since."""
+    published_ms = round(letter.message.ts * 1000)
+    what = "\0".join((source.name, source.subscription or "", letter.id, str(published_ms), letter.last_delivered))
+    mark = "~" + blake2b(what.encode(), digest_size=6).hexdigest()
+    first = letter.headers.get("dead-id", letter.id).encode()[: NAME_BYTES_MAX - len(mark)]
+    return first.decode(errors="ignore") + mark

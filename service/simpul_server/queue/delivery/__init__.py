@@ -1,0 +1,1 @@
+"""Delivering messages to consumers, and settling the deliveries."""

@@ -1,0 +1,310 @@
+"""Acknowledge deliveries and, if asked, take the next messages."""
+
+from functools import partial
+from hashlib import blake2b
+from itertools import chain
+from typing import Annotated, Any, Literal
+
+import msgspec
+from msgspec import UNSET, Meta, UnsetType
+
+from simpul_server.api.answer_guarantees import ACKNOWLEDGED
+from simpul_server.api.caller import PRESENT, Caller
+from simpul_server.api.names import Name, RequestId, RequestIdentity, encode_name, identity_of
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.payload import check_payload
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import (
+    AlreadyAcked,
+    FieldInvalid,
+    FieldMissing,
+    PayloadTooLarge,
+    ReceiptExpired,
+    ReceiptSuperseded,
+    StoreNearlyFull,
+    SubscriptionUnknown,
+)
+from simpul_server.errors import SimpulError
+from simpul_server.limits import ACK_BATCH_MAX
+from simpul_server.queue.call_identities import CallIdentities
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.delivery import receipt_format
+from simpul_server.queue.delivery.consume import (
+    ConsumeRequest,
+    Deliveries,
+    Taking,
+    deliveries_of,
+    requeue_if_response_lost,
+)
+from simpul_server.queue.delivery.receipt_format import ReceiptParts
+from simpul_server.queue.fields import CONSUMER_DEFAULT, TOPIC_DEFAULT, ConsumeMax, Receipt, VisibilityMs, WaitMs
+from simpul_server.queue.publishing.outgoing import pack_texts
+from simpul_server.queue.refusals import receipt_refusal, refusal
+from simpul_server.queue.topics import Topic
+from simpul_server.runtime.loop_turns import Turn
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.lua_build.lua_header import OK
+from simpul_server.store.scripts.multi_call_requests import Changes, promises_no_change
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+
+ACK = Script("queue.ack", rank=Rank.ENDING)
+ACK_CONSUME = Script("queue.ack_consume", rank=Rank.ENDING)
+
+
+class AckRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Exactly one of `id`, `receipt` and `receipts`."""
+
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    id: Name | None = None
+    """Acknowledges the current delivery of this message, whichever consumer has it."""
+    receipt: Receipt | None = None
+    """Acknowledges this delivery only."""
+    receipts: Annotated[list[Receipt], Meta(max_length=ACK_BATCH_MAX)] | None = None
+    """Acknowledges these deliveries."""
+    result: msgspec.Raw | UnsetType = UNSET
+    """Result of the job, with `id` or `receipt`: any JSON. It is dropped if the message is not kept after its end."""
+    results: Annotated[list[msgspec.Raw], Meta(max_length=ACK_BATCH_MAX)] | UnsetType | None = UNSET
+    """One result for each of `receipts`; null for none."""
+    then: Literal["consume"] | None = None
+    """`consume` takes the next messages in the same call. The four fields below apply to it."""
+    consumer: Name = CONSUMER_DEFAULT
+    """Name of the consumer that takes the next messages."""
+    max: ConsumeMax = 1
+    """Largest number of messages to take."""
+    visibility_ms: VisibilityMs | UnsetType = UNSET
+    """Milliseconds for which the next messages are hidden from others. Without it, the topic's setting applies."""
+    wait_ms: WaitMs = 0
+    request_id: RequestId | None = None
+
+
+class Acked(msgspec.Struct):
+    """The delivery is acknowledged."""
+
+    ack: Literal[True] = True
+    """Always true. A refusal has `false`."""
+    next: Deliveries | UnsetType = UNSET
+    """Messages that `then` took."""
+
+
+class RefusedReceipt(msgspec.Struct):
+    """A receipt that was refused."""
+
+    receipt: str
+    """The receipt that was sent."""
+    code: str
+    """Code of the error."""
+    detail: str
+    """What is wrong with the receipt."""
+
+
+class BatchAcked(msgspec.Struct):
+    """Result of acknowledging a list of receipts. Valid receipts are acknowledged even if others are refused."""
+
+    ack: bool
+    """Whether all receipts were valid."""
+    acked: int
+    """Number of deliveries that were acknowledged."""
+    refused: list[RefusedReceipt]
+    """Receipts that were refused."""
+    next: Deliveries | UnsetType = UNSET
+
+
+@operation(
+    ACKNOWLEDGED,
+    name="ackMessages",
+    needs=(Need("queue:consume", "topic"),),
+    errors=(ReceiptExpired, ReceiptSuperseded, AlreadyAcked, PayloadTooLarge, SubscriptionUnknown),
+    payload_field="result",
+    refusal={"ack": False},
+    examples=(
+        Example({"topic": "t", "id": "order-17"}, Acked()),
+        Example({"topic": "t", "receipt": "1.1.1763890000123.order-17"}, Acked()),
+    ),
+)
+async def ack(queues: QueueContext, request: AckRequest, caller: Caller = PRESENT) -> Acked | BatchAcked:
+    """Acknowledge deliveries by receipt, or by message id, whichever delivery of it is current.
+
+    If a single delivery is refused, `then` takes no messages.
+    """
+    named = _named_deliveries(request)
+    then = _next_request(request)
+    if then is not None:
+        return await _ack_and_take(queues, request, named, Taking(queues, then), caller)
+    topic = queues.topics.get(request.topic, request.subscription)
+    if not named:
+        return BatchAcked(ack=True, acked=0, refused=[])
+    code = None
+    if len(named) == 1 and request.result is UNSET and not isinstance(request.results, list):
+        code = await queues.acks.serve(topic, _identity(queues, topic, request), named[0])
+    codes = (await _acknowledge(queues, request, topic, named, {}))[0].codes if code is None else [code]
+    return _counted(queues, topic, _acked(request, named, codes))
+
+
+async def _ack_and_take(
+    queues: QueueContext,
+    request: AckRequest,
+    named: list[ReceiptParts],
+    taking: Taking,
+    caller: Caller,
+) -> Acked | BatchAcked:
+    """Acknowledge and take in one step. If a wait is needed, it follows as a request of its own, so a repeat finds both
+    outcomes."""
+    arguments = taking.arguments(if_acked=b"" if request.receipts is not None else 1)
+    # An outcome without a change is needed only before a wait. It is left out even then if Redis is nearly full,
+    # because acknowledgements are never refused for lack of memory.
+    if request.request_id and (not request.wait_ms or queues.scripts.is_nearly_full(taking.topic.partition)):
+        arguments["keeps_only_changes"] = 1 if queues.scripts.accepts(ACK_CONSUME, "keeps_only_changes") else b""
+    reply, identity = await _acknowledge(queues, request, taking.topic, named, arguments)
+    done = _counted(queues, taking.topic, _acked(request, named, reply.codes))
+    found = requeue_if_response_lost(queues, caller, taking.topic, identity, deliveries_of(reply.messages))
+    if not found and request.wait_ms:
+        try:
+            found = await taking.wait(caller)
+        except SimpulError as error:
+            # The acknowledgement is done. If the wait failed without a change, "no next message" is a true answer.
+            if not promises_no_change(error):
+                raise
+    done.next = Deliveries(found)
+    return done
+
+
+async def _acknowledge(
+    queues: QueueContext,
+    request: AckRequest,
+    topic: Topic,
+    named: list[ReceiptParts],
+    arguments: dict[str, Any],
+) -> tuple[Any, RequestIdentity]:
+    """Acknowledge, and take with these `arguments`. Returns the reply with a code for each delivery, and the
+    identity of the last call.
+
+    With jobs or large messages, one call handles only some deliveries. The others follow in parts, and only the
+    last call consumes.
+    """
+    script, identity = ACK_CONSUME if request.then else ACK, _identity(queues, topic, request)
+    results = [] if request.result is UNSET and not isinstance(request.results, list) else await _results_of(request)
+    call = partial(_call_with_results, queues, results) if results else queues.topics.call
+    reply: Any = await call(script, topic, identity, items=[*chain(*named)], **arguments)
+    if not reply.is_ok:
+        raise refusal(reply, request.topic, "", request.request_id)
+    if len(reply.codes) == len(named):
+        return reply, identity
+    codes, at_once, identities = reply.codes, len(reply.codes), CallIdentities("queue.ack", request, request.request_id)
+    with Changes(are_made=True):
+        while len(codes) < len(named):
+            part = slice(len(codes), len(codes) + at_once)
+            identity = queues.memory.drain_identity(topic.partition, identities.next())
+            called, more = (script, arguments) if part.stop >= len(named) else (ACK, {})
+            items = [*chain(*named[part])]
+            reply = await _call_with_results(queues, results[part], called, topic, identity, items=items, **more)
+            if not reply.is_ok:
+                raise refusal(reply, request.topic, "", request.request_id)
+            codes += reply.codes
+    reply.codes = codes
+    return reply, identity
+
+
+async def _call_with_results(
+    queues: QueueContext,
+    results: list[bytes],
+    script: Script,
+    topic: Topic,
+    identity: RequestIdentity,
+    **arguments: Any,
+) -> Reply:
+    """Results count towards the limit of memory. Above it the large ones are dropped, because refusing the ack would
+    keep consumers from emptying the topics."""
+    call = partial(queues.topics.call, **arguments)
+    if not any(results) or not queues.has_layout_4:  # older scripts keep no message
+        return await call(script, topic, identity)
+    try:
+        return await call(script._replace(needs_memory=True), topic, identity, results=pack_texts(results))
+    except StoreNearlyFull:
+        small = queues.memory.results_when_nearly_full(topic.partition, results)
+        return await call(script, topic, identity, results=pack_texts(small))
+
+
+async def _results_of(request: AckRequest) -> list[bytes]:
+    """The result of each delivery; empty for none. Raises FieldInvalid, PayloadTooLarge."""
+    single = checked_result("result", request.result)
+    if request.receipts is None:
+        if isinstance(request.results, list):
+            raise FieldInvalid(field="results", reason="needs receipts; one delivery has a result")
+        return [single]
+    if single:
+        raise FieldInvalid(field="result", reason="cannot be combined with receipts; send results")
+    if isinstance(request.results, list) and len(request.results) != len(request.receipts):
+        reason = f"has {len(request.results)} items for {len(request.receipts)} receipts; send null for no result"
+        raise FieldInvalid(field="results", reason=reason)
+    results, turn = [], Turn()
+    for position, result in enumerate(request.results or ()):
+        results.append(checked_result(f"results[{position}]", result))
+        if turn.is_over:
+            await turn.pass_on()
+    return results
+
+
+def checked_result(field: str, result: msgspec.Raw | UnsetType) -> bytes:
+    """The bytes of a result; empty for none or null. Raises FieldInvalid, PayloadTooLarge."""
+    checked = check_payload(field, result) if isinstance(result, msgspec.Raw) else b""
+    return b"" if checked == b"null" else checked
+
+
+def _identity(queues: QueueContext, topic: Topic, request: AckRequest) -> RequestIdentity:
+    return queues.memory.drain_identity(topic.partition, identity_of("queue.ack", request, request.request_id))
+
+
+def _counted(queues: QueueContext, topic: Topic, done: Acked | BatchAcked) -> Acked | BatchAcked:
+    queues.rates.acknowledged(topic, done.acked if isinstance(done, BatchAcked) else 1)
+    return done
+
+
+def _named_deliveries(request: AckRequest) -> list[ReceiptParts]:
+    if (request.id, request.receipt, request.receipts).count(None) != 2:  # exactly one must be given
+        given = [field for field in ("id", "receipt", "receipts") if getattr(request, field) is not None]
+        if not given:
+            raise FieldMissing(field="receipt")
+        raise FieldInvalid(field=given[1], reason=f"cannot be combined with {given[0]}")
+    if request.id is not None:
+        encode_name("id", request.id)
+        return [ReceiptParts(request.id, "", "")]
+    if request.receipt is not None:
+        return [receipt_format.parse("receipt", request.receipt)]
+    return receipt_format.parse_all("receipts", request.receipts or [])
+
+
+def _next_request(request: AckRequest) -> ConsumeRequest | None:
+    """The request to consume that `then` asks for. Its request id is derived from that of the ack, so that a retry gets
+    the same messages again."""
+    if request.then is None:
+        if isinstance(request.visibility_ms, int) or request.max != 1 or request.wait_ms:
+            raise FieldInvalid(field="then", reason="is needed for max, visibility_ms and wait_ms")
+        return None
+    request_id = None
+    if request.request_id is not None:
+        request_id = "then-" + blake2b(request.request_id.encode(), digest_size=16).hexdigest()
+    return ConsumeRequest(
+        topic=request.topic,
+        subscription=request.subscription,
+        consumer=request.consumer,
+        max=request.max,
+        visibility_ms=request.visibility_ms,
+        wait_ms=request.wait_ms,
+        request_id=request_id,
+    )
+
+
+def _acked(request: AckRequest, named: list[ReceiptParts], codes: list[str]) -> Acked | BatchAcked:
+    """The answer for these result codes. Raises the refusal if a single delivery was named and refused."""
+    if request.receipts is None:
+        if codes[0] != OK:
+            raise receipt_refusal(codes[0], request.topic, named[0].id)
+        return Acked()
+    refused = [
+        RefusedReceipt(receipt, code, receipt_refusal(code, request.topic, parts.id).detail)
+        for receipt, parts, code in zip(request.receipts, named, codes, strict=True)
+        if code != OK
+    ]
+    return BatchAcked(ack=not refused, acked=len(named) - len(refused), refused=refused)

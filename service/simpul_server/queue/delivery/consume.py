@@ -1,0 +1,205 @@
+"""Take messages, at once or as soon as there is one."""
+
+import asyncio
+from collections.abc import Iterable
+from contextlib import suppress
+from functools import partial
+from itertools import chain
+from typing import Any
+
+import msgspec
+from msgspec import UNSET, UnsetType
+
+from simpul_server.api.answer_guarantees import DELIVERED
+from simpul_server.api.caller import PRESENT, Caller
+from simpul_server.api.names import Name, RequestId, RequestIdentity, encode_name, identity_of
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import ConsumersFull, RequestIdReused, SubscriptionUnknown
+from simpul_server.limits import VISIBILITY_MS_DEFAULT
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.delivery import receipt_format
+from simpul_server.queue.delivery.undeliver import UNDELIVER
+from simpul_server.queue.delivery.waiting_consumers import SESSION_MS, WaitingConsumer
+from simpul_server.queue.fields import CONSUMER_DEFAULT, TOPIC_DEFAULT, ConsumeMax, VisibilityMs, WaitMs
+from simpul_server.queue.publishing.message import Message
+from simpul_server.queue.records import message_of
+from simpul_server.queue.topics import Topic
+from simpul_server.runtime import system_calls
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Record, Reply
+
+CONSUME = Script("queue.consume", rank=Rank.BEGINNING)
+WITHDRAW = Script("queue.withdraw")
+_USUAL_VISIBILITY: dict[str, Any] = {"visibility_ms": VISIBILITY_MS_DEFAULT, "overrides": b""}
+
+
+class ConsumeRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """How many messages to take, and for how long."""
+
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    consumer: Name = CONSUMER_DEFAULT
+    """Name of the consumer. A dead letter names its last consumer."""
+    max: ConsumeMax = 1
+    """Largest number of messages to take. Above 1, the answer is a list."""
+    visibility_ms: VisibilityMs | UnsetType = UNSET
+    """Milliseconds for which the messages are hidden from others. Without it, the topic's setting applies."""
+    wait_ms: WaitMs = 0
+    request_id: RequestId | None = None
+
+
+class Delivery(msgspec.Struct, omit_defaults=True):
+    """A message that was delivered to you."""
+
+    id: str
+    receipt: str
+    """Identifies this delivery. Send it back unchanged to acknowledge, extend or give back the message."""
+    attempt: int
+    """Number of deliveries of this message so far, including this one."""
+    message: Message
+    """The published message."""
+    handle_alone: bool = False
+    """Sent as true if earlier deliveries ended without an answer and this is the last one. The message may end the
+    process that handles it, so handle no other message meanwhile."""
+
+
+class Deliveries(msgspec.Struct):
+    """The messages that were delivered to you."""
+
+    messages: list[Delivery]
+    """Possibly fewer messages than were asked for."""
+
+
+class NoMessage(msgspec.Struct):
+    """The queue has no message for you at the moment."""
+
+    message: Message | None = None
+    """Always null."""
+
+
+@operation(
+    DELIVERED,
+    name="consumeMessages",
+    needs=(Need("queue:consume", "topic"),),
+    errors=(ConsumersFull, SubscriptionUnknown),
+    examples=(
+        Example(
+            {"topic": "t", "consumer": "c1"},
+            Delivery("order-17", "1.1.1763890000123.order-17", 1, Message(1763890000.123, msgspec.Raw(b'{"x":1}'))),
+        ),
+    ),
+)
+async def consume(
+    queues: QueueContext, request: ConsumeRequest, caller: Caller = PRESENT
+) -> Delivery | Deliveries | NoMessage:
+    """Take the next messages, or wait for one. Each stays hidden from other consumers for `visibility_ms`.
+
+    If the caller has disconnected, nothing is taken.
+    """
+    taking = Taking(queues, request)
+    served = None
+    if request.max == 1:
+        served = await queues.consumes.serve(taking.topic, taking.identity, (taking.consumer,), taking.visibility)
+    found = deliveries_of(await taking.take() if served is None else (served,))
+    if not found and request.wait_ms:
+        found = await taking.wait(caller)
+    else:
+        requeue_if_response_lost(queues, caller, taking.topic, taking.identity, found)
+    if request.max > 1:
+        return Deliveries(found)
+    return found[0] if found else NoMessage()
+
+
+class Taking:
+    """One consume request, with the arguments for its script."""
+
+    __slots__ = ("_queues", "_request", "consumer", "identity", "topic", "visibility")
+
+    def __init__(self, queues: QueueContext, request: ConsumeRequest) -> None:
+        self._queues = queues
+        self._request = request
+        self.topic = queues.topics.get(request.topic, request.subscription)
+        # `wait_ms` is left out of the identity. A caller that stops waiting can so repeat the request with a shorter
+        # wait and get the messages that were delivered to it.
+        asked = msgspec.structs.replace(request, wait_ms=0) if request.request_id and request.wait_ms else request
+        identity = identity_of("queue.consume", asked, request.request_id)
+        self.identity = queues.memory.drain_identity(self.topic.partition, identity)
+        self.consumer = encode_name("consumer", request.consumer)
+        self.visibility = _USUAL_VISIBILITY
+        if request.visibility_ms is not UNSET:
+            self.visibility = {"visibility_ms": request.visibility_ms, "overrides": 1}
+
+    def arguments(self, **more: Any) -> dict[str, Any]:
+        return {"max": self._request.max, "consumer": self.consumer, **self.visibility, **more}
+
+    async def take(self, consumer_id: bytes = b"", session_ms: int = 0) -> list[Record]:
+        arguments = self.arguments(consumer_id=consumer_id, session_ms=session_ms)
+        reply: Reply = await self._queues.topics.call(CONSUME, self.topic, self.identity, **arguments)
+        if not reply.is_ok:
+            raise RequestIdReused(request_id=self._request.request_id)
+        messages: list[Record] = reply.messages
+        return messages
+
+    async def wait(self, caller: Caller) -> list[Delivery]:
+        """Wait up to `wait_ms` for a message, after `take` found none."""
+        with caller.parked():
+            found = deliveries_of(await self._wait(caller))
+        return requeue_if_response_lost(self._queues, caller, self.topic, self.identity, found)
+
+    async def _wait(self, caller: Caller) -> list[Record]:
+        """A caller that leaves ends only the sleep. A call goes on, so that its deliveries can be taken back."""
+        waiting = self._queues.waiting_consumers
+        ends_at = asyncio.get_running_loop().time() + self._request.wait_ms / 1000
+        waiter = waiting.park(self.topic)
+        try:
+            while not waiting.is_closed:
+                if messages := await self.take(waiter.id, SESSION_MS):
+                    return messages
+                if not await caller.while_there(waiter.woken.wait(ends_at)):
+                    break
+            return await self.take(waiter.id)
+        except BaseException:
+            waiting.take_backs.start(self._withdraw(waiter))
+            raise
+        finally:
+            waiting.leave(waiter)
+
+    async def _withdraw(self, waiter: WaitingConsumer) -> None:
+        async def withdraw() -> None:
+            with suppress(SubscriptionUnknown):  # the wait queue was removed with the subscription
+                await self._queues.topics.call_with_all(WITHDRAW, waiter.topic, consumer_id=waiter.id)
+
+        await self._queues.waiting_consumers.withdrawals.run(waiter.topic.partition, waiter.id, withdraw)
+
+
+def requeue_if_response_lost(
+    queues: QueueContext, caller: Caller, topic: Topic, identity: RequestIdentity, deliveries: list[Delivery]
+) -> list[Delivery]:
+    """Return the deliveries. If the response does not reach the caller, the messages become ready again. `identity`
+    belongs to the request that took them."""
+    if deliveries:
+        take_backs = queues.waiting_consumers.take_backs
+        caller.on_unheard(lambda: take_backs.start(_undeliver(queues, topic, identity, deliveries)))
+    return deliveries
+
+
+async def _undeliver(queues: QueueContext, topic: Topic, identity: RequestIdentity, deliveries: list[Delivery]) -> None:
+    items = [*chain(*receipt_format.parse_all("receipts", [delivery.receipt for delivery in deliveries]))]
+    needs_caller = identity.fingerprint and queues.scripts.accepts(UNDELIVER, "caller")
+    caller = system_calls.token() if needs_caller else b""
+    undeliver = partial(queues.scripts.call, UNDELIVER, topic, identity, items=items, caller=caller)
+    await queues.waiting_consumers.withdrawals.run(topic.partition, b"", undeliver)
+
+
+def deliveries_of(messages: Iterable[Record]) -> list[Delivery]:
+    """Deliveries from the reply of a script that delivers messages."""
+    deliveries = []
+    for delivered in messages:
+        # Scripts negate the attempt of a message that should be handled alone.
+        attempt, handle_alone = abs(delivered.attempt), delivered.attempt < 0
+        deliveries.append(
+            Delivery(delivered.id, delivered.receipt, attempt, message_of(delivered.record), handle_alone)
+        )
+    return deliveries

@@ -1,0 +1,71 @@
+"""Extend the time for which a delivered message stays hidden."""
+
+from typing import Literal
+
+import msgspec
+from msgspec import UNSET, UnsetType
+
+from simpul_server.api.answer_guarantees import DELIVERED
+from simpul_server.api.names import Name, RequestId
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.payload import check_payload
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import ExtensionTooLong, PayloadTooLarge, StoreNearlyFull
+from simpul_server.limits import PROGRESS_BYTES_MAX
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt, VisibilityMs
+from simpul_server.queue.refusals import DELIVERY_ERRORS
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+
+EXTEND = Script("queue.extend", rank=Rank.ENDING)
+_EXTEND_AND_STORE = EXTEND._replace(needs_memory=True)
+
+
+class ExtendRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Which delivery to extend."""
+
+    receipt: Receipt
+    visibility_ms: VisibilityMs
+    """Shortest time for which the message stays hidden, in milliseconds from now. To give it back sooner, use
+    /queue/nack."""
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    progress: msgspec.Raw | UnsetType = UNSET
+    """How far the job is: any JSON. It replaces the last one, and /queue/find shows it."""
+    request_id: RequestId | None = None
+
+
+class Extended(msgspec.Struct, kw_only=True):
+    """The message stays hidden."""
+
+    extended: Literal[True] = True
+    """Always true. A refusal has `false`."""
+    visibility_ms: int
+    """Milliseconds for which the message stays hidden, from now on: the time asked for, or the time that was left if
+    that is longer."""
+    cancelling: Literal[True] | UnsetType = UNSET
+    """Given if a cancel of the message was asked for. Stop the work, then give the delivery back."""
+
+
+@operation(
+    DELIVERED,
+    name="extendDelivery",
+    needs=(Need("queue:consume", "topic"),),
+    errors=(*DELIVERY_ERRORS, ExtensionTooLong, PayloadTooLarge, StoreNearlyFull),
+    payload_field="progress",
+    refusal={"extended": False},
+    examples=(
+        Example(
+            {"topic": "t", "receipt": "1.1.1763890000123.order-17", "visibility_ms": 60000},
+            Extended(visibility_ms=60_000),
+        ),
+    ),
+)
+async def extend(queues: QueueContext, request: ExtendRequest) -> Extended:
+    """Extend the visibility timeout of a delivery, and report its progress."""
+    script, progress = EXTEND, b""
+    if isinstance(request.progress, msgspec.Raw) and bytes(request.progress) != b"null":
+        script, progress = _EXTEND_AND_STORE, check_payload("progress", request.progress, PROGRESS_BYTES_MAX)
+    reply = await queues.call_on_delivery(script, request, visibility_ms=request.visibility_ms, progress=progress)
+    return Extended(visibility_ms=reply.left_ms, cancelling=True if reply.is_cancelling else UNSET)

@@ -1,0 +1,120 @@
+"""Give a delivery back."""
+
+from functools import partial
+from typing import Annotated, Any, Literal
+
+import msgspec
+from msgspec import UNSET, Meta, UnsetType
+
+from simpul_server.api.answer_guarantees import CHANGED
+from simpul_server.api.names import Name, RequestId
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import StoreNearlyFull
+from simpul_server.limits import BODY_BYTES_MAX, NACK_ERROR_LENGTH_MAX, TINY_TEXT_BYTES_MAX, TRACEBACK_CHARS_MAX
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, Receipt
+from simpul_server.queue.refusals import DELIVERY_ERRORS
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+
+NACK = Script("queue.nack", rank=Rank.ENDING)
+_NACK_AND_STORE = NACK._replace(needs_memory=True)
+
+ErrorText = Annotated[
+    str,
+    Meta(
+        min_length=1,
+        max_length=NACK_ERROR_LENGTH_MAX,
+        description="Description of the error. It is stored with the message.",
+    ),
+]
+Traceback = Annotated[
+    str,
+    Meta(
+        max_length=BODY_BYTES_MAX,
+        description=f"Where the error arose. If the message becomes a dead letter, it keeps the last "
+        f"{TRACEBACK_CHARS_MAX} characters.",
+    ),
+]
+
+
+class NackRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Which delivery to give back."""
+
+    receipt: Receipt
+    """Receipt of the delivery."""
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    delay_ms: DelayMs | UnsetType = UNSET
+    """Milliseconds before the message can be delivered again. Without it, the topic's back-off applies; if the topic
+    has none, the message is ready at once."""
+    default_delay_ms: DelayMs = 0
+    """Delay in milliseconds if `delay_ms` is not given and the topic has no back-off."""
+    error: ErrorText | UnsetType = UNSET
+    traceback: Traceback | UnsetType | None = UNSET
+    count_attempt: bool | UnsetType = UNSET
+    """`false`: this delivery does not count towards `max_deliveries`, and there is no back-off."""
+    request_id: RequestId | None = None
+
+
+class Nacked(msgspec.Struct):
+    """The delivery is given back."""
+
+    nack: Literal[True] = True
+    """Always true. A refusal has `false`."""
+    state: str | UnsetType = UNSET
+    """Given only if the message is not simply ready again: `dead` after its last delivery, `expired` after its life,
+    `delayed` by a back-off, `cancelled` if its cancel was asked for."""
+    delay_ms: int | UnsetType = UNSET
+    """Back-off delay in milliseconds."""
+
+
+@operation(
+    CHANGED,
+    name="nackMessage",
+    needs=(Need("queue:consume", "topic"),),
+    errors=DELIVERY_ERRORS,
+    refusal={"nack": False},
+    examples=(Example({"topic": "t", "receipt": "1.1.1763890000123.order-17", "delay_ms": 1000}, Nacked()),),
+)
+async def nack(queues: QueueContext, request: NackRequest) -> Nacked:
+    """Give a delivery back, to be delivered again now or after `delay_ms`."""
+    is_counted = request.count_attempt is not False
+    given: dict[str, Any] = {"delay_ms": request.default_delay_ms}
+    if isinstance(request.delay_ms, int):
+        given["delay_ms"] = request.delay_ms
+    elif is_counted:  # a delivery that is not counted has not failed
+        given["backs_off"] = 1
+    if not is_counted:
+        given["uncounted"] = 1
+    reply = await call_with_failure(queues, request, request.error, request.traceback, **given)
+    if reply.state == "ready" or (reply.state == "delayed" and isinstance(request.delay_ms, int)):
+        return Nacked()
+    return Nacked(state=reply.state, delay_ms=reply.delay_ms if reply.state == "delayed" else UNSET)
+
+
+async def call_with_failure(
+    queues: QueueContext,
+    request: Any,
+    error: str | UnsetType | None,
+    traceback: str | UnsetType | None,
+    **arguments: Any,
+) -> Reply:
+    """Call queue.nack for the delivery of the request. Error and traceback count towards the limit of memory. Above it
+    the traceback is dropped, because a nack is never refused. Raises DELIVERY_ERRORS."""
+    call, error_bytes = partial(queues.call_on_delivery, **arguments), _encoded(error)
+    # Older scripts keep no traceback, and must still release the delivery.
+    traceback_bytes = _encoded(traceback[-TRACEBACK_CHARS_MAX:]) if traceback and queues.has_layout_4 else b""
+    if not traceback_bytes and len(error_bytes) <= TINY_TEXT_BYTES_MAX:
+        return await call(NACK, request, error=error_bytes)
+    try:
+        return await call(_NACK_AND_STORE, request, error=error_bytes, traceback=traceback_bytes)
+    except StoreNearlyFull:
+        partition = queues.topics.get(request.topic, request.subscription).partition
+        return await call(NACK, request, error=queues.memory.error_when_nearly_full(partition, error_bytes))
+
+
+def _encoded(text: str | UnsetType | None) -> bytes:
+    return text.replace("\0", "").encode(errors="replace") if text else b""

@@ -1,0 +1,121 @@
+"""Consumers that wait on this node for a message.
+
+Each has a place in the wait queue of its topic in Redis, which all nodes share. A script that makes a message ready
+wakes the first consumer in the queue by publishing to the session of its node. The consumer then takes the message.
+Nothing is polled.
+
+A place is valid as long as the session of its node. One call per partition keeps the session alive.
+"""
+
+import asyncio
+import logging
+from itertools import count
+
+from simpul_server.api.caller import TakeBacks
+from simpul_server.error_registry import ConsumersFull
+from simpul_server.errors import SimpulError
+from simpul_server.keys import Keys, Partition
+from simpul_server.queue.jobs.job_notices import JobNotices
+from simpul_server.queue.topics import Topic
+from simpul_server.runtime import background, system_calls
+from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.wakeup import Wakeup
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.scripts.withdrawals import Withdrawals
+
+log = logging.getLogger("simpul.queue")
+
+RENEW_SESSION = Script("queue.renew_session")
+
+SESSION_MS = 10_000
+"""Time after which the session of a silent node ends, and its consumers lose their places."""
+RENEWED_EVERY_S = 3.0
+WOKEN_PER_TURN = 32
+"""Number of consumers that check for messages in one turn of the event loop, when all have to check."""
+
+
+class WaitingConsumer:
+    """A request that waits for a message."""
+
+    __slots__ = ("id", "topic", "woken")
+
+    def __init__(self, topic: Topic, consumer_id: bytes) -> None:
+        self.topic = topic
+        self.id = consumer_id
+        self.woken = Wakeup()
+
+
+class WaitingConsumers(background.Daemon, work="renewing the sessions of consumers"):
+    """Waiting consumers of this node. Methods that return nothing never raise."""
+
+    def __init__(self, scripts: Scripts, keys: Keys, *, parked_max: int) -> None:
+        self._parked_max = parked_max
+        self._scripts = scripts
+        self.session = system_calls.token().encode()
+        self.channel = keys.wake_channel + b":" + self.session
+        """Channel on which this node learns of messages for its consumers."""
+        self._parked: dict[bytes, WaitingConsumer] = {}
+        self._numbers = count(1)
+        self._turns = SharedTurns(WOKEN_PER_TURN)
+        self.job_notices = JobNotices(keys, self._turns, parked_max)
+        """Requests that wait for jobs. They are woken and ended together with the consumers."""
+        self.take_backs = TakeBacks()
+        self.withdrawals = Withdrawals(self._parked.__contains__)
+        self.is_closed = False
+
+    async def stop(self) -> None:
+        await super().stop()
+        await self.take_backs.stop()
+        await self.withdrawals.stop()
+
+    @property
+    def parked(self) -> int:
+        return len(self._parked)
+
+    def park(self, topic: Topic) -> WaitingConsumer:
+        """Register a consumer. Call this before it joins the wait queue in Redis, so that no wake-up is lost. Raises
+        ConsumersFull."""
+        if len(self._parked) >= self._parked_max:
+            raise ConsumersFull(limit=self._parked_max)
+        consumer = WaitingConsumer(topic, b"%b:%d" % (self.session, next(self._numbers)))
+        self._parked[consumer.id] = consumer
+        return consumer
+
+    def leave(self, consumer: WaitingConsumer) -> None:
+        self._parked.pop(consumer.id, None)
+
+    def heard(self, message: bytes) -> None:
+        """Wake the consumer whose id was received."""
+        consumer = self._parked.get(message)
+        if consumer is not None:
+            consumer.woken.set()
+
+    def wake_all(self, partition: Partition | None = None) -> None:
+        """Make all consumers check for messages. Needed after a gap in which wake-ups or places in the queue were
+        lost."""
+        for consumer in self._parked.values():
+            if partition is None or consumer.topic.partition is partition:
+                self._turns.call(consumer.woken.set)
+        if partition is None:
+            self.job_notices.wake_all()
+
+    def close(self) -> None:
+        """End all waits, because the node stops."""
+        self.is_closed = self.job_notices.is_closed = True
+        self.wake_all()
+
+    async def _run(self) -> None:
+        while True:
+            await asyncio.sleep(RENEWED_EVERY_S)
+            partitions = dict.fromkeys(consumer.topic.partition for consumer in self._parked.values())
+            await asyncio.gather(*(self._renew_session(partition) for partition in partitions))
+
+    async def _renew_session(self, partition: Partition) -> None:
+        try:
+            reply = await self._scripts.call(RENEW_SESSION, partition, session=self.session, session_ms=SESSION_MS)
+        except SimpulError as error:
+            log.debug("renewing the session in partition %d: %s", partition.number, error.detail)
+            return
+        if reply.is_new:
+            self.wake_all(partition)

@@ -1,0 +1,1 @@
+"""Jobs: results, cancellation, batches and workers."""

@@ -1,0 +1,51 @@
+"""End a message in any state."""
+
+from typing import Literal
+
+import msgspec
+
+from simpul_server.api.answer_guarantees import CHANGED
+from simpul_server.api.names import Name, RequestId, encode_name
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import MessageUnknown, SubscriptionUnknown
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT
+from simpul_server.store.scripts.script_call import Script
+
+CANCEL = Script("queue.cancel")
+
+
+class CancelRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Which message to cancel."""
+
+    id: Name
+    """Id of the message."""
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    request_id: RequestId | None = None
+
+
+class Cancelled(msgspec.Struct):
+    """What became of the message."""
+
+    cancelled: bool
+    """Whether the message is cancelled: no delivery of it begins any more. `false` if it had ended in another way."""
+    state: Literal["cancelled", "cancelling", "done", "expired", "dead"]
+    """`cancelling`: it is in flight, and its consumer is told. It ends as `cancelled` when the delivery is given back
+    or lapses, and as `done` if it is still acknowledged. `dead`: it is a dead letter that has moved, or is moving, to
+    another topic."""
+
+
+@operation(
+    CHANGED,
+    name="cancelMessage",
+    needs=(Need("queue:manage", "topic"),),
+    errors=(MessageUnknown, SubscriptionUnknown),
+    examples=(Example({"topic": "t", "id": "order-18"}, Cancelled(cancelled=True, state="cancelled")),),
+)
+async def cancel(queues: QueueContext, request: CancelRequest) -> Cancelled:
+    """End a message in any state. One that is in flight is never delivered again."""
+    encode_name("id", request.id)
+    reply = await queues.call(CANCEL, request, id=request.id)
+    return Cancelled(reply.state in ("cancelled", "cancelling"), reply.state)

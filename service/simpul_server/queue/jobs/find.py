@@ -1,0 +1,109 @@
+"""Find one message: why it waits, how far it is, or how it ended."""
+
+from functools import partial
+from typing import Annotated, Literal
+
+import msgspec
+from msgspec import UNSET, Meta, UnsetType
+
+from simpul_server.api.answer_guarantees import SHOWN
+from simpul_server.api.caller import PRESENT, Caller
+from simpul_server.api.names import Name, encode_name
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import ConsumersFull, MessageNotKept, MessageUnknown, SubscriptionUnknown
+from simpul_server.limits import CONSUME_WAIT_MS_MAX
+from simpul_server.queue.admin.inspect import check_known
+from simpul_server.queue.admin.peek import StoredMessage, stored_fields
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT
+from simpul_server.queue.jobs.job_notices import ended
+from simpul_server.queue.publishing.message import Message
+from simpul_server.queue.records import RESULT_DROPPED
+from simpul_server.queue.topics import Topic
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+
+FIND = Script("queue.find")
+_ENDED = ("finished", "dead")
+
+
+class FindRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Which message to find."""
+
+    id: Name
+    """Id of the message."""
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    wait_ms: Annotated[int, Meta(ge=0, le=CONSUME_WAIT_MS_MAX)] = 0
+    """Milliseconds to wait until the message is `done`, `cancelled`, `expired` or `dead`. After that the answer has the
+    current state. The message must be one that is kept after its end."""
+
+
+class Found(StoredMessage, kw_only=True):
+    """A message and its place in the topic."""
+
+    state: Literal["ready", "delayed", "inflight", "waiting", "dead", "done", "cancelled", "expired"]
+    """State of the message. `waiting`: another message of its ordering key, or its batch, comes first. The last
+    three are those of a message that is kept after its end."""
+    ahead: int | None
+    """Number of messages that come before it. For a `waiting` message: those of its ordering key, including those in
+    flight, or the members of its batch that have not ended. For a `ready` message: those of the topic. null in other
+    states, and where counting would need a search."""
+    now_ms: int
+    """Time of the answer, in milliseconds since 1970 by the clock of Redis."""
+    result: msgspec.Raw | UnsetType = UNSET
+    """Result with which it was acknowledged, byte for byte."""
+    result_dropped: bool = False
+    """Whether its result was not stored because Redis was nearly full."""
+    progress: msgspec.Raw | UnsetType = UNSET
+    """What its consumer reported last with /queue/extend."""
+
+
+_WAITING = Found(
+    id="order-18",
+    message=Message(1763890000.123, msgspec.Raw(b'{"x":2}'), key="customer-7"),
+    state="waiting",
+    ahead=1,
+    now_ms=1_763_890_300_000,
+)
+
+
+@operation(
+    SHOWN,
+    name="findMessage",
+    needs=(Need("queue:read", "topic"),),
+    errors=(ConsumersFull, MessageNotKept, MessageUnknown, SubscriptionUnknown),
+    examples=(Example({"topic": "t", "id": "order-18"}, _WAITING),),
+)
+async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRESENT) -> Found:
+    """Find a message with its place, progress or result, or wait for its end."""
+    topic = queues.topics.get(request.topic, request.subscription)
+    look = partial(_look, queues, topic, request)
+    if request.wait_ms:
+        queues.require_layout_4("wait_ms")
+        subjects = [ended(topic, encode_name("id", request.id))]
+        notices = queues.waiting_consumers.job_notices
+        reply = await caller.wait(notices.until(subjects, look, lambda one: one.state in _ENDED, request.wait_ms))
+    else:
+        reply = await look()
+    fields = stored_fields(request.id, reply)
+    is_dropped = reply.result == RESULT_DROPPED
+    return Found(
+        **fields | {"state": fields["state"] or reply.state},
+        ahead=reply.ahead if reply.ahead >= 0 else None,
+        now_ms=reply.now_ms,
+        result=msgspec.Raw(reply.result) if reply.result and not is_dropped else UNSET,
+        result_dropped=is_dropped,
+        progress=msgspec.Raw(reply.progress) if reply.progress else UNSET,
+    )
+
+
+async def _look(queues: QueueContext, topic: Topic, request: FindRequest) -> Reply:
+    reply: Reply = await queues.scripts.call(FIND, topic, id=encode_name("id", request.id))
+    if not reply.is_ok:
+        await check_known(queues, topic)
+        raise MessageUnknown(topic=request.topic, id=request.id)
+    if request.wait_ms and not reply.is_kept and reply.state not in _ENDED:
+        raise MessageNotKept(topic=request.topic, id=request.id)
+    return reply

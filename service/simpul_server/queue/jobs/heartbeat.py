@@ -1,0 +1,133 @@
+"""List a worker, and tell it which of its messages are being cancelled."""
+
+from functools import partial
+from typing import Annotated
+
+import msgspec
+from msgspec import Meta
+
+from simpul_server.api.answer_guarantees import SHOWN
+from simpul_server.api.caller import PRESENT, Caller
+from simpul_server.api.names import Name, RequestId, encode_name, encode_names
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import ConsumersFull, StoreNearlyFull, SubscriptionUnknown
+from simpul_server.limits import (
+    CONCURRENCY_MAX,
+    CONSUME_BATCH_MAX,
+    CONSUME_WAIT_MS_MAX,
+    HEARTBEAT_TOPICS_MAX,
+    INTEGER_MAX,
+    WORKER_LISTED_MS,
+)
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.jobs.job_notices import cancelled
+from simpul_server.queue.topics import Topic
+from simpul_server.store.scripts.multi_call_requests import all_at_once, few_at_a_time
+from simpul_server.store.scripts.script_call import Script
+
+LEAVE = Script("queue.heartbeat")
+HEARTBEAT = LEAVE._replace(needs_memory=True)
+CANCELLING = Script("queue.cancelling")
+
+
+class MessageName(msgspec.Struct):
+    """A message of a topic."""
+
+    topic: str
+    id: str
+
+
+class KnownMessage(msgspec.Struct, forbid_unknown_fields=True):
+    """A message of whose cancel the worker knows."""
+
+    topic: Name
+    id: Name
+    """Id of the message."""
+
+
+class HeartbeatRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Which worker is alive."""
+
+    consumer: Name
+    """Name with which the worker consumes. No other process should have it."""
+    topics: Annotated[list[Name], Meta(min_length=1, max_length=HEARTBEAT_TOPICS_MAX)]
+    """Topics from which it consumes."""
+    subscription: Name | None = None
+    host: Name | None = None
+    """Name of its machine."""
+    pid: Annotated[int, Meta(ge=0, le=INTEGER_MAX)] | None = None
+    """Id of its process."""
+    concurrency: Annotated[int, Meta(ge=1, le=CONCURRENCY_MAX)] | None = None
+    """How many messages it handles at once."""
+    wait_ms: Annotated[int, Meta(ge=0, le=CONSUME_WAIT_MS_MAX)] = 0
+    """Milliseconds to wait until a message of this consumer is being cancelled that is not in `known`."""
+    known: Annotated[list[KnownMessage], Meta(max_length=HEARTBEAT_TOPICS_MAX * CONSUME_BATCH_MAX)] = []
+    """`cancelling` of the last answer."""
+    leaving: bool = False
+    """Takes the worker off the list."""
+    request_id: RequestId | None = None
+    """Not needed: a repeat has the same effect."""
+
+
+class Heard(msgspec.Struct):
+    """What the worker should stop."""
+
+    cancelling: list[MessageName]
+    """Messages in flight with this consumer whose cancel was asked for. Stop each, then give its delivery back."""
+    listed: bool = True
+    """Whether the worker is listed. It is not after `leaving`, or while Redis has no room for it."""
+
+
+class About(msgspec.Struct, array_like=True):
+    """What a worker says of itself, as it is stored."""
+
+    host: str | None
+    pid: int | None
+    concurrency: int | None
+
+
+@operation(
+    SHOWN,
+    name="sendHeartbeat",
+    needs=(Need("queue:consume", "topics"),),
+    errors=(ConsumersFull, SubscriptionUnknown),
+    examples=(Example({"consumer": "web-3:4711", "topics": ["t"], "host": "web-3"}, Heard([])),),
+)
+async def heartbeat(queues: QueueContext, request: HeartbeatRequest, caller: Caller = PRESENT) -> Heard:
+    """List a worker for `wait_ms` and 15 seconds more, and learn which of its messages are being cancelled."""
+    consumer = encode_name("consumer", request.consumer)
+    encode_names("topics", request.topics)
+    for field, name in (("host", request.host), ("request_id", request.request_id)):
+        if name is not None:
+            encode_name(field, name)
+    topics = [queues.topics.get(name, request.subscription) for name in dict.fromkeys(request.topics)]
+    look, known = partial(_cancelling, queues, topics, consumer), {(one.topic, one.id) for one in request.known}
+
+    def has_news(seen: list[MessageName]) -> bool:
+        return any((one.topic, one.id) not in known for one in seen)
+
+    found = await look()
+    is_listed = all(await all_at_once(_list(queues, topic, consumer, request) for topic in topics))
+    if request.wait_ms and not request.leaving and not has_news(found):
+        notices = [cancelled(topic, consumer) for topic in topics]
+        until = queues.waiting_consumers.job_notices.until
+        found = await caller.wait(until(notices, look, has_news, request.wait_ms), "heartbeats")
+    return Heard(found, is_listed)
+
+
+async def _list(queues: QueueContext, topic: Topic, consumer: bytes, request: HeartbeatRequest) -> bool:
+    script, listed_ms = (LEAVE, 0) if request.leaving else (HEARTBEAT, request.wait_ms + WORKER_LISTED_MS)
+    about = msgspec.json.encode(About(request.host, request.pid, request.concurrency))
+    member = topic.name_in_keys + b"\0" + consumer
+    try:
+        reply = await queues.scripts.call(script, topic, member=member, about=about, listed_ms=listed_ms)
+    except StoreNearlyFull:
+        return False  # the worker must still learn of cancels
+    return bool(reply.is_listed)
+
+
+async def _cancelling(queues: QueueContext, topics: list[Topic], consumer: bytes) -> list[MessageName]:
+    calls = (queues.topics.call_with_all(CANCELLING, topic, consumer=consumer) for topic in topics)
+    replies = await few_at_a_time(calls, HEARTBEAT_TOPICS_MAX)
+    return [MessageName(topic.name, one) for topic, reply in zip(topics, replies, strict=True) for one in reply.ids]

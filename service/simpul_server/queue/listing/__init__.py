@@ -1,0 +1,1 @@
+"""Lists of topics, with their counts, rates and history."""

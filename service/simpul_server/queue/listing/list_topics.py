@@ -1,0 +1,321 @@
+"""All topics page by page, and the last day of one."""
+
+from __future__ import annotations
+
+import asyncio
+import heapq
+from base64 import urlsafe_b64decode, urlsafe_b64encode
+from bisect import bisect
+from collections.abc import Callable, Iterable, Sequence
+from itertools import chain, islice
+from typing import Annotated, Any, Literal, TypeVar
+
+import msgspec
+from msgspec import Meta
+
+from simpul_server.api.caller import Caller
+from simpul_server.api.names import Name as GivenName
+from simpul_server.api.names import encode_name
+from simpul_server.api.read import read
+from simpul_server.api.scope import Need, NeedOfList
+from simpul_server.error_registry import FieldInvalid
+from simpul_server.keys import PARTITIONS, Keys, Partition
+from simpul_server.limits import NAME_BYTES_MAX, TOPIC_LIST_DEFAULT, TOPIC_LIST_MAX
+from simpul_server.queue.fields import TOPIC_DEFAULT
+from simpul_server.queue.listing import cached_list, topic_summaries
+from simpul_server.queue.listing.cached_list import CachedList
+from simpul_server.queue.listing.measured_rates import Rate, Rates
+from simpul_server.queue.listing.topic_counts import Counted, Name, count, names_in
+from simpul_server.queue.listing.topic_history import TOPICS_KEPT, TopicHistory, TopicMoment, Values
+from simpul_server.queue.listing.topic_summaries import Summary, summary_of
+from simpul_server.queue.topics import Topic
+from simpul_server.runtime.clock import wall_s
+from simpul_server.runtime.loop_turns import Turn
+from simpul_server.store.scripts.scripts import Scripts
+
+CURSOR_CHARS_MAX = 2_048
+"""Long enough for the longest names of a topic and a subscription."""
+
+TopicOrder = Literal["name", "depth", "oldest", "dead", "running"]
+"""Order in which topics are listed."""
+
+
+class ListTopicsRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Which page of the topics to show."""
+
+    sort: TopicOrder = "name"
+    """Sort order: by name, by number of messages (`depth`), by age of the next message (`oldest`), by number of `dead`
+    letters, or by how long a delivery has been `running`."""
+    prefix: Annotated[str, Meta(max_length=NAME_BYTES_MAX)] = ""
+    """Show only topics whose names begin with this."""
+    limit: Annotated[int, Meta(ge=1, le=TOPIC_LIST_MAX)] = TOPIC_LIST_DEFAULT
+    """Largest number of topics in a page."""
+    cursor: Annotated[str, Meta(max_length=CURSOR_CHARS_MAX, pattern="^[A-Za-z0-9_-]*$")] = ""
+    """Value of `cursor` in the previous page."""
+
+
+class ListedTopic(msgspec.Struct):
+    """A topic, or a subscription, which has messages of its own."""
+
+    topic: str
+    subscription: str | None
+    """Name of the subscription; null for the topic itself."""
+    ready: int
+    """Messages that can be delivered now."""
+    delayed: int
+    """Messages whose delay is not over."""
+    inflight: int
+    """Messages that were delivered and are hidden until they are acknowledged or their time is up."""
+    waiting: int
+    """Messages that wait for another message of their ordering key."""
+    dead: int
+    """Dead letters."""
+    oldest_age_ms: int | None
+    """Age in milliseconds of the message that is delivered next; null if none is ready."""
+    consumers: int
+    """Requests that wait for a message."""
+    published_per_s: float
+    """Messages published per second, over about the last ten seconds. Messages of a subscription count for its topic. A
+    node reports the rates of its 1000 busiest topics; others show 0."""
+    acknowledged_per_s: float
+    """Messages acknowledged per second, over about the last ten seconds."""
+    longest_delivery_ms: int | None = None
+    """How long the longest running delivery has lasted, extensions included, in milliseconds; null if there is none. Of
+    more than 20, it is looked for among those whose time is up next."""
+    is_full: bool = False
+    """Whether a publish is refused (`topic_full`), because there are `max_length` messages."""
+
+
+class TopicList(msgspec.Struct):
+    """One page of the topics."""
+
+    topics: list[ListedTopic]
+    """Topics of this page. Any page may have fewer than `limit`, not only the last."""
+    cursor: str | None
+    """Value of the parameter `cursor` for the next page; null on the last page."""
+
+
+class TopicHistoryRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Whose history to show."""
+
+    topic: GivenName = TOPIC_DEFAULT
+    subscription: Annotated[str, Meta(max_length=NAME_BYTES_MAX)] = ""
+    """Subscription to show instead of the topic's own queue."""
+
+
+class TopicDay(msgspec.Struct):
+    """The last 24 hours of a topic, as far as this node has seen them."""
+
+    moments: list[TopicMoment]
+    """One for each minute, and last the present one. A node records the 200 topics with the most messages and dead
+    letters, from its first request about queues until it stops."""
+
+
+class PageEnd(msgspec.Struct, array_like=True, frozen=True):
+    """End of a page: the sort order and the last topic."""
+
+    sort: TopicOrder
+    rank: int
+    name: Name
+
+    def encode(self) -> str:
+        return urlsafe_b64encode(msgspec.msgpack.encode(self)).decode().rstrip("=")
+
+    @classmethod
+    def decode(cls, text: str, sort: TopicOrder) -> PageEnd:
+        """The place in a cursor. Raises FieldInvalid."""
+        try:
+            place = msgspec.msgpack.decode(urlsafe_b64decode(text + "=" * (-len(text) % 4)), type=cls)
+        except ValueError:
+            raise FieldInvalid(field="cursor", reason="is not the `cursor` of a previous page") from None
+        if place.sort != sort:
+            raise FieldInvalid(field="cursor", reason=f"is of a list that is sorted by {place.sort}")
+        return place
+
+
+Ranked = tuple[int, Name, int]
+"""Sort key of a topic: its rank (lowest first), its name, and the number of its partition."""
+_BEHIND_ALL = PARTITIONS
+SORTED_AT_ONCE = 5_000
+Value = TypeVar("Value")
+
+
+class TopicListing:
+    def __init__(self, scripts: Scripts, keys: Keys, rates: Rates) -> None:
+        self._scripts = scripts
+        self._keys = keys
+        self._rates = rates
+        self._history = TopicHistory()
+        self._by_name = CachedList(self._all_names)
+        self._summaries = CachedList(self._all_summaries)
+        self._ranked: dict[TopicOrder, tuple[list[list[Summary]], list[list[Ranked]]]] = {}
+        """For each sort order, the latest summaries and their ranking."""
+
+    async def page(
+        self, sort: TopicOrder, prefix: str, limit: int, cursor: str, visible: tuple[bytes, ...]
+    ) -> TopicList:
+        """One page of the topics whose names begin with one of `visible`. The filter matters because a cursor contains
+        the name of a topic.
+
+        The message counts are current. If there are many topics, their selection and order come from the last
+        summaries.
+
+        Raises FieldInvalid, and what the store raises: if a Redis is unreachable, a list without its topics would look
+        complete.
+        """
+        begins = encode_name("prefix", prefix) if prefix else b""
+        after = PageEnd.decode(cursor, sort) if cursor else None
+        lists = await self._in_order(sort)
+        behind: Any = () if after is None else (after.rank, after.name, _BEHIND_ALL)
+        meant, turn = [], Turn()
+        for ranked in lists:
+            matching = (
+                one
+                for one in islice(ranked, bisect(ranked, behind), None)
+                if one[1].startswith(begins) and one[1].startswith(visible)
+            )
+            meant.append(list(islice(matching, limit + 1)))
+            if turn.is_over:
+                await turn.pass_on()
+        chosen = list(islice(heapq.merge(*meant), limit + 1))
+        names: dict[Partition, list[Name]] = {}
+        for _, name, number in chosen[:limit]:
+            names.setdefault(self._keys.partitions[number], []).append(name)
+        counted, rates = await asyncio.gather(
+            count(self._scripts, names, at_once_max=PARTITIONS),
+            self._rates.read([one.ready + name for one, some in names.items() for name in some]),
+        )
+        topics = sorted(chain.from_iterable(counted), key=lambda one: (_rank(sort, summary_of(one)), one.name))
+        last = chosen[limit - 1] if len(chosen) > limit else None
+        return TopicList([_listed(one, rates) for one in topics], last and PageEnd(sort, last[0], last[1]).encode())
+
+    async def totals(self) -> tuple[int, int]:
+        """Number of messages and number of dead letters in all topics. The largest get a moment in their history.
+
+        Raises what the store raises.
+        """
+        depth, dead, largest, turn = 0, 0, list[tuple[Summary, Partition]](), Turn()
+        for partition, some in zip(self._keys.partitions, await self._summaries.get(), strict=True):
+            depth += sum(one.depth for one in some)
+            dead += sum(one.dead for one in some)
+            found = chain(largest, ((one, partition) for one in some))
+            largest = heapq.nlargest(TOPICS_KEPT, found, key=lambda one: one[0].depth + one[0].dead)
+            if turn.is_over:
+                await turn.pass_on()
+        self._history.keep(int(wall_s() * 1000), await self._with_rates(largest))
+        return depth, dead
+
+    async def day_of(self, topic_name: str, subscription: str | None) -> TopicDay:
+        """Raises FieldInvalid, and what the store raises."""
+        topic = Topic(self._keys, topic_name, subscription)
+        name = topic.name_in_keys
+        (counted,) = await count(self._scripts, {topic.partition: [name]})
+        summary = summary_of(counted[0]) if counted else Summary(name, 0, 0, 0)
+        now = await self._with_rates([(summary, topic.partition)])
+        return TopicDay([*self._history.of(name), TopicMoment(int(wall_s() * 1000), *now[name])])
+
+    async def _with_rates(self, topics: list[tuple[Summary, Partition]]) -> dict[Name, Values]:
+        rates = await self._rates.read([partition.ready + one.name for one, partition in topics])
+        values = {}
+        for one, partition in topics:
+            published, acknowledged = rates[partition.ready + one.name]
+            values[one.name] = one.depth, one.dead, round(published, 1), round(acknowledged, 1)
+        return values
+
+    async def _in_order(self, sort: TopicOrder) -> list[list[Ranked]]:
+        """Ranked topics as several lists, each of them sorted."""
+        if sort == "name":
+            return await self._by_name.get()
+        summaries = await self._summaries.get()
+        found = self._ranked.get(sort)
+        if found is None or found[0] is not summaries:
+            ranked = await _sorted_in_pieces(enumerate(summaries), lambda one: (_rank(sort, one), one.name))
+            found = self._ranked[sort] = summaries, ranked
+        return found[1]
+
+    async def _all_names(self) -> list[list[Ranked]]:
+        told = await self._told()
+        if told is None:
+            names = await names_in(self._scripts, self._keys.partitions)
+            numbered = ((one.number, some) for one, some in names.items())
+            return await _sorted_in_pieces(numbered, lambda name: (0, name))
+        return await _sorted_in_pieces(enumerate(told), lambda one: (0, one.name))
+
+    async def _all_summaries(self) -> list[list[Summary]]:
+        told = await self._told()
+        if told is None:
+            counted = await count(self._scripts, await names_in(self._scripts, self._keys.partitions))
+            return [[summary_of(one) for one in some] for some in counted]
+        return told
+
+    async def _told(self) -> list[list[Summary]] | None:
+        """Summaries that the partitions' owners counted. None if there are few topics: then they are counted anew."""
+        told = await topic_summaries.read(self._scripts, self._keys.partitions)
+        return told if told is not None and sum(map(len, told)) >= cached_list.KEPT_FROM else None
+
+
+@read(
+    "/queues",
+    name="listTopics",
+    needs=(NeedOfList("queue:read"),),
+    example=TopicList([ListedTopic("t", None, 3, 0, 1, 0, 0, 1_200, 0, 12.5, 11.9, 350)], None),
+)
+async def list_topics(listing: TopicListing, request: ListTopicsRequest, caller: Caller) -> TopicList:
+    """List all topics and subscriptions with their message counts, page by page."""
+    visible = caller.access.beginnings("queue:read")
+    return await listing.page(request.sort, request.prefix, request.limit, request.cursor, visible)
+
+
+@read(
+    "/queues/history",
+    name="getTopicHistory",
+    needs=(Need("queue:read", "topic"),),
+    example=TopicDay([TopicMoment(1_763_890_000_123, 120, 1, 12.5, 11.9)]),
+)
+async def topic_history(listing: TopicListing, request: TopicHistoryRequest) -> TopicDay:
+    """Show the depth and the rates of a topic during the last 24 hours, minute by minute."""
+    return await listing.day_of(request.topic, request.subscription or None)
+
+
+async def _sorted_in_pieces(
+    partitions: Iterable[tuple[int, Sequence[Value]]], ranked: Callable[[Value], tuple[int, Name]]
+) -> list[list[Ranked]]:
+    """Sort each partition in pieces, because one partition may have all topics, and sorting a hundred thousand at once
+    blocks the event loop too long."""
+    made, turn = [], Turn()
+    for number, some in partitions:
+        for start in range(0, len(some), SORTED_AT_ONCE):
+            made.append(sorted((*ranked(one), number) for one in some[start : start + SORTED_AT_ONCE]))
+            if turn.is_over:
+                await turn.pass_on()
+    return made
+
+
+def _rank(sort: TopicOrder, one: Summary) -> int:
+    if sort == "depth":
+        return -one.depth
+    if sort == "dead":
+        return -one.dead
+    if sort == "running":
+        return one.running_since_ms
+    return one.next_published_ms if sort == "oldest" else 0
+
+
+def _listed(one: Counted, rates: dict[bytes, Rate]) -> ListedTopic:
+    topic, _, subscription = one.name.decode().partition("\1")
+    published, acknowledged = rates[one.partition.ready + one.name]
+    return ListedTopic(
+        topic=topic,
+        subscription=subscription or None,
+        ready=one.ready,
+        delayed=one.delayed,
+        inflight=one.inflight,
+        waiting=one.waiting,
+        dead=one.dead,
+        oldest_age_ms=one.oldest_age_ms if one.oldest_age_ms >= 0 else None,
+        longest_delivery_ms=one.longest_delivery_ms if one.longest_delivery_ms >= 0 else None,
+        consumers=one.consumers,
+        is_full=one.is_full,
+        published_per_s=round(published, 1),
+        acknowledged_per_s=round(acknowledged, 1),
+    )

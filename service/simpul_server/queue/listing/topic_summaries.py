@@ -1,0 +1,63 @@
+"""Summaries of the topics in each partition, which nodes share through Redis.
+
+A summary contains the values by which topics are sorted, so a node can list topics without counting all of them.
+"""
+
+import asyncio
+from collections.abc import Mapping, Sequence
+
+import msgspec
+
+from simpul_server.keys import Partition
+from simpul_server.limits import INTEGER_MAX
+from simpul_server.queue.listing.topic_counts import Counted, Name
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.scripts import Scripts
+
+REPORTS = Script("queue.reports")
+SAVE_REPORT = Script("queue.save_report")
+
+KEEP_MS = 180_000
+"""Time after which a summary expires if it is not renewed."""
+
+
+class Summary(msgspec.Struct, array_like=True, frozen=True, gc=False):
+    """Values by which a topic or a subscription is sorted."""
+
+    name: Name
+    depth: int
+    next_published_ms: int
+    """Time when the next message to be delivered was published, in milliseconds since 1970; INTEGER_MAX if none is
+    ready."""
+    dead: int
+    """Number of dead letters."""
+    running_since_ms: int = INTEGER_MAX
+    """Time when the longest running delivery began, in milliseconds since 1970; INTEGER_MAX if there is none."""
+
+
+def summary_of(one: Counted) -> Summary:
+    is_any_ready = one.oldest_age_ms >= 0
+    next_published_ms = one.at_ms - one.oldest_age_ms if is_any_ready else INTEGER_MAX
+    running_since_ms = one.at_ms - one.longest_delivery_ms if one.longest_delivery_ms >= 0 else INTEGER_MAX
+    return Summary(one.name, one.depth, next_published_ms, one.dead, running_since_ms)
+
+
+_decode = msgspec.msgpack.Decoder(list[Summary]).decode
+
+
+async def tell(scripts: Scripts, counted: Mapping[Partition, Sequence[Counted]]) -> None:
+    """Replace the summaries of some partitions. Raises what the store raises."""
+    packed = {one: msgspec.msgpack.encode([summary_of(topic) for topic in topics]) for one, topics in counted.items()}
+    calls = (
+        scripts.call(SAVE_REPORT, one, keys=(one.summary,), report=text, keep_ms=KEEP_MS)
+        for one, text in packed.items()
+    )
+    await asyncio.gather(*calls)
+
+
+async def read(scripts: Scripts, partitions: Sequence[Partition]) -> list[list[Summary]] | None:
+    """Summaries of each partition; None if any partition has none. Raises what the store raises."""
+    # All calls run at once, because each takes Redis only some microseconds.
+    replies = await asyncio.gather(*(scripts.call(REPORTS, one, keys=(one.summary,)) for one in partitions))
+    told = [packed for reply in replies for packed in reply.reports]
+    return [_decode(packed) for packed in told] if all(told) else None

@@ -1,0 +1,1 @@
+"""Publishing messages to a topic and its subscriptions."""

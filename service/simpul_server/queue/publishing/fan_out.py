@@ -1,0 +1,62 @@
+"""Publish to a topic, or to all its subscriptions if it has any."""
+
+from collections.abc import Awaitable, Callable
+from typing import Any
+
+from simpul_server.api.names import RequestIdentity
+from simpul_server.queue.topics import Topic, Topics
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.scripts import Scripts
+
+PUBLISH = Script("queue.publish", needs_memory=True, rank=Rank.BEGINNING)
+FAN_OUT = Script("queue.fan_out", needs_memory=True, rank=Rank.BEGINNING)
+
+_SENT_AT_MOST = 4
+"""Number of attempts when the subscriptions change during a publish. After this many the publish gives up, and nothing
+is stored. The second attempt succeeds as long as one of the subscriptions that the first has found is left."""
+
+
+class FanOut:
+    def __init__(self, scripts: Scripts, topics: Topics) -> None:
+        self._scripts = scripts
+        self._topics = topics
+
+    async def publish(
+        self, topic: Topic, request: RequestIdentity, arguments: dict[str, Any], *, is_delayed: bool
+    ) -> Reply:
+        """Publish messages. `arguments` come from simpul_server/queue/publishing/outgoing.py. Raises what the store raises."""
+        # A delayed message may be due before the owner of the partition next looks at the topic. To schedule that, the
+        # script needs all keys.
+        call = self._topics.call_with_all if is_delayed else self._topics.call
+        is_repeat = False
+
+        def send() -> Awaitable[Reply]:
+            nonlocal is_repeat
+            is_fresh, is_repeat = is_repeat and self._scripts.accepts(FAN_OUT, "is_fresh"), True
+            if not topic.subscriptions:
+                return call(PUBLISH, topic, request, **arguments)
+            keys = self.queue_keys(topic)
+            return self._scripts.call(FAN_OUT, topic, request, keys=keys, is_fresh=1 if is_fresh else b"", **arguments)
+
+        return await self.until_known(topic, send)
+
+    async def until_known(self, topic: Topic, send: Callable[[], Awaitable[Reply]]) -> Reply:
+        """Call `send` until the subscriptions that this node knows are the current ones, and return its last reply.
+
+        `send` publishes to the known queues of the topic. If the reply names other subscriptions, they are noted and
+        `send` is called again.
+        """
+        for _ in range(_SENT_AT_MOST):
+            reply = await send()
+            if reply.code != "topic_subscribed":
+                break
+            topic.subscriptions = tuple(reply.subscriptions)
+        return reply
+
+    def queue_keys(self, topic: Topic) -> list[bytes]:
+        """Keys of each queue that a publish writes to: those of the subscriptions, or of the topic itself if it has
+        none."""
+        queues = [self._topics.get(topic.name, name) for name in topic.subscriptions] or [topic]
+        return [key for queue in queues for key in queue.queue_keys]

@@ -1,0 +1,1 @@
+"""Schedules, which publish a message repeatedly."""

@@ -1,0 +1,170 @@
+"""Publish a message repeatedly, on a schedule."""
+
+from itertools import islice
+from typing import Annotated, Literal
+
+import msgspec
+from cronsim import CronSimError
+from msgspec import Meta
+from simpul.queue.cron import normalised
+
+from simpul_server.api.answer_guarantees import CHANGED
+from simpul_server.api.names import Name, RequestId
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.payload import check_payload
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import (
+    FieldInvalid,
+    FieldMissing,
+    PayloadTooLarge,
+    SchedulesFull,
+    StoreNearlyFull,
+)
+from simpul_server.limits import (
+    CRON_CHARS_MAX,
+    EVERY_MS_MAX,
+    EVERY_MS_MIN,
+    INTEGER_MAX,
+    SCHEDULE_DATA_BYTES_MAX,
+    SCHEDULE_HEADERS_MAX,
+    SCHEDULES_MAX,
+    TICKS_SHOWN,
+)
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT, MissedTicks, Priority, TtlMs
+from simpul_server.queue.publishing.message import OutgoingMessage
+from simpul_server.queue.publishing.outgoing import PublishOptions, options_of
+from simpul_server.queue.schedules.list_schedules import SCHEDULES
+from simpul_server.queue.schedules.schedule_spec import Spec, member_of
+from simpul_server.queue.schedules.schedule_times import Times, zone_meant, zone_spelt
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+
+SCHEDULE = Script("queue.schedule", needs_memory=True, rank=Rank.BEGINNING)
+
+TimeMs = Annotated[int, Meta(ge=0, le=INTEGER_MAX // 1000, description="Milliseconds since 1970.")]
+Cron = Annotated[str, Meta(min_length=1, max_length=CRON_CHARS_MAX)]
+ScheduleHeaders = Annotated[dict[str, str], Meta(max_length=SCHEDULE_HEADERS_MAX)]
+
+
+class ScheduleRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """What to publish, and when. Exactly one of `cron` and `every_ms` is needed."""
+
+    name: Name
+    """Name of the schedule in its topic, up to 256 bytes. An existing schedule of this name is changed."""
+    data: msgspec.Raw
+    """The message: any JSON of up to 16384 bytes."""
+    topic: Name = TOPIC_DEFAULT
+    """Topic to which the message is published."""
+    cron: Cron | None = None
+    """Five fields: minute, hour, day of month, month, day of week. Or a macro such as `@daily`."""
+    every_ms: Annotated[int, Meta(ge=EVERY_MS_MIN, le=EVERY_MS_MAX)] | None = None
+    """Interval in milliseconds, instead of `cron`."""
+    time_zone: Name = "UTC"
+    """Time zone of `cron`, by its name in the IANA database."""
+    starts_at_ms: TimeMs = 0
+    """Earliest time of a tick, in milliseconds since 1970. The ticks of an interval are counted from it."""
+    ends_at_ms: TimeMs = 0
+    """Latest time of a tick, in milliseconds since 1970. 0 means no end."""
+    missed: MissedTicks = "once"
+    """What happens to ticks that could not be published on time. `once`: the last one is published for all of them.
+    `skip`: ticks that are more than 10 s late are dropped. `all`: each is published."""
+    paused: bool = False
+    """Whether to keep the schedule without publishing."""
+    priority: Priority = 0
+    ttl_ms: TtlMs | None = None
+    key: Name | None = None
+    headers: ScheduleHeaders | None = None
+    """Texts for the consumer beside the payload, by name. The schedule adds two headers of its own."""
+    request_id: RequestId | None = None
+
+
+class Scheduled(msgspec.Struct):
+    """The topic has the schedule."""
+
+    topic: str
+    name: str
+    next_ms: list[int]
+    """The next ticks, in milliseconds since 1970."""
+    scheduled: Literal[True] = True
+    """Always true."""
+
+
+_encode = msgspec.json.Encoder().encode
+
+
+@operation(
+    CHANGED,
+    name="scheduleMessage",
+    needs=(Need("queue:publish", "topic"),),
+    errors=(PayloadTooLarge, SchedulesFull, StoreNearlyFull),
+    payload_field="data",
+    examples=(
+        Example(
+            {"topic": "t", "name": "nightly", "cron": "0 3 * * *", "data": {"job": "report"}},
+            Scheduled("t", "nightly", [1_763_953_200_000, 1_764_039_600_000]),
+        ),
+    ),
+)
+async def schedule(queues: QueueContext, request: ScheduleRequest) -> Scheduled:
+    """Publish a message repeatedly, by a cron expression or an interval."""
+    partition = queues.topics.get(request.topic).partition
+    member = member_of(request.topic, request.name)
+    if request.cron is not None:
+        await queues.cron_turns.next()
+    times, spec = _times(request), _spec(request)
+    # Redis decides by its own clock whether a tick is due, so the first tick is computed from that clock.
+    clock = await queues.scripts.call(SCHEDULES, partition, topic="", after="", limit=1)
+    if request.cron is not None:
+        await queues.cron_turns.next()
+    first = times.after(clock.now_ms)
+    if first is None and not times.ends_at_ms:
+        raise FieldInvalid(field="cron", reason=f"names only times that the clocks of {times.time_zone} skip")
+    if first is None:
+        # The Python client recognizes this reason.
+        raise FieldInvalid(field="ends_at_ms", reason="is over before the first tick")
+    reply = await queues.call(
+        SCHEDULE,
+        request,
+        member=member,
+        times=_encode(times),
+        spec=_encode(spec),
+        next_at=b"" if request.paused else first,
+        limit=SCHEDULES_MAX,
+    )
+    coming = [reply.next_at] if reply.next_at else []
+    if coming:
+        coming += islice(times.following(coming[0]), TICKS_SHOWN - 1)
+    return Scheduled(request.topic, request.name, coming)
+
+
+def _times(request: ScheduleRequest) -> Times:
+    if request.cron is None and request.every_ms is None:
+        raise FieldMissing(field="cron")
+    if request.cron is not None and request.every_ms is not None:
+        raise FieldInvalid(field="every_ms", reason="cannot be combined with cron")
+    if request.ends_at_ms and request.ends_at_ms < request.starts_at_ms:
+        raise FieldInvalid(field="ends_at_ms", reason="is before starts_at_ms")
+    # Normalise the expression, so that equal times are stored as equal texts.
+    cron = normalised(request.cron or "")
+    if not cron and request.every_ms is None:
+        raise FieldInvalid(field="cron", reason="is empty")
+    zone = zone_spelt(request.time_zone)
+    times = Times(cron, request.every_ms or 0, zone, request.starts_at_ms, request.ends_at_ms)
+    try:
+        times.check()
+    except CronSimError as error:
+        raise FieldInvalid(field="cron", reason=f"cannot be read: {error}") from None
+    except KeyError:
+        reason = f"is not a name in the IANA time zone database, such as {zone_meant(zone) or 'Europe/Berlin'}"
+        raise FieldInvalid(field="time_zone", reason=reason) from None
+    return times
+
+
+def _spec(request: ScheduleRequest) -> Spec:
+    data = check_payload("data", request.data, SCHEDULE_DATA_BYTES_MAX)
+    message = OutgoingMessage(
+        request.data, priority=request.priority, ttl_ms=request.ttl_ms, key=request.key, headers=request.headers
+    )
+    options = options_of("", message) or PublishOptions()
+    return Spec(request.missed, options.priority, options.ttl_ms, options.key, options.headers, data.decode())

@@ -1,0 +1,50 @@
+"""Stored form of a schedule: its times in one line, then the message."""
+
+import msgspec
+
+from simpul_server.api.names import encode_name
+from simpul_server.error_registry import FieldInvalid
+from simpul_server.limits import SCHEDULE_NAME_BYTES_MAX
+from simpul_server.queue.fields import MissedTicks
+from simpul_server.queue.publishing.outgoing import PublishOptions
+from simpul_server.queue.schedules.schedule_times import Times
+
+
+class Spec(msgspec.Struct, frozen=True):
+    """The message that is published, and what happens to missed ticks."""
+
+    missed: MissedTicks
+    priority: int
+    ttl_ms: int
+    key: str
+    headers: str
+    data: str
+
+
+_times_of = msgspec.json.Decoder(Times).decode
+_spec_of = msgspec.json.Decoder(Spec).decode
+_encode = msgspec.json.Encoder().encode
+
+
+def parse(kept: bytes) -> tuple[Times, Spec]:
+    """Times and message of a stored schedule. Raises ValueError if another release wrote it in a different format."""
+    times, _, spec = kept.partition(b"\n")
+    return _times_of(times), _spec_of(spec)
+
+
+def member_of(topic: str, name: str) -> bytes:
+    """Key of the schedule in its partition. The separator is safe because names contain no control characters. Raises
+    FieldInvalid."""
+    encoded = encode_name("name", name)
+    if len(encoded) > SCHEDULE_NAME_BYTES_MAX:
+        raise FieldInvalid(
+            field="name", reason=f"has {len(encoded)} bytes, of a schedule {SCHEDULE_NAME_BYTES_MAX} at most"
+        )
+    return topic.encode() + b"\0" + encoded
+
+
+def options_of(spec: Spec, name: str, at: int) -> PublishOptions:
+    """Options as for a publish, with headers that name the schedule and the time of the tick."""
+    headers = msgspec.json.decode(spec.headers, type=dict[str, str]) if spec.headers else {}
+    own = {"schedule": name, "scheduled-ms": str(at)}
+    return PublishOptions(spec.priority, spec.ttl_ms, spec.key, _encode({**headers, **own}).decode())

@@ -1,0 +1,1 @@
+"""Subscriptions: queues that each get every message of a topic."""

@@ -1,0 +1,1 @@
+"""The Raft log on disk, and the identity of each member's disk."""

@@ -1,0 +1,1 @@
+"""The network between nodes: authenticated connections and the wire format."""

@@ -1,0 +1,102 @@
+"""A persistent connection to one node. It sends one request at a time, each with a deadline, and tries once more on a
+new connection.
+"""
+
+import asyncio
+
+from simpul_server.raft.messages import NodeId
+from simpul_server.raft.peers import channel as protocol
+from simpul_server.raft.peers.channel import OVERHEAD_BYTES, Answer, Channel, ChannelError, Request
+from simpul_server.raft.peers.network import Network
+from simpul_server.runtime.host_lookup import look_up
+
+_TROUBLE = (OSError, EOFError, ValueError)
+"""Errors from a broken connection, or from another program that listens at the address."""
+
+
+class Unreachable(Exception):
+    """There was no answer, and the other node may have received the request. The message says why."""
+
+
+class Connection:
+    """A connection to `node`. Only one caller at a time may use it."""
+
+    def __init__(self, network: Network, node: NodeId, answer_bytes_max: int) -> None:
+        self._network = network
+        self._node = node
+        self._payload_bytes_max = answer_bytes_max + OVERHEAD_BYTES
+        self._channel: Channel | None = None
+
+    async def post(self, path: str, body: bytes, deadline_s: float) -> Answer:
+        """Send a request and wait for the answer. `deadline_s` is the limit in seconds for both attempts together.
+        Raises Unreachable.
+        """
+        try:
+            async with asyncio.timeout(deadline_s):
+                return await self._post_or_retry(protocol.encode(Request(path, body)))
+        except TimeoutError:
+            self.close()
+            raise Unreachable(f"no answer within {deadline_s:g} s") from None
+        except BaseException:
+            # If the request was cancelled, its answer may still arrive, and the next request would take it for its own.
+            self.close()
+            raise
+
+    async def _post_or_retry(self, request: bytes) -> Answer:
+        if self._channel is not None and self._channel.is_open:
+            try:
+                return await _ask(self._channel, request)
+            except _TROUBLE:
+                pass  # The other side may have just closed the connection. So every request may arrive twice.
+        self.close()
+        try:
+            channel, refusal = await self._connect()
+            return refusal if refusal.refusal else await _ask(channel, request)
+        except ConnectionRefusedError:
+            raise Unreachable("nothing listens there") from None
+        except _TROUBLE as error:
+            raise Unreachable(str(error) or type(error).__name__) from None
+
+    async def _connect(self) -> tuple[Channel, Answer]:
+        """Opens a connection. Also returns the listener's answer to the identity of this node."""
+        network, node = self._network, self._node
+        address = await network.address_of(node)
+        try:
+            await look_up(address.host)
+            _, channel = await asyncio.get_running_loop().create_connection(
+                Channel, address.host, address.port, ssl=network.tls.to_peers if network.tls else None
+            )
+            self._channel = channel
+            answer = await protocol.introduce(channel, network.secrets[0], network.hello(node))
+        except BaseException:
+            network.note(node, is_there=False)
+            raise
+        network.note(node, is_there=True)
+        channel.payload_bytes_max = self._payload_bytes_max
+        return channel, answer
+
+    def close(self) -> None:
+        """Close the connection. The next request opens another one."""
+        if self._channel is not None:
+            self._channel.abort()
+            self._channel = None
+
+
+async def ask_once(
+    network: Network, node: NodeId, path: str, body: bytes, deadline_s: float, *, answer_bytes_max: int = 4 << 10
+) -> Answer | None:
+    """Send a rare request, on a connection of its own. Returns None if the node does not answer."""
+    connection = Connection(network, node, answer_bytes_max)
+    try:
+        return await connection.post(path, body, deadline_s)
+    except Unreachable:
+        return None
+    finally:
+        connection.close()
+
+
+async def _ask(channel: Channel, request: bytes) -> Answer:
+    if channel.holds_any:
+        raise ChannelError("an answer came to no question")
+    channel.send(request)
+    return protocol.decode_answer(await channel.receive())

@@ -1,0 +1,392 @@
+"""Sends messages to the other members, and receives theirs.
+
+Each other member has four lanes. A lane has one connection, with one request at a time. So votes and heartbeats do not
+wait behind a megabyte of entries or a snapshot. Messages that are queued during a request are sent with the next one.
+Answers are ordinary messages. A request waits a short time for its answers, so that they can return in its response,
+which saves half of all requests. An answer that comes later (because of a slow disk) is sent as a separate message.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections import Counter, deque
+from collections.abc import Callable, Collection, Iterable
+from dataclasses import dataclass, field
+from enum import IntEnum
+
+from simpul_server.error_registry import RaftDiskReplaced, RaftMessageInvalid, RaftStranger
+from simpul_server.errors import SimpulError
+from simpul_server.raft.disk.storage import Identity
+from simpul_server.raft.messages import (
+    AppendReply,
+    AppendRequest,
+    Heartbeat,
+    HeartbeatReply,
+    InstallSnapshot,
+    Message,
+    NodeId,
+    PreVoteReply,
+    ReadReply,
+    ReadRequest,
+    VoteReply,
+)
+from simpul_server.raft.peers import wire
+from simpul_server.raft.peers.connection import Connection, Unreachable
+from simpul_server.raft.peers.network import Network
+from simpul_server.raft.peers.wire import Parcel, SnapshotChunk, WireError
+from simpul_server.runtime import background
+
+log = logging.getLogger("simpul.raft")
+
+QUEUE_MESSAGES_MAX = 512
+"""Maximum number of messages that wait for one lane. Beyond it, the oldest is dropped, which Raft treats like a lost
+packet."""
+QUEUE_BYTES_MAX = 8 << 20
+PARCEL_TARGET_BYTES = 1 << 20
+"""No more messages are added to a parcel once it has this size. It always contains at least one message."""
+
+
+class Lane(IntEnum):
+    """The lanes. Their numbers are part of the protocol."""
+
+    VOTES = 0
+    BEATS = 1
+    APPENDS = 2
+    SNAPSHOTS = 3
+
+
+_PATHS = {
+    Lane.VOTES: "/raft/request_vote",
+    Lane.BEATS: "/raft/append",
+    Lane.APPENDS: "/raft/append",
+    Lane.SNAPSHOTS: "/raft/snapshot",
+}
+PATHS = tuple(dict.fromkeys(_PATHS.values()))
+_LANE_OF: dict[type, Lane] = {
+    Heartbeat: Lane.BEATS,
+    HeartbeatReply: Lane.BEATS,
+    ReadRequest: Lane.BEATS,
+    ReadReply: Lane.BEATS,
+    AppendRequest: Lane.APPENDS,
+    AppendReply: Lane.APPENDS,
+    InstallSnapshot: Lane.SNAPSHOTS,
+}
+_NEWEST_WINS = (Heartbeat, HeartbeatReply, InstallSnapshot)
+_REPLIES = (PreVoteReply, VoteReply, AppendReply, HeartbeatReply, ReadReply)
+"""Messages that may be sent in a response. A question may not: if the sender of the request is gone, it would be lost
+without notice."""
+
+
+@dataclass(frozen=True, slots=True)
+class Events:
+    """Callbacks of the transport to the runner. All are called on the event loop."""
+
+    message: Callable[[Message], None]
+    unreachable: Callable[[NodeId], None]
+    snapshot_ended: Callable[[NodeId, bool], None]
+    admit: Callable[[NodeId, str], bool]
+    """Whether messages of a member with this disk may be accepted now. Raises RaftDiskReplaced."""
+    disk_of: Callable[[NodeId], str]
+    """The disk by which a member is known; empty before the first contact."""
+
+
+@dataclass(slots=True)
+class Counts:
+    """Counters for /metrics."""
+
+    requests: Counter[str] = field(default_factory=Counter)
+    failures: Counter[str] = field(default_factory=Counter)
+    received: Counter[str] = field(default_factory=Counter)
+    strangers: int = 0
+    """Connections that were closed because the other side did not prove that it knows the cluster secret."""
+
+
+class Outgoing:
+    """One lane to one member: a bounded queue, and the task that sends its messages."""
+
+    def __init__(self, peer: Peer, lane: Lane) -> None:
+        self._peer = peer
+        self._lane = lane
+        self._queue: deque[Message] = deque()
+        self._bytes = 0
+        self._filled = asyncio.Event()
+        self._task: asyncio.Task[None] | None = None
+
+    def put(self, message: Message) -> None:
+        """Queue a message. A heartbeat or snapshot replaces the previous one, because it contains the same
+        information.
+        """
+        queue = self._queue
+        if queue and isinstance(message, _NEWEST_WINS) and type(queue[-1]) is type(message):
+            queue.pop()
+        queue.append(message)
+        self._bytes += wire.size_of(message)
+        while len(queue) > QUEUE_MESSAGES_MAX or (self._bytes > QUEUE_BYTES_MAX and len(queue) > 1):
+            self._bytes -= wire.size_of(queue.popleft())
+            self._peer.dropped()
+        self._filled.set()
+        if self._task is None:
+            self._task = background.start(self._run(), f"raft to {self._peer.url} ({self._lane.name.lower()})")
+
+    async def _run(self) -> None:
+        connection = self._peer.connect()
+        try:
+            while True:
+                await self._filled.wait()
+                batch = self._take()
+                if isinstance(batch[0], InstallSnapshot):
+                    await self._peer.send_snapshot(connection, batch[0])
+                else:
+                    messages = [wire.to_wire(message) for message in batch]
+                    await self._peer.exchange(connection, self._lane, messages)
+        finally:
+            connection.close()
+
+    def _take(self) -> list[Message]:
+        taken: list[Message] = []
+        size = 0
+        while self._queue and (not taken or size < PARCEL_TARGET_BYTES):
+            message = self._queue.popleft()
+            size += wire.size_of(message)
+            taken.append(message)
+            if isinstance(message, InstallSnapshot):
+                break
+        self._bytes -= size
+        if not self._queue:
+            self._bytes = 0
+            self._filled.clear()
+        return taken
+
+    async def stop(self) -> None:
+        await background.stop(self._task)
+
+
+class Peer:
+    """Another member, with its lanes and its waiting requests, and whether it can be reached."""
+
+    def __init__(self, transport: Transport, url: NodeId) -> None:
+        self.url = url
+        self.parked: dict[int, asyncio.Future[list[Message]]] = {}
+        self.heard_at = 0.0
+        """The event loop's time when it was last heard; 0 before the first time."""
+        self._transport = transport
+        self._lanes = {lane: Outgoing(self, lane) for lane in Lane}
+        self._assembly = wire.Assembly()
+        self._trouble = ""
+
+    def connect(self) -> Connection:
+        return Connection(self._transport.network, self.url, wire.PARCEL_BYTES_MAX)
+
+    def send(self, messages: list[Message]) -> None:
+        """Send each message in the cheapest way: in the response to a waiting request of that member, or through its
+        lane.
+        """
+        home: dict[int, list[Message]] = {}
+        for message in messages:
+            lane = _LANE_OF.get(type(message), Lane.VOTES)
+            way = lane if lane in self.parked else next(iter(self.parked), None)
+            if way is None or not isinstance(message, _REPLIES):
+                self._lanes[lane].put(message)
+            else:
+                home.setdefault(way, []).append(message)
+        for way, riding in home.items():
+            parked = self.parked.pop(way)
+            if not parked.done():
+                parked.set_result(riding)
+
+    async def exchange(self, connection: Connection, lane: Lane, messages: list[object]) -> bool:
+        """Send one request, and handle the messages in its answer. Returns False if it did not arrive or was
+        refused.
+        """
+        transport = self._transport
+        path = _PATHS[lane]
+        body = wire.encode(transport.parcel(self.url, lane, messages))
+        transport.counts.requests[path] += 1
+        try:
+            answer = await connection.post(path, body, transport.deadline_s)
+            if answer.refusal:
+                raise _Refusal(answer.text)
+            parcel = wire.decode(answer.body)
+            transport.check(parcel, self.url)
+            if transport.admits(parcel):
+                self._hear(parcel)
+        except Unreachable as error:
+            return self._failed("does not answer", str(error))
+        except _Refusal as refusal:
+            return self._failed("refuses this node", str(refusal))
+        except (WireError, SimpulError) as error:
+            return self._failed("sent an answer that cannot be used", str(error))
+        if self._trouble:
+            self._trouble = ""
+            log.info("%s answers again", transport.name_of(self.url))
+        return True
+
+    async def send_snapshot(self, connection: Connection, message: InstallSnapshot) -> None:
+        """Send a snapshot in chunks. Each chunk is sent after the answer to the previous one."""
+        total = len(message.snapshot.data)
+        offset = 0
+        while True:
+            if not await self.exchange(connection, Lane.SNAPSHOTS, [wire.chunk_of(message, offset)]):
+                self._transport.events.snapshot_ended(self.url, False)
+                return
+            offset += wire.CHUNK_BYTES
+            if offset >= total:
+                self._transport.events.snapshot_ended(self.url, True)
+                return
+
+    def hear_request(self, parcel: Parcel, hold: bool) -> asyncio.Future[list[Message]] | None:
+        """Handle the messages of a request. With `hold`, returns a future for the messages that answer it."""
+        waiting: asyncio.Future[list[Message]] | None = None
+        if hold:
+            left = self.parked.pop(parcel.lane, None)
+            if left is not None and not left.done():
+                left.set_result([])  # its sender has given it up, or it would not have sent the next one
+            waiting = self.parked[parcel.lane] = asyncio.get_running_loop().create_future()
+        self._hear(parcel)
+        return waiting
+
+    def _hear(self, parcel: Parcel) -> None:
+        self.heard_at = asyncio.get_running_loop().time()
+        for received in parcel.messages:
+            if isinstance(received, SnapshotChunk):
+                whole = self._assembly.add(received, self.url, parcel.to)
+                if whole is None:
+                    continue
+                self._transport.events.message(whole)
+            else:
+                self._transport.events.message(wire.from_wire(received, self.url, parcel.to))
+
+    def dropped(self) -> None:
+        self._transport.counts.failures[self.url] += 1
+        self._transport.events.unreachable(self.url)
+
+    def _failed(self, trouble: str, why: str) -> bool:
+        transport = self._transport
+        transport.counts.failures[self.url] += 1
+        if trouble != self._trouble:
+            self._trouble = trouble
+            log.warning("%s %s: %s", transport.name_of(self.url), trouble, why)
+        transport.events.unreachable(self.url)
+        return False
+
+    async def stop(self) -> None:
+        for parked in self.parked.values():
+            if not parked.done():
+                parked.set_result([])
+        self.parked.clear()
+        await asyncio.gather(*(lane.stop() for lane in self._lanes.values()))
+
+
+class _Refusal(Exception):
+    """The refusal of the other member."""
+
+
+class Transport:
+    """This member's end of all connections."""
+
+    def __init__(
+        self, identity: Identity, events: Events, network: Network, *, deadline_s: float, hold_s: float
+    ) -> None:
+        """`deadline_s` limits the time of a request. `hold_s` (shorter) is how long a request waits for messages that
+        answer it.
+        """
+        self.events = events
+        self.network = network
+        self.deadline_s = deadline_s
+        self.counts = Counts()
+        self.name_of: Callable[[NodeId], str] = lambda url: url
+        self._identity = identity
+        self._hold_s = hold_s
+        self._stopped = False
+        self.peers: dict[NodeId, Peer] = {}
+
+    def send(self, messages: Iterable[Message]) -> None:
+        """Send messages. They may be lost; only the callbacks in `events` report problems."""
+        if self._stopped:
+            return
+        by_peer: dict[NodeId, list[Message]] = {}
+        for message in messages:
+            by_peer.setdefault(message.to, []).append(message)
+        for to, together in by_peer.items():
+            self._peer(to).send(together)
+
+    def _peer(self, node: NodeId) -> Peer:
+        """Finds or creates the object for another node. It need not be a member: a joining node answers a leader that
+        it does not know yet.
+        """
+        if node not in self.peers:
+            self.peers[node] = Peer(self, node)
+        return self.peers[node]
+
+    def follow(self, members: Collection[NodeId]) -> None:
+        """Send nothing more to nodes that are no longer members."""
+        for node in [node for node in self.peers if node not in members]:
+            background.finite(self.peers.pop(node).stop(), f"leaving {node}")
+
+    async def receive(self, sender: NodeId, body: bytes) -> bytes:
+        """Answer a node's request. Its messages go to the core. The answer has the messages that the core then sends to
+        that node.
+
+        Raises RaftMessageInvalid, RaftStranger or RaftDiskReplaced.
+        """
+        try:
+            parcel = wire.decode(body)
+        except WireError as error:
+            raise RaftMessageInvalid(reason=str(error)) from None
+        self.check(parcel, sender)
+        peer = self._peer(parcel.sender)
+        riding: list[Message] = []
+        if self.admits(parcel) and not self._stopped:
+            try:
+                waiting = peer.hear_request(parcel, hold=parcel.lane != Lane.SNAPSHOTS)
+            except WireError as error:
+                raise RaftMessageInvalid(reason=str(error)) from None
+            if waiting is not None:
+                riding = await self._wait(peer, parcel.lane, waiting)
+        answers: list[object] = [wire.to_wire(message) for message in riding]
+        return wire.encode(self.parcel(parcel.sender, parcel.lane, answers))
+
+    async def _wait(self, peer: Peer, lane: int, waiting: asyncio.Future[list[Message]]) -> list[Message]:
+        try:
+            async with asyncio.timeout(self._hold_s):
+                return await waiting
+        except TimeoutError:
+            return []
+        finally:
+            if peer.parked.get(lane) is waiting:
+                del peer.parked[lane]
+
+    def parcel(self, to: NodeId, lane: int, messages: list[object]) -> Parcel:
+        """A parcel from this node."""
+        identity = self._identity
+        known = self.events.disk_of(to)
+        return Parcel(wire.VERSION, identity.cluster, identity.node, identity.disk, to, known, lane, messages)
+
+    def check(self, parcel: Parcel, sender: NodeId) -> None:
+        """Raises RaftStranger for a parcel of another cluster, or one that is not from the member `sender` to this one.
+        Raises RaftDiskReplaced if the parcel is for another disk than this node has."""
+        mine = self._identity
+        if parcel.cluster != mine.cluster:
+            raise RaftStranger(sender=parcel.sender, reason=f"it belongs to cluster {parcel.cluster}")
+        if parcel.to != mine.node:
+            raise RaftStranger(sender=parcel.sender, reason=f"it takes this node for {parcel.to}")
+        if parcel.sender != sender:
+            raise RaftStranger(sender=parcel.sender, reason=f"it came from {sender}")
+        if parcel.to_disk not in ("", mine.disk):
+            # The sender relies on promises of another disk. Its messages make no sense to this one.
+            raise RaftDiskReplaced(sender=mine.node, disk=mine.disk, known=parcel.to_disk)
+
+    def admits(self, parcel: Parcel) -> bool:
+        """Whether the sender's messages can be accepted; False while its disk is being registered. Raises
+        RaftDiskReplaced.
+        """
+        return self.events.admit(parcel.sender, parcel.disk)
+
+    async def stop(self) -> None:
+        """Send nothing more, and answer the waiting requests."""
+        self._stopped = True
+        await asyncio.gather(*(peer.stop() for peer in self.peers.values()))
+
+
+__all__ = ["PATHS", "Events", "Lane", "RaftDiskReplaced", "Transport"]

@@ -1,0 +1,145 @@
+"""Opens a connection with redis-py (TLS, authentication, database), and passes its transport to one of our protocols.
+
+redis-py is well maintained, but its cost for each call is high, so the multiplexer replaces that part. redis-py's own
+retries are off, because they would repeat a change after a lost reply.
+"""
+
+import asyncio
+from collections.abc import Coroutine, Iterator
+from contextlib import contextmanager, suppress
+from typing import Any, cast
+from urllib.parse import urlsplit
+
+from redis.asyncio import ConnectionPool
+from redis.asyncio.retry import Retry
+from redis.backoff import NoBackoff
+from redis.exceptions import AuthenticationError, BusyLoadingError, NoPermissionError, RedisError, ResponseError
+
+from simpul_server.error_registry import StoreLoading
+from simpul_server.runtime.host_lookup import look_up
+from simpul_server.runtime.shielding import shielded
+from simpul_server.settings.redis_url import Server
+from simpul_server.store.connection import tls
+from simpul_server.store.connection.redis_error_texts import own_words
+from simpul_server.store.connection.redis_permissions import refused_command
+
+HANDSHAKE_S_MAX = 10.0
+"""How many seconds a connection attempt may take after its caller has given up."""
+
+
+class DialError(Exception):
+    """Redis could not be reached or refused the connection. The message says why."""
+
+
+class Line:
+    """An established connection. `let_go` ends its use by redis-py."""
+
+    def __init__(self, connection: Any, server: Server) -> None:
+        self._connection = connection
+        self._server = server
+
+    async def execute(self, *parts: Any) -> Any:
+        """Make one call before the connection is passed on. Raises DialError or StoreRightsMissing."""
+        with _translated_errors(self._server):
+            await self._connection.send_command(*parts)
+            return await self._connection.read_response()
+
+    async def read(self) -> Any:
+        """Wait for a pushed message. Raises DialError."""
+        with _translated_errors(self._server):
+            return await self._connection.read_response()
+
+    def let_go(self) -> asyncio.Transport:
+        """Take the connection from redis-py. It must get another protocol in the same event-loop iteration. Raises
+        DialError if the connection has ended: the event loop has already notified redis-py, and would never notify the
+        new protocol."""
+        writer, reader = self._connection._writer, self._connection._reader
+        if writer is None or writer.transport.is_closing() or reader.at_eof():
+            raise DialError("Redis closed the connection")
+        return cast("asyncio.Transport", writer.transport)
+
+    def close(self) -> None:
+        """Close the connection at once. Data that has not been sent is lost."""
+        if self._connection._writer is not None:
+            self._connection._writer.transport.abort()
+        self._connection._close()
+
+    def close_after(self, connecting: "asyncio.Future[None]") -> None:
+        """Close a connection once it is made, because its caller has given up."""
+        if not connecting.cancelled():
+            connecting.exception()  # otherwise the event loop would report the error
+        self.close()
+
+
+async def prepare(server: Server) -> None:
+    """Create the TLS context for this server. Call this before `dial` if its time limit is too short for this.
+
+    Raises DialError.
+    """
+    with _translated_errors(server):
+        await tls.prepare(_connection(server))
+
+
+async def dial(server: Server, *, client_name: str, timeout_s: float) -> Line:
+    """Connect and authenticate. Raises DialError, StoreLoading or StoreRightsMissing."""
+    connection = _connection(server, socket_connect_timeout=HANDSHAKE_S_MAX, socket_timeout=timeout_s)
+    line = Line(connection, server)
+    with _translated_errors(server):
+        await tls.prepare(connection)
+        async with asyncio.timeout(timeout_s):
+            await look_up(getattr(connection, "host", ""))  # a Unix socket has no host
+            await _finish_despite_cancel(line, _handshake(connection, client_name))
+    return line
+
+
+def _connection(server: Server, **options: Any) -> Any:
+    pool: Any = ConnectionPool.from_url(server.url, protocol=2, retry=Retry(NoBackoff(), 0), **options)
+    return pool.make_connection()
+
+
+async def _handshake(connection: Any, client_name: str) -> None:
+    # redis-py would give up on a server that refuses the name, which only helps people who read CLIENT LIST.
+    name, connection.client_name = connection.client_name or client_name, None
+    try:
+        await connection.connect()
+        await connection.send_command("CLIENT", "SETNAME", name)
+        with suppress(ResponseError):
+            await connection.read_response()
+    except BusyLoadingError:
+        raise StoreLoading from None
+
+
+async def _finish_despite_cancel(line: Line, handshake: Coroutine[Any, Any, None]) -> None:
+    """Lets a connection attempt finish after its caller has given up, and then closes the connection. uvloop logs an
+    error if a connection is closed during its TLS handshake."""
+    connecting = asyncio.ensure_future(handshake)
+    try:
+        await shielded(connecting)
+    except BaseException:
+        if connecting.done():
+            line.close_after(connecting)
+        else:
+            connecting.add_done_callback(line.close_after)
+        raise
+
+
+@contextmanager
+def _translated_errors(server: Server) -> Iterator[None]:
+    """Turns the errors of redis-py and of the event loop into ours."""
+    try:
+        yield
+    except NoPermissionError as error:
+        raise refused_command(server, str(error)) or DialError(own_words(f"NOPERM {error}")) from error
+    except (AuthenticationError, ResponseError) as error:
+        # redis-py has removed the word that identifies the error.
+        word = "WRONGPASS" if urlsplit(server.url).password else "NOAUTH"
+        text = f"{word} {error}" if isinstance(error, AuthenticationError) else str(error)
+        raise DialError(own_words(text)) from error
+    except (RedisError, OSError) as error:
+        raise DialError(str(error)) from error
+    except RuntimeError as error:
+        # uvloop raises this for a write after the other side has closed, and redis-py does not expect it. asyncio
+        # raises nothing.
+        if not str(error).endswith("the handler is closed"):
+            raise
+        raise DialError("Redis closed the connection") from error

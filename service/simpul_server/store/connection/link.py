@@ -1,0 +1,414 @@
+"""Maintains a verified connection to Redis. It connects, identifies the server, asks for admission and carries traffic,
+and starts over when the connection ends.
+"""
+
+import asyncio
+import contextlib
+import logging
+from collections.abc import Awaitable, Callable, Iterable, Sequence
+from functools import partial
+from typing import Any, NamedTuple, Protocol
+
+import hiredis
+
+from simpul_server.error_registry import OutcomeUnknown, StoreBusy, StoreLoading, StoreReadOnly, StoreUnavailable
+from simpul_server.errors import SimpulError
+from simpul_server.runtime import background, system_calls
+from simpul_server.settings.redis_url import Server
+from simpul_server.store.connection import incarnation as identity
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.dial import DialError, Line, dial
+from simpul_server.store.connection.examination import examine, read_info, write_refusal
+from simpul_server.store.connection.incarnation import Incarnation
+from simpul_server.store.connection.memory_limit import MemoryLimit, refuse_long_lease
+from simpul_server.store.connection.multiplexer import Multiplexer
+from simpul_server.store.connection.offers import Offers, Risk
+from simpul_server.store.connection.redis_permissions import Rights, Send
+from simpul_server.store.durability.barrier import Barrier, Copies
+from simpul_server.store.durability.replica_probe import ReplicaProber
+
+log = logging.getLogger("simpul.store")
+
+BACKOFF_FIRST_S = 0.05
+BACKOFF_MOST_S = 0.5
+LOCATE_AGAIN_S = 0.2
+VERIFY_EVERY_S = 1.0
+TOKEN_PROPAGATION_S = 2.5
+"""After this many seconds, a node knows the highest tokens of all others: it takes a report to the leader and its
+response."""
+
+_ASKING = b"*1\r\n$6\r\nASKING\r\n"
+_INFO_MEMORY = b"*2\r\n$4\r\nINFO\r\n$6\r\nmemory\r\n"
+
+Locate = Callable[[], Awaitable[Server]]
+"""Returns the server to connect to. It is called for every new connection. Raises DialError if no server is known."""
+
+
+class Gate(Protocol):
+    """Decides whether a Redis process may carry traffic, and prepares it (scripts, fence)."""
+
+    async def admit(self, link: "Link") -> None:
+        """Return when traffic may begin. `link.execute` works already. This is cancelled if the connection ends.
+
+        Raises SimpulError or DialError if the connection must not be used.
+        """
+
+
+class LinkSettings(NamedTuple):
+    """What the links to all primaries have in common."""
+
+    client_name: str
+    in_flight_max: int
+    held_s_max: float
+    timeout_s: float
+    gate: Gate
+    memory_percent_max: int
+    lease_memory_percent_max: int
+    waits_for_fsync: bool = False
+
+
+class Link(background.Daemon, work="redis link"):
+    """The node's connection to a primary. `send` can be called at any time, and raises an error at once if Redis is
+    not available.
+    """
+
+    def __init__(
+        self,
+        locate: Locate,
+        address: str,
+        settings: LinkSettings,
+        rights: Rights,
+        on_change: Callable[[], None],
+        *,
+        server_at: Callable[[str], Server],
+    ) -> None:
+        """`server_at` returns the server at an address, with the present credentials."""
+        self._server_at = server_at
+        self.address = address
+        self._locate = locate
+        self._settings = settings
+        self._rights = rights
+        self._on_change = on_change
+        self._attached: Multiplexer | None = None
+        self._multiplexer: Multiplexer | None = None
+        self._refusal: SimpulError = StoreUnavailable(address=address, reason="not connected yet")
+        self._logged_refusal = ""
+        self._reconnect_now = asyncio.Event()
+        self.memory = MemoryLimit(settings.memory_percent_max, self._refresh_memory)
+        self.lease_memory = MemoryLimit(settings.lease_memory_percent_max, self._refresh_memory, refuse_long_lease)
+        self._must_check_rights = False
+        self.incarnation: Incarnation | None = None
+        """The identity of the connected server; None while there is no connection."""
+        self.offers: Offers | None = None
+        """What the server of the latest connection offers; None before the first connection."""
+        self.may_evict = False
+        self._last_admitted: Incarnation | None = None
+        self.connects = 0
+        self.barrier: Barrier | None = None
+        """What responses wait for; None while they need not wait."""
+        self._barrier: Barrier | None = None
+        self.barrier_keys: Callable[[], Sequence[bytes]] = tuple
+        """Returns keys in slots of this primary."""
+        self.replica_prober = ReplicaProber(server_at, self.execute, client_name=f"{settings.client_name}-replicas")
+        """For the status. The leader's decisions use a prober of their own."""
+
+    @property
+    def is_up(self) -> bool:
+        return self._multiplexer is not None
+
+    @property
+    def guards_off(self) -> list[Risk]:
+        """The risks against which this node has no guard on the server of the latest connection."""
+        if self.offers is None:
+            return []
+        return self.offers.guards_off + (self.offers.fsync_off if self._settings.waits_for_fsync else [])
+
+    @property
+    def refusal(self) -> SimpulError:
+        """The error that callers get while the link is down."""
+        return type(self._refusal)(**self._refusal.fields)
+
+    def set_unavailable(self, reason: str) -> None:
+        """Set the reason that callers get, for a link that stands for an unknown primary."""
+        self._refusal = StoreUnavailable(address=self.address, reason=reason.rstrip("."))
+
+    def explain(self, error: Exception) -> None:
+        """Set the reason why the connection carries no traffic. Callers get it, and it is logged once."""
+        refusal: SimpulError
+        if isinstance(error, SimpulError) and not isinstance(error, OutcomeUnknown):
+            refusal = error
+        else:
+            # Only a call of this node was lost while connecting. Requests of callers are not sent before the
+            # connection is ready.
+            reason = error.fields["reason"] if isinstance(error, OutcomeUnknown) else str(error)
+            reason = reason.rstrip(".") or f"no response within {self._settings.timeout_s:g} s"
+            refusal = StoreUnavailable(address=self.address, reason=reason)
+        if str(refusal) != self._logged_refusal:
+            self._logged_refusal = str(refusal)
+            log.warning("Redis at %s is not in use: %s", self.address, refusal.detail)
+        self._refusal = refusal
+
+    @property
+    def in_flight(self) -> int:
+        return self._multiplexer.in_flight if self._multiplexer else 0
+
+    def has_room(self, rank: Rank) -> bool:
+        return self._multiplexer is not None and self._multiplexer.has_room(rank)
+
+    def send(self, packed: bytes, rank: Rank = Rank.OWN) -> "asyncio.Future[Any]":
+        """Send a packed command. It is never sent twice. Raises StoreUnavailable, StoreLoading, StoreReadOnly or
+        StoreBusy.
+        """
+        if self._multiplexer is None:
+            raise self.refusal.with_traceback(None)
+        return self._multiplexer.send(packed, rank)
+
+    def flush(self) -> None:
+        if self._multiplexer is not None:
+            self._multiplexer.flush()
+
+    def send_asking(self, packed: bytes) -> "asyncio.Future[Any]":
+        """Like `send`, for a slot that this primary is importing. It accepts such a call only directly after an
+        ASKING.
+        """
+        self.send(_ASKING).cancel()  # it keeps its place in the order of replies, and nobody waits for its OK
+        return self.send(packed)
+
+    async def execute(self, *parts: Any) -> Any:
+        """Make a call, which also works during admission. Error replies are returned like any other. This is not for
+        the hot path.
+        """
+        if self._attached is None:
+            raise self.refusal.with_traceback(None)
+        return await self._attached.send(hiredis.pack_command(parts))
+
+    async def execute_all(self, calls: Iterable[Sequence[Any]]) -> list[Any]:
+        """The same for many calls at once, which costs much less than a task for each."""
+        if self._attached is None:
+            raise self.refusal.with_traceback(None)
+        sent: list[asyncio.Future[Any]] = []
+        try:
+            for parts in calls:
+                sent.append(self._attached.send(hiredis.pack_command(tuple(parts))))
+            return await asyncio.gather(*sent)
+        except SimpulError:
+            for call in sent:
+                call.cancel()
+            raise
+
+    def reconnect(self, because: str) -> None:
+        """End the current connection, because its server is no longer the admitted one. Without a connection,
+        connect at once.
+        """
+        self._reconnect_now.set()
+        if self._attached is not None:
+            self._attached.close(because)
+
+    def wait_for(self, replicas: tuple[str, ...], minimum: int) -> None:
+        """Acknowledge writes only when the replicas at these addresses have them, and they are at least `minimum`."""
+        if self._barrier is None or self.offers is None:
+            return
+        before = self._barrier.copies
+        copies = self._barrier.copies = Copies(
+            replicas, minimum, self._settings.waits_for_fsync and self.offers.can_fsync
+        )
+        self.barrier = None if copies == Copies() else self._barrier
+        if copies.is_on_disk and not before.is_on_disk:
+            self._barrier.probe_fsync(is_disabled=self.offers.appendfsync == "no")
+
+    def doubt_rights(self) -> None:
+        """Check the permissions of the Redis user again soon, because a script was refused something that it was
+        allowed before.
+        """
+        self._must_check_rights = True
+
+    async def _run(self) -> None:
+        backoff_s = BACKOFF_FIRST_S
+        while True:
+            try:
+                await self._run_connection()
+                backoff_s = BACKOFF_FIRST_S
+            except (DialError, SimpulError, TimeoutError, OSError) as error:
+                self.explain(error)
+                backoff_s = min(backoff_s * 2, BACKOFF_MOST_S)
+            await self._pause(backoff_s * system_calls.rng.uniform(0.5, 1.0))
+
+    async def _pause(self, max_s: float) -> None:
+        """Waits between two attempts. If `reconnect` was called during the last attempt, the pause is minimal."""
+        if self._reconnect_now.is_set():
+            await asyncio.sleep(min(max_s, BACKOFF_FIRST_S))
+        else:
+            with contextlib.suppress(TimeoutError):
+                await asyncio.wait_for(self._reconnect_now.wait(), max_s)
+        self._reconnect_now.clear()
+
+    async def _run_connection(self) -> None:
+        settings, server = self._settings, await self._locate()
+        self.address = server.address
+        line = await self._dial(server)
+        lost: asyncio.Future[str] = asyncio.get_running_loop().create_future()
+
+        def end(because: str) -> None:
+            if not lost.done():
+                lost.set_result(because)
+                if self._barrier is not None:
+                    self._barrier.close(because)
+
+        multiplexer = Multiplexer(
+            address=self.address,
+            in_flight_max=settings.in_flight_max,
+            held_s_max=settings.held_s_max,
+            timeout_s=settings.timeout_s,
+            on_lost=end,
+        )
+        try:
+            info = await read_info(line, settings.timeout_s)
+            found = identity.parse(info)
+            multiplexer.attach(line.let_go())
+            await self._examine(lambda *words: multiplexer.send(hiredis.pack_command(words)), server, info)
+            if not found.is_complete and found == self._last_admitted:
+                # It may have restarted or failed over, and only the token counters can show that. A grant through
+                # this node would raise a counter, and so hide the loss of another node's grant.
+                await asyncio.sleep(TOKEN_PROPAGATION_S)
+            self._barrier = Barrier(
+                partial(self._server_at, server.address),
+                found,
+                self.barrier_keys,
+                client_name=f"{settings.client_name}-barrier",
+                timeout_s=settings.timeout_s,
+            )
+            self._attached, self.incarnation = multiplexer, found
+            await self._wait_for_admission(lost)
+            self._mark_up(multiplexer, found)
+            cause = await self._until_lost(lost, found, server)
+            self._refusal = cause or StoreUnavailable(address=self.address, reason=lost.result())
+            log.warning("Redis at %s lost: %s", self.address, lost.result())
+        finally:
+            self._multiplexer = self._attached = self.incarnation = None
+            multiplexer.close("the node closed the connection")
+            line.close()
+            self._on_change()
+
+    async def _examine(self, send: Send, server: Server, info: bytes) -> None:
+        """Examines the server of a new connection. Raises the errors of `examine`."""
+        cause = await write_refusal(send, self._rights)
+        self._update_offers(await examine(send, server, info, self._rights))
+        self._update_memory(info)
+        # These reasons are outdated now. If Redis refuses writes, that is what callers need to know during admission.
+        if cause is not None and isinstance(self._refusal, StoreUnavailable | StoreReadOnly | StoreLoading):
+            self._refusal = cause
+
+    async def _dial(self, server: Server) -> Line:
+        """Connects, unless another server is named meanwhile. A host that was lost does not refuse, it is silent."""
+        settings = self._settings
+        dialing = asyncio.ensure_future(dial(server, client_name=settings.client_name, timeout_s=settings.timeout_s))
+        try:
+            while not (await asyncio.wait([dialing], timeout=LOCATE_AGAIN_S))[0]:
+                if await self._is_replaced(server):
+                    self._reconnect_now.set()
+                    raise DialError("another server has become the primary")
+        except BaseException:
+            dialing.add_done_callback(_close_line)
+            dialing.cancel()
+            raise
+        return dialing.result()
+
+    async def _is_replaced(self, server: Server) -> bool:
+        try:
+            return (await self._locate()).address != server.address
+        except DialError:
+            return False
+
+    def _update_offers(self, offers: Offers) -> None:
+        """Logs the guards that are newly off."""
+        known = self.guards_off
+        self.offers, self.may_evict = offers, offers.maxmemory_policy != "noeviction"
+        for risk in self.guards_off:
+            if risk not in known:
+                log.warning("Redis at %s: %s", self.address, risk)
+
+    async def _wait_for_admission(self, lost: "asyncio.Future[str]") -> None:
+        """Asks the gate for admission. This ends when the connection ends."""
+        asking = asyncio.ensure_future(self._settings.gate.admit(self))
+        try:
+            either: list[asyncio.Future[Any]] = [asking, lost]
+            await asyncio.wait(either, return_when=asyncio.FIRST_COMPLETED)
+            if not asking.done():
+                raise DialError(f"lost while it was being admitted: {lost.result()}")
+            await asking
+        finally:
+            if not asking.done():
+                asking.cancel()
+                # The result no longer matters. `gather` keeps the event loop from reporting an error that nobody reads.
+                await asyncio.gather(asking, return_exceptions=True)
+
+    async def _until_lost(self, lost: "asyncio.Future[str]", found: Incarnation, server: Server) -> SimpulError | None:
+        """Verifies the server's identity regularly until the connection ends. REPLICAOF to another server and back
+        replaces the data but keeps all connections. So does a proxy that switches to another server.
+
+        Returns the error with which Redis refuses writes, if its identity changed and it does.
+        """
+        cause = None
+        while not lost.done():
+            await asyncio.wait([lost], timeout=background.until_beat_s(VERIFY_EVERY_S))
+            if not lost.done() and (changed := await self._verify(found, server)):
+                if changed.is_writable_primary:
+                    with contextlib.suppress(SimpulError):
+                        cause = await write_refusal(self.execute, self._rights)
+                elif self._rights.of_redis_cluster and changed.role == "slave":
+                    # It replies MOVED, so calls wait for its successor. Without this connection they would be refused.
+                    await asyncio.wait([lost], timeout=VERIFY_EVERY_S)
+                self.reconnect("its role, its run id or its replication id changed")
+        return cause
+
+    async def _verify(self, found: Incarnation, server: Server) -> Incarnation | None:
+        """Refreshes what is known about the server. Returns its new identity if that has changed."""
+        try:
+            calls = self.execute("INFO"), self.execute(*self._rights.publication)
+            info, published = await asyncio.gather(*calls)
+        except SimpulError:
+            return None  # the connection is ending or has too many calls, so this check shows nothing
+        if isinstance(info, bytes) and self.offers is not None:
+            self._update_memory(info)
+            self._update_offers(self.offers.with_info(info))
+            if not identity.is_still(found, info):
+                return identity.parse(info)
+        if self._barrier is not None:
+            self.wait_for(self._barrier.copies.replicas, self._barrier.copies.minimum)  # `appendonly` may have changed
+        if isinstance(published, hiredis.ReplyError):
+            self._must_check_rights = True
+        await self._verify_rights(server)
+        return None
+
+    def _refresh_memory(self) -> None:
+        with contextlib.suppress(SimpulError):
+            self.send(_INFO_MEMORY).add_done_callback(self._on_memory_info)
+
+    def _update_memory(self, info: bytes) -> None:
+        self.memory.heard(info)
+        self.lease_memory.heard(info)
+
+    def _on_memory_info(self, reply: "asyncio.Future[Any]") -> None:
+        # Without a reply, the earlier values stay valid until the next check.
+        if not reply.cancelled() and reply.exception() is None and isinstance(reply.result(), bytes):
+            self._update_memory(reply.result())
+
+    async def _verify_rights(self, server: Server) -> None:
+        if self._must_check_rights:
+            self._must_check_rights = False
+            try:
+                await self._rights.check(self.execute, server, carries_traffic=True)
+            except StoreBusy:
+                self._must_check_rights = True
+
+    def _mark_up(self, multiplexer: Multiplexer, found: Incarnation) -> None:
+        log.info("Redis at %s is up: %s", self.address, found)
+        self._multiplexer, self._last_admitted = multiplexer, found
+        self._logged_refusal = ""
+        self.connects += 1
+        self._on_change()
+
+
+def _close_line(dialing: "asyncio.Future[Line]") -> None:
+    if not dialing.cancelled() and dialing.exception() is None:
+        dialing.result().close()

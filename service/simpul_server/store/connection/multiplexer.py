@@ -1,0 +1,331 @@
+"""One Redis connection that all requests of the node share. A call is sent at once if no other is in flight. Otherwise
+the calls of one event-loop iteration are sent in one write, unless a caller flushes them earlier.
+
+A usual client needs 40-50 us of CPU for each call, this one 2-3 (docs/internals.md#the-hot-path). These rules make it
+safe to share:
+
+* replies are matched to calls only by their order, so a cancelled call keeps its place;
+* nothing is ever sent twice: when the connection ends, every call in flight fails as *outcome unknown*;
+* the number of calls is limited, and a call beyond the limit is refused before anything is sent;
+* when Redis is slower than its callers, clients' calls are held back here, and refused if they have waited too long.
+  So only a few calls are in flight at a time, and the node's own calls keep a low latency;
+* a client's call that gets no reply within the timeout fails as *outcome unknown*, even while earlier ones succeed.
+"""
+
+import asyncio
+import math
+import select
+from collections import deque
+from collections.abc import Callable
+from itertools import islice
+from typing import Any, NamedTuple
+
+import hiredis
+
+from simpul_server.error_registry import OutcomeUnknown, StoreBusy, StoreUnavailable
+from simpul_server.runtime import system_calls
+from simpul_server.store.connection.congestion import LONG_ROUND_S, ROUND_S_MAX, CongestionWindow, Rank
+
+WRITE_BUFFER_BYTES_MAX = 64 * 1024 * 1024
+"""If this many bytes are unsent, Redis counts as busy, whatever the number of calls."""
+
+FLUSH_CALLS = 8
+"""This many unsent calls are sent at once, without waiting for the end of the event-loop iteration. So Redis works
+while the node still decodes further requests."""
+
+HELD_SHARE = 0.2
+"""If calls have been held back continuously for `held_s_max`, a new one may be held back for only this share of that
+time. Then there is no short burst, and waiting does not help."""
+POLL_EVERY_S = 0.02
+WATCH_EVERY_S = 0.2
+
+_INCOMPLETE = object()
+
+
+class _Held(NamedTuple):
+    """A call that has not been sent yet."""
+
+    packed: bytes
+    rank: Rank
+    future: "asyncio.Future[Any]"
+    since_s: float
+
+
+class Multiplexer(asyncio.Protocol):
+    """Uses RESP2 on an established, authenticated connection.
+
+    `send` returns a future of the reply. An error reply is returned as a `hiredis.ReplyError` and not raised, because
+    its meaning depends on the call.
+    """
+
+    def __init__(
+        self,
+        *,
+        address: str,
+        in_flight_max: int,
+        timeout_s: float,
+        on_lost: Callable[[str], None],
+        held_s_max: float = 0.5,
+    ) -> None:
+        """`held_s_max`: how many seconds a client's call may be held back."""
+        self._loop = asyncio.get_running_loop()
+        self._address = address
+        self._in_flight_max = in_flight_max
+        self._timeout_s = timeout_s
+        self._hold_limit_s = held_s_max
+        self._on_lost = on_lost
+        self._transport: asyncio.Transport | None = None
+        self._reader = hiredis.Reader(notEnoughData=_INCOMPLETE)
+        self._waiting: deque[asyncio.Future[Any]] = deque()
+        self._held: deque[_Held] = deque()
+        self._held_since_s = 0.0
+        """Since when there have been calls that were held back because Redis is slow, without a break."""
+        self._poll_timer: asyncio.TimerHandle | None = None
+        self._window = CongestionWindow(in_flight_max)
+        self._round_began_s = 0.0
+        self._round_replies = self._round_calls = 0
+        """The number of replies in this round so far, and the number that ends it."""
+        self._first_round_calls = 1
+        """The number of replies that ends a round which begins with no call in flight."""
+        self._was_long = False
+        """Whether the last round took long."""
+        self._round_s_max = LONG_ROUND_S
+        self._silent_from_s = self._silent_until_s = 0.0
+        """When Redis was first and last seen to be late with a reply in this round."""
+        self._unsent: list[bytes] = []
+        self._is_paused = False
+        self._progress_at = 0.0
+        self._watchdog: asyncio.TimerHandle | None = None
+        self._watch_every_s = min(WATCH_EVERY_S, timeout_s / 4)
+        self._replies = 0
+        """The number of all replies on this connection."""
+        self._sent_by_watch: deque[int] = deque(maxlen=math.ceil(timeout_s / self._watch_every_s) + 1)
+        """How many calls had been sent at each of the latest checks. The age of a call is counted in checks, so that a
+        blocked event loop does not make it old."""
+        self._own: set[asyncio.Future[Any]] = set()
+        """The node's own calls. They wait for as long as Redis replies at all."""
+        self._first_sent_s: float | None = None
+        """When a call was sent on the idle connection; None once it has its reply."""
+        self._close_reason = "not connected yet"
+
+    @property
+    def in_flight(self) -> int:
+        """Calls without a reply, including those that are held back."""
+        return len(self._waiting) + len(self._held)
+
+    def has_room(self, rank: Rank) -> bool:
+        """Whether a call would certainly be sent now, and not held back."""
+        return len(self._waiting) < self._window.room[rank] and not self._is_paused
+
+    def attach(self, transport: asyncio.Transport) -> None:
+        """Take over a transport on which no reply is outstanding."""
+        self._transport = transport
+        transport.set_protocol(self)
+
+    def send(
+        self, packed: bytes, rank: Rank = Rank.OWN, future: "asyncio.Future[Any] | None" = None
+    ) -> "asyncio.Future[Any]":
+        """Queue one packed command. Raises StoreBusy or StoreUnavailable, directly or through the future. In both cases
+        nothing was sent."""
+        if self._transport is None:
+            raise StoreUnavailable(address=self._address, reason=self._close_reason)
+        waiting = self._waiting
+        if len(waiting) >= self._window.room[rank] or (self._is_paused and self._is_buffer_full()):
+            return self._hold_back(packed, rank)
+        if not waiting:
+            self._progress_at = self._round_began_s = self._first_sent_s = self._loop.time()
+            self._round_replies, self._round_calls = 0, self._first_round_calls
+            if self._watchdog is None:
+                self._watch_in(self._watch_every_s)
+            self._transport.write(packed)  # Redis has nothing to do for this node, so the call waits for no others
+        else:
+            if not self._unsent:
+                self._loop.call_soon(self.flush)
+            self._unsent.append(packed)
+            if len(self._unsent) >= FLUSH_CALLS:
+                self.flush()
+        if future is None:
+            future = self._loop.create_future()
+            if not rank:
+                self._own.add(future)
+        waiting.append(future)
+        return future
+
+    def _end_round(self, now_s: float) -> None:
+        """Ends a round. Either all calls that were in flight at its start have their replies, and perhaps some later
+        ones, or this took too long."""
+        calls = self._round_replies
+        took_s = now_s - self._round_began_s
+        self._was_long = took_s > LONG_ROUND_S
+        self._round_s_max = ROUND_S_MAX if self._was_long else LONG_ROUND_S
+        if self._poll_timer is not None:
+            self._window.measured(calls, self._silent_until_s - self._silent_from_s, now_s)
+        elif not self._was_long:
+            self._window.measured(calls, took_s, now_s)
+        else:
+            # This event loop itself may have been slow. The next round will show.
+            self._schedule_poll()
+        # A single fast reply shows nothing about the load, unless Redis was slow before.
+        self._first_round_calls = 1 if self._was_long or self._window.is_full else 2
+        self._silent_from_s = self._silent_until_s = 0.0
+        self._round_began_s, self._round_replies, self._round_calls = now_s, 0, len(self._waiting)
+
+    def _hold_back(self, packed: bytes, rank: Rank) -> "asyncio.Future[Any]":
+        """Holds a call back. Raises StoreBusy if it would have to wait too long."""
+        held, now_s = self._held, self._loop.time()
+        if not held:
+            self._held_since_s = now_s
+        held_max = self._window.capacity_in(self._held_s_max(now_s))
+        if (
+            rank is Rank.OWN
+            or self.in_flight >= self._in_flight_max
+            or len(held) >= held_max
+            or (self._is_paused and self._is_buffer_full())
+        ):
+            raise StoreBusy(limit=self.in_flight)
+        if self._poll_timer is None:
+            self._schedule_poll()
+        future = self._loop.create_future()
+        held.append(_Held(packed, rank, future, now_s))
+        return future
+
+    def _held_s_max(self, now_s: float) -> float:
+        limit_s = self._hold_limit_s
+        return limit_s * HELD_SHARE if now_s - self._held_since_s > limit_s else limit_s
+
+    def _send_held(self) -> None:
+        """Sends held calls while there is room."""
+        held, waiting = self._held, self._waiting
+        while held and not self._is_paused and len(waiting) < self._window.room[held[0].rank]:
+            call = held.popleft()
+            if not call.future.done():
+                self.send(call.packed, future=call.future)
+
+    def _schedule_poll(self) -> None:
+        self._poll_timer = self._loop.call_later(POLL_EVERY_S, self._poll_redis)
+
+    def _poll_redis(self) -> None:
+        """Checks whether calls wait for Redis or for this event loop. It runs while calls are held back or replies are
+        late.
+        """
+        self._poll_timer = None
+        if self._transport is None:
+            return
+        now_s = self._loop.time()
+        if self._waiting and not self._has_answer():
+            self._silent_from_s = self._silent_from_s or now_s
+            self._silent_until_s = now_s
+        is_silent = self._silent_until_s - self._silent_from_s > LONG_ROUND_S
+        if self._window.is_full or is_silent or self._pending_since(checks=2):
+            self._refuse_overdue(now_s)
+        elif not self._was_long:
+            self._held_since_s = now_s
+        if self._held or (self._was_long and self._waiting):
+            self._schedule_poll()
+
+    def _has_answer(self) -> bool:
+        """Whether the socket has data from Redis."""
+        assert self._transport is not None  # noqa: S101 - see `_poll_redis`
+        poll = system_calls.poll()
+        poll.register(self._transport.get_extra_info("socket").fileno(), select.POLLIN)
+        return bool(poll.poll(0))
+
+    def _refuse_overdue(self, now_s: float) -> None:
+        held, held_s_max = self._held, self._held_s_max(now_s)
+        while held and (held[0].future.done() or now_s - held[0].since_s > held_s_max):
+            future = held.popleft().future
+            if not future.done():
+                future.set_exception(StoreBusy(limit=self.in_flight))
+
+    def flush(self) -> None:
+        """Write the calls that wait for the end of this event-loop iteration."""
+        if self._unsent and self._transport is not None:
+            self._transport.write(b"".join(self._unsent))
+        self._unsent.clear()
+
+    def _is_buffer_full(self) -> bool:
+        return self._transport is not None and self._transport.get_write_buffer_size() > WRITE_BUFFER_BYTES_MAX
+
+    def data_received(self, data: bytes) -> None:
+        now_s = self._progress_at = self._loop.time()
+        reader, waiting = self._reader, self._waiting
+        pending = len(waiting)
+        try:
+            reader.feed(data)
+            while (reply := reader.gets()) is not _INCOMPLETE:
+                future = waiting.popleft()
+                if not future.done():
+                    future.set_result(reply)
+        except (hiredis.ProtocolError, IndexError) as error:
+            # This is a reply without a call, or no valid RESP. So the order of replies can no longer be trusted.
+            self.close(f"Redis sent an unexpected reply ({error})")
+            return
+        self._round_replies += pending - len(waiting)
+        self._replies += pending - len(waiting)
+        if self._first_sent_s is not None:
+            self._window.round_trip_s = min(self._window.round_trip_s, now_s - self._first_sent_s)
+            self._first_sent_s = None
+        if self._round_replies >= self._round_calls or now_s - self._round_began_s > self._round_s_max:
+            self._end_round(now_s)
+        if self._held:
+            self._send_held()
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        self.close(f"the connection was lost ({exc})" if exc else "Redis closed the connection")
+
+    def pause_writing(self) -> None:
+        self._is_paused = True
+
+    def resume_writing(self) -> None:
+        self._is_paused = False
+
+    def _watch(self, *, suspicious: bool = False) -> None:
+        """Ends the connection if calls are waiting and no reply has arrived for timeout_s.
+
+        A blocked event loop would look the same. So the check is repeated after the event loop has had time to read the
+        socket. The checks stop when no call is waiting, and begin again with the next call.
+        """
+        self._watchdog = None
+        self._own.intersection_update(self._waiting)
+        if self._transport is None or not self._waiting:
+            return
+        is_late = self._loop.time() - self._progress_at > self._timeout_s
+        if is_late and suspicious:
+            self.close(f"Redis did not answer for {self._timeout_s:g} s")
+            return
+        if not is_late:
+            self._sent_by_watch.append(self._replies + len(self._waiting))
+            self._time_out_overdue()
+        self._watch_in(0.02 if is_late else self._watch_every_s, suspicious=is_late)
+
+    def _pending_since(self, *, checks: int) -> int:
+        """How many calls have been in flight since the last `checks` checks."""
+        return max(0, self._sent_by_watch[-checks] - self._replies) if len(self._sent_by_watch) >= checks else 0
+
+    def _time_out_overdue(self) -> None:
+        for future in islice(self._waiting, self._pending_since(checks=self._sent_by_watch.maxlen or 1)):
+            if not future.done() and future not in self._own:
+                future.set_exception(OutcomeUnknown(reason=f"Redis did not answer it within {self._timeout_s:g} s"))
+
+    def _watch_in(self, pause_s: float, *, suspicious: bool = False) -> None:
+        self._watchdog = self._loop.call_later(pause_s, lambda: self._watch(suspicious=suspicious))
+
+    def close(self, because: str) -> None:
+        """End the connection now. Calls in flight fail with an unknown outcome."""
+        transport, self._transport = self._transport, None
+        if transport is None:
+            return
+        self._close_reason = because
+        if self._watchdog is not None:
+            self._watchdog.cancel()
+        transport.abort()
+        self._unsent.clear()
+        waiting, self._waiting = self._waiting, deque()
+        for future in waiting:
+            if not future.done():
+                future.set_exception(OutcomeUnknown(reason=because))
+        held, self._held = self._held, deque()
+        for call in held:
+            if not call.future.done():
+                call.future.set_exception(StoreUnavailable(address=self._address, reason=because))
+        self._on_lost(because)

@@ -1,0 +1,193 @@
+"""What a Redis server offers beyond what Simpul requires, and which risks follow from what it lacks.
+
+Providers block commands, leave fields out of INFO and evict keys. A node still works there. Its log, its
+metrics, `simpul status` and `simpul check` all take the risks from here.
+"""
+
+import asyncio
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from enum import Enum
+from typing import Any, NamedTuple
+
+import hiredis
+
+from simpul_server.store.connection.incarnation import UNKNOWN, fields_of
+from simpul_server.store.connection.redis_permissions import Send
+
+OPTIONAL: dict[str, tuple[Any, ...]] = {
+    "CONFIG": ("CONFIG", "GET", "appendfsync"),
+    "WAIT": ("WAIT", 0, 1),
+    "WAITAOF": ("WAITAOF", 0, 0, 1),
+}
+"""The optional commands, each with a call that changes nothing and does not block."""
+
+GUARDS = (
+    *("evicts_any_key", "evicts_expiring_keys", "eviction_unknown"),
+    *("identity_incomplete", "memory_unknown", "fsync_absent"),
+)
+"""The names of the risks that `Offers.guards_off` and `Offers.fsync_off` can have."""
+FAILOVER_LOSES = "a failover loses what the replica had not received yet"
+
+
+class Promise(Enum):
+    """What Simpul promises on a Redis without risks."""
+
+    ONE_HOLDER = "a lock has one holder"
+    NOTHING_EVICTED = "leases, outcomes of requests and cached values last as long as they should"
+    MESSAGES_KEPT = "an acknowledged message is kept"
+    ROOM_FOR_LOCKS = "locks and consumers go on when publishes and puts have filled Redis"
+
+
+_BY_EVICTION = (Promise.ONE_HOLDER, Promise.NOTHING_EVICTED, Promise.MESSAGES_KEPT)
+
+
+class Risk(NamedTuple):
+    """A promise that does not hold on a server, or holds only in part."""
+
+    name: str
+    cause: str
+    effect: str
+    action: str
+    breaks: tuple[Promise, ...]
+
+    @property
+    def allows_two_holders(self) -> bool:
+        return Promise.ONE_HOLDER in self.breaks
+
+    def __str__(self) -> str:
+        return f"{self.cause}: {self.effect}" + (f". {self.action}" if self.action else "")
+
+
+@dataclass(frozen=True, slots=True)
+class Offers:
+    """What one server reports about itself."""
+
+    info: Mapping[str, str]
+    """The fields of INFO."""
+    replies: Mapping[str, Any]
+    """The replies to those of OPTIONAL that the server has and allows."""
+
+    def allows(self, command: str) -> bool:
+        """Whether this command of OPTIONAL can be used."""
+        return command in self.replies
+
+    def with_info(self, info: bytes) -> "Offers":
+        return replace(self, info=fields_of(info))
+
+    @property
+    def maxmemory_policy(self) -> str:
+        return self.info.get("maxmemory_policy") or UNKNOWN
+
+    @property
+    def appendonly(self) -> str:
+        return {"1": "yes", "0": "no"}.get(self.info.get("aof_enabled", ""), UNKNOWN)
+
+    @property
+    def appendfsync(self) -> str:
+        match self.replies.get("CONFIG"):
+            case [_, bytes(value)] if value:
+                return value.decode("utf-8", "replace")
+        return UNKNOWN
+
+    @property
+    def can_fsync(self) -> bool:
+        """Whether a node can wait until a write is on the disk."""
+        return self.allows("WAITAOF") and self.appendonly == "yes"
+
+    @property
+    def replicas(self) -> int:
+        return int(self.info.get("connected_slaves") or 0)
+
+    @property
+    def guards_off(self) -> list[Risk]:
+        """The risks against which a node has no guard on this server, the worst first."""
+        found = (*self._eviction(), *self._identity(), *self._memory())
+        return sorted(found, key=lambda risk: not risk.allows_two_holders)
+
+    @property
+    def fsync_off(self) -> list[Risk]:
+        """The further risk for a node that is set to wait for the disk, if it cannot."""
+        cause, effect = "SIMPUL_DURABILITY=fsync is not supported here", "responses do not wait for the disk"
+        action = "Use Redis 7.2 or later with appendonly yes, and allow WAITAOF"
+        return [] if self.can_fsync else [Risk("fsync_absent", cause, effect, action, (Promise.MESSAGES_KEPT,))]
+
+    @property
+    def risks(self) -> list[Risk]:
+        """`guards_off`, and what a restart or a failover loses."""
+        off = self.guards_off
+        locks = "" if any(risk.allows_two_holders for risk in off) else "; locks stay safe"
+        return [*off, *(risk._replace(effect=risk.effect + locks) for risk in self._durability())]
+
+    def _eviction(self) -> Iterator[Risk]:
+        policy = self.maxmemory_policy
+        cause, action = f"maxmemory-policy {policy}", "Set maxmemory-policy noeviction"
+        if policy.startswith("allkeys-"):
+            effect = "one holder of a lock is not promised, because a full Redis evicts held locks, and messages too"
+            yield Risk("evicts_any_key", cause, effect, action, _BY_EVICTION)
+        elif policy.startswith("volatile-"):
+            effect = (
+                "a full Redis evicts keys with a TTL. A lock keeps one holder, and messages and schedules stay. But a "
+                "holder can lose its lock and a waiter its place, a repeated request can run twice, a `once` job twice "
+                "or not again after a failure, and cached values can vanish or outlive the invalidation of their tag"
+            )
+            yield Risk("evicts_expiring_keys", cause, effect, action, (Promise.NOTHING_EVICTED,))
+        elif policy != "noeviction":
+            effect = "it is not known whether Redis evicts held locks. If it does, one holder of a lock is not promised"
+            action = "Make sure that the eviction policy is noeviction at the provider"
+            yield Risk("eviction_unknown", cause, effect, action, _BY_EVICTION)
+
+    def _identity(self) -> Iterator[Risk]:
+        if absent := self._absent("run_id", "master_replid"):
+            effect = (
+                "the guard against replaced data is partly off. A restart or failover that changes no id is noticed "
+                "only by the token counters. If it loses a grant, and breaks no connection or takes the granting "
+                "node with it, one holder of a lock is not promised"
+            )
+            action = "Check the fencing token at the protected resource"
+            yield Risk("identity_incomplete", f"INFO lacks {absent}", effect, action, (Promise.ONE_HOLDER,))
+
+    def _memory(self) -> Iterator[Risk]:
+        if absent := self._absent("maxmemory", "used_memory"):
+            effect = "the memory guard is off, so publishes and puts can fill Redis until it refuses locks, too"
+            action = "Set an alert on its memory at the provider"
+            yield Risk("memory_unknown", f"INFO lacks {absent}", effect, action, (Promise.ROOM_FOR_LOCKS,))
+
+    def _durability(self) -> Iterator[Risk]:
+        kept, always = (Promise.MESSAGES_KEPT,), "Set appendfsync always"
+        if self.appendonly == "no":
+            effect = "a restart loses every message, lock and value"
+            yield Risk("restart_loses", "appendonly no", effect, "Set appendonly yes", kept)
+        elif self.appendfsync == "everysec":
+            effect = "a crash loses up to 1 s of acknowledged publishes"
+            yield Risk("crash_loses", "appendfsync everysec", effect, always, kept)
+        elif self.appendfsync == "no":
+            yield Risk(
+                "crash_loses", "appendfsync no", "a crash loses what the system had not written yet", always, kept
+            )
+        elif UNKNOWN in (self.appendfsync, self.appendonly):
+            effect = "it is unknown what a crash loses"
+            yield Risk(
+                "crash_unknown",
+                "its persistence settings are not visible",
+                effect,
+                "See the provider's documentation",
+                kept,
+            )
+        if self.replicas and not self.allows("WAIT"):
+            yield Risk(
+                "failover_loses", "it has replicas and refuses WAIT", FAILOVER_LOSES, "Allow WAIT if you can", kept
+            )
+        elif self.replicas and self._absent("run_id", "master_replid", "master_repl_offset"):
+            yield Risk("failover_loses", "INFO does not show what its replicas have", FAILOVER_LOSES, "", kept)
+
+    def _absent(self, *names: str) -> str:
+        return " and ".join(name for name in names if not self.info.get(name))
+
+
+async def ask_offers(send: Send, info: bytes) -> Offers:
+    """Try the optional commands on the server whose reply to INFO this is. Raises the errors of `send`."""
+    replies = zip(OPTIONAL, await asyncio.gather(*(send(*words) for words in OPTIONAL.values())), strict=True)
+    return Offers(
+        fields_of(info), {name: reply for name, reply in replies if not isinstance(reply, hiredis.ReplyError)}
+    )

@@ -1,0 +1,192 @@
+"""Receives what scripts publish. It uses one connection, and passes messages directly from hiredis to the handlers:
+every put sends a message to every node, so a message may cost only microseconds.
+
+Redis does not store publications for a subscriber that is not connected. So parts that must not miss a message start
+over: `on_up` runs each time when every channel is subscribed again. A part that needs to know more precisely since when
+its own channel is subscribed gives `hear` a function for that.
+"""
+
+import asyncio
+import logging
+from collections.abc import Awaitable, Callable, Mapping
+from typing import Any
+
+import hiredis
+
+from simpul_server.errors import SimpulError
+from simpul_server.runtime import background, system_calls
+from simpul_server.settings.redis_url import Server
+from simpul_server.store.connection.dial import DialError, Line, dial
+from simpul_server.store.connection.link import BACKOFF_FIRST_S, BACKOFF_MOST_S, Locate
+
+log = logging.getLogger("simpul.store")
+
+PING_EVERY_S = 1.0
+SILENCE_S_MAX = 3.0
+"""Pings are sent every second. A connection that is silent for this many seconds counts as lost, whatever TCP
+reports."""
+
+Handler = Callable[[bytes], None]
+OnChange = Callable[[bool], None]
+"""Gets True when Redis has confirmed a subscription, and False when it ends or may have missed messages."""
+Validate = Callable[[Server, Line], Awaitable[Callable[[], bool]]]
+"""Checks that a new connection leads to the server at which messages are published, or raises DialError. Returns a
+function that returns whether this is still true."""
+
+
+class _PubSubProtocol(asyncio.Protocol):
+    def __init__(
+        self, handlers: Mapping[bytes, Handler], on_change: Mapping[bytes, OnChange], lost: "asyncio.Future[str]"
+    ) -> None:
+        self._handlers = handlers
+        self._on_change = on_change
+        self._lost = lost
+        self._reader = hiredis.Reader()
+        self._missing = set(handlers)
+        self.subscribed = asyncio.Event()
+        self.last_received_at = asyncio.get_running_loop().time()
+
+    def data_received(self, data: bytes) -> None:
+        self.last_received_at = asyncio.get_running_loop().time()
+        try:
+            self._reader.feed(data)
+            while (reply := self._reader.gets()) is not False:
+                if isinstance(reply, hiredis.ReplyError):
+                    self.end(str(reply))
+                elif reply[0] == b"message":
+                    handler = self._handlers.get(reply[1])
+                    if handler is not None:  # otherwise the message was in flight when the channel was unsubscribed
+                        handler(reply[2])
+                elif reply[0] == b"subscribe":
+                    if reply[1] in self._on_change:
+                        self._on_change[reply[1]](True)
+                    self._missing.discard(reply[1])
+                    if not self._missing:
+                        self.subscribed.set()
+        except hiredis.ProtocolError as error:
+            self.end(str(error))
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        self.end(str(exc or "Redis closed the connection"))
+
+    def end(self, reason: str) -> None:
+        if not self._lost.done():
+            self._lost.set_result(reason)
+
+
+class Subscriber(background.Daemon, work="redis subscriber"):
+    """Keeps the subscriptions. Handlers run on the event loop, and must not block or raise errors."""
+
+    def __init__(
+        self,
+        locate: Locate,
+        *,
+        client_name: str,
+        timeout_s: float,
+        on_up: Callable[[], None],
+        validate: Validate | None = None,
+    ) -> None:
+        self._locate = locate
+        self._client_name = client_name
+        self._timeout_s = timeout_s
+        self._on_up = on_up
+        self._validate = validate
+        self._is_current: Callable[[], bool] = lambda: True
+        self._handlers: dict[bytes, Handler] = {}
+        self._on_change: dict[bytes, OnChange] = {}
+        self._end: Callable[[str], None] = lambda _: None
+        self._address = ""
+        self._transport: asyncio.Transport
+        """The transport of the connection, while `is_up`."""
+        self.is_up = False
+
+    def hear(self, channel: bytes, handler: Handler, on_change: OnChange | None = None) -> None:
+        """Subscribe a handler to a channel, now or as soon as there is a connection."""
+        self._handlers[channel] = handler
+        if on_change is not None:
+            self._on_change[channel] = on_change
+        self._send(b"SUBSCRIBE", channel)
+
+    def hear_no_more(self, channel: bytes) -> None:
+        del self._handlers[channel]
+        if channel in self._on_change:
+            self._on_change.pop(channel)(False)
+        self._send(b"UNSUBSCRIBE", channel)
+
+    def begin_anew(self) -> None:
+        """Resubscribe as after a gap, in which anything may have changed without a message."""
+        if self.is_up:
+            self._interrupt()
+            for channel in self._on_change:
+                self._send(b"SUBSCRIBE", channel)  # Redis confirms it once more
+            self._on_up()
+
+    def _interrupt(self) -> None:
+        for on_change in self._on_change.values():
+            on_change(False)
+
+    def _send(self, command: bytes, channel: bytes) -> None:
+        """Sends a command if all channels are subscribed already. A new connection subscribes to all channels of that
+        time anyway.
+        """
+        if self.is_up:
+            parts: Any = (command, channel)
+            self._transport.write(hiredis.pack_command(parts))
+
+    def follow(self) -> None:
+        """End the connection if messages are published elsewhere now. Its server may still reply to pings."""
+        if not self._is_current():
+            self._end("the node now uses another server")
+
+    async def _run(self) -> None:
+        backoff_s = BACKOFF_FIRST_S
+        while True:
+            try:
+                reason = await self._run_connection()
+                backoff_s = BACKOFF_FIRST_S
+                log.warning("subscription at %s lost: %s", self._address, reason)
+            except (DialError, SimpulError, TimeoutError, OSError) as error:
+                log.debug("cannot subscribe: %s", error)
+                backoff_s = min(backoff_s * 2, BACKOFF_MOST_S)
+            await asyncio.sleep(backoff_s * system_calls.rng.uniform(0.5, 1.0))
+
+    async def _run_connection(self) -> str:
+        server = await self._locate()
+        line = await dial(server, client_name=self._client_name, timeout_s=self._timeout_s)
+        lost: asyncio.Future[str] = asyncio.get_running_loop().create_future()
+        protocol = _PubSubProtocol(self._handlers, self._on_change, lost)
+        self._address, self._end, self._is_current = server.address, protocol.end, lambda: True
+        try:
+            if self._validate is not None:
+                self._is_current = await self._validate(server, line)
+                self.follow()
+            transport = line.let_go()
+            transport.set_protocol(protocol)
+            subscribed_to = dict.fromkeys(self._handlers)
+            parts: Any = (b"SUBSCRIBE", *subscribed_to)
+            transport.write(hiredis.pack_command(parts))
+            async with asyncio.timeout(self._timeout_s):
+                await protocol.subscribed.wait()
+            self._transport, self.is_up = transport, True
+            for channel in self._handlers.keys() - subscribed_to.keys():
+                self._send(b"SUBSCRIBE", channel)
+            for channel in subscribed_to.keys() - self._handlers.keys():
+                self._send(b"UNSUBSCRIBE", channel)
+            self._on_up()
+            return await self._until_lost(transport, protocol, lost)
+        finally:
+            self.is_up = False
+            self._interrupt()
+            line.close()
+
+    async def _until_lost(
+        self, transport: asyncio.Transport, protocol: _PubSubProtocol, lost: "asyncio.Future[str]"
+    ) -> str:
+        loop = asyncio.get_running_loop()
+        while True:
+            done, _ = await asyncio.wait([lost], timeout=background.until_beat_s(PING_EVERY_S))
+            if done:
+                return lost.result()
+            if loop.time() - protocol.last_received_at > SILENCE_S_MAX:
+                return f"silent for {SILENCE_S_MAX:g} s"
+            transport.write(b"PING\r\n")

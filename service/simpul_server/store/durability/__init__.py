@@ -1,0 +1,1 @@
+"""Waiting until replicas or the disk have a write."""

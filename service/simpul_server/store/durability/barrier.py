@@ -1,0 +1,300 @@
+"""Delays responses until the in-sync replicas have everything that the primary had when it replied.
+
+WAIT blocks its connection, so the barrier has one of its own. One round serves all callers that came before it began.
+It writes, reads the primary's offset, waits, and reads the offsets of the replicas. Only these offsets decide, because
+WAIT counts any replicas. The write is there because WAIT waits only for the writes of its own connection. It also
+keeps an idle primary that is cut off from passing a read.
+
+In a planned failover, the primary becomes a replica while callers wait. They pass if its successor continues its data.
+"""
+
+import asyncio
+import logging
+from collections import deque
+from collections.abc import Callable, Sequence
+from math import inf
+from typing import Any, NamedTuple
+
+import hiredis
+
+from simpul_server.error_registry import OutcomeUnknown, StoreDiskFailed, StoreTooFewReplicas
+from simpul_server.errors import SimpulError
+from simpul_server.runtime import background
+from simpul_server.settings.redis_url import Server
+from simpul_server.store.connection import incarnation as identity
+from simpul_server.store.connection.dial import DialError, dial
+from simpul_server.store.connection.incarnation import Incarnation
+from simpul_server.store.connection.multiplexer import Multiplexer
+from simpul_server.store.durability.replication import Replication, has_handed_over, replication_of
+
+log = logging.getLogger("simpul.store")
+
+PATIENCE_S = 4.0
+"""How long a caller waits. The leader takes a replica that hangs out of the set in less time."""
+WAIT_MS = 100
+RETRY_S = 0.1
+"""The pause after a round without a reply."""
+LAST_ROUNDS_S = 0.1
+"""After the link has ended, callers wait this long for a sign of a planned failover."""
+FSYNC_WAIT_MS = 2_500
+"""With `appendfsync everysec`, Redis may take two seconds."""
+
+_pack: Callable[[tuple[Any, ...]], bytes] = hiredis.pack_command
+_INFO = _pack(("INFO", "replication"))
+_WAIT_FOR_FSYNC = _pack(("WAITAOF", 1, 0, FSYNC_WAIT_MS))
+_WRITE = "redis.call('DEL', KEYS[1]) redis.call('SET', KEYS[1], '') return redis.call('DEL', KEYS[1])"
+"""It leaves no key. A full Redis lets a script go on that has begun with DEL."""
+
+
+class Copies(NamedTuple):
+    """What must have a write before it is acknowledged, besides the memory of the primary."""
+
+    replicas: tuple[str, ...] = ()
+    """The addresses of the in-sync replicas."""
+    minimum: int = 0
+    """With fewer of them, nothing is acknowledged."""
+    is_on_disk: bool = False
+
+
+class _Batch(NamedTuple):
+    """The callers that came before one round."""
+
+    callers: list["asyncio.Future[None]"]
+    offset: int
+    since_s: float
+
+
+class Barrier:
+    """The barrier of one connection to a primary."""
+
+    def __init__(
+        self,
+        server: Callable[[], Server],
+        incarnation: Incarnation,
+        keys: Callable[[], Sequence[bytes]],
+        *,
+        client_name: str,
+        timeout_s: float,
+    ) -> None:
+        """`keys` returns keys in slots of this primary that the barrier may write to."""
+        self._server = server
+        self._incarnation = incarnation
+        self._keys = keys
+        self._client_name = client_name
+        self._timeout_s = timeout_s
+        self._loop = asyncio.get_running_loop()
+        self.copies = Copies()
+        self._callers: list[asyncio.Future[None]] = []
+        self._batches: deque[_Batch] = deque()
+        self._is_stalled = False
+        self._fsync_is_late = False
+        """Whether the last round ended without an fsync."""
+        self._is_demoted = False
+        self._close_reason = ""
+        self._refused_writes = 0
+        self._multiplexer: Multiplexer | None = None
+        self._rounds: asyncio.Task[None] | None = None
+
+    @property
+    def refusal(self) -> SimpulError | None:
+        """The error for new calls while their responses could not pass."""
+        if self._close_reason:
+            return None
+        if len(self.copies.replicas) < self.copies.minimum:
+            return StoreTooFewReplicas()
+        if self._is_stalled:
+            return StoreDiskFailed() if self._waits_for_disk() else StoreTooFewReplicas()
+        return None
+
+    def probe_fsync(self, *, is_disabled: bool) -> None:
+        """Send one write through the barrier, so that `refusal` shows a Redis that never fsyncs even without traffic.
+
+        With `is_disabled`, Redis is known not to fsync, and calls are refused until this write has passed.
+        """
+        if self._close_reason or not self._keys():
+            return
+        self._batches.append(_Batch([], -1, self._loop.time()))
+        if is_disabled:
+            self._fsync_is_late = True
+            self._stall()
+        self._start_rounds()
+
+    def passed(self) -> "asyncio.Future[None]":
+        """Wait until all that the primary has done so far is copied. Raises OutcomeUnknown."""
+        if self._close_reason:
+            raise OutcomeUnknown(reason=self._close_reason)
+        future = self._loop.create_future()
+        self._callers.append(future)
+        self._start_rounds()
+        return future
+
+    def _start_rounds(self) -> None:
+        if self._rounds is None:
+            self._rounds = background.finite(self._run(), "waiting for replicas")
+
+    def close(self, reason: str) -> None:
+        """The connection to the primary has ended. The callers that wait get a last chance."""
+        self._close_reason = reason
+        if self._rounds is None or (self._multiplexer is None and not self._is_demoted):
+            self._end()
+        else:
+            background.finite(self._end_soon(self._rounds), "closing the barrier")
+
+    async def _end_soon(self, rounds: "asyncio.Task[None]") -> None:
+        try:
+            await asyncio.wait([rounds], timeout=LAST_ROUNDS_S)
+            if self._is_demoted:
+                await asyncio.wait([rounds], timeout=PATIENCE_S)
+        finally:
+            self._end()
+
+    def _end(self) -> None:
+        reason = self._close_reason
+        if self._rounds is not None:
+            self._rounds.cancel()
+        if self._multiplexer is not None:
+            self._multiplexer.close(reason)
+        for callers in (self._callers, *(batch.callers for batch in self._batches)):
+            _fail(callers, reason)
+
+    async def _run(self) -> None:
+        behind: Replication | None = None
+        try:
+            while self._callers or self._batches:
+                try:
+                    behind = await self._round(behind)
+                except (DialError, SimpulError, TimeoutError) as error:
+                    log.debug("the barrier got no reply: %s", error)
+                    await asyncio.sleep(RETRY_S)
+                self._time_out_overdue()
+        finally:
+            self._rounds = None
+
+    async def _round(self, behind: Replication | None) -> Replication | None:
+        """Returns the state of the replicas if some callers must wait for another round."""
+        if self._callers:
+            self._batches.append(_Batch(self._callers, -1, self._loop.time()))
+            self._callers = []
+        multiplexer, copies = self._multiplexer or await self._connect(), self.copies
+        # After a round that left callers waiting, WAIT must not return at once again.
+        count = len(copies.replicas) if behind is None else self._count_after(behind)
+        calls = [self._write(), _INFO, _pack(("WAIT", count, WAIT_MS))]
+        sent = [multiplexer.send(call) for call in (*calls, *[_WAIT_FOR_FSYNC] * copies.is_on_disk, _INFO)]
+        _, _, wait, *_ = sent
+        wait.add_done_callback(self._note_demotion)
+        written, first, waited, *synced, last = await asyncio.gather(*sent)
+        before, after = replication_of(first), replication_of(last)
+        if before is None or after is None:
+            self._is_demoted = isinstance(last, bytes) and after is None
+            if copies.is_on_disk or not has_handed_over(last, self._incarnation.replication_id):
+                raise DialError("the server is no longer a primary")
+            self._release_up_to(inf)
+            return None
+        self._refused_writes = self._refused_writes + 1 if isinstance(written, hiredis.ReplyError) else 0
+        for at in range(len(self._batches) - 1, -1, -1):
+            if self._batches[at].offset >= 0:
+                break
+            self._batches[at] = self._batches[at]._replace(offset=before.offset)
+        self._fsync_is_late = bool(synced) and (not _is_synced(synced[0]) or "MISCONF" in str(written))
+        if not synced or not (self._refused_writes or self._fsync_is_late):
+            self._release_confirmed(after)
+        if self._batches and (self._refused_writes or isinstance(waited, hiredis.ReplyError) or synced):
+            await asyncio.sleep(WAIT_MS / 10_000)
+        return after if self._batches else None
+
+    def _note_demotion(self, wait: "asyncio.Future[Any]") -> None:
+        """A primary that becomes a replica ends WAIT with this error, and closes the connection."""
+        if not wait.cancelled() and wait.exception() is None and str(wait.result()).startswith("UNBLOCKED"):
+            self._is_demoted = True
+
+    def _count_after(self, behind: Replication) -> int:
+        """The count for WAIT after a round that left callers waiting. WAIT counts any replicas, so those outside the
+        set are added if they were ahead of a member. A slower one, as in another region, is not waited for."""
+        members = self.copies.replicas
+        are_connected = all(address in behind.copied for address in members)
+        if not are_connected or self._refused_writes or len(members) < self.copies.minimum:
+            return len(behind.copied) + 1  # no caller can pass, so let WAIT time out
+        slowest = min((behind.copied[address] for address in members), default=inf)
+        return sum(address in members or offset > slowest for address, offset in behind.copied.items())
+
+    def _write(self) -> bytes:
+        """A slot that is moving away refuses the write, so the next round takes another one."""
+        keys = self._keys()
+        if not keys:
+            return _pack(("EVAL", "return redis.error_reply('no slot')", 0))
+        return _pack(("EVAL", _WRITE, 1, keys[self._refused_writes % len(keys)]))
+
+    def _release_confirmed(self, now: Replication) -> None:
+        replicas = self.copies.replicas
+        if len(replicas) >= self.copies.minimum:
+            self._release_up_to(min((now.copied.get(address, -1) for address in replicas), default=now.offset))
+
+    def _release_up_to(self, offset: float) -> None:
+        batches = self._batches
+        while batches and batches[0].offset <= offset:
+            for caller in batches.popleft().callers:
+                if not caller.done():
+                    caller.set_result(None)
+            if self._is_stalled:
+                self._is_stalled = False
+                log.info("writes to Redis at %s are confirmed again", self._server().address)
+
+    def _time_out_overdue(self) -> None:
+        """Fails the callers that have waited too long. The last batch stays, to show when the stall ends."""
+        late_s, batches = self._loop.time() - PATIENCE_S, self._batches
+        while batches and batches[0].since_s < late_s:
+            _fail(batches[0].callers, f"Redis executed it, and it did not reach {self._target()} in {PATIENCE_S:g} s")
+            self._stall()
+            if len(batches) == 1:
+                return
+            batches.popleft()
+
+    def _stall(self) -> None:
+        if not self._is_stalled:
+            self._is_stalled = True
+            log.warning("writes to Redis at %s are refused until they reach %s", self._server().address, self._target())
+
+    def _waits_for_disk(self) -> bool:
+        """Whether it is the disk that holds callers up, and not a replica."""
+        return self.copies.is_on_disk and (self._fsync_is_late or not self.copies.replicas)
+
+    def _target(self) -> str:
+        return "its disk" if self._waits_for_disk() else "its replicas"
+
+    def _is_ours(self, info: bytes) -> bool:
+        """Whether this INFO comes from the primary. It may have become a replica since, in a planned failover."""
+        known, now = self._incarnation, identity.parse(info)
+        is_demoted = now.role == "slave" and known.is_complete and now.run_id == known.run_id
+        return is_demoted or identity.is_still(known, info)
+
+    async def _connect(self) -> Multiplexer:
+        server = self._server()
+        line = await dial(server, client_name=self._client_name, timeout_s=self._timeout_s)
+
+        def forget(_: str) -> None:
+            self._multiplexer = None
+            line.close()
+
+        try:
+            info = await line.execute("INFO")
+            if not isinstance(info, bytes) or not self._is_ours(info):
+                raise DialError("another server is at that address")
+            timeout_s = self._timeout_s + (WAIT_MS + FSYNC_WAIT_MS * self.copies.is_on_disk) / 1000
+            multiplexer = Multiplexer(address=server.address, in_flight_max=100, timeout_s=timeout_s, on_lost=forget)
+            multiplexer.attach(line.let_go())
+        except BaseException:
+            line.close()
+            raise
+        self._multiplexer = multiplexer
+        return multiplexer
+
+
+def _is_synced(reply: Any) -> bool:
+    return isinstance(reply, list) and reply[0] == 1
+
+
+def _fail(callers: list["asyncio.Future[None]"], reason: str) -> None:
+    for caller in callers:
+        if not caller.done():
+            caller.set_exception(OutcomeUnknown(reason=reason))
+    callers.clear()

@@ -1,0 +1,140 @@
+"""Connects to the replicas of a primary and verifies them. The leader, the status and `simpul check` all use this."""
+
+import asyncio
+from collections.abc import Callable, Collection, Mapping
+from contextlib import closing
+from enum import Enum, auto
+from typing import NamedTuple
+
+from simpul_server.error_registry import StoreLoading
+from simpul_server.errors import SimpulError
+from simpul_server.runtime import background
+from simpul_server.runtime.clock import steady_s
+from simpul_server.settings.redis_url import Server
+from simpul_server.store.connection.dial import DialError, dial
+from simpul_server.store.connection.incarnation import fields_of
+from simpul_server.store.connection.redis_permissions import Send
+from simpul_server.store.durability.replication import Replication
+
+RESPONSE_S = 0.5
+"""How long a replica may take to respond to INFO, and how long a node waits for a probe that it has just started."""
+CONNECT_S = 2.5
+"""Connecting to another region takes several round trips, so a probe may finish in the background."""
+REFRESH_S = 5.0
+"""How long it is assumed that the same process listens at the address of a connected replica."""
+CLOCK_AHEAD_MS_MAX = 50
+"""A replica whose clock is further ahead would end leases early, so a failover to it counts as a possible loss."""
+
+
+class Problem(Enum):
+    """Why a replica cannot be verified. A failover to such a replica counts as a possible loss."""
+
+    UNREACHABLE = auto()
+    WRONG_SERVER = auto()
+    """Its address does not identify it: another server responds there, or several replicas announce it."""
+    SYNCHRONIZING = auto()
+    """It is still loading its first copy of the data."""
+    CLOCK_AHEAD = auto()
+
+
+class Probe(NamedTuple):
+    """The result of probing one replica."""
+
+    run_id: str = ""
+    """Empty if there is a problem."""
+    problem: Problem | None = None
+    error: str = ""
+    """Why it is unreachable."""
+    is_backup: bool = False
+    """Whether it reports `replica-priority 0`, so that Sentinel never promotes it. Redis Cluster ignores that."""
+
+
+class ReplicaProber:
+    """Probes the replicas of one primary, and caches the results."""
+
+    def __init__(self, server_at: Callable[[str], Server], send_to_primary: Send, *, client_name: str) -> None:
+        self._server_at = server_at
+        self._send_to_primary = send_to_primary
+        self._client_name = client_name
+        self._results: dict[str, tuple[float, Probe]] = {}
+        """By address: when the latest finished probe began, and its result."""
+        self._running: dict[str, asyncio.Task[None]] = {}
+
+    async def probe(
+        self,
+        addresses: Collection[str],
+        replication: Replication,
+        replication_id: str,
+        *,
+        wait_s: float | None = RESPONSE_S,
+    ) -> dict[str, Probe]:
+        """The results for these connected replicas. While a probe is running, the previous result counts if it is
+        recent or shows a backup. Otherwise the replica counts as unreachable."""
+        now = steady_s()
+        self._results = {
+            address: (began_s, result)
+            for address, (began_s, result) in self._results.items()
+            if address in replication.copied and (result.is_backup or began_s > now - 2 * REFRESH_S)
+        }
+        fresh = {
+            address
+            for address, (began_s, result) in self._results.items()
+            if began_s >= now - REFRESH_S and result.problem is not Problem.SYNCHRONIZING
+        }
+        self._running = {address: task for address, task in self._running.items() if not task.done()}
+        started = {
+            address: background.finite(self._refresh(address, replication, replication_id), f"probing {address}")
+            for address in addresses
+            if address not in fresh and address not in self._running
+        }
+        if started:
+            self._running |= started
+            await asyncio.wait(started.values(), timeout=wait_s)
+        pending = now, Probe(problem=Problem.UNREACHABLE, error="no response yet")
+        return {address: self._results.get(address, pending)[1] for address in addresses}
+
+    async def is_promoted(self, address: str, run_id: str) -> bool:
+        """Whether the process `run_id` is now a primary at this address. False if it does not respond in time."""
+        try:
+            async with asyncio.timeout(RESPONSE_S):
+                info = await self._info(address)
+        except (DialError, SimpulError, TimeoutError):
+            return False
+        return (info.get("role"), info.get("run_id")) == ("master", run_id)
+
+    async def _refresh(self, address: str, replication: Replication, replication_id: str) -> None:
+        began_s = steady_s()
+        try:
+            result = await self._verify(address, replication, replication_id)
+        except StoreLoading:
+            result = Probe(problem=Problem.SYNCHRONIZING)
+        except (DialError, SimpulError, TimeoutError) as error:
+            reason = error.title if isinstance(error, SimpulError) else str(error).rstrip(".")
+            result = Probe(problem=Problem.UNREACHABLE, error=reason or "timed out")
+        self._results[address] = began_s, result
+
+    async def _verify(self, address: str, replication: Replication, replication_id: str) -> Probe:
+        info = await self._info(address)
+        is_replica = (info.get("role"), info.get("master_replid")) == ("slave", replication_id)
+        if not is_replica and info.get("master_link_status") == "down":
+            return Probe(problem=Problem.SYNCHRONIZING)
+        if not is_replica or not info.get("run_id") or address in replication.ambiguous:
+            return Probe(problem=Problem.WRONG_SERVER)
+        is_backup = info.get("slave_priority") == "0" and info.get("cluster_enabled") != "1"
+        if await self._is_clock_ahead(info):
+            return Probe(problem=Problem.CLOCK_AHEAD, is_backup=is_backup)
+        return Probe(info["run_id"], is_backup=is_backup)
+
+    async def _info(self, address: str) -> dict[str, str]:
+        with closing(await dial(self._server_at(address), client_name=self._client_name, timeout_s=CONNECT_S)) as line:
+            async with asyncio.timeout(RESPONSE_S):
+                info = await line.execute("INFO")
+        return fields_of(info) if isinstance(info, bytes) else {}
+
+    async def _is_clock_ahead(self, replica_info: Mapping[str, str]) -> bool:
+        """Whether the replica's clock was ahead of the primary's, which is read later."""
+        clock = await self._send_to_primary("TIME")
+        if not isinstance(clock, list):
+            return True
+        ahead_us = int(replica_info.get("server_time_usec") or 0) - int(clock[0]) * 1_000_000 - int(clock[1])
+        return ahead_us > CLOCK_AHEAD_MS_MAX * 1000

@@ -1,0 +1,45 @@
+"""Parses what INFO reports about the replicas of a primary."""
+
+import re
+from typing import NamedTuple
+
+from simpul_server.store.connection.incarnation import fields_of
+
+_OFFSET = re.compile(rb"\nmaster_repl_offset:(\d+)")
+_REPLICA = re.compile(rb"\nslave\d+:ip=([^,]*),port=(\d+),state=online,offset=(\d+),lag=(\d+)")
+
+
+class Replication(NamedTuple):
+    """The replication stream of a primary. Offsets count its bytes."""
+
+    offset: int
+    copied: dict[str, int]
+    """By the address of each connected replica: the offset that it has confirmed."""
+    silent_s: dict[str, int]
+    """By address: whole seconds since the replica last confirmed."""
+    ambiguous: frozenset[str]
+    """The addresses that several replicas announce. Their values are those of the slowest one."""
+
+
+def replication_of(info: object) -> Replication | None:
+    """Read a reply to INFO. None if it is an error, or not that of a primary which shows its offset."""
+    if not isinstance(info, bytes) or b"\nrole:master" not in info or not (offset := _OFFSET.search(info)):
+        return None
+    copied, silent_s, ambiguous = dict[str, int](), dict[str, int](), set[str]()
+    for host, port, confirmed, lag in _REPLICA.findall(info):
+        address = (b"[%b]:%b" if b":" in host else b"%b:%b") % (host, port)
+        name = address.decode("utf-8", "replace")
+        if name in copied:
+            ambiguous.add(name)
+        copied[name] = min(int(confirmed), copied.get(name, int(confirmed)))
+        silent_s[name] = max(int(lag), silent_s.get(name, 0))
+    return Replication(int(offset[1]), copied, silent_s, frozenset(ambiguous))
+
+
+def has_handed_over(info: object, replication_id: str) -> bool:
+    """Whether this is INFO of a former primary, whose successor has all that it had under this id.
+
+    A replica keeps its earlier id only if its primary could continue its stream. A full copy clears that id.
+    """
+    fields = fields_of(info) if isinstance(info, bytes) else {}
+    return (fields.get("role"), fields.get("master_replid2")) == ("slave", replication_id)

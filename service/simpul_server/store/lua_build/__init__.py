@@ -1,0 +1,1 @@
+"""Building a script set from the Lua sources."""

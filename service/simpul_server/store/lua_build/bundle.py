@@ -1,0 +1,238 @@
+"""Builds a script set from the Lua sources: it links modules, replaces names by positions and values, and computes
+hashes.
+
+A script's header is its contract, and is checked: all names in it must be used, and all used names must be in it.
+`docs/contributing.md#lua` describes the format.
+"""
+
+import hashlib
+import re
+import tomllib
+import zlib
+from dataclasses import dataclass, fields, replace
+from functools import cache
+from pathlib import Path
+
+import msgspec
+
+from simpul_server.store.lua_build import movable_time
+from simpul_server.store.lua_build.lua_header import (
+    BundleError,
+    Header,
+    Reply,
+    Vocabulary,
+    may_be_missing,
+    read_header,
+    split_header,
+)
+from simpul_server.store.lua_build.lua_modules import TEXT_OR_COMMENT, Library, Linked, statements, without_texts
+from simpul_server.store.lua_build.lua_replies import check_replies
+
+UNPACKED_BYTES_MAX = 4 << 20
+"""Maximum size of an unpacked script set. A set that claims to be larger is not one of ours."""
+_TABLES = {"KEYS", "ARGV", "FIRST"}
+_FENCE_CHECK = """--- @use lib/fence
+if redis.call("GET", KEYS.fence) ~= ARGV.fence then
+  return refuse_fence(redis.call("GET", KEYS.fence), ARGV.fence)
+end
+"""
+"""The beginning of each script that does not compare the fence itself."""
+
+
+@dataclass(frozen=True, slots=True)
+class LuaScript(Header):
+    """One complete script. `sha` is for EVALSHA, `source` for SCRIPT LOAD."""
+
+    source: str
+    sha: str
+
+    @property
+    def writes(self) -> bool:
+        return not self.retry.startswith("read-only")
+
+
+@dataclass(frozen=True, slots=True)
+class ScriptSet:
+    """All scripts of one version. `version` is a hash of the contents, so equal sources have the same version
+    everywhere.
+
+    `layout` is the layout of the data that they write. `reads` are the layouts that they can work with
+    (lua/layout.toml).
+    """
+
+    version: str
+    scripts: dict[str, LuaScript]
+    layout: int
+    reads: tuple[int, ...]
+
+
+def sources_dir() -> Path:
+    """The Lua sources. They are inside the package if it was installed from a wheel, and next to it in a checkout."""
+    package = Path(__file__).resolve().parents[2]
+    installed = package / "_lua"
+    return installed if installed.is_dir() else package.parents[1] / "lua"
+
+
+@cache
+def shipped() -> ScriptSet:
+    """The script set of this installation."""
+    found = build(sources_dir())
+    return _with_prelude(movable_time.BEGINNING, found) if movable_time.IS_ON else found
+
+
+def _with_prelude(lua: str, found: ScriptSet) -> ScriptSet:
+    scripts = {
+        name: replace(script, source=lua + script.source, sha=_sha_of(lua + script.source))
+        for name, script in found.scripts.items()
+    }
+    return _set_of(scripts, found.layout, found.reads)
+
+
+def build(root: Path) -> ScriptSet:
+    """Build all scripts lua/<noun>/<operation>.lua below root. Raises BundleError."""
+    scripts, library = {}, Library(root)
+    for path in sorted(root.glob("*/*.lua")):
+        if path.parent.name != "lib":
+            script = _script(library, path)
+            scripts[script.name] = script
+    if not scripts:
+        raise BundleError(f"{root}: no scripts found")
+    return _set_of(scripts, *_layouts(root / "layout.toml"))
+
+
+def _set_of(scripts: dict[str, LuaScript], layout: int, reads: tuple[int, ...]) -> ScriptSet:
+    # This includes the declarations in the headers, because callers depend on them.
+    lines = (f"{s.name} {s.sha} {s.keys} {s.args} {s.replies}\n" for _, s in sorted(scripts.items()))
+    contents = f"{layout} {reads}\n" + "".join(lines)
+    return ScriptSet(hashlib.sha256(contents.encode()).hexdigest()[:12], scripts, layout, reads)
+
+
+def _layouts(path: Path) -> tuple[int, tuple[int, ...]]:
+    document = tomllib.loads(path.read_text(encoding="utf-8"))
+    writes, reads = document.get("writes", 0), document.get("reads")
+    if not isinstance(reads, list) or not all(isinstance(layout, int) for layout in reads) or writes not in reads:
+        raise BundleError(f"{path}: says 'writes = N' and 'reads = [N, ...]', N among them")
+    return int(writes), tuple(reads)
+
+
+class _Packed(msgspec.Struct, array_like=True):
+    layout: int
+    reads: tuple[int, ...]
+    scripts: list[LuaScript]
+
+
+def pack(script_set: ScriptSet) -> bytes:
+    """The set in the form for the Raft log, with everything that is needed to run and to call it."""
+    # Scripts of the same noun and of similar length have many parts in common. They compress best next to each other,
+    # because zlib finds repetitions only within 32 KB.
+    scripts = sorted(
+        script_set.scripts.values(), key=lambda script: (script.name.partition(".")[0], len(script.source))
+    )
+    packed = _Packed(script_set.layout, script_set.reads, scripts)
+    return zlib.compress(msgspec.msgpack.encode(packed), 9)
+
+
+def unpack(data: bytes) -> ScriptSet:
+    """Unpack a set. Hashes are computed again, not trusted. Raises BundleError."""
+    decompressor = zlib.decompressobj()
+    try:
+        found = msgspec.msgpack.decode(decompressor.decompress(data, UNPACKED_BYTES_MAX), type=_Packed)
+    except (zlib.error, msgspec.DecodeError) as error:
+        raise BundleError(f"not a packed script set: {error}") from None
+    if not decompressor.eof or not found.scripts or found.layout not in found.reads:
+        raise BundleError("not a packed script set: cut short, too large, empty, or of a layout it cannot read")
+    for script in found.scripts:
+        if script.sha != _sha_of(script.source):
+            raise BundleError(f"{script.name}: the source does not have the hash {script.sha}")
+    by_name = {script.name: script for script in found.scripts}
+    return _set_of(dict(sorted(by_name.items())), found.layout, found.reads)
+
+
+def _sha_of(source: str) -> str:
+    return hashlib.sha1(source.encode(), usedforsecurity=False).hexdigest()
+
+
+def _script(library: Library, path: Path) -> LuaScript:
+    name = f"{path.parent.name}.{path.stem}"
+    lines, body = split_header(path)
+    if " KEYS: fence" in "\n".join(lines) and not ("KEYS.fence" in body and "ARGV.fence" in body):
+        body = _FENCE_CHECK + body
+    header = read_header(name, lines, library.vocabulary, set(re.findall(r"\bARGV\.(\w+)", without_texts(body))))
+    linked = library.link(name, body)
+    replies = _all_replies(name, header.replies, linked)
+    # Functions of a script may build parts of a reply.
+    outside = "".join(text for text in statements(without_texts(body)) if not re.match(r"\s*(local )?function ", text))
+    check_replies(name, outside, {reply.code: reply for reply in replies})
+    code = _NameResolver(header, library.vocabulary).resolve(linked.text)
+    source = f"-- {name}: made from lua/{path.parent.name}/{path.name}\n{code}"
+    parts = {field.name: getattr(header, field.name) for field in fields(header)}
+    parts["replies"] = replies
+    return LuaScript(**parts, source=source, sha=_sha_of(source))
+
+
+def _all_replies(name: str, declared: tuple[Reply, ...], linked: Linked) -> tuple[Reply, ...]:
+    """The replies in the header, and those that the script's modules declare."""
+    replies = {reply.code: reply for reply in declared}
+    for word in re.findall(r"\b[A-Z][A-Z_]+\b", without_texts(linked.text)):
+        code = word.lower()
+        if word in _TABLES or code in replies:
+            continue
+        if code not in linked.replies:
+            raise BundleError(f"{name}: replies {word}, which the header does not declare")
+        replies[code] = linked.replies[code]
+    return tuple(replies.values())
+
+
+_NAMED = re.compile(
+    rf"({TEXT_OR_COMMENT.pattern})|\b(KEYS|ARGV|FIRST)\.(\w+)|\b(KEYS|ARGV)\[\d+\]|(?<![\w.])([A-Z][A-Z_]+)\b"
+)
+
+
+class _NameResolver:
+    """The values for the names of a header: `KEYS.hold` becomes `KEYS[4]`, `FIRST.id` the position of the first id, and
+    `LOCK_HELD` the text "lock_held"."""
+
+    def __init__(self, header: Header, known: Vocabulary) -> None:
+        self._header = header
+        self._groups = {name: {key.name for key in group} for name, group in known.groups.items()}
+        self._tables = {"KEYS": header.keys, "ARGV": header.args}
+        self._used: set[tuple[str, str]] = set()
+
+    def resolve(self, code: str) -> str:
+        """Replace the names in the code. Raises BundleError."""
+        resolved = _NAMED.sub(self._replacement, code)
+        for table, declared in self._tables.items():
+            for argument in declared:
+                if not argument.repeats and (table, argument.name) not in self._used:
+                    raise BundleError(f"{self._header.name}: never uses {table}.{argument.name}")
+        return resolved
+
+    def _replacement(self, found: re.Match[str]) -> str:
+        text, table, name, by_number, code = found.groups()
+        if text is not None:
+            return str(text)
+        if code is not None:
+            return code if code in _TABLES else f'"{code.lower()}"'
+        if by_number:
+            raise BundleError(f"{self._header.name}: {found[0]} has a name in the header: say {by_number}.name")
+        if table == "FIRST":
+            return str(self._first(name))
+        if table == "KEYS" and name in self._groups:
+            keys = [key.name for key in self._header.keys if key.name in self._groups[name]]
+            return "{ " + ", ".join(f"{key} = {self._position('KEYS', key)}" for key in keys) + " }"
+        return self._position(table, name)
+
+    def _position(self, table: str, name: str) -> str:
+        for number, argument in enumerate(self._tables[table], 1):
+            if argument.name == name and not argument.repeats:
+                self._used.add((table, name))
+                is_sent = table == "KEYS" or number <= len(self._header.args) - may_be_missing(self._header.args)
+                return f"{table}[{number}]" if is_sent else f'({table}[{number}] or "{argument.default}")'
+        raise BundleError(f"{self._header.name}: uses {table}.{name}, which the header does not declare as one")
+
+    def _first(self, name: str) -> int:
+        for declared in self._tables.values():
+            for number, argument in enumerate(declared, 1):
+                if argument.name == name and argument.repeats:
+                    return number
+        raise BundleError(f"{self._header.name}: uses FIRST.{name}, which the header does not declare as repeated")

@@ -1,0 +1,1 @@
+"""Calling Lua scripts by name, and reading their replies."""

@@ -1,0 +1,269 @@
+"""Calls scripts by name, with one EVALSHA for each call. Every script checks the fence first. Each refusal by Redis
+becomes a typed error.
+"""
+
+import logging
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from time import perf_counter
+from typing import Any, Protocol
+
+import hiredis
+
+from simpul_server.api.names import NOT_REPEATED
+from simpul_server.error_registry import (
+    FenceMissing,
+    FenceStale,
+    ScriptAbsent,
+    StoreReadOnly,
+)
+from simpul_server.errors import SimpulError
+from simpul_server.keys import Keys, Partition
+from simpul_server.runtime.histogram import LatencyHistogram
+from simpul_server.store.connection.error_replies import is_lack_of_rights, refusal, typed_error
+from simpul_server.store.connection.link import Link
+from simpul_server.store.connection.memory_limit import LOCK_BYTES, MemoryLimit
+from simpul_server.store.connection.redis_error_texts import own_words
+from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet, shipped
+from simpul_server.store.scripts.script_call import ClusterValues, Commands, Place, Request, Script, commands_of
+from simpul_server.store.scripts.script_reply import Reply, Unfit
+from simpul_server.store.topology.primaries import Primaries
+
+log = logging.getLogger("simpul.store")
+
+
+@dataclass(slots=True)
+class _Call:
+    """Everything that is needed to send a call again."""
+
+    script: Script
+    place: Place
+    request: Request
+    keys: Sequence[bytes]
+    items: Sequence[Any]
+    plain: bool
+    arguments: dict[str, Any]
+    commands: Commands
+    """Those of the script to which it was last sent. Another one may be active when the reply arrives."""
+
+
+_SENT_AGAIN_AT_MOST = 2
+"""Two, because a new generation may begin while a call is repeated due to the previous one."""
+
+
+FENCE_REFUSALS = (b"fence_stale", b"fence_missing")
+"""These codes never reach the caller: the call is sent again, or raises an error."""
+
+
+class FenceSource(Protocol):
+    """Knows which generation and script set are current (see simpul_server/decisions)."""
+
+    def refusal_of(self, partition: int) -> SimpulError | None:
+        """Why the partition cannot get the current fence, if that is known."""
+
+    async def refused(self, seen: bytes | None, partition: int) -> bool:
+        """The partition refused our fence, because it has `seen` or none. Returns True if the call should be sent
+        again with the current fence.
+        """
+
+
+class Scripts:
+    """Calls scripts for all operations. This is the hot path to Redis."""
+
+    def __init__(self, primaries: Primaries, fences: FenceSource, keys: Keys, *, outcome_keep_ms: int) -> None:
+        self._primaries = primaries
+        self._links = primaries.table
+        self._fences = fences
+        self._cluster = ClusterValues(keys, outcome_keep_ms)
+        self._active: Mapping[str, LuaScript] = {}
+        self._commands: dict[str, Commands] = {}
+        self._fence = b""
+        self.generation = 0
+        self._version = ""
+        self.latency: defaultdict[str, LatencyHistogram] = defaultdict(LatencyHistogram)
+
+    def activate(self, script_set: ScriptSet, generation: int, fence: bytes) -> None:
+        """Use these scripts and this fence from the next call on. Both change together."""
+        if script_set.version != self._version:
+            self._active, self._commands = script_set.scripts, {}
+        self._version, self.generation, self._fence = script_set.version, generation, fence
+
+    def are_on_one_server(self, one: Partition, other: Partition) -> bool:
+        return self._links[one.number] is self._links[other.number]
+
+    def is_nearly_full(self, partition: Partition) -> bool:
+        """Whether calls that need memory are refused there now."""
+        return self._links[partition.number].memory.refusal is not None
+
+    def memory_limit(self, partition: Partition) -> MemoryLimit:
+        """The limit for messages and values on the partition's primary."""
+        return self._links[partition.number].memory
+
+    def is_prompt(self, script: Script, partition: Partition) -> bool:
+        """Whether a call would be sent now, and its answer would wait for no replica or disk."""
+        link = self._links[partition.number]
+        return link.barrier is None and link.has_room(script.rank)
+
+    def may_evict(self, partition: Partition) -> bool:
+        """Whether the partition's primary may evict keys."""
+        return self._links[partition.number].may_evict
+
+    def has(self, script: Script) -> bool:
+        """Whether the active set has the script. During an upgrade, it may be the set of an earlier release."""
+        return script.name in self._active
+
+    def accepts(self, script: Script, argument: str) -> bool:
+        """Whether the active script has this argument. During an upgrade, it may be that of an earlier release."""
+        active = self._active.get(script.name)
+        return active is not None and any(one.name == argument for one in active.args)
+
+    def require(self, script: Script, feature: str) -> None:
+        """Check that the active set has the script with which a feature came. Raises the same errors as a call."""
+        self._active_script(script.name, feature)
+
+    def take_long_leases(self, partition: Partition, locks: int, text_bytes: int) -> None:
+        """Check the memory before locks are taken with a lease longer than LEASE_MS_SHORT. Raises LongLeaseRefused.
+
+        `text_bytes` is the total length of their names, owner and metadata.
+        """
+        self._links[partition.number].lease_memory.take(locks * LOCK_BYTES + text_bytes)
+
+    async def call(self, script: Script, place: Place, request: Request = NOT_REPEATED, /, **arguments: Any) -> Any:
+        """Run a script on a place, with its arguments by the names in its header. Fence, channels and the values of the
+        request are added here.
+
+        There are three further arguments. `keys` and `items` are lists of the repeated keys and arguments in the
+        header, one after the other. `plain=True` leaves out the keys that only some topics need.
+
+        Returns the reply, with its values by their names in the header. Raises the registry's store and fence errors;
+        StoreNearlyFull for a call that needs memory; ScriptAbsent when the active set cannot do this; OutcomeUnknown
+        when the connection was lost after sending, or the write was not copied in time (see barrier.py). A call is sent
+        again only after a refusal that changed nothing: an unknown script, a fence that this node has caught up with
+        since, or a slot that is elsewhere or is moving.
+        """
+        # If these were parameters, Python would compare every argument with each of them.
+        keys, items, plain = arguments.pop("keys", ()), arguments.pop("items", ()), arguments.pop("plain", False)
+        name, of = script.name, place.partition
+        link = self._links[of.number]
+        started = perf_counter()
+        try:  # the same as `_packed`, but without the cost of calling it
+            commands = self._commands.get(name) or self._commands_of(name)
+            make = commands.with_plain_keys if plain else commands.with_all_keys
+            packed = hiredis.pack_command(
+                make(of, place.name_in_keys, request, self._cluster, self._fence, keys, items, **arguments)
+            )
+        except Unfit as error:
+            raise self._unfit(name, error) from None
+        if script.needs_memory:
+            link.memory.take(len(packed))
+        barrier = link.barrier
+        if barrier is not None and (commands.writes or script.is_relied_on) and (refused := barrier.refusal):
+            raise refused
+        sent = link.send(packed, script.rank)
+        if script.is_sent_at_once:
+            link.flush()
+        reply = await sent
+        self.latency[name].observe(perf_counter() - started)
+        if type(reply) is int:
+            reply = [b"ok", reply]  # this is the short form of a script's reply, because an array costs Redis more
+        if type(reply) is list and (read := commands.readers.get(reply[0])) is not None:
+            if link.barrier is not None and (commands.writes or script.is_relied_on):
+                await link.barrier.passed()
+            return read(reply)
+        return await self._recover(_Call(script, place, request, keys, items, plain, arguments, commands), link, reply)
+
+    def _packed(self, call: _Call) -> bytes:
+        name, place = call.script.name, call.place
+        try:
+            commands = self._commands.get(name) or self._commands_of(name)
+            make = commands.with_plain_keys if call.plain else commands.with_all_keys
+            known = (place.partition, place.name_in_keys, call.request, self._cluster, self._fence)
+            packed: bytes = hiredis.pack_command(make(*known, call.keys, call.items, **call.arguments))
+            call.commands = commands
+        except Unfit as error:
+            raise self._unfit(name, error) from None
+        return packed
+
+    def _active_script(self, name: str, feature: str = "call") -> LuaScript:
+        """Raises ScriptAbsent, or the reason why the cluster has no scripts yet."""
+        active = self._active.get(name)
+        if active is None:
+            if not self._version:
+                raise self._primaries.refusal.with_traceback(None)  # the cluster has not decided anything yet
+            raise ScriptAbsent(script=name, argument=feature, version=self._version)
+        return active
+
+    def _commands_of(self, name: str) -> Commands:
+        """The functions for calling a script. Raises Unfit, and the errors of `_active_script`."""
+        made = self._commands[name] = commands_of(shipped().scripts[name], self._active_script(name))
+        for code in FENCE_REFUSALS:
+            made.readers.pop(code, None)
+        return made
+
+    def _unfit(self, name: str, error: Unfit) -> ScriptAbsent:
+        return ScriptAbsent(script=name, argument=str(error), version=self._version)
+
+    async def _recover(self, call: _Call, link: Link, reply: Any) -> Reply:
+        """Sends the call again after the fence was brought up to date. The refused call had changed nothing."""
+        for _ in range(_SENT_AGAIN_AT_MOST):
+            reply = await self._despite_errors(call, link, reply)
+            if reply[0] not in FENCE_REFUSALS:
+                return call.commands.readers[reply[0]](reply)
+            if not await self._fences.refused(reply[1] if len(reply) > 1 else None, call.place.partition.number):
+                raise self._fence_error(call.place.partition, reply)
+            link = self._links[call.place.partition.number]
+            reply = await link.send(self._packed(call))
+        reply = await self._despite_errors(call, link, reply)
+        if reply[0] in FENCE_REFUSALS:
+            raise self._fence_error(call.place.partition, reply)
+        return call.commands.readers[reply[0]](reply)
+
+    async def _despite_errors(self, call: _Call, link: Link, reply: Any) -> Any:
+        """Sends the call again as long as errors say that it did not run and that the cause can be solved.
+
+        An unknown script is loaded, once for every primary on the way. Errors of a cluster say where to send the call.
+        """
+        asks = False
+        trip = None
+        loaded: set[Link] = set()
+        while isinstance(reply, hiredis.ReplyError):
+            error = str(reply)
+            if error.startswith("NOSCRIPT") and link not in loaded:
+                loaded.add(link)
+                await self._load(call.script.name, link)
+            else:
+                trip = trip or self._primaries.trip(call.place.partition)
+                hop = await trip.next_hop(link, error) if trip else None
+                if hop is None:
+                    raise self._typed(reply, link)
+                link, asks = hop
+            packed = self._packed(call)
+            reply = await (link.send_asking(packed) if asks else link.send(packed))
+        reply = [b"ok", reply] if type(reply) is int else reply
+        must_be_copied = call.script.is_relied_on or call.commands.writes
+        if link.barrier is not None and must_be_copied and reply[0] not in FENCE_REFUSALS:
+            await link.barrier.passed()
+        return reply
+
+    async def _load(self, name: str, link: Link) -> None:
+        sha = await link.execute("SCRIPT", "LOAD", self._active_script(name).source)
+        if isinstance(sha, hiredis.ReplyError):
+            raise self._typed(sha, link, may_have_written=False)
+        log.info("%s loaded again: Redis at %s had forgotten it", name, link.address)
+
+    def _fence_error(self, partition: Partition, reply: list[Any]) -> SimpulError:
+        if (refusal := self._fences.refusal_of(partition.number)) is not None:
+            return refusal
+        if reply[0] == b"fence_stale":
+            return FenceStale(seen=reply[1].decode(), fence=self._fence.decode())
+        return FenceMissing(partition=partition.number)
+
+    def _typed(self, reply: hiredis.ReplyError, link: Link, *, may_have_written: bool = True) -> SimpulError:
+        error = (typed_error if may_have_written else refusal)(str(reply), link.address)
+        if isinstance(error, StoreReadOnly):
+            # The primary became a replica. The new primary must be identified before it gets traffic.
+            link.reconnect(own_words(str(reply)))
+        elif is_lack_of_rights(str(reply)):
+            link.doubt_rights()
+        return error

@@ -1,0 +1,1 @@
+"""Which primary holds each partition: a single server, Sentinel or Redis Cluster."""

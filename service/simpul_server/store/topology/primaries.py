@@ -1,0 +1,184 @@
+"""The Redis primaries that hold the partitions now: a single one, or those of a cluster. All code outside of `store`
+uses this module.
+"""
+
+from collections.abc import Callable
+from functools import partial
+from typing import Protocol
+
+from simpul_server.errors import SimpulError
+from simpul_server.keys import Keys, Partition
+from simpul_server.runtime import system_calls
+from simpul_server.settings.redis_url import RedisUrl, Server, Topology, parse
+from simpul_server.store.connection import incarnation
+from simpul_server.store.connection.dial import DialError, Line
+from simpul_server.store.connection.examination import read_info
+from simpul_server.store.connection.link import Link, LinkSettings
+from simpul_server.store.connection.redis_permissions import Rights
+from simpul_server.store.connection.subscriber import Subscriber
+from simpul_server.store.topology.cluster import Cluster, Redirection
+from simpul_server.store.topology.routes import Routes
+from simpul_server.store.topology.sentinel import Sentinels
+
+
+class Finder(Protocol):
+    """Follows changes of the primaries in the background."""
+
+    def start(self) -> None: ...
+    async def stop(self) -> None: ...
+
+
+class Primaries(Routes):
+    """The current primaries. `links` and `table` change while the node runs: see `on_change`."""
+
+    def __init__(self, redis_url: RedisUrl, keys: Keys, placeholder: Link, make: Callable[[str], Link]) -> None:
+        super().__init__(keys.partitions, placeholder, make)
+        self.finder: Finder | None = None
+        self._redis_url = redis_url
+        self._all_were_up = False
+        self._subscribers: list[Subscriber] = []
+
+    @property
+    def is_up(self) -> bool:
+        """Whether every partition has a connected primary."""
+        return all(link.is_up for link in self.table)
+
+    @property
+    def serves(self) -> bool:
+        """Whether the node should get requests. After all primaries were connected once, one connected primary is
+        enough. So during the failover of one primary, requests for the partitions of the others still work."""
+        self._all_were_up = self._all_were_up or self.is_up
+        return self._all_were_up and any(link.is_up for link in self.table)
+
+    @property
+    def refusal(self) -> SimpulError:
+        """The error for a call to the first partition without a connection."""
+        return next((link for link in self.table if not link.is_up), self.table[0]).refusal
+
+    @property
+    def address(self) -> str:
+        return ", ".join(link.address for link in self.links) or self.table[0].address
+
+    @property
+    def in_flight(self) -> int:
+        return sum(link.in_flight for link in self.links)
+
+    @property
+    def connects(self) -> int:
+        return self.connects_of_gone_links + sum(link.connects for link in self.links)
+
+    def subscriber(self, *, client_name: str, timeout_s: float, on_up: Callable[[], None]) -> Subscriber:
+        """A subscriber that stays at the server of one of the links, wherever their addresses lead."""
+        validate = partial(self._validate_subscription, timeout_s)
+        subscriber = Subscriber(
+            self.heard_at, client_name=client_name, timeout_s=timeout_s, on_up=on_up, validate=validate
+        )
+        self._subscribers.append(subscriber)
+        return subscriber
+
+    def settle(self) -> None:
+        super().settle()
+        for subscriber in self._subscribers:
+            subscriber.follow()
+
+    async def _validate_subscription(self, timeout_s: float, server: Server, line: Line) -> Callable[[], bool]:
+        link = next((link for link in self.links if link.address == server.address and link.is_up), None)
+        if link is None or link.incarnation is None:
+            raise DialError("it is no longer a primary of this cluster")
+        known, connects = link.incarnation, link.connects
+        if incarnation.parse(await read_info(line, timeout_s)).run_id != known.run_id:
+            if link.connects == connects:
+                link.reconnect("its address now resolves to another server")
+            raise DialError("it is not the server that the link is connected to")
+
+        def is_current() -> bool:
+            if link not in self.links or link.address != server.address:
+                return False
+            now = link.incarnation
+            return now is None or link.connects == connects or (now.is_complete and now.run_id == known.run_id)
+
+        return is_current
+
+    async def heard_at(self) -> Server:
+        """A primary at which to subscribe. In a cluster, any one works, because publications are sent to all its nodes.
+        Waits until one is connected.
+        """
+        while not (up := [link for link in self.links if link.is_up]):
+            await self.changed()
+        return self._redis_url.server(system_calls.rng.choice(up).address)
+
+    def server(self, address: str) -> Server:
+        """The server at an address that a primary names, with the credentials and options of REDIS_URL."""
+        return self._redis_url.server(address)
+
+    def trip(self, partition: Partition) -> Redirection | None:
+        """The redirection of a refused call; None if Redis is not a cluster."""
+        return Redirection(self.finder, partition) if isinstance(self.finder, Cluster) else None
+
+    def heed(self, error: str) -> None:
+        """Handle an error reply that another part received. If it says that the map is outdated, the map is read again.
+        Other calls may be waiting for this one's work, and would not notice the change themselves."""
+        if isinstance(self.finder, Cluster) and error.startswith(("MOVED", "CLUSTERDOWN")):
+            self.finder.look_again()
+
+    def start(self) -> None:
+        super().start()
+        if self.finder is not None:
+            self.finder.start()
+
+    async def stop(self) -> None:
+        if self.finder is not None:
+            await self.finder.stop()
+        await super().stop()
+
+
+def primaries_of(redis_url: str, keys: Keys, settings: LinkSettings) -> Primaries:
+    """The primaries for a REDIS_URL. They are connected only after `start`. Raises ValueError for an invalid URL."""
+    url = parse(redis_url)
+    rights = Rights(keys, of_redis_cluster=url.topology is Topology.CLUSTER)
+    if url.topology is Topology.CLUSTER:
+        return _clustered(url, keys, settings, rights)
+    if url.topology is Topology.SENTINEL:
+        sentinels = Sentinels(url, client_name=settings.client_name, timeout_s=settings.timeout_s)
+        locate, name = sentinels.primary, sentinels.name
+    else:
+
+        async def always() -> Server:
+            return url.server(url.seeds[0])
+
+        sentinels, locate, name = None, always, url.seeds[0]
+
+    def changed() -> None:
+        primaries.settle()
+
+    link = Link(locate, name, settings, rights, changed, server_at=url.server)
+    primaries = Primaries(url, keys, link, lambda _: link)
+    primaries.point(dict.fromkeys(range(len(keys.partitions)), name))
+    if sentinels is not None:
+        primaries.finder = sentinels
+        sentinels.on_switch(lambda address: _follow(link, address))
+    return primaries
+
+
+def _follow(link: Link, address: str) -> None:
+    if link.address != address or link.incarnation is None:
+        link.reconnect(f"the sentinels made {address} the primary")
+
+
+def _clustered(url: RedisUrl, keys: Keys, settings: LinkSettings, rights: Rights) -> Primaries:
+    def link_to(address: str) -> Link:
+        async def locate() -> Server:
+            return url.server(address)
+
+        def changed() -> None:
+            primaries.settle()
+            if not link.is_up:
+                cluster.look_again()
+
+        link = Link(locate, address, settings, rights, changed, server_at=url.server)
+        return link
+
+    primaries = Primaries(url, keys, link_to(f"cluster {', '.join(url.seeds)}"), link_to)
+    cluster = Cluster(url, primaries, client_name=settings.client_name, timeout_s=settings.timeout_s)
+    primaries.finder = cluster
+    return primaries

@@ -1,0 +1,145 @@
+"""A table with the link of each partition, for the hot path, and the rules by which it changes.
+
+When a partition moves, its calls go to the new primary only after that one is connected. Until then, the old primary
+replies MOVED, and the call waits for the move instead of failing. A link is closed when no partition needs it any more
+and its last call has its reply.
+"""
+
+import asyncio
+import logging
+from collections.abc import Callable, Mapping
+from functools import partial
+from itertools import islice
+
+from simpul_server.errors import SimpulError
+from simpul_server.keys import Partition
+from simpul_server.runtime import background
+from simpul_server.store.connection.link import Link
+
+log = logging.getLogger("simpul.store")
+
+GUEST_KEEP_S = 5.0
+"""How many seconds after its last call the link to a primary is kept that is importing its first partition."""
+
+
+class Routes:
+    def __init__(self, partitions: tuple[Partition, ...], placeholder: Link, make: Callable[[str], Link]) -> None:
+        """`placeholder` is the link of a partition without a known primary; it is never started. `make` creates the
+        others.
+        """
+        self.partitions = partitions
+        self.table: list[Link] = [placeholder] * len(partitions)
+        """The links by the number of the partition. It is always the same list object, so that the hot path can keep
+        it."""
+        self.links: tuple[Link, ...] = ()
+        self._placeholder = placeholder
+        self._create_link = make
+        self._owners: list[Link] = list(self.table)
+        self._by_address: dict[str, Link] = {}
+        self._guests: dict[Link, float] = {}
+        self._retiring: set[asyncio.Task[None]] = set()
+        self._callbacks: list[Callable[[], None]] = []
+        self._seen: object = None
+        self._changed = asyncio.Event()
+        self._is_started = False
+        self.connects_of_gone_links = 0
+
+    def on_change(self, callback: Callable[[], None]) -> None:
+        self._callbacks.append(callback)
+
+    async def changed(self) -> None:
+        """Wait until a link is connected or disconnected, or the table changes."""
+        await self._changed.wait()
+
+    def owner_of(self, partition: Partition) -> Link:
+        """The owner of the partition, even before it carries traffic."""
+        return self._owners[partition.number]
+
+    def partitions_of(self, link: Link) -> tuple[Partition, ...]:
+        return tuple(partition for partition in self.partitions if self._owners[partition.number] is link)
+
+    def knows(self, address: str) -> bool:
+        return address in self._by_address
+
+    def guest(self, address: str) -> Link:
+        """The link to a primary that may not own any partition yet."""
+        link = self._link_at(address)
+        self._guests[link] = asyncio.get_running_loop().time()
+        self.settle()
+        return link
+
+    def point(self, addresses: Mapping[int, str | None]) -> None:
+        """Assign partitions, given by number, to the primaries at these addresses, or to none."""
+        for number, address in addresses.items():
+            self._owners[number] = self._placeholder if address is None else self._link_at(address)
+        self.settle()
+
+    def settle(self) -> None:
+        """Update the table and the links. Call this whenever a link was connected or disconnected."""
+        for number, owner in enumerate(self._owners):
+            if owner.is_up or not self.table[number].is_up:
+                self.table[number] = owner
+        self._close_unused()
+        self.links = tuple(self._by_address.values())
+        self._changed.set()
+        self._changed = asyncio.Event()
+        now = (*((link, link.address) for link in self.links), *self._owners)
+        if now != self._seen:
+            self._seen = now
+            for callback in self._callbacks:
+                callback()
+
+    def explain(self, reason: str) -> None:
+        """Set the reason why partitions have no primary. Refused calls get it."""
+        self._placeholder.set_unavailable(reason)
+
+    def start(self) -> None:
+        self._is_started = True
+        for link in self.links:
+            link.start()
+
+    async def stop(self) -> None:
+        self._is_started = False
+        retiring = list(self._retiring)
+        for task in retiring:
+            task.cancel()
+        await asyncio.gather(*retiring, return_exceptions=True)
+        for link in self._by_address.values():
+            await link.stop()
+
+    def _link_at(self, address: str) -> Link:
+        link = self._by_address.get(address)
+        if link is None:
+            link = self._by_address[address] = self._create_link(address)
+            link.barrier_keys = partial(self._barrier_keys, link)
+            if self._is_started:
+                link.start()
+        return link
+
+    def _barrier_keys(self, link: Link) -> list[bytes]:
+        """Two are enough, because slots move one after the other."""
+        return list(islice((p.barrier for p in self.partitions if self._owners[p.number] is link), 2))
+
+    def _close_unused(self) -> None:
+        needed = {*self._owners, *self.table}
+        if self._guests:
+            oldest = asyncio.get_running_loop().time() - GUEST_KEEP_S
+            self._guests = {link: used_at for link, used_at in self._guests.items() if used_at > oldest}
+            needed.update(self._guests)
+        for address, link in list(self._by_address.items()):
+            if link not in needed:
+                del self._by_address[address]
+                if self._is_started:
+                    task = background.finite(self._retire(link), f"closing the link to {address}")
+                    self._retiring.add(task)
+                    task.add_done_callback(self._retiring.discard)
+
+    async def _retire(self, link: Link) -> None:
+        try:
+            # Replies come in order, so all earlier calls have their replies, too.
+            await link.execute("PING")
+        except SimpulError as error:
+            log.debug("the link to %s ended before it was closed: %s", link.address, error)
+        finally:
+            self.connects_of_gone_links += link.connects
+            await link.stop()

@@ -1,0 +1,104 @@
+"""Finds the primary of a service through its sentinels, and subscribes to their failover notifications.
+
+A sentinel that was cut off still names the old primary. So a majority is queried, and the response with the newest
+failover (the highest config epoch) counts. This gives only an address: the server there is identified and must be
+admitted like any other.
+"""
+
+import asyncio
+import logging
+from collections.abc import Callable
+from functools import partial
+from typing import NamedTuple
+
+from simpul_server.settings.redis_url import RedisUrl, Server, join
+from simpul_server.store.connection.dial import DialError, dial
+from simpul_server.store.connection.subscriber import Subscriber
+from simpul_server.store.topology.ask_majority import survey
+
+log = logging.getLogger("simpul.store")
+
+SENTINEL_TIMEOUT_S = 0.5
+"""The timeout for one round of queries. It is capped at the store's own timeout."""
+
+_SWITCHED = b"+switch-master"
+
+
+class _Response(NamedTuple):
+    """A sentinel's response. Newer responses compare greater."""
+
+    config_epoch: int
+    is_final: bool
+    """The sentinel that leads a failover has the new epoch, but names the old primary until all replicas follow."""
+    address: str
+
+
+class Sentinels:
+    def __init__(self, redis_url: RedisUrl, *, client_name: str, timeout_s: float) -> None:
+        self._redis_url = redis_url
+        self._client_name = client_name
+        self._timeout_s = min(timeout_s, SENTINEL_TIMEOUT_S)
+        self._subscribers = [
+            Subscriber(
+                partial(self._sentinel, seed),
+                client_name=f"{client_name}-sentinel",
+                timeout_s=timeout_s,
+                on_up=lambda: None,
+            )
+            for seed in redis_url.seeds
+        ]
+        """One for each sentinel, because the one that leads a failover announces it last."""
+
+    @property
+    def name(self) -> str:
+        """The name shown in messages before the primary is known."""
+        return f"{self._redis_url.service} (sentinels {', '.join(self._redis_url.seeds)})"
+
+    async def primary(self) -> Server:
+        """The current address of the primary, according to a majority of the sentinels. Raises DialError."""
+        sentinels = [self._redis_url.sentinel(seed) for seed in self._redis_url.seeds]
+        responses, failures = await survey(sentinels, self._query, self._timeout_s)
+        if not responses:
+            raise DialError(f"no sentinel names the primary of {self._redis_url.service!r}: {'; '.join(failures)}")
+        return self._redis_url.server(max(responses).address)
+
+    def on_switch(self, callback: Callable[[str], None]) -> None:
+        """Register a function that gets the new address after every failover of the service. Call this only before
+        `start`.
+        """
+
+        def switched(message: bytes) -> None:
+            # "<service> <old host> <old port> <new host> <new port>". The name of a service contains no blanks.
+            service, _, _, host, port = message.decode().split(" ")
+            if service == self._redis_url.service:
+                callback(join(host, port))
+
+        for subscriber in self._subscribers:
+            subscriber.hear(_SWITCHED, switched)
+
+    def start(self) -> None:
+        for subscriber in self._subscribers:
+            subscriber.start()
+
+    async def stop(self) -> None:
+        await asyncio.gather(*(subscriber.stop() for subscriber in self._subscribers))
+
+    async def _sentinel(self, seed: str) -> Server:
+        return self._redis_url.sentinel(seed)
+
+    async def _query(self, sentinel: Server) -> _Response:
+        line = await dial(sentinel, client_name=self._client_name, timeout_s=self._timeout_s)
+        try:
+            async with asyncio.timeout(self._timeout_s):
+                flat = await line.execute("SENTINEL", "MASTER", self._redis_url.service)
+            fields = dict(zip(flat[::2], flat[1::2], strict=True))
+            is_final = b"failover_in_progress" not in fields[b"flags"]
+            return _Response(
+                int(fields[b"config-epoch"]), is_final, join(fields[b"ip"].decode(), fields[b"port"].decode())
+            )
+        except DialError as error:
+            raise DialError(f"{sentinel.address}: {error}") from error
+        except (ValueError, KeyError, TypeError) as error:
+            raise DialError(f"{sentinel.address} did not answer as a sentinel does") from error
+        finally:
+            line.close()
