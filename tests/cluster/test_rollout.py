@@ -124,7 +124,7 @@ def test_a_rollback_under_the_id_of_another_request_is_refused(cluster: TimedClu
 def test_what_the_active_set_lacks_is_refused_by_name_until_it_is_activated(
     cluster: TimedCluster, tmp_path: Path
 ) -> None:
-    older = scripts_of(edited_scripts(tmp_path, {}, without=("lua/lock/inspect.lua", "lua/queue/reports.lua")))
+    older = scripts_of(edited_scripts(tmp_path, {}, without=("lua/lock/inspect.lua", "lua/queue/listing/reports.lua")))
     node = cluster.replace_with_one_node(scripts=older)
     node.upgrade(shipped())
     for path, script in (("/lock/r", "lock.inspect"), ("/queues", "queue.reports")):

@@ -8,7 +8,7 @@ _REASONS = {
     "lua/lock/lib/wait_queue.lua:keep_queue:boundary:1": "an equal end is set to itself",
     "lua/queue/lib/process_due.lua:clear_head:never:1": "the loop behind it takes them one by one",
     "lua/queue/lib/take.lua:take_plainly:boundary:2": "a reply that is exactly full may end here or after one more",
-    "lua/queue/undeliver.lua:put_back_in_order:drop:2": "a message that is made ready leaves its old place",
+    "lua/queue/delivery/undeliver.lua:put_back_in_order:drop:2": "a message that is made ready leaves its old place",
     "cache/near/audit.py:Auditor._follow:boundary:1": "two readings of a clock are never equal",
     "cache/near/audit.py:Auditor._follow:boundary:2": "two readings of a clock are never equal",
     "cache/near/audit.py:Auditor.step:boundary:1": "copies whose time is up are not drawn",

@@ -162,14 +162,14 @@ def _equal_names() -> None:
         return real(self, source, claim, to, [move._replace(name=move.name or move.letter.id) for move in moves])
 
     real = replace(dead_letter_moves.DeadLetterMoves, "_store", store)
-    replace_in_lua({"queue/move_in": function("is_taken", "return false")})
+    replace_in_lua({"queue/dead_letters/move_in": function("is_taken", "return false")})
 
 
 @_known_bug("a redrive into a topic that remembers names drops letters")
 def _remembered_names() -> None:
     # In ARGV, a dead letter's name follows its id.
     come = "for at = FIRST.id, #ARGV, 3 do if ARGV[at] == id then id = ARGV[at + 1] break end end"
-    replace_in_lua({"queue/move_in": before("has_come", come)})
+    replace_in_lua({"queue/dead_letters/move_in": before("has_come", come)})
 
 
 @_known_bug("an error after a write says that nothing was changed")
@@ -249,23 +249,23 @@ _in_lua("jobs: a time of delivery means now", store=text("< 0 and -delay_ms", "<
 
 @_known_bug("jobs: a cancel is not announced")
 def _silent_cancel() -> None:
-    replace_in_lua({"queue/cancel": text('"c" .. queue.ready', '"" .. queue.ready')})
+    replace_in_lua({"queue/jobs/cancel": text('"c" .. queue.ready', '"" .. queue.ready')})
 
 
 @_known_bug("jobs: a cancel frees the key of a running message")
 def _frees_key() -> None:
     frees = r"\0 pass_turn(queue, (select(3, attributes_of_delivery(delivered))))"
-    replace_in_lua({"queue/cancel": text("mark_jobs(queue)", frees)})
+    replace_in_lua({"queue/jobs/cancel": text("mark_jobs(queue)", frees)})
 
 
 @_known_bug("jobs: an extension does not tell of a cancel")
 def _silent_extension() -> None:
-    replace_in_lua({"queue/extend": never("may_be_job")})
+    replace_in_lua({"queue/delivery/extend": never("may_be_job")})
 
 
 @_known_bug("jobs: the first progress stays")
 def _first_progress() -> None:
-    replace_in_lua({"queue/extend": text('"HSET", queue.messages, progress', '"HSETNX", queue.messages, progress')})
+    replace_in_lua({"queue/delivery/extend": text('"HSET", queue.messages, progress', '"HSETNX", queue.messages, progress')})
 
 
 # -- caches

@@ -20,7 +20,7 @@ from tests.script_replies import read_reply
 TOPICS = 100_000
 NAMES = [b"%d" % (number * 7919 % TOPICS) for number in range(TOPICS)]
 PAGE = 250
-"""Number of names in a reply of lua/queue/topics.lua."""
+"""Number of names in a reply of lua/queue/listing/topics.lua."""
 TURN_S_MAX = 0.025
 KEYS = Keys("simpul")
 

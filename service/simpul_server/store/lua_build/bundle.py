@@ -89,11 +89,13 @@ def _with_prelude(lua: str, found: ScriptSet) -> ScriptSet:
 
 
 def build(root: Path) -> ScriptSet:
-    """Build all scripts lua/<noun>/<operation>.lua below root. Raises BundleError."""
+    """Build all scripts lua/<noun>/[<group>/]<operation>.lua below root. Raises BundleError."""
     scripts, library = {}, Library(root)
-    for path in sorted(root.glob("*/*.lua")):
+    for path in sorted(root.glob("*/**/*.lua"), key=lambda path: _name_of(root, path)):
         if path.parent.name != "lib":
-            script = _script(library, path)
+            script = _script(library, root, path)
+            if script.name in scripts:
+                raise BundleError(f"{script.name}: two files have this name")
             scripts[script.name] = script
     if not scripts:
         raise BundleError(f"{root}: no scripts found")
@@ -152,8 +154,13 @@ def _sha_of(source: str) -> str:
     return hashlib.sha1(source.encode(), usedforsecurity=False).hexdigest()
 
 
-def _script(library: Library, path: Path) -> LuaScript:
-    name = f"{path.parent.name}.{path.stem}"
+def _name_of(root: Path, path: Path) -> str:
+    """The folder of a group is not part of a script's name."""
+    return f"{path.relative_to(root).parts[0]}.{path.stem}"
+
+
+def _script(library: Library, root: Path, path: Path) -> LuaScript:
+    name = _name_of(root, path)
     lines, body = split_header(path)
     if " KEYS: fence" in "\n".join(lines) and not ("KEYS.fence" in body and "ARGV.fence" in body):
         body = _FENCE_CHECK + body
@@ -164,7 +171,7 @@ def _script(library: Library, path: Path) -> LuaScript:
     outside = "".join(text for text in statements(without_texts(body)) if not re.match(r"\s*(local )?function ", text))
     check_replies(name, outside, {reply.code: reply for reply in replies})
     code = _NameResolver(header, library.vocabulary).resolve(linked.text)
-    source = f"-- {name}: made from lua/{path.parent.name}/{path.name}\n{code}"
+    source = f"-- {name}: made from lua/{path.relative_to(root).as_posix()}\n{code}"
     parts = {field.name: getattr(header, field.name) for field in fields(header)}
     parts["replies"] = replies
     return LuaScript(**parts, source=source, sha=_sha_of(source))
