@@ -18,14 +18,14 @@ from simpul.api_types import (
     PublishMessage,
     PutValue,
 )
-from simpul.argument_names import explains_arguments
+from simpul.common.argument_names import explains_arguments
+from simpul.common.payload import encode
+from simpul.common.require_list import require_list
+from simpul.common.seconds import to_ms
 from simpul.lock.hold import Hold
-from simpul.payload import encode
 from simpul.queue.hooks import Hooks
 from simpul.queue.message import Delivered, Source
 from simpul.queue.publish_options import PublishOptions, outgoing, takes_publish_options
-from simpul.require_list import require_list
-from simpul.seconds import to_ms
 from simpul.transport.call import Call, call
 from simpul.transport.request_id import new_request_id
 

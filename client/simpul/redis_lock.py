@@ -10,9 +10,9 @@ from typing import Any, Self
 
 from simpul.api_types import ReleaseRequest, RenewRequest
 from simpul.blocking import Held, Simpul
+from simpul.common.seconds import to_ms
 from simpul.errors import LockHeld, LockLost, LockNotHeld, LockQuarantine, OperationRefused, TokenStale
 from simpul.lock.hold import Hold, LockOptions
-from simpul.seconds import to_ms
 from simpul.transport.call import call
 
 try:

@@ -10,7 +10,7 @@ from typing import Literal
 
 import redis
 from simpul import AsyncSimpul, LockLost, Simpul
-from simpul.clock import steady_s
+from simpul.common.clock import steady_s
 
 from simpul_server.keys import Keys
 from simpul_server.limits import CLOCK_DRIFT_MAX

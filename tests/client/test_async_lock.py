@@ -5,7 +5,7 @@ from collections.abc import Callable
 
 import pytest
 from simpul import AsyncSimpul, LockLost
-from simpul.clock import steady_s
+from simpul.common.clock import steady_s
 
 Name = Callable[[], str]
 

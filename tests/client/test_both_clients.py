@@ -17,7 +17,8 @@ from typing import NamedTuple
 
 import pytest
 from asgiref.sync import async_to_sync
-from simpul import AsyncSimpul, NoAnswer, Simpul, SimpulError, clock
+from simpul import AsyncSimpul, NoAnswer, Simpul, SimpulError
+from simpul.common import clock
 from simpul.errors import BY_CODE
 from simpul.transport.retry_policy import Exchange
 
@@ -227,7 +228,7 @@ async def test_no_renewal_waits_for_another_one(program, front, monkeypatch) -> 
     one = program(front(answer).url)
     holds = [await one.do(one.sp.lock(f"lock-{number}", ttl=600).acquire) for number in range(count)]
     first_end_at = max(held._ends_at for held in holds)
-    monkeypatch.setattr("simpul.clock.moved_s", clock.moved_s + 210)
+    monkeypatch.setattr("simpul.common.clock.moved_s", clock.moved_s + 210)
     assert await asyncio.to_thread(all_are_here.wait, DEADLINE_S)
     await asyncio.to_thread(wait_until, lambda: all(held._ends_at > first_end_at for held in holds), "the renewals")
     for held in holds:

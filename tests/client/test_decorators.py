@@ -12,7 +12,7 @@ from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, Reject, Retry, Simpul
-from simpul.name_template import NameTemplate
+from simpul.common.name_template import NameTemplate
 
 NOWHERE = "http://localhost:1"
 _numbers = itertools.count()

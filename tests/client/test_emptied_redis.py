@@ -6,7 +6,8 @@ import threading
 from collections.abc import Iterator
 
 import pytest
-from simpul import AsyncSimpul, Simpul, clock
+from simpul import AsyncSimpul, Simpul
+from simpul.common import clock
 from simpul.queue import declarations
 from simpul.queue.declarations import Declarations
 
@@ -125,7 +126,7 @@ def test_what_others_have_chosen_since_stays_and_publishes_in_between_wait_in_th
     node.ok("/queue/settings", topic=topic.name, max_deliveries=9)
     node.ok("/queue/schedule", topic=topic.name, name="tick", data=2, every_ms=3_600_000)
     asyncio.run(topic.publish("in between"))
-    monkeypatch.setattr("simpul.clock.moved_s", clock.moved_s + 600)
+    monkeypatch.setattr("simpul.common.clock.moved_s", clock.moved_s + 600)
     asyncio.run(topic.publish("afterwards"))
     with Simpul(node.url) as operator:
         assert shown(operator, topic.name) == (["mail"], [("tick", 2)], (9, 20, 9))

@@ -5,7 +5,8 @@ import time
 from collections.abc import Callable
 
 import pytest
-from simpul import AsyncSimpul, LockLost, Simpul, clock
+from simpul import AsyncSimpul, LockLost, Simpul
+from simpul.common import clock
 
 from tests.chaos.proxy import Proxy, ProxyThread
 from tests.client.held_and_wanted import TOLD_BY, Trial, hold_while

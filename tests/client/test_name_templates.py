@@ -21,7 +21,7 @@ from django.utils.functional import SimpleLazyObject
 from django.utils.safestring import SafeString
 from pydantic import BaseModel, SecretStr
 from simpul import AlreadyDone, AsyncSimpul, Simpul
-from simpul.name_template import NameTemplate
+from simpul.common.name_template import NameTemplate
 
 from simpul_server.api.names import encode_name
 

@@ -16,7 +16,7 @@ from django.utils.safestring import SafeString
 from pydantic import BaseModel, ConfigDict, Field, IPvAnyAddress, field_serializer
 from pydantic.dataclasses import dataclass as checked_dataclass
 from simpul.cache.cache_calls import put_request
-from simpul.payload import decode, encode
+from simpul.common.payload import decode, encode
 from simpul.queue.publish_options import outgoing
 from simpul.transport.call import call
 

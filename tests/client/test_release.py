@@ -8,7 +8,8 @@ from contextlib import suppress
 from typing import Any
 
 import pytest
-from simpul import AsyncSimpul, LockLost, NoAnswer, Simpul, SimpulError, clock
+from simpul import AsyncSimpul, LockLost, NoAnswer, Simpul, SimpulError
+from simpul.common import clock
 from simpul.transport.call import Call, Reply
 
 from tests.client.forced import end_hold
@@ -189,7 +190,7 @@ async def test_no_block_begins_under_a_lease_that_ended_before_its_answer_was_re
     def stand_still(request: Call) -> None:
         if request.path == "/lock/acquire" and late:
             late.pop()
-            monkeypatch.setattr("simpul.clock.moved_s", clock.moved_s + 31)
+            monkeypatch.setattr("simpul.common.clock.moved_s", clock.moved_s + 31)
 
     call, async_call = sp._call, asp._call
 

@@ -9,7 +9,7 @@ from typing import Any
 import msgspec
 import pytest
 from simpul import LockHeld, LockLost, NoAnswer, SimpulError
-from simpul.clock import steady_s
+from simpul.common.clock import steady_s
 from simpul.errors import BY_CODE
 from simpul.transport.call import Call, Reply
 from simpul.transport.nodes import FIRST_REFRESH_S, NODE_FILE, REFRESH_EVERY_S, Nodes, addresses, nodes_at

@@ -5,7 +5,7 @@ from pathlib import Path
 import click
 import pytest
 from simpul.cli.options import Seconds
-from simpul.saved_text import NotUnicode, arriving_lines
+from simpul.common.saved_text import NotUnicode, arriving_lines
 from simpul.transport.api_key import find_key
 
 from simpul_server.settings import cluster_secret, config

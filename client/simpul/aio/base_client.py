@@ -13,7 +13,8 @@ from weakref import WeakSet, ref
 
 from simpul.aio.connections import Connections
 from simpul.aio.publisher import Publisher
-from simpul.argument_names import explains_arguments
+from simpul.common.argument_names import explains_arguments
+from simpul.common.seconds import require_seconds, warn_of_hours
 from simpul.error import SimpulError
 from simpul.queue import declarations
 from simpul.queue.declarations import Declarations
@@ -21,7 +22,6 @@ from simpul.queue.hooks import AsyncJobHook, Hooks, PublishHook
 from simpul.queue.message import Source
 from simpul.queue.publishing import publisher_of
 from simpul.queue.worker_options import RegisteredWorker
-from simpul.seconds import require_seconds, warn_of_hours
 from simpul.transport import tracing
 from simpul.transport.api_key import find_key
 from simpul.transport.call import GIVEN_BACK_WITHIN_S, LIST_NODES, Answer, Call, Reply, Steps

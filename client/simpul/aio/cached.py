@@ -8,11 +8,11 @@ from collections.abc import Awaitable, Callable
 from types import MethodType
 from typing import Any, Concatenate, Generic, ParamSpec, TypeVar, overload
 
-from simpul import function_checks
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.cache import cache_calls
 from simpul.cache.caching import CachedFunction, Caching
 from simpul.cache.writer import CacheWriter
+from simpul.common import function_checks
 
 Arguments = ParamSpec("Arguments")
 Others = ParamSpec("Others")

@@ -14,17 +14,17 @@ from simpul.aio.cached import Arguments, AsyncCached, Result, cached
 from simpul.aio.lock import AsyncLock, Function, locked
 from simpul.aio.task import AsyncBatch, AsyncJob, AsyncTask, batch, enqueue, fallback_task, task
 from simpul.aio.topic import AsyncTopic
-from simpul.argument_names import explains_arguments
 from simpul.cache import cache_calls, filling, listing
 from simpul.cache.cache_calls import Entry
 from simpul.cache.caching import Caching
 from simpul.cache.changes import changes
 from simpul.cache.writer import CacheWriter, require_ttl
-from simpul.errors import KeyAbsent
-from simpul.lock.hold import LockOptions  # async only
+from simpul.common.argument_names import explains_arguments
 
 # blocking only: from simpul.lock.hold import LockOptions, OnLost
-from simpul.payload import Data
+from simpul.common.payload import Data
+from simpul.errors import KeyAbsent
+from simpul.lock.hold import LockOptions  # async only
 from simpul.queue import topic_admin
 from simpul.queue.jobs import require_topic_name
 from simpul.queue.publish_options import JobOptions, checked

@@ -8,11 +8,11 @@ from collections.abc import Sequence
 from contextlib import AsyncExitStack
 from typing import NamedTuple
 
-from simpul import stop_signals
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.aio.handler_pool import MakePool, Tasks
 from simpul.aio.heartbeat import Heartbeat, heartbeats_for
 from simpul.aio.worker import Worker
+from simpul.common import stop_signals
 from simpul.queue.worker_options import RegisteredWorker
 
 _log = logging.getLogger("simpul")

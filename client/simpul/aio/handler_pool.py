@@ -16,7 +16,7 @@ from functools import partial
 from queue import Empty, SimpleQueue
 from typing import Protocol
 
-from simpul.clock import steady_s
+from simpul.common.clock import steady_s
 from simpul.error import TimeLimitExceeded
 from simpul.queue.execution import Outcome, log_failed, logged_failure, run, start_async
 from simpul.queue.failure import Failure, described, encodable

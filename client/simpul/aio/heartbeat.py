@@ -16,10 +16,10 @@ import msgspec
 
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.api_types import HEARTBEAT_TOPICS_MAX, HeartbeatRequest
+from simpul.common.owner import process_owner
+from simpul.common.seconds import to_ms
 from simpul.error import NoAnswer, SimpulError
-from simpul.owner import process_owner
 from simpul.queue.worker_options import RegisteredWorker
-from simpul.seconds import to_ms
 from simpul.transport.call import GIVEN_BACK_WITHIN_S, Call, call
 
 _WAIT_S = 20.0

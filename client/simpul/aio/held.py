@@ -7,11 +7,11 @@ from contextlib import suppress
 from typing import Any
 
 from simpul.aio.base_client import AsyncBaseClient
-from simpul.argument_names import explains_arguments
-from simpul.clock import steady_s
+from simpul.common.argument_names import explains_arguments
+from simpul.common.clock import steady_s
+from simpul.common.owner import current_task
 from simpul.error import SimpulError
 from simpul.lock.hold import Hold, LockOptions
-from simpul.owner import current_task
 from simpul.transport.call import GIVEN_BACK_WITHIN_S, Reply
 
 _LOOKS_EVERY_S = 1.0

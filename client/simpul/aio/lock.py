@@ -8,10 +8,12 @@ from collections.abc import Awaitable, Callable, Coroutine
 from types import TracebackType
 from typing import Any, NoReturn, TypeVar
 
-from simpul import function_checks
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.aio.held import AsyncHeld
-from simpul.argument_names import explains_arguments
+from simpul.common import function_checks
+from simpul.common.argument_names import explains_arguments
+from simpul.common.name_template import NameTemplate
+from simpul.common.owner import task_owner
 from simpul.errors import LockLost
 from simpul.lock import blocks, reentry
 from simpul.lock.acquired import Acquired, Asker, asker
@@ -19,8 +21,6 @@ from simpul.lock.hold import Hold, LockOptions
 from simpul.lock.lock_admin import is_held
 from simpul.lock.once import begin, has_ended_well, note_done
 from simpul.lock.place import Block
-from simpul.name_template import NameTemplate
-from simpul.owner import task_owner
 
 Function = TypeVar("Function", bound=Callable[..., Awaitable[Any]])
 

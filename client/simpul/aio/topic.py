@@ -10,11 +10,13 @@ from typing import IO, Any, Generic, Unpack, overload
 from simpul.aio.atomic import AsyncAtomic
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.api_types import CONSUME_WAIT_S_MAX, Delivery
-from simpul.argument_names import explains_arguments
+from simpul.common.argument_names import explains_arguments
+from simpul.common.function_checks import require_async, require_handler
+from simpul.common.owner import task_owner
+from simpul.common.payload import Data, encode
+from simpul.common.require_list import require_list, require_values
+from simpul.common.seconds import seconds_to_wait
 from simpul.errors import AlreadyAcked
-from simpul.function_checks import require_async, require_handler
-from simpul.owner import task_owner
-from simpul.payload import Data, encode
 from simpul.queue import jobs, schedules, settling, topic_admin, topic_status, transfer
 from simpul.queue.failure import Failure
 from simpul.queue.message import Delivered, fetching
@@ -27,8 +29,6 @@ from simpul.queue.topic_settings import TopicSettings, read_topic
 from simpul.queue.topic_status import TopicStatus
 from simpul.queue.transfer import Exported, Imported
 from simpul.queue.worker_options import RegisteredWorker, options_of, register
-from simpul.require_list import require_list, require_values
-from simpul.seconds import seconds_to_wait
 
 
 @explains_arguments

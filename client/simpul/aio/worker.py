@@ -15,7 +15,7 @@ from weakref import WeakKeyDictionary, WeakSet
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.aio.handler_pool import MakePool
 from simpul.api_types import ACK_BATCH_MAX, CONSUME_BATCH_MAX
-from simpul.clock import steady_s
+from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError, TimeLimitExceeded
 from simpul.errors import FieldInvalid, PayloadTooLarge
 from simpul.queue import settling

@@ -12,19 +12,19 @@ from types import TracebackType
 from typing import TYPE_CHECKING
 from weakref import WeakSet, ref
 
-from simpul.argument_names import explains_arguments
 from simpul.blocking.connections import Connections
 from simpul.blocking.publisher import Publisher
 from simpul.blocking.threads import CallThreads, Timers
+from simpul.common.argument_names import explains_arguments
+from simpul.common.owner import process_owner
+from simpul.common.seconds import require_seconds, warn_of_hours
 from simpul.error import SimpulError
-from simpul.owner import process_owner
 from simpul.queue import declarations
 from simpul.queue.declarations import Declarations
 from simpul.queue.hooks import Hooks, JobHook, PublishHook
 from simpul.queue.message import Source
 from simpul.queue.publishing import publisher_of
 from simpul.queue.worker_options import RegisteredWorker
-from simpul.seconds import require_seconds, warn_of_hours
 from simpul.transport import tracing
 from simpul.transport.api_key import find_key
 from simpul.transport.call import GIVEN_BACK_WITHIN_S, LIST_NODES, Answer, Call, Reply, Steps

@@ -8,7 +8,7 @@ from functools import cached_property
 from types import UnionType
 from typing import Any, Unpack, overload
 
-from simpul.argument_names import explains_arguments
+from simpul.common.argument_names import explains_arguments
 from simpul.blocking.atomic import Atomic
 from simpul.blocking.base_client import BaseClient
 from simpul.blocking.cached import Arguments, Cached, Result, cached
@@ -23,7 +23,7 @@ from simpul.cache.writer import CacheWriter, require_ttl
 from simpul.errors import KeyAbsent
 
 from simpul.lock.hold import LockOptions, OnLost
-from simpul.payload import Data
+from simpul.common.payload import Data
 from simpul.queue import topic_admin
 from simpul.queue.jobs import require_topic_name
 from simpul.queue.publish_options import JobOptions, checked

@@ -5,10 +5,10 @@ from __future__ import annotations
 import threading
 from contextlib import suppress
 
-from simpul.argument_names import explains_arguments
 from simpul.blocking.base_client import BaseClient
 from simpul.blocking.threads import Timer
-from simpul.clock import steady_s
+from simpul.common.argument_names import explains_arguments
+from simpul.common.clock import steady_s
 from simpul.error import SimpulError
 from simpul.lock.hold import Hold, LockOptions
 from simpul.transport.call import GIVEN_BACK_WITHIN_S, Reply

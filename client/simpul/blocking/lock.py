@@ -9,10 +9,12 @@ from collections.abc import Callable
 from types import TracebackType
 from typing import Any, NoReturn, TypeVar
 
-from simpul import function_checks
-from simpul.argument_names import explains_arguments
 from simpul.blocking.base_client import BaseClient
 from simpul.blocking.held import Held
+from simpul.common import function_checks
+from simpul.common.argument_names import explains_arguments
+from simpul.common.name_template import NameTemplate
+from simpul.common.owner import thread_owner
 from simpul.errors import LockLost
 from simpul.lock import blocks, reentry
 from simpul.lock.acquired import Acquired, Asker, asker
@@ -20,8 +22,6 @@ from simpul.lock.hold import Hold, LockOptions
 from simpul.lock.lock_admin import is_held
 from simpul.lock.once import begin, has_ended_well, note_done
 from simpul.lock.place import Block
-from simpul.name_template import NameTemplate
-from simpul.owner import thread_owner
 
 Function = TypeVar("Function", bound=Callable[..., Any])
 

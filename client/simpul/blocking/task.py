@@ -7,18 +7,18 @@ import functools
 from collections.abc import Callable, Iterable
 from typing import Any, Generic, NamedTuple, ParamSpec, TypeVar, Unpack
 
-from simpul import function_checks
 from simpul.api_types import OutgoingMessage
-from simpul.argument_names import explains_arguments
 from simpul.blocking.lock import Function
 from simpul.blocking.topic import Topic
+from simpul.common import function_checks
+from simpul.common.argument_names import explains_arguments
+from simpul.common.seconds import to_ms
 from simpul.errors import MessageUnknown
 from simpul.queue import jobs
 from simpul.queue.jobs import BatchStatus, JobStatus
 from simpul.queue.publish_options import JobOptions, checked, outgoing
 from simpul.queue.tasks import TaskCall, TaskFunction, name_of_task
 from simpul.queue.worker_options import tasks_of
-from simpul.seconds import to_ms
 
 Arguments = ParamSpec("Arguments")
 Result = TypeVar("Result")

@@ -13,7 +13,7 @@ import threading
 from collections import deque
 from collections.abc import Callable
 
-from simpul.clock import steady_s
+from simpul.common.clock import steady_s
 
 _log = logging.getLogger("simpul")
 _LOOKS_EVERY_S = 1.0

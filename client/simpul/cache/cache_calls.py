@@ -26,11 +26,11 @@ from simpul.api_types import (
     PutRequest,
     TouchRequest,
 )
+from simpul.common.name_template import fitted
+from simpul.common.payload import decode, encode
+from simpul.common.require_list import require_list
+from simpul.common.seconds import to_ms
 from simpul.errors import FieldInvalid
-from simpul.name_template import fitted
-from simpul.payload import decode, encode
-from simpul.require_list import require_list
-from simpul.seconds import to_ms
 from simpul.transport.call import Call, Steps, call
 from simpul.transport.request_id import new_request_id
 

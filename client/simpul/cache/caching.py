@@ -15,13 +15,13 @@ from simpul.cache import cache_calls
 from simpul.cache.cache_calls import Entry
 from simpul.cache.filling import require_compute
 from simpul.cache.writer import CacheWriter
-from simpul.clock import steady_s
+from simpul.common.clock import steady_s
+from simpul.common.function_checks import signature_of
+from simpul.common.name_template import NameTemplate
+from simpul.common.require_list import require_list
+from simpul.common.seconds import require_seconds, to_ms
 from simpul.error import NoAnswer, SimpulError
 from simpul.errors import FillSuperseded, VersionMismatch
-from simpul.function_checks import signature_of
-from simpul.name_template import NameTemplate
-from simpul.require_list import require_list
-from simpul.seconds import require_seconds, to_ms
 from simpul.transport.call import Call, Reply, Steps
 
 AWAY_S = 5.0

@@ -9,9 +9,9 @@ import msgspec
 
 from simpul.api_types import FILL_S_MAX, GET_MANY_MAX, ChangedValues, WaitForValuesRequest
 from simpul.cache.cache_calls import Entry
-from simpul.clock import steady_s
-from simpul.payload import decode
-from simpul.seconds import seconds_to_wait, to_ms
+from simpul.common.clock import steady_s
+from simpul.common.payload import decode
+from simpul.common.seconds import seconds_to_wait, to_ms
 from simpul.transport.call import Call, Steps, call
 
 

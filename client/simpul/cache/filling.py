@@ -9,9 +9,9 @@ from simpul.api_types import FILL_S_MAX
 from simpul.cache import cache_calls
 from simpul.cache.cache_calls import Read
 from simpul.cache.writer import CacheWriter
+from simpul.common.seconds import require_seconds
 from simpul.error import SimpulError
 from simpul.errors import VersionMismatch
-from simpul.seconds import require_seconds
 from simpul.transport.call import Steps
 
 

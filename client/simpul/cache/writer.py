@@ -5,7 +5,7 @@ from __future__ import annotations
 import msgspec
 
 from simpul.api_types import PutManyRequest, PutRequest
-from simpul.clock import steady_s
+from simpul.common.clock import steady_s
 from simpul.errors import FieldUnknown
 from simpul.transport.call import Reply, Steps, call
 

@@ -19,7 +19,7 @@ from simpul.blocking import Held, Simpul
 from simpul.cli import process_group
 from simpul.cli.lock_exits import EXIT_LOST, EXIT_NOT_GRANTED, exit_code_for_start, tell_of_loss
 from simpul.cli.lock_holding import run_while_held
-from simpul.clock import steady_s
+from simpul.common.clock import steady_s
 from simpul.lock.hold import LockOptions
 
 assert sys.platform != "win32"  # noqa: S101 - tells mypy

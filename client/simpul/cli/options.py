@@ -15,9 +15,9 @@ import click
 import msgspec
 
 from simpul.cli.output import echo
-from simpul.saved_text import NotUnicode, arriving_lines, text_of
-from simpul.seconds import duration_s
-from simpul.spelling import misspelt_variables
+from simpul.common.saved_text import NotUnicode, arriving_lines, text_of
+from simpul.common.seconds import duration_s
+from simpul.common.spelling import misspelt_variables
 
 if TYPE_CHECKING:
     from simpul import Simpul

@@ -14,7 +14,7 @@ import click
 from simpul.cli.options import Unreadable, url_option
 from simpul.cli.output import echo
 from simpul.cli.queue_options import counted, topic_of
-from simpul.clock import steady_s
+from simpul.common.clock import steady_s
 from simpul.error import SimpulError
 
 _TOLD_EVERY_S = 1.0

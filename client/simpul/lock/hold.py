@@ -31,15 +31,15 @@ from simpul.api_types import (
     Upgraded,
     UpgradeRequest,
 )
-from simpul.argument_names import ARGUMENTS_OF
-from simpul.clock import steady_s
+from simpul.common.argument_names import ARGUMENTS_OF
+from simpul.common.clock import steady_s
+from simpul.common.name_template import name_of
+from simpul.common.owner import process_owner
+from simpul.common.payload import encode
+from simpul.common.seconds import seconds_to_wait, to_ms, warn_of_hours
 from simpul.error import SimpulError
 from simpul.errors import LockHeld, LockLost, LockNotHeld, LockQuarantine, LockReleased, TokenStale
 from simpul.lock.place import Block, Place
-from simpul.name_template import name_of
-from simpul.owner import process_owner
-from simpul.payload import encode
-from simpul.seconds import seconds_to_wait, to_ms, warn_of_hours
 from simpul.transport.call import Call, Reply, Steps, call
 from simpul.transport.error_messages import about_own_hold
 from simpul.transport.request_id import new_request_id

@@ -10,9 +10,9 @@ from __future__ import annotations
 from datetime import UTC, datetime
 
 from simpul.cache import cache_calls
+from simpul.common.name_template import fitted, name_of
 from simpul.error import AlreadyDone
 from simpul.lock.hold import Hold
-from simpul.name_template import fitted, name_of
 from simpul.transport.call import Steps
 
 _DAY_S = 86_400.0

@@ -14,10 +14,10 @@ from collections.abc import Iterator, Sequence
 from types import FrameType
 from weakref import WeakValueDictionary, ref
 
-from simpul.clock import steady_s
+from simpul.common.clock import steady_s
+from simpul.common.owner import context_owner, task_owner
 from simpul.lock.hold import Hold
 from simpul.lock.place import Block, Place, block_of
-from simpul.owner import context_owner, task_owner
 
 _GENERATOR = inspect.CO_GENERATOR | inspect.CO_ASYNC_GENERATOR
 _ENTERS = ("__enter__", "__aenter__")
@@ -43,7 +43,10 @@ def generator_at(frame: FrameType | None) -> Block | None:
 
 
 def _acts_for_its_caller(frame: FrameType) -> bool:
-    return frame.f_code.co_name in _ENTERS or frame.f_globals.get("__name__") in ("contextlib", "simpul.argument_names")
+    return frame.f_code.co_name in _ENTERS or frame.f_globals.get("__name__") in (
+        "contextlib",
+        "simpul.common.argument_names",
+    )
 
 
 def _is_context_manager(frame: FrameType) -> bool:

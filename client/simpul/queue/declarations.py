@@ -17,7 +17,7 @@ from typing import Any, NamedTuple
 import msgspec
 
 from simpul.api_types import ScheduleRequest
-from simpul.clock import steady_s
+from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError
 from simpul.errors import NotFound, ScopeMissing
 from simpul.queue import schedules, topic_admin, topic_settings

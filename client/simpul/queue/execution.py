@@ -13,8 +13,8 @@ from typing import Any
 
 import msgspec
 
+from simpul.common.function_checks import finished
 from simpul.error import AlreadyDone, JobCancelled
-from simpul.function_checks import finished
 from simpul.queue.failure import Failure, Reject, Retry, UnknownTask, failure_of, why_to_retry
 from simpul.queue.message import Attempt
 from simpul.queue.running_job import make_current

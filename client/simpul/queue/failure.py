@@ -10,7 +10,7 @@ from typing import Any
 import msgspec
 
 from simpul.api_types import DELAY_S_MAX
-from simpul.seconds import not_seconds, to_ms
+from simpul.common.seconds import not_seconds, to_ms
 
 _FRAMES_MAX = 20
 _OWN_FRAMES = ("simpul.aio", "simpul.blocking", "simpul.queue", "simpul.worker")

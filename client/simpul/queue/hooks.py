@@ -7,7 +7,7 @@ from collections.abc import Callable, Mapping
 from contextlib import AbstractAsyncContextManager, AbstractContextManager
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from simpul.function_checks import finished
+from simpul.common.function_checks import finished
 
 if TYPE_CHECKING:
     from simpul.queue.running_job import RunningJob

@@ -15,16 +15,16 @@ from simpul.api_types import (
     FindRequest,
     OutgoingMessage,
 )
-from simpul.clock import steady_s
+from simpul.common.clock import steady_s
+from simpul.common.payload import decode
+from simpul.common.seconds import seconds_to_wait, to_ms
 from simpul.error import JobCancelled, JobFailed, JobPending, SimpulError
 from simpul.errors import MessageUnknown
-from simpul.payload import decode
 from simpul.queue import topic_admin
 from simpul.queue.message import Source
 from simpul.queue.publishing import in_requests
 from simpul.queue.tasks import TaskCall
 from simpul.queue.topic_admin import batch_state, cancel_state
-from simpul.seconds import seconds_to_wait, to_ms
 from simpul.transport.call import Call, Steps, call
 from simpul.transport.request_id import new_request_id
 

@@ -12,9 +12,9 @@ import msgspec
 
 from simpul import api_types
 from simpul.api_types import CONSUME_BATCH_MAX, ConsumeRequest, Delivery, UndeliverRequest
+from simpul.common.payload import Data, decode
+from simpul.common.seconds import to_ms
 from simpul.error import JobCancelled, SimpulError, TimeLimitExceeded
-from simpul.payload import Data, decode
-from simpul.seconds import to_ms
 from simpul.transport.call import Call, Steps, call
 from simpul.transport.request_id import new_request_id
 from simpul.transport.tracing import contexts_of

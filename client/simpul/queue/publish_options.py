@@ -12,11 +12,11 @@ from typing import Any, TypedDict, TypeVar, Unpack
 import msgspec
 
 from simpul.api_types import OutgoingMessage
-from simpul.argument_names import ARGUMENTS_OF, meant_by
-from simpul.moment import moment
-from simpul.payload import encode, to_json
+from simpul.common.argument_names import ARGUMENTS_OF, meant_by
+from simpul.common.moment import moment
+from simpul.common.payload import encode, to_json
+from simpul.common.seconds import to_ms
 from simpul.queue.hooks import Hooks
-from simpul.seconds import to_ms
 from simpul.transport import tracing
 
 Method = TypeVar("Method", bound=Callable[..., Any])

@@ -6,8 +6,8 @@ from contextvars import ContextVar
 from typing import Any, NamedTuple
 
 from simpul.api_types import PROGRESS_BYTES_MAX
+from simpul.common.payload import encode
 from simpul.error import JobCancelled
-from simpul.payload import encode
 from simpul.queue.message import Attempt, Delivered, cancelled, task_name_of
 
 

@@ -12,11 +12,11 @@ import msgspec
 
 from simpul import api_types
 from simpul.api_types import Scheduled, ScheduleRequest, Unscheduled, UnscheduleRequest
+from simpul.common.moment import moment
+from simpul.common.payload import decode, encode
+from simpul.common.seconds import to_ms
 from simpul.errors import FieldInvalid, ScopeMissing
-from simpul.moment import moment
-from simpul.payload import decode, encode
 from simpul.queue.cron import normalised
-from simpul.seconds import to_ms
 from simpul.transport.call import Call, Steps, call, read
 from simpul.transport.request_id import new_request_id
 

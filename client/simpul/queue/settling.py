@@ -24,10 +24,10 @@ from simpul.api_types import (
     NackRequest,
     Request,
 )
+from simpul.common.seconds import to_ms
 from simpul.errors import FieldUnknown
 from simpul.queue.failure import Failure, encodable
 from simpul.queue.message import Attempt, Delivered, Source, back_off_s, giving_back, label_of
-from simpul.seconds import to_ms
 from simpul.transport.call import Call, Reply, Steps, call
 from simpul.transport.request_id import new_request_id
 from simpul.transport.tracing import contexts_of

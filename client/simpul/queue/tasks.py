@@ -14,12 +14,12 @@ from typing import Any, NamedTuple, get_type_hints
 import msgspec
 
 from simpul.api_types import RESULT_BYTES_MAX
-from simpul.function_checks import signature_of
-from simpul.payload import decode, encode
+from simpul.common.function_checks import signature_of
+from simpul.common.payload import decode, encode
+from simpul.common.seconds import require_time_limit
 from simpul.queue.argument_loss import first_change, is_plain, losses
 from simpul.queue.failure import Reject, UnknownTask
 from simpul.queue.message import Attempt, task_name_of
-from simpul.seconds import require_time_limit
 
 
 class TaskCall(msgspec.Struct, dict=True):

@@ -21,10 +21,10 @@ from simpul.api_types import (
     Unsubscribed,
     UnsubscribeRequest,
 )
-from simpul.payload import decode
+from simpul.common.payload import decode
+from simpul.common.require_list import require_list
+from simpul.common.seconds import to_ms
 from simpul.queue.message import Source
-from simpul.require_list import require_list
-from simpul.seconds import to_ms
 from simpul.transport.call import Call, Steps, call, read
 from simpul.transport.request_id import new_request_id
 

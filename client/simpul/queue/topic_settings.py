@@ -10,10 +10,10 @@ from urllib.parse import quote
 import msgspec
 
 from simpul.api_types import TOPIC_DEFAULTS, SettingsRequest
-from simpul.argument_names import ARGUMENTS_OF, meant_by
+from simpul.common.argument_names import ARGUMENTS_OF, meant_by
+from simpul.common.payload import to_json
+from simpul.common.seconds import to_ms
 from simpul.errors import TopicInUse
-from simpul.payload import to_json
-from simpul.seconds import to_ms
 from simpul.transport.call import Call, Steps, read
 from simpul.transport.error_messages import in_client_name
 from simpul.transport.request_id import new_request_id

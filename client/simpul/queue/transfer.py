@@ -21,11 +21,11 @@ import msgspec
 
 from simpul import api_types
 from simpul.api_types import BODY_BYTES_MAX, ExportedPage, ExportRequest, ImportedMessage, ImportedPage, ImportRequest
+from simpul.common.saved_text import NotUnicode, arriving_lines
 from simpul.error import SimpulError
 from simpul.errors import TopicUnknown
 from simpul.queue import schedules, topic_admin, topic_settings, topic_status
 from simpul.queue.message import Source
-from simpul.saved_text import NotUnicode, arriving_lines
 from simpul.transport.call import Steps, call
 from simpul.transport.request_id import new_request_id
 

@@ -9,11 +9,11 @@ from typing import Any, NamedTuple
 from weakref import WeakSet
 
 from simpul.api_types import Delivery
-from simpul.argument_names import ARGUMENTS_OF
+from simpul.common.argument_names import ARGUMENTS_OF
+from simpul.common.seconds import require_time_limit, to_ms, warn_of_hours
 from simpul.queue.hooks import Hooks
 from simpul.queue.message import Attempt, Delivered
 from simpul.queue.tasks import Invocation, TaskTable
-from simpul.seconds import require_time_limit, to_ms, warn_of_hours
 
 _log = logging.getLogger("simpul")
 

@@ -12,24 +12,25 @@ from typing import Any, cast
 
 import msgspec
 
-from simpul import blocking, clock
+from simpul import blocking
 from simpul.aio.base_client import clients as async_clients
-from simpul.argument_names import explains_arguments
 from simpul.blocking.base_client import clients
 from simpul.blocking.held import ON_LOST_THREAD
+from simpul.common import clock
+from simpul.common.argument_names import explains_arguments
+from simpul.common.moment import moment
+from simpul.common.owner import process_owner
+from simpul.common.payload import encode
+from simpul.common.seconds import require_seconds, to_ms
 from simpul.errors import NotFound
 from simpul.lock.hold import holds
 from simpul.lock.lock_admin import ended_holds, force_release
-from simpul.moment import moment
-from simpul.owner import process_owner
-from simpul.payload import encode
 from simpul.queue import settling
 from simpul.queue.execution import run, start_async
 from simpul.queue.failure import Reject, Retry, failure_of
 from simpul.queue.message import Attempt
 from simpul.queue.topic_admin import State
 from simpul.queue.worker_options import RegisteredWorker
-from simpul.seconds import require_seconds, to_ms
 from simpul.testing.namespace import moving_time
 from simpul.transport.call import Call, Steps
 

@@ -6,7 +6,7 @@ import os
 import re
 from pathlib import Path
 
-from simpul.saved_text import NotUnicode, trimmed, unquoted, value_in
+from simpul.common.saved_text import NotUnicode, trimmed, unquoted, value_in
 
 _ALLOWED = re.compile(r"[!-~]*")
 

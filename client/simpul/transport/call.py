@@ -7,7 +7,7 @@ from typing import Any, NamedTuple, TypeVar
 from urllib.parse import urlencode
 
 from simpul.api_types import Request
-from simpul.payload import to_json
+from simpul.common.payload import to_json
 
 GIVEN_BACK_WITHIN_S = 1.0
 """How many seconds an interrupted caller tries to give back what it may have been granted or sent."""

@@ -36,7 +36,7 @@ _ACTIONS = {
 _NUMBER = re.compile(r"\d+")
 _IN_BATCH = re.compile(r"^messages\[\d+\]\.")
 _OWN_FORM = re.compile(r"^(.+:\d+):[0-9a-f]{6}:")
-"""An owner's name in the form of `simpul.owner`: host, process, and a part that tells its threads apart."""
+"""An owner's name in the form of `simpul.common.owner`: host, process, and a part that tells its threads apart."""
 _SHOWN_MAX = 3
 
 

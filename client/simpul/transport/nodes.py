@@ -13,7 +13,7 @@ from urllib.parse import unquote_to_bytes, urlsplit
 
 import msgspec
 
-from simpul.clock import steady_s
+from simpul.common.clock import steady_s
 from simpul.transport.api_key import headers_with
 
 AVOIDED_S = 5.0

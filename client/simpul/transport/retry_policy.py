@@ -14,7 +14,7 @@ from __future__ import annotations
 import random
 from collections.abc import Mapping
 
-from simpul.clock import steady_s
+from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError
 from simpul.transport.call import Call, Reply
 from simpul.transport.nodes import Nodes

@@ -15,7 +15,7 @@ from contextlib import suppress
 
 import msgspec
 
-from simpul import stop_signals
+from simpul.common import stop_signals
 from simpul.error import JobCancelled, TimeLimitExceeded
 from simpul.queue.execution import Outcome, logged_failure, run, start_async
 from simpul.queue.message import Attempt, Delivered

@@ -18,7 +18,7 @@ from typing import NamedTuple, cast
 
 from simpul.aio.handler_pool import Owner
 from simpul.aio.worker import STUCK_S
-from simpul.clock import steady_s
+from simpul.common.clock import steady_s
 from simpul.error import JobCancelled
 from simpul.queue.execution import Outcome, log_failed
 from simpul.queue.failure import Failure

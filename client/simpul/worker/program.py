@@ -12,8 +12,8 @@ from typing import Any
 from simpul.aio.crew import Crew, run_crews
 from simpul.aio.handler_pool import MakePool, Tasks, Threads
 from simpul.blocking.crew import async_twin
+from simpul.common.require_list import require_list
 from simpul.queue.worker_options import RegisteredWorker
-from simpul.require_list import require_list
 from simpul.worker.loading import NoWorkers, Program, is_async
 from simpul.worker.processes import Processes, serve_if_rerun
 

@@ -6,8 +6,8 @@ from pathlib import Path
 from typing import IO, Any, TypeVar
 
 import click
-from simpul.saved_text import NotUnicode, value_in
-from simpul.spelling import misspelt_variables
+from simpul.common.saved_text import NotUnicode, value_in
+from simpul.common.spelling import misspelt_variables
 
 from simpul_server.settings.config import ConfigError
 from simpul_server.settings.definitions import SETTINGS

@@ -5,7 +5,7 @@ import time
 from typing import Any
 
 import click
-from simpul.seconds import duration_s
+from simpul.common.seconds import duration_s
 
 from simpul_server.api.scope import VERBS
 from simpul_server.cli.common import ListingGroup, Misuse, json_option, note

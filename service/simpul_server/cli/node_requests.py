@@ -11,7 +11,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 import click
-from simpul.saved_text import trimmed
+from simpul.common.saved_text import trimmed
 from simpul.transport.api_key import find_key
 from simpul.transport.nodes import addresses
 

@@ -13,7 +13,7 @@ from typing import Any
 import msgspec
 from msgspec import UNSET, Raw, UnsetType
 from msgspec import inspect as types
-from simpul.saved_text import NotUnicode, text_of
+from simpul.common.saved_text import NotUnicode, text_of
 
 from simpul_server.http.body import GOT_A_FRACTION, decode
 from simpul_server.http.text_count import alternatives

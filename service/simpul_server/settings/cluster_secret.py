@@ -11,7 +11,7 @@ import secrets
 import stat
 from pathlib import Path
 
-from simpul.saved_text import NotUnicode, text_of
+from simpul.common.saved_text import NotUnicode, text_of
 
 from simpul_server.settings.config import Config, ConfigError, is_secret
 

@@ -12,8 +12,8 @@ from ipaddress import ip_address
 from typing import Any, NamedTuple
 from urllib.parse import SplitResult, urlsplit
 
-from simpul.saved_text import trimmed, unquoted
-from simpul.seconds import duration_s
+from simpul.common.saved_text import trimmed, unquoted
+from simpul.common.seconds import duration_s
 
 from simpul_server.settings import redis_url
 from simpul_server.settings.definitions import SETTINGS, Setting, Settings

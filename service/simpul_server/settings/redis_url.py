@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import SplitResult, parse_qsl, quote, unquote, urlencode, urlsplit
 
-from simpul.saved_text import NotUnicode, value_in
+from simpul.common.saved_text import NotUnicode, value_in
 
 from simpul_server.settings.redis_url_options import understood
 

@@ -5,7 +5,8 @@ from types import SimpleNamespace
 from typing import Any, cast
 
 import aiohttp.connector
-from simpul import AsyncSimpul, clock, owner
+from simpul import AsyncSimpul
+from simpul.common import clock, owner
 from simpul.lock import hold
 from simpul.queue import message
 from simpul.transport import nodes, request_id, retry_policy

@@ -10,9 +10,9 @@ from contextlib import suppress
 from string import Formatter
 from typing import Any, NamedTuple
 
-from simpul.function_checks import signature_of
-from simpul.identity import Unidentified, identity_of, in_order, is_row, is_scalar, zone_of
-from simpul.payload import plain
+from simpul.common.function_checks import signature_of
+from simpul.common.identity import Unidentified, identity_of, in_order, is_row, is_scalar, zone_of
+from simpul.common.payload import plain
 
 _NAME_BYTES_MAX = 512
 _KEPT_BYTES = 300

@@ -22,8 +22,8 @@ from uuid import UUID
 
 import msgspec
 
-from simpul.function_checks import signature_of
-from simpul.payload import plain
+from simpul.common.function_checks import signature_of
+from simpul.common.payload import plain
 
 _ADDRESSES = (IPv4Address, IPv4Network, IPv6Address, IPv6Network)
 _SCALARS = (

@@ -1,0 +1,1 @@
+"""Helpers that the client's packages share. They send no requests."""
