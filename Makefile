@@ -100,7 +100,7 @@ generate: $(VENV)/.run  ## Make the files that repeat what others say (errors, r
 
 SEEDS ?= 10000
 simulate-raft: $(VENV)/.test  ## The Raft simulator over SEEDS=10000 seeds; a failure prints the command that replays it
-	@$(BIN)/python -m tests.raft.simulator --seeds $(SEEDS) $(ARGS)
+	@$(BIN)/python -m tests.server.raft.simulator --seeds $(SEEDS) $(ARGS)
 
 simulate: SEEDS := 1000
 simulate: $(VENV)/.test redis  ## The whole service in a simulator, SEEDS=1000 runs with clients and faults; a failure tells its story
@@ -113,7 +113,7 @@ model: $(VENV)/.test redis  ## Random use of locks, queues and groups, compared 
 	@$(BIN)/python -m tests.model $(ARGS)
 
 fuzz: $(VENV)/.test redis  ## Bytes to a node in two ways, until their answers differ; ARGS="--seed 7" repeats one
-	@$(BIN)/python -m tests.http.fuzz $(ARGS)
+	@$(BIN)/python -m tests.server.http.protocol.fuzz $(ARGS)
 
 chaos: SEEDS := 60
 chaos: $(VENV)/.test redis  ## Real clusters under faults, SEEDS=60 runs; ARGS="--nemesis flushall" chooses some

@@ -13,7 +13,7 @@ from pathlib import Path
 from loadtest.cpu import Others
 from loadtest.stage import BenchError, Missing, Stage
 from simpul_server import __version__
-from tests.support import DEFAULT_FLAVOUR, ROOT
+from tests.harness.support import DEFAULT_FLAVOUR, ROOT
 
 NAMES = ("endpoints", "peers", "jobs", "client", "replicas", "growth", "latency", "cost")
 PAGE = ROOT / "docs" / "performance.md"

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 
 from loadtest.caller import DATA, Caller, fill
 from loadtest.stage import BenchError, new_name, program
-from tests.support import NodeProcess
+from tests.harness.support import NodeProcess
 
 CONNECTIONS = 32
 BATCH_CALLERS = 4

@@ -15,7 +15,7 @@ from typing import Any
 from loadtest.caller import DATA, Busy, Caller, fill
 from loadtest.cpu import Cost, cost_of, on_one_core
 from loadtest.stage import BenchError, Stage, pid
-from tests.support import NodeProcess, RedisServer
+from tests.harness.support import NodeProcess, RedisServer
 
 ROUNDS = 40
 WAVE = 32

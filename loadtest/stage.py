@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any
 
 from loadtest.rounds import Figure, in_turns
-from tests.support import (
+from tests.harness.support import (
     DEFAULT_FLAVOUR,
     ROOT,
     START_MOST_S,

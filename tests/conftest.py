@@ -13,10 +13,10 @@ from hypothesis import HealthCheck, settings
 
 from simpul_server.decisions.node import fence_scripts
 from simpul_server.store.scripts import scripts
-from tests import server_flavours
-from tests.file_order import rank_of
-from tests.script_replies import kept_commands_of
-from tests.support import EXTREMES, FLAVOURS, RedisServer, redis_server, server_binaries
+from tests.harness import server_flavours
+from tests.harness.file_order import rank_of
+from tests.harness.script_replies import kept_commands_of
+from tests.harness.support import EXTREMES, FLAVOURS, RedisServer, redis_server, server_binaries
 
 collect_ignore = ["chaos/test_nemeses.py"]
 """It checks the faults of `make chaos`, which runs it."""

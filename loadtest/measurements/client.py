@@ -15,7 +15,7 @@ from simpul import AsyncMessage, AsyncSimpul, Message, Simpul
 from loadtest.caller import DATA, fill
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import Stage, new_name
-from tests.support import NodeProcess
+from tests.harness.support import NodeProcess
 
 
 class Done(NamedTuple):

@@ -16,7 +16,7 @@ from loadtest.cpu import Cost
 from loadtest.operations import OPERATIONS, Crowd, Operation, costs_in_turns, near_get
 from loadtest.rounds import figure, ratio, spread, table
 from loadtest.stage import BenchError, Stage, new_name, program
-from tests.support import ROOT, RedisServer
+from tests.harness.support import ROOT, RedisServer
 
 STARTS = 5
 COUNTED_WAVES = 20

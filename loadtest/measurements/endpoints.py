@@ -13,7 +13,7 @@ from loadtest.cpu import Cost, cost_of
 from loadtest.load import Load
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import Stage, new_name, pid
-from tests.support import NodeProcess, free_port
+from tests.harness.support import NodeProcess, free_port
 
 BUSY = 0.7
 """The share of a core that a node or a primary is planned to use."""

@@ -13,7 +13,7 @@ from loadtest.cpu import resident_bytes
 from loadtest.operations import OPERATIONS, WAVE, Crowd, costs_in_turns
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import BenchError, Stage, pid
-from tests.support import START_MOST_S, wait_until
+from tests.harness.support import START_MOST_S, wait_until
 
 NAME = "grown"
 """The topic, and the beginning of the names of the locks, that operations are measured on."""

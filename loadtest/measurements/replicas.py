@@ -8,7 +8,7 @@ from loadtest import load
 from loadtest.caller import DATA, Caller
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import Stage, new_name
-from tests.support import NodeProcess, wait_until
+from tests.harness.support import NodeProcess, wait_until
 
 
 def one_caller(node: NodeProcess, messages: int) -> float:

@@ -15,7 +15,7 @@ from loadtest.caller import DATA
 from loadtest.load import CONNECTIONS
 from loadtest.peers import PAUSE_S, Works
 from loadtest.stage import Stage, new_name, program, require_library
-from tests.support import free_port
+from tests.harness.support import free_port
 
 BODY = orjson.dumps(DATA)
 WAIT_S = 30

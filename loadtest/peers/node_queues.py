@@ -10,7 +10,7 @@ from pathlib import Path
 
 from loadtest.peers import Works
 from loadtest.stage import BenchError, Missing, Stage, new_name
-from tests.support import ROOT
+from tests.harness.support import ROOT
 
 MODULES = ROOT / "build" / "peers" / "node_modules"
 WORKS = ("delivery", "publish", "publish_serially", "publish_batches", "consume", "consume_serially", "consume_batches")

@@ -9,7 +9,7 @@ from loadtest import load
 from loadtest.caller import DATA, Caller, fill
 from loadtest.peers import PAUSE_S, Lock, Works, hand_offs_per_s
 from loadtest.stage import Stage, new_name
-from tests.support import NodeProcess
+from tests.harness.support import NodeProcess
 
 MORE_IN_BATCHES = 5
 """Times as many messages as a peer gets. Otherwise a round would be too short to measure."""

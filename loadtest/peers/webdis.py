@@ -6,7 +6,7 @@ from loadtest.caller import DATA
 from loadtest.load import wrk
 from loadtest.peers import Works
 from loadtest.stage import BenchError, Stage, program
-from tests.support import call, free_port, wait_until
+from tests.harness.support import call, free_port, wait_until
 
 
 def start(stage: Stage) -> Works:

@@ -15,7 +15,7 @@ from pathlib import Path
 import click
 
 from tests.celery.workers import url_of
-from tests.support import ROOT, cluster, redis_server
+from tests.harness.support import ROOT, cluster, redis_server
 
 FILES = ("tasks", "inspect", "canvas")
 

@@ -9,9 +9,9 @@ from celery import chord
 from simpul import SimpulError
 
 from tests.celery.workers import Project, kill, url_of
-from tests.cluster.test_encrypted_cluster import encrypted  # noqa: F401
-from tests.redis_servers import watched
-from tests.support import DEFAULT_FLAVOUR, cluster, redis_server, wait_until
+from tests.cluster.operating.test_encrypted_cluster import encrypted  # noqa: F401
+from tests.harness.redis_servers import watched
+from tests.harness.support import DEFAULT_FLAVOUR, cluster, redis_server, wait_until
 
 SHORT = {"broker_transport_options": {"visibility_timeout": 3}}
 pytestmark = pytest.mark.timeout(300)

@@ -12,7 +12,7 @@ from uuid import uuid4
 from celery import Celery
 
 from tests.celery import tasks  # noqa: F401 - its tasks belong to every app
-from tests.support import ROOT, wait_until
+from tests.harness.support import ROOT, wait_until
 
 
 def url_of(nodes):

@@ -18,7 +18,7 @@ from tests.chaos.checkers.cache import STALE_BOUND_MS, reads
 from tests.chaos.history import load, save
 from tests.chaos.nemeses import NEMESES
 from tests.chaos.trial import Trial, run_trial
-from tests.text_histogram import bars
+from tests.harness.text_histogram import bars
 
 SHOWN = 3
 """Violations of a run that are printed; the stored history has them all."""

@@ -22,8 +22,8 @@ from simpul_server.decisions.recovery.leases import RELEASES_REMEMBERED_MAX
 from tests.chaos.proxy import Proxy, ProxyThread
 from tests.cluster.raft_cluster import complete_replicas, leader_of
 from tests.cluster.traffic import consume_all
-from tests.redis_servers import SERVICE, Watched, ask, watched
-from tests.support import DEFAULT_FLAVOUR, NodeProcess, RedisServer, cluster, wait_until
+from tests.harness.redis_servers import SERVICE, Watched, ask, watched
+from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, RedisServer, cluster, wait_until
 
 AIM_S = 2.0
 HOLDERS = 5

@@ -4,7 +4,7 @@ import resource
 import subprocess
 from pathlib import Path
 
-from tests.support import DEFAULT_FLAVOUR, RedisServer, require
+from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, require
 
 FAKETIME = Path("/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1")
 """Debian: apt-get install faketime."""

@@ -14,7 +14,7 @@ from collections.abc import Callable, Coroutine
 from pathlib import Path
 from typing import Any, TypeVar
 
-from tests.support import subscribes
+from tests.harness.support import subscribes
 
 Value = TypeVar("Value")
 

@@ -10,8 +10,8 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-from tests.redis_servers import ask
-from tests.support import NodeProcess, RedisServer, cluster, redis_server, wait_until
+from tests.harness.redis_servers import ask
+from tests.harness.support import NodeProcess, RedisServer, cluster, redis_server, wait_until
 
 LOCKS_PER_REQUEST = 16
 LEASE_MS = 600_000

@@ -10,7 +10,7 @@ import redis
 
 from tests.chaos.faulty_redis import SETTABLE, FaultyRedis
 from tests.chaos.world import Setup
-from tests.support import wait_until
+from tests.harness.support import wait_until
 
 WHY_NOT = Setup(redis_clock=SETTABLE).why_not
 needs_faketime = pytest.mark.skipif(bool(WHY_NOT), reason=WHY_NOT or "it can be done")

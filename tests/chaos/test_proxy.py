@@ -8,7 +8,7 @@ from collections.abc import Iterator
 import pytest
 
 from tests.chaos.proxy import FROM_TARGET, Proxy, ProxyThread, process_of
-from tests.support import RedisServer, redis_server, wait_until
+from tests.harness.support import RedisServer, redis_server, wait_until
 
 PING = b"PING\r\n"
 PONG = b"+PONG\r\n"

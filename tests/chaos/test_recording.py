@@ -15,7 +15,7 @@ from tests.chaos.nemeses import NEMESES
 from tests.chaos.recorder import Recorder, Request, classify
 from tests.chaos.registers import Register
 from tests.chaos.trial import longest_gap_ms
-from tests.support import wait_until
+from tests.harness.support import wait_until
 
 
 @pytest.mark.parametrize(

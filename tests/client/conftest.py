@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator, Callable, Iterator
 import pytest
 from simpul import AsyncSimpul, Simpul
 
-from tests.support import NodeProcess, RedisServer, cluster, redis_server
+from tests.harness.support import NodeProcess, RedisServer, cluster, redis_server
 
 
 @pytest.fixture(scope="session")

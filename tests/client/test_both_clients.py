@@ -22,7 +22,7 @@ from simpul.common import clock
 from simpul.errors import BY_CODE
 from simpul.transport.retry_policy import Exchange
 
-from tests.support import DEADLINE_S, eventually, wait_until
+from tests.harness.support import DEADLINE_S, eventually, wait_until
 
 SILENCE = None
 DONE = 200, {}, {"ok": True, "version": 1, "renewed": True, "token": 1, "ttl_ms": 30_000, "waited_ms": 0}

@@ -12,7 +12,7 @@ from simpul.aio.cached import AsyncCached
 from simpul.blocking.atomic import Atomic
 from simpul.blocking.cached import Cached
 
-from tests.support import ROOT
+from tests.harness.support import ROOT
 
 CLASSES: set[type] = {getattr(module, name) for module in (simpul, aio, blocking) for name in module.__all__} | {
     Atomic,

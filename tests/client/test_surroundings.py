@@ -12,8 +12,8 @@ from urllib.request import urlopen
 import pytest
 from simpul import Simpul
 
-from tests.certificates import make_certificates, settings_of, trusting
-from tests.support import START_MOST_S, NodeProcess, free_port, redis_server, running
+from tests.harness.certificates import make_certificates, settings_of, trusting
+from tests.harness.support import START_MOST_S, NodeProcess, free_port, redis_server, running
 
 APPLICATION = """
 import json, os

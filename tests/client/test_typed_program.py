@@ -6,7 +6,7 @@ import sys
 
 import pytest
 
-from tests.support import ROOT
+from tests.harness.support import ROOT
 
 PYRIGHT = shutil.which("pyright")
 

@@ -17,9 +17,9 @@ from simpul import AsyncSimpul, LockHeld, LockLost, NoAnswer, Retry, Simpul
 from simpul.cache import cache_calls
 from simpul.errors import SubscriptionUnknown, TopicFull, TopicPaused
 
-from tests.certificates import make_certificates
-from tests.client.forced import end_hold
-from tests.support import NodeProcess
+from tests.client.lock.forced import end_hold
+from tests.harness.certificates import make_certificates
+from tests.harness.support import NodeProcess
 
 Name = Callable[[], str]
 OTHERS = r"^{} is held by alice for \d+ s more\. Wait longer with a larger `wait`"

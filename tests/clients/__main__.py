@@ -17,7 +17,7 @@ import msgspec
 
 from simpul_server.catalog import SECTIONS
 from simpul_server.http.api_document.openapi import document
-from tests.support import ROOT, cluster, redis_server
+from tests.harness.support import ROOT, cluster, redis_server
 
 HERE = Path(__file__).resolve().parent
 BUILD = ROOT / "build/clients"

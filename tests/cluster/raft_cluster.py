@@ -12,7 +12,7 @@ from simpul_server.raft.peers.channel import Answer as Reply
 from simpul_server.raft.peers.connection import Connection
 from simpul_server.raft.peers.network import Network
 from simpul_server.raft.peers.wire import PARCEL_BYTES_MAX
-from tests.support import DEADLINE_S, START_MOST_S, Answer, HttpNode, NodeProcess, wait_until
+from tests.harness.support import DEADLINE_S, START_MOST_S, Answer, HttpNode, NodeProcess, wait_until
 
 SETTING = "outcomes_kept"
 """A decision to make: harmless, and shown by GET /cluster."""

@@ -10,8 +10,8 @@ from typing import Any
 
 from simpul_server.store.lua_build import bundle
 from simpul_server.store.lua_build.bundle import ScriptSet
-from tests import forked_nodes
-from tests.support import DEADLINE_S, ROOT, Answer, HttpNode, NodeProcess, python_path
+from tests.harness import forked_nodes
+from tests.harness.support import DEADLINE_S, ROOT, Answer, HttpNode, NodeProcess, python_path
 
 Edits = Mapping[str, tuple[tuple[str, str], ...]]
 """By path in the tree: what stands there, and what stands there in the other release."""

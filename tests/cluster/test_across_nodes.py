@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from tests.support import NodeProcess, RedisServer, cluster, redis_server, wait_until
+from tests.harness.support import NodeProcess, RedisServer, cluster, redis_server, wait_until
 
 
 @pytest.fixture(scope="module")

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.support import NodeProcess, cluster, redis_server, wait_until
+from tests.harness.support import NodeProcess, cluster, redis_server, wait_until
 
 
 @pytest.fixture(scope="module")

@@ -9,7 +9,7 @@ from itertools import count
 from typing import Any
 
 from tests.cluster.releases import simpul
-from tests.support import ROOT, Answer, NodeProcess
+from tests.harness.support import ROOT, Answer, NodeProcess
 
 NAMES = tuple(f"name-{number}" for number in range(12))
 """Enough that every primary of three gets some: partitions are spread over the slots as by chance."""

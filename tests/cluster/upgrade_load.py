@@ -16,7 +16,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Any
 
-from tests.support import DEADLINE_S, NodeProcess, wait_until
+from tests.harness.support import DEADLINE_S, NodeProcess, wait_until
 
 _PAUSE_S = 0.02
 """Between two rounds of one client: the nodes share two cores with their clients."""

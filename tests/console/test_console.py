@@ -13,7 +13,7 @@ from playwright.sync_api import Browser, Page, expect, sync_playwright
 
 from simpul_server import console
 from simpul_server.access.credential import Credential
-from tests.support import ROOT, NodeProcess, cluster, redis_server
+from tests.harness.support import ROOT, NodeProcess, cluster, redis_server
 
 WINDOW: Any = {"width": 1200, "height": 800}
 ANSWER_MS_MAX = 10_000

@@ -11,7 +11,7 @@ import tempfile
 from importlib.metadata import version
 from pathlib import Path
 
-from tests.support import ROOT, cluster, redis_server
+from tests.harness.support import ROOT, cluster, redis_server
 
 
 def fetched() -> Path:

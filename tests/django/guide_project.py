@@ -8,7 +8,7 @@ from pathlib import Path
 import django
 
 from tests.docs.pages import page
-from tests.support import ROOT
+from tests.harness.support import ROOT
 
 SETTINGS, ENVIRON, TASKS, VIEWS, WORKER, TESTS = (block.text for block in page("docs/guide/django.md").blocks)
 

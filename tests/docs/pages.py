@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import NamedTuple
 
-from tests.support import ROOT
+from tests.harness.support import ROOT
 
 NOT_RUN = "not-run:"
 

@@ -16,7 +16,7 @@ from simpul import Simpul
 
 from tests.django.guide_project import WORKER, create_project, environment, manage
 from tests.docs.pages import page
-from tests.support import START_MOST_S, cluster, free_port, redis_server
+from tests.harness.support import START_MOST_S, cluster, free_port, redis_server
 
 pytestmark = pytest.mark.slow
 DJANGO_WORKER = shlex.split(WORKER)[1:]

@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from simpul_server.settings.definitions import SETTINGS
-from tests.support import ROOT
+from tests.harness.support import ROOT
 
 FOLDER = ROOT / "docker" / "kubernetes"
 RELEASES = ("1.30", "1.37")

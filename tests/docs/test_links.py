@@ -9,7 +9,7 @@ from simpul_server.cluster.guidance import page_about
 from simpul_server.error_registry import BY_CODE
 from tests.docs.pages import Page, all_pages
 from tests.docs.pages import page as read_page
-from tests.support import ROOT
+from tests.harness.support import ROOT
 
 PAGES = all_pages()
 NAMED_PAGE = re.compile(r"\b(docs/[\w/-]+\.md)(?:#([\w-]+))?")

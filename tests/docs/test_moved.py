@@ -4,8 +4,8 @@ import subprocess
 
 from simpul_server.console import documents, moved
 from tests.docs.pages import page
+from tests.harness.support import ROOT
 from tests.install.with_pip import require_commit
-from tests.support import ROOT
 
 RELEASE = "9a45cce3"
 """0.2.0."""

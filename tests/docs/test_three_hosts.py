@@ -18,7 +18,7 @@ import pytest
 
 from tests.cluster.namespaces import Network, why_not
 from tests.docs.pages import Block, page
-from tests.support import ROOT
+from tests.harness.support import ROOT
 
 PAGE = page("docs/operate/install.md")
 REASON = why_not()

@@ -5,7 +5,7 @@ import sys
 from pathlib import Path
 
 from tests.docs.pages import all_pages
-from tests.support import ROOT
+from tests.harness.support import ROOT
 
 
 def test_the_examples_that_use_the_client_pass_mypy_strict(tmp_path: Path) -> None:

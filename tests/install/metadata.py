@@ -4,7 +4,7 @@ import tomllib
 
 from packaging.requirements import Requirement
 
-from tests.support import ROOT
+from tests.harness.support import ROOT
 
 WHOLE = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
 CLIENT = tomllib.loads((ROOT / "client/pyproject.toml").read_text())["project"]

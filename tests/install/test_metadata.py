@@ -6,8 +6,8 @@ from packaging.requirements import Requirement
 from packaging.version import Version
 
 from simpul_server import __version__
+from tests.harness.support import ROOT
 from tests.install.metadata import CLIENT, WHOLE
-from tests.support import ROOT
 
 TESTED = dict(line.split("==") for line in (ROOT / "constraints.txt").read_text().split())
 NEEDED = [

@@ -18,8 +18,8 @@ import pytest
 
 from simpul_server import __version__
 from tests.docs.pages import page
+from tests.harness.support import DEFAULT_FLAVOUR, ROOT, START_MOST_S, call, free_port, require
 from tests.install.metadata import CLIENT, WHOLE, lowest
-from tests.support import DEFAULT_FLAVOUR, ROOT, START_MOST_S, call, free_port, require
 
 pytestmark = pytest.mark.timeout(600)
 

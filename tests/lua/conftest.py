@@ -2,8 +2,8 @@
 
 import pytest
 
+from tests.harness.support import RedisServer
 from tests.lua.runner import Runner
-from tests.support import RedisServer
 
 
 @pytest.fixture

@@ -26,8 +26,8 @@ from simpul_server.queue.topics import QUEUE_KEYS
 from simpul_server.store.lua_build import bundle
 from simpul_server.store.lua_build.bundle import LuaScript
 from simpul_server.store.scripts.script_call import ClusterValues
-from tests.script_replies import check_reply, kept_commands_of, read_reply
-from tests.support import DEADLINE_S, RedisServer
+from tests.harness.script_replies import check_reply, kept_commands_of, read_reply
+from tests.harness.support import DEADLINE_S, RedisServer
 
 COUNTER_BITS = 36
 GENERATION = 3

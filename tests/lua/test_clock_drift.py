@@ -10,8 +10,8 @@ import pytest
 from simpul_server.limits import CLOCK_DRIFT_MAX
 from simpul_server.store.lua_build import bundle
 from tests.chaos.faulty_redis import FAKETIME, why_no_other_clock
+from tests.harness.support import RedisServer
 from tests.lua.runner import Runner
-from tests.support import RedisServer
 
 MODES = ("exclusive", "shared")
 RATE = (1 + CLOCK_DRIFT_MAX) / (1 - CLOCK_DRIFT_MAX)

@@ -6,8 +6,13 @@ from typing import Any
 import pytest
 
 from simpul_server.store.lua_build import bundle
+from tests.harness.support import DEADLINE_S, FLAVOURS
 from tests.lua import groups
-from tests.lua import test_queue_fan_out as fan
+from tests.lua.queue.admin.test_import import imported
+from tests.lua.queue.jobs.test_batch import batch
+from tests.lua.queue.jobs.test_heartbeat import heartbeat
+from tests.lua.queue.publishing import test_fan_out as fan
+from tests.lua.queue.schedules.test_run_schedule import run_schedule
 from tests.lua.runner import (
     COUNTER_BITS,
     GENERATION,
@@ -21,11 +26,6 @@ from tests.lua.runner import (
     delivery_named,
     waiter_of,
 )
-from tests.lua.test_queue_batch import batch
-from tests.lua.test_queue_heartbeat import heartbeat
-from tests.lua.test_queue_import import imported
-from tests.lua.test_queue_run_schedule import run_schedule
-from tests.support import DEADLINE_S, FLAVOURS
 
 Once = Callable[[Runner, str], Reply]
 """A call that would change something in the prepared partition, with a request id."""

@@ -13,9 +13,9 @@ from typing import Any
 import pytest
 
 from simpul_server.store.lua_build.bundle import LuaScript
+from tests.harness.support import RedisServer
+from tests.lua.queue.delivery.test_receipts import Settle, each_settle
 from tests.lua.runner import COUNTER_BITS, GENERATION, Message, Runner, detail, in_redis
-from tests.lua.test_queue_receipts import Settle, each_settle
-from tests.support import RedisServer
 
 START_MS = 4_000_000_000_000
 OLD_TOKEN = (GENERATION << COUNTER_BITS) + 1

@@ -13,11 +13,11 @@ import pytest
 from simpul_server.limits import ATOMIC_OPERATIONS_MAX, PAYLOAD_BYTES_MAX
 from simpul_server.queue.publishing.outgoing import pack_texts
 from simpul_server.store.lua_build.bundle import LuaScript
+from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
 from tests.lua import groups
 from tests.lua import test_every_script as every
+from tests.lua.queue.admin.test_import import imported
 from tests.lua.runner import Message, Runner, pack
-from tests.lua.test_queue_import import imported
-from tests.support import DEFAULT_FLAVOUR, RedisServer
 
 MIB = 1024 * 1024
 READ_BYTES_MAX = 32 * MIB

@@ -9,7 +9,7 @@ import pytest
 
 from loadtest.__main__ import NAMES, PAGE, rewritten
 from loadtest.rounds import in_turns, ratio
-from tests.support import ROOT
+from tests.harness.support import ROOT
 
 
 def bench(*arguments: str) -> subprocess.CompletedProcess[str]:

@@ -5,6 +5,7 @@ import sys
 import tempfile
 from pathlib import Path
 
+from tests.harness.support import redis_server
 from tests.model.test_atomic_model import AtomicMachine
 from tests.model.test_cache_model import CacheMachine
 from tests.model.test_fan_model import FanMachine
@@ -14,7 +15,6 @@ from tests.model.test_queue_model import QueueMachine
 from tests.model.test_several_model import SeveralMachine
 from tests.model.test_topic_model import TopicMachine
 from tests.model.world import STEPS_A_LIFE, World, explore
-from tests.support import redis_server
 
 MACHINES: dict[str, type[World]] = {
     "atomic": AtomicMachine,

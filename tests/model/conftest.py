@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.support import DEFAULT_FLAVOUR
+from tests.harness.support import DEFAULT_FLAVOUR
 
 
 @pytest.fixture

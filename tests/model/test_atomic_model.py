@@ -10,11 +10,11 @@ from typing import Any
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant, rule
 
+from tests.harness.support import RedisServer
 from tests.lua import groups
 from tests.lua.groups import Operation
 from tests.lua.runner import Reply
 from tests.model.world import LEASE_MOMENT_MS, MOMENT_MS, World, explore, mark
-from tests.support import RedisServer
 
 PICKS = st.integers(0, 1_000)
 TOPICS = ("in", "out")

@@ -6,9 +6,9 @@ from typing import Any
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant, precondition, rule
 
+from tests.harness.support import RedisServer
 from tests.lua.runner import Reply
 from tests.model.world import MOMENT_MS, World, explore, mark
-from tests.support import RedisServer
 
 NAMES = ("a:1", "a:2", "ab")
 KEYS = st.sampled_from(NAMES)

@@ -7,12 +7,12 @@ from typing import Any
 from hypothesis import strategies as st
 from hypothesis.stateful import invariant, rule
 
+from tests.harness.support import RedisServer
+from tests.lua.queue.publishing.test_fan_out import fan, subscribe, unsubscribe
 from tests.lua.runner import Message, Reply, Runner
-from tests.lua.test_queue_fan_out import fan, subscribe, unsubscribe
 from tests.model.test_topic_model import BATCHES, Letter, TopicMachine
 from tests.model.topic_oracle import One, Topic
 from tests.model.world import MOMENT_MS, explore
-from tests.support import RedisServer
 
 SOURCE = "source"
 NAMES = ("a", "b", "c")

@@ -17,9 +17,9 @@ from typing import Any
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant, precondition, rule
 
+from tests.harness.support import RedisServer
 from tests.lua.runner import COUNTER_BITS, in_redis
 from tests.model.world import LEASE_MOMENT_MS, MOMENT_MS, Copy, World, explore, is_left, mark
-from tests.support import RedisServer
 
 OWNERS = st.sampled_from(["a", "a", "b", "c"])
 RESOURCES = st.sampled_from(["r1", "r1", "r1", "r2"])

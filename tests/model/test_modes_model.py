@@ -9,9 +9,9 @@ from dataclasses import dataclass
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant, rule
 
+from tests.harness.support import RedisServer
 from tests.lua.runner import detail, waiter_of
 from tests.model.world import LEASE_MOMENT_MS, MOMENT_MS, World, explore, is_left
-from tests.support import RedisServer
 
 OWNERS = st.sampled_from("abcd")
 MOMENTS = st.integers(1, 4)

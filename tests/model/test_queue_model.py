@@ -5,10 +5,10 @@ from typing import Any, NamedTuple
 from hypothesis import strategies as st
 from hypothesis.stateful import precondition, rule
 
+from tests.harness.support import RedisServer
 from tests.lua.runner import Reply, Runner, deliveries_of
 from tests.model.test_topic_model import BATCHES, IDS, MOMENTS, PICKS, TopicMachine
 from tests.model.world import MOMENT_MS, explore
-from tests.support import RedisServer
 
 REPEATABLE = ("queue.publish", "queue.consume", "queue.ack_consume", "queue.nack")
 

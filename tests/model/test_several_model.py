@@ -11,9 +11,9 @@ from dataclasses import dataclass, field
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant, rule
 
+from tests.harness.support import RedisServer
 from tests.lua.runner import Reply, tokens_of, waiter_of
 from tests.model.world import LEASE_MOMENT_MS, MOMENT_MS, World, explore, is_left
-from tests.support import RedisServer
 
 RESOURCES = ("a", "b", "c")
 WANTS = {

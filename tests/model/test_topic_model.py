@@ -5,10 +5,10 @@ from typing import Any, NamedTuple
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant, rule
 
+from tests.harness.support import RedisServer
 from tests.lua.runner import Delivered, Message, Reply, now_ms
 from tests.model.topic_oracle import One, Settings, Topic
 from tests.model.world import MOMENT_MS, World, explore
-from tests.support import RedisServer
 
 MOMENTS = st.integers(1, 3)
 IDS = st.sampled_from([f"m-{number}" for number in range(1, 7)])

@@ -6,8 +6,8 @@ import hypothesis
 from hypothesis import HealthCheck, Phase, settings
 from hypothesis.stateful import RuleBasedStateMachine, run_state_machine_as_test
 
+from tests.harness.support import RedisServer
 from tests.lua.runner import Runner, in_redis
-from tests.support import RedisServer
 
 MOMENT_MS = 100_000
 """Times in the models are multiples of this; the real milliseconds of a run never add up to one."""

@@ -21,9 +21,9 @@ from simpul_server.store.lua_build import bundle
 from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet
 from simpul_server.store.lua_build.lua_header import BundleError
 from simpul_server.store.lua_build.lua_modules import LIMITS, Library, split_uses
+from tests.harness.support import DEFAULT_FLAVOUR
 from tests.mutation import lua_operators
 from tests.mutation.mutant import ROOT, Location, Mutant
-from tests.support import DEFAULT_FLAVOUR
 
 _COVERAGE_LINE = re.compile(r"covered:((?: \d+)*)$", re.MULTILINE)
 _SHIPPED, _build = bundle.sources_dir(), bundle.build

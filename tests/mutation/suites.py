@@ -10,7 +10,7 @@ from tests.mutation.python_injection import PythonInjector
 from tests.mutation.worker import Suite
 
 SCRIPTS = Suite("scripts", LuaInjector, ("lua",), ("tests/lua",))
-_HTTP_ONLY = "bad_input", "framing", "limits", "openapi", "protocol", "turns"
+_HTTP_ONLY = "protocol", "test_bad_input.py", "test_openapi.py"
 """Tests of the HTTP tier that are slow or depend on timing."""
 SERVICE = Suite(
     "service",
@@ -21,8 +21,8 @@ SERVICE = Suite(
         "service/simpul_server/cache",
         "service/simpul_server/decisions",
     ),
-    ("tests/unit", "tests/lock", "tests/near", "tests/deadlock", "tests/http", "tests/cluster"),
-    excluded=tuple(f"tests/http/test_{name}.py" for name in _HTTP_ONLY),
+    ("tests/server", "tests/cluster"),
+    excluded=("tests/server/raft", *(f"tests/server/http/{name}" for name in _HTTP_ONLY)),
     budget_s=20,
 )
 _RAFT_MODULES = "changes core election follower leader log members progress quorum reads state"
@@ -34,7 +34,7 @@ RAFT = Suite(
     "raft",
     PythonInjector,
     tuple(f"service/simpul_server/raft/{name}.py" for name in _RAFT_MODULES.split()),
-    tuple(f"tests/raft/test_{name}.py" for name in _RAFT_TESTS.split()),
+    tuple(f"tests/server/raft/test_{name}.py" for name in _RAFT_TESTS.split()),
     operators="never,drop,boundary,always,part,simpler",
     budget_s=7,
 )

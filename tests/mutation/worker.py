@@ -19,7 +19,7 @@ from typing import Any, NamedTuple, NoReturn, cast
 import pytest
 from _pytest.runner import runtestprotocol
 
-from tests import support
+from tests.harness import support
 from tests.mutation.injection import Injector
 from tests.mutation.mutant import ROOT, Location, Mutant
 from tests.simulator.timed import is_on_virtual_time

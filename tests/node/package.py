@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support import ROOT
+from tests.harness.support import ROOT
 
 SOURCES = ROOT / "client" / "js"
 

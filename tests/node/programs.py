@@ -14,7 +14,7 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 
-from tests.support import wait_until
+from tests.harness.support import wait_until
 
 _HERE = Path(__file__).parent
 COMMANDS = {"python": (sys.executable, "-P", _HERE / "driver.py"), "node": ("node", _HERE / "driver.mjs")}

@@ -9,10 +9,10 @@ from contextlib import ExitStack, closing
 import pytest
 
 from tests.cluster.raft_cluster import kill
+from tests.harness.support import NodeProcess, RedisServer, cluster, redis_server, wait_until
 from tests.node.package import built
 from tests.node.programs import COMMANDS, Program, program
 from tests.node.ways import Ways
-from tests.support import NodeProcess, RedisServer, cluster, redis_server, wait_until
 
 LONG_MS = 60_000
 SHORT_MS = 3_000

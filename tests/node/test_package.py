@@ -14,9 +14,9 @@ from pathlib import Path
 import pytest
 
 from simpul_server import __version__
-from tests.certificates import make_certificates, settings_of, trusting
+from tests.harness.certificates import make_certificates, settings_of, trusting
+from tests.harness.support import ROOT, NodeProcess, free_port, redis_server, running, wait_until
 from tests.node.package import SOURCES, built, install, run
-from tests.support import ROOT, NodeProcess, free_port, redis_server, running, wait_until
 
 
 @pytest.fixture(scope="module")

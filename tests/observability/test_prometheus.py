@@ -17,7 +17,7 @@ from urllib.parse import quote
 import pytest
 import yaml
 
-from tests.support import (
+from tests.harness.support import (
     ROOT,
     Answer,
     NodeProcess,
@@ -42,7 +42,7 @@ IMPATIENT_NODE = (
     "blocked_locks.SHOWN_FROM_S = 2; cli.main()",
     "node",
 )
-"""A node that shows a blocked lock after two seconds. tests/lock/test_operators.py checks the real time."""
+"""A node that shows a blocked lock after two seconds. tests/server/lock/operations/test_operators.py checks the real time."""
 
 
 class Prometheus(NamedTuple):

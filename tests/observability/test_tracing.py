@@ -12,8 +12,8 @@ from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanE
 from opentelemetry.util._once import Once
 from simpul import AsyncMessage, AsyncSimpul, LockHeld, Simpul, SimpulError, VersionMismatch
 
-from tests.http.loop_node import LoopNode
-from tests.support import redis_server, wait_until
+from tests.harness.support import redis_server, wait_until
+from tests.server.http.loop_node import LoopNode
 
 
 class Spans:

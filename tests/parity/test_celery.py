@@ -18,7 +18,7 @@ from kombu.exceptions import EncodeError
 from simpul import Simpul
 
 from tests.celery.workers import Project, url_of
-from tests.support import DEFAULT_FLAVOUR, ROOT, cluster, redis_server, wait_until
+from tests.harness.support import DEFAULT_FLAVOUR, ROOT, cluster, redis_server, wait_until
 
 WITHIN_S = 60
 LEAN = ("--without-mingle", "--without-gossip")

@@ -19,7 +19,7 @@ from simpul.testing.server import server
 
 from tests.django.in_process import django_settings
 from tests.docs.pages import page
-from tests.support import DEADLINE_S, redis_server
+from tests.harness.support import DEADLINE_S, redis_server
 
 pytestmark = pytest.mark.filterwarnings("ignore::django.core.cache.CacheKeyWarning")
 BACKENDS = {

@@ -9,6 +9,7 @@ from collections.abc import Callable, Coroutine, Iterator
 from contextlib import contextmanager
 from typing import Any
 
+from tests.harness.support import ROOT
 from tests.simulator import fake_system
 from tests.simulator.machine import Machine
 from tests.simulator.network import Acceptor, Network
@@ -17,7 +18,6 @@ from tests.simulator.redis.server import DeterministicValkey
 from tests.simulator.redis_server import PORT as REDIS_PORT
 from tests.simulator.redis_server import RedisServer
 from tests.simulator.world import S, Stuck, World
-from tests.support import ROOT
 
 NODES = 3
 

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from typing import Any
 from urllib.parse import urlencode
 
-from tests.event_stream import Heard, Told
+from tests.harness.event_stream import Heard, Told
 from tests.simulator.timed import TimedCluster, TimedNode
 
 

@@ -5,7 +5,7 @@ import json
 from typing import Any
 from urllib.parse import urlsplit
 
-from tests.support import Answer
+from tests.harness.support import Answer
 
 
 class Http:

@@ -265,7 +265,9 @@ def _silent_extension() -> None:
 
 @_known_bug("jobs: the first progress stays")
 def _first_progress() -> None:
-    replace_in_lua({"queue/delivery/extend": text('"HSET", queue.messages, progress', '"HSETNX", queue.messages, progress')})
+    replace_in_lua(
+        {"queue/delivery/extend": text('"HSET", queue.messages, progress', '"HSETNX", queue.messages, progress')}
+    )
 
 
 # -- caches

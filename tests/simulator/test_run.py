@@ -8,12 +8,12 @@ from contextlib import closing
 import pytest
 from simpul.transport.request_id import new_request_id
 
+from tests.harness.support import ROOT
 from tests.simulator.clients import programs
 from tests.simulator.coverage import Coverage
 from tests.simulator.plan import ANY_LEASE_MS, FAULT_KINDS_MAX, Plan, Spec, plans_with
 from tests.simulator.redis import determinism
 from tests.simulator.sweep import run_specs
-from tests.support import ROOT
 
 pytestmark = pytest.mark.skipif(bool(determinism.skip_reason()), reason=determinism.skip_reason() or "it can run")
 

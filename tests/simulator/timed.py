@@ -32,7 +32,8 @@ import pytest
 from simpul_server.decisions.node import reporter
 from simpul_server.decisions.node.reporter import REPORTS_PER_DELEGATION
 from simpul_server.store.lua_build.bundle import ScriptSet
-from tests import support
+from tests.harness import support
+from tests.harness.support import DEADLINE_S, Answer, HttpNode
 from tests.simulator.checkpoint import Checkpoint
 from tests.simulator.cluster import Cluster, simulated_cluster
 from tests.simulator.forks import ForkFailed, end_with_parent
@@ -46,7 +47,6 @@ from tests.simulator.redis.server import DeterministicValkey
 from tests.simulator.redis_server import RedisServer, SharedAddress
 from tests.simulator.transport import Transport
 from tests.simulator.world import MS, S
-from tests.support import DEADLINE_S, Answer, HttpNode
 
 _Parameters = ParamSpec("_Parameters")
 _Value = TypeVar("_Value")

@@ -14,7 +14,7 @@ import pytest
 from simpul import Simpul
 
 from simpul_server.runtime.hang_up import watch_hang_up
-from tests.support import START_MOST_S, HttpNode, free_port, wait_until
+from tests.harness.support import START_MOST_S, HttpNode, free_port, wait_until
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="other systems are imitated on Linux")
 PROGRAM = str(Path(sys.executable).with_name("simpul"))

@@ -6,7 +6,7 @@
 import hashlib
 from typing import Any
 
-from tests.support import HttpNode, call, wait_until
+from tests.harness.support import HttpNode, call, wait_until
 
 HOUR_MS = 3_600_000
 _SECRET = "5e" * 24

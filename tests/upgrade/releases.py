@@ -7,7 +7,7 @@ import sys
 import tarfile
 from pathlib import Path
 
-from tests.support import ROOT, NodeProcess
+from tests.harness.support import ROOT, NodeProcess
 
 LATEST = "b116ad40"
 """The release from which the checkout must be reached node by node."""

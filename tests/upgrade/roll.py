@@ -18,7 +18,7 @@ from pathlib import Path
 from simpul_server.store.lua_build.bundle import shipped
 from tests.cluster.releases import active, simpul
 from tests.cluster.upgrade_load import Load
-from tests.support import ROOT, NodeProcess, founders, redis_server, running, wait_until
+from tests.harness.support import ROOT, NodeProcess, founders, redis_server, running, wait_until
 from tests.upgrade.releases import LATEST, Release
 
 ROUNDS = 15

@@ -21,7 +21,7 @@ import redis
 
 from simpul_server.raft.disk import storage
 from simpul_server.raft.messages import Entry
-from tests.support import NodeProcess, free_port
+from tests.harness.support import NodeProcess, free_port
 
 FIXTURES = Path(__file__).parent / "fixtures"
 RELEASES = sorted(path.name.removesuffix(".tar.xz") for path in FIXTURES.glob("*.tar.xz"))

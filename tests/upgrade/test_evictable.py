@@ -9,7 +9,7 @@ from simpul.cache import writer
 from simpul_server.keys import Keys
 from simpul_server.store.lua_build.bundle import shipped
 from tests.cluster.releases import activate, stage
-from tests.support import NodeProcess, RedisServer, running, wait_until
+from tests.harness.support import NodeProcess, RedisServer, running, wait_until
 from tests.upgrade.releases import Release
 
 

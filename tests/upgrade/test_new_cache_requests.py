@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from tests.support import RedisServer, running
+from tests.harness.support import RedisServer, running
 from tests.upgrade.stored_data import StoredData
 
 

@@ -12,8 +12,8 @@ from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.keys import Keys
 from simpul_server.store.lua_build import bundle
 from tests.cluster import releases
-from tests.redis_servers import redis_cluster
-from tests.support import DEFAULT_FLAVOUR, ROOT, NodeProcess, RedisServer, running, wait_until
+from tests.harness.redis_servers import redis_cluster
+from tests.harness.support import DEFAULT_FLAVOUR, ROOT, NodeProcess, RedisServer, running, wait_until
 from tests.upgrade import contents
 from tests.upgrade.releases import LATEST
 from tests.upgrade.stored_data import RAFT_FILE, RELEASES, StoredData

@@ -8,7 +8,6 @@ from functools import cached_property
 from types import UnionType
 from typing import Any, Unpack, overload
 
-from simpul.common.argument_names import explains_arguments
 from simpul.blocking.atomic import Atomic
 from simpul.blocking.base_client import BaseClient
 from simpul.blocking.cached import Arguments, Cached, Result, cached
@@ -20,10 +19,11 @@ from simpul.cache.cache_calls import Entry
 from simpul.cache.caching import Caching
 from simpul.cache.changes import changes
 from simpul.cache.writer import CacheWriter, require_ttl
-from simpul.errors import KeyAbsent
+from simpul.common.argument_names import explains_arguments
 
-from simpul.lock.hold import LockOptions, OnLost
 from simpul.common.payload import Data
+from simpul.errors import KeyAbsent
+from simpul.lock.hold import LockOptions, OnLost
 from simpul.queue import topic_admin
 from simpul.queue.jobs import require_topic_name
 from simpul.queue.publish_options import JobOptions, checked

@@ -75,7 +75,7 @@ def _set_user(rules: Iterable[str]) -> str:
     channels."""
     quoted = " ".join(shlex.quote(rule) for rule in ("reset", "resetchannels", "on", ">a-long-password", *rules))
     lines = textwrap.wrap(f"redis-cli ACL SETUSER simpul {quoted}", 110, break_on_hyphens=False)
-    return "```sh not-run: tests/cluster/test_redis_rights.py runs it\n" + " \\\n  ".join(lines) + "\n```\n"
+    return "```sh not-run: tests/cluster/redis/test_redis_rights.py runs it\n" + " \\\n  ".join(lines) + "\n```\n"
 
 
 def _access_page() -> str:

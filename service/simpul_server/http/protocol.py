@@ -4,7 +4,7 @@ An answer through ASGI takes two writes. uvloop passes each one to the kernel se
 costs a third of a request's CPU time. ASGI's scope, events and header checks cost as much as the Lua call. So this
 module answers POST requests to operations and GET requests to reads itself. The application answers all other requests,
 as in uvicorn. If an operation or read reaches the application after all, the same endpoint answers it: the two ways
-differ only in cost. tests/http/test_fuzz.py checks this.
+differ only in cost. tests/server/http/protocol/test_fuzz.py checks this.
 """
 
 import asyncio

@@ -4,7 +4,7 @@ import random
 import socket
 
 from tests.chaos.world import World
-from tests.support import RedisServer
+from tests.harness.support import RedisServer
 
 
 def command(server: RedisServer, *parts: str) -> None:

@@ -8,7 +8,7 @@ from tests.chaos.nemeses.commands import command, delete
 from tests.chaos.nemeses.registry import FAULT_S, nemesis
 from tests.chaos.world import NODES, Setup, World, wait_until_ready
 from tests.cluster.raft_cluster import kill
-from tests.support import NodeProcess, wait_until
+from tests.harness.support import NodeProcess, wait_until
 
 LAG_S = 0.4
 KEEPS_NOTHING = Setup(aof=False)

@@ -8,8 +8,8 @@ import time
 from tests.chaos.nemeses.commands import command
 from tests.chaos.nemeses.registry import FAULT_S, nemesis
 from tests.chaos.world import World
-from tests.cluster.full_cache import overfill
-from tests.redis_servers import ask
+from tests.cluster.overload.full_cache import overfill
+from tests.harness.redis_servers import ask
 
 CACHE_ROOM_BYTES = 12_000_000
 

@@ -19,13 +19,13 @@ from typing import Any, Literal
 
 import hiredis
 
+from tests.harness.support import DEFAULT_FLAVOUR, require, wait_until
 from tests.simulator.redis.commands import read_commands
 from tests.simulator.redis.connection import Connection
 from tests.simulator.redis.determinism import Clocks
 from tests.simulator.redis.identity import Identity
 from tests.simulator.redis.known_scripts import KnownScripts
 from tests.simulator.redis.replicas import Replica, Replicas
-from tests.support import DEFAULT_FLAVOUR, require, wait_until
 
 Chunks = list[tuple[Hashable, bytes]]
 """The bytes that connections received, each with its connection's id."""

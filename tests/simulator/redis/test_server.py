@@ -10,12 +10,12 @@ import pytest
 
 from simpul_server.store.connection.incarnation import parse
 from simpul_server.store.lua_build import bundle
+from tests.harness.support import wait_until
 from tests.simulator.forks import in_fork
 from tests.simulator.redis import determinism
 from tests.simulator.redis.connection import StuckError
 from tests.simulator.redis.identity import Identity
 from tests.simulator.redis.server import Chunks, DeterministicValkey, Refusal
-from tests.support import wait_until
 
 NOW_MS = 1_800_000_000_000
 

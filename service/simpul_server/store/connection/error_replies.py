@@ -8,7 +8,7 @@ certain to come before the first write:
 * The errors of the second table refuse the whole call, before the script begins.
 
 Permissions, types and numbers are checked at every command of a script. So after any other error, the outcome is
-unknown. tests/unit/test_error_replies.py shows this on Redis 6.2, 7 and 8 and on Valkey 9.
+unknown. tests/server/store/connection/test_error_replies.py shows this on Redis 6.2, 7 and 8 and on Valkey 9.
 """
 
 import re

@@ -1,0 +1,164 @@
+"""What an operator does to jobs, dead letters and whole topics with `simpul queue`."""
+
+import gzip
+import json
+import os
+import re
+from collections.abc import Callable
+from pathlib import Path
+
+import pytest
+from simpul import Simpul
+
+from tests.harness import forked_nodes
+from tests.harness.support import NodeProcess
+
+Name = Callable[[], str]
+
+
+@pytest.fixture
+def queue(urls: list[str]):
+    def run(*words: str, code: int = 0, said: str = ""):
+        env = {**os.environ, "SIMPUL_URL": ",".join(urls)}
+        done = forked_nodes.run(env, "queue", *words, said=said, timeout_s=60)
+        assert done.returncode == code, done.stderr
+        return done
+
+    return run
+
+
+def test_a_job_is_followed_and_cancelled(queue, sp: Simpul, name: Name, nodes: list[NodeProcess]) -> None:
+    topic = sp.topic(name())
+    queue(
+        "publish", topic.name, "1", "--id", "j", "--keep", "1h", "--key", "k", "--priority", "3", "--at", "2001-01-01"
+    )
+    peeked = json.loads(queue("peek", topic.name, "--json").stdout)
+    assert (peeked["key"], peeked["priority"]) == ("k", 3)
+    (job,) = topic.consume()
+    job.extend(60, progress={"step": 2})
+    nodes[0].ok("/queue/heartbeat", consumer=topic.find("j").message.consumer, topics=[topic.name], host="web-3")
+    assert re.search(
+        rf"on web-3: {topic.name}, 1 busy\n  {topic.name} j: attempt 1", queue("workers", topic.name).stdout
+    )
+    assert 'progress    {"step":2}' in queue("find", topic.name, "j", "--wait", "10ms", code=3).stdout
+    assert f"simpul queue cancel {topic.name} j" in queue("purge", topic.name, "--id", "j", "--yes").stderr
+    assert queue("cancel", topic.name, "nothing", "j", code=1).stdout == "j: its worker is told to stop\n"
+    job.ack(result=[7])
+    assert json.loads(queue("find", topic.name, "j", "--wait", "60", "--json").stdout)["result"] == [7]
+    assert "it was done before" in queue("cancel", topic.name, "j", code=1).stderr
+    batch = nodes[0].ok(
+        "/queue/batch", topic=topic.name, messages=[{"data": 1, "key": "k"}], then={"id": "t", "data": 2}
+    )
+    assert json.loads(queue("consume", topic.name, "--json").stdout)["key"] == "k"
+    assert queue("batch", topic.name, batch["batch"]).stdout == "finished: 1 of 1 ended, 0 failed, then t\n"
+
+
+def test_dead_letters_are_mended_by_group(queue, sp: Simpul, name: Name) -> None:
+    topic = sp.topic(name(), max_deliveries=1)
+    topic.publish_many(range(3))
+    for message, error in zip(topic.consume(3), ("no order 1", "\x1b[2Jno paper", "no order 22"), strict=True):
+        message.nack(error=error, traceback="in shop.py")
+    orders, paper = (line.split(maxsplit=2) for line in queue("dead", topic.name).stdout.splitlines())
+    assert (orders[1], paper[2].partition(" (")[0]) == ("2", "max_deliveries: \\x1b[2Jno paper")
+    assert (
+        "--state ready" in queue("purge", topic.name, "--group", paper[0], "--state", "ready", "--yes", code=2).stderr
+    )
+    assert f"see `simpul queue dead {topic.name}`" in queue("redrive", topic.name, "--group", "0" * 12).stderr
+    assert "2 dead letters left" in queue("redrive", topic.name, "--max", "1").stderr
+    assert queue("redrive", topic.name, "--group", orders[0].upper()).stdout == "1\n"
+    assert queue("peek", topic.name, "--state", "dead", "--traceback").stdout.endswith("\n    in shop.py\n")
+    assert queue("purge", topic.name, "--group", paper[0], "--yes").stdout == "1\n"
+    assert (topic.status().ready, topic.dead_groups()) == (2, ([], 0))
+
+
+def test_settings_and_times_are_read_in_their_usual_spellings(queue, sp: Simpul, name: Name) -> None:
+    topic = sp.topic(name())
+    queue("settings", topic.name, "rate=20", "per=1m", "Key-Rate=2", "keep_finished_ms=5000", "max_length=")
+    assert topic.status().settings.items() >= {"rate": 20, "per": 60, "key_rate": 2, "keep": 5}.items()
+    assert "is no setting" in queue("settings", topic.name, "rat=1", code=2).stderr
+    assert "is not a time" in queue("publish", topic.name, "1", "--at", "soon", code=2).stderr
+
+
+def test_a_schedule_is_run_now_and_keeps_its_next_time(queue, sp: Simpul, name: Name) -> None:
+    topic = sp.topic(name())
+    topic.schedule("yearly", {"a": 1}, cron="0 3 1 7 *", key="k")
+    before = queue("schedules", topic.name).stdout
+    published = queue("run-schedule", topic.name, "yearly").stdout.strip()
+    assert [(one.id, one.data, one.key, one.headers["schedule"]) for one in topic.peek()] == [
+        (published, {"a": 1}, "k", "yearly")
+    ]
+    assert queue("schedules", topic.name).stdout == before != ""
+    assert "has no schedule daily" in queue("run-schedule", topic.name, "daily", code=1).stderr
+
+
+def test_a_topic_moves_through_a_file_or_a_pipe(queue, sp: Simpul, name: Name, tmp_path: Path) -> None:
+    old, new, file = sp.topic(name()), name(), tmp_path / "topic.jsonl"
+    old.publish_many([1, 2])
+    old.consume()
+    told = queue("export", old.name, str(file)).stderr
+    assert "1 message in flight will be imported as ready" in told
+    assert f"simpul queue pause {old.name}" in told
+    assert "Check its name" in queue("export", name(), str(file), code=1).stderr
+    assert queue("export", old.name).stdout == file.read_text()
+    assert "imported 2 messages" in queue("import", new, str(file)).stderr
+    assert "skipped 2 messages there already" in queue("import", new, said=file.read_text()).stderr
+    assert "standard input: line 1 is not" in queue("import", new, said="1\n", code=1).stderr
+
+
+def test_a_damaged_file_changes_nothing(queue, sp: Simpul, name: Name, tmp_path: Path) -> None:
+    old, new, file = sp.topic(name(), max_deliveries=9), sp.topic(name()), tmp_path / "topic.jsonl"
+    old.publish(1)
+    with file.open("wb") as stream:
+        old.export_to(stream)
+    whole = file.read_bytes()
+    for damaged, told in {whole[: whole.rindex(b"{")]: "cut off", gzip.compress(whole): "gunzip -c"}.items():
+        file.write_bytes(damaged)
+        assert re.search(f"{told}.*Nothing was changed", queue("import", new.name, str(file), code=1).stderr)
+    assert not new.status().exists
+
+
+@pytest.mark.parametrize(
+    ("field", "from_pipe"), [('"state":"raedy"', False), ('"state":"raedy"', True), ('"state":"delayed"', False)]
+)
+def test_an_import_that_stores_nothing_leaves_settings_and_pause_as_they_were(
+    queue, sp: Simpul, name: Name, tmp_path: Path, *, field: str, from_pipe: bool
+) -> None:
+    old, new, file = sp.topic(name(), max_deliveries=9), sp.topic(name()), tmp_path / "topic.jsonl"
+    old.publish(1)
+    new.configure(max_deliveries=2)
+    before = new.status()
+    file.write_text(queue("export", old.name).stdout.replace('"state":"ready"', field))
+    done = queue("import", new.name, *([] if from_pipe else [str(file)]), said=file.read_text(), code=1)
+    assert "line 3" in done.stderr
+    assert new.status() == before
+
+
+def test_an_import_that_fails_after_it_stored_messages_says_so(queue, sp: Simpul, name: Name) -> None:
+    old, new = sp.topic(name()), sp.topic(name())
+    old.publish_many(range(101))
+    head, _, tail = queue("export", old.name).stdout.rpartition('"state":"ready"')
+    errors = queue("import", new.name, said=f'{head}"state":"delayed"{tail}', code=1).stderr
+    assert "Nothing was changed" not in errors
+    assert "100 messages are stored, and deliveries stay paused" in errors
+
+
+def test_numbers_keep_all_their_digits(queue, sp: Simpul, name: Name, nodes: list[NodeProcess]) -> None:
+    topic, data = name(), '{"sum": 1234567890.123456789, "rate": 1.50, "none": null}'
+    queue("publish", topic, data, "--id", "a")
+    assert data.encode() in nodes[0].post("/queue/find", {"topic": topic, "id": "a"}).body
+    for words in (("peek", topic), ("peek", topic, "--json"), ("find", topic, "a"), ("consume", topic)):
+        assert data.replace(" ", "") in queue(*words).stdout
+    env = {**os.environ, "SIMPUL_URL": nodes[0].url}
+    forked_nodes.run(env, "cache", "put", topic, data, timeout_s=60)
+    assert forked_nodes.run(env, "cache", "get", topic, timeout_s=60).stdout == data.replace(" ", "") + "\n"
+
+
+def test_control_characters_are_escaped_for_people_and_kept_for_programs(queue, sp: Simpul, name: Name) -> None:
+    topic, text = sp.topic(name()), "\x1b]0;title\x07\x1b[31m\x9b2J\u202e\nforged line"
+    topic.publish(text, id="a")
+    topic.schedule("yearly", text, cron="0 3 1 7 *")
+    for words in (("peek", topic.name), ("schedules", topic.name)):
+        assert queue(*words).stdout.endswith(r"\x1b]0;title\x07\x1b[31m\x9b2J\u202e\nforged line" + "\n")
+    as_json = queue("peek", topic.name, "--json").stdout
+    assert (as_json.isascii(), json.loads(as_json)["data"]) == (True, text)
+    assert queue("consume", topic.name).stdout == text + "\n"

@@ -1,0 +1,86 @@
+"""What the cache for Django does beyond Django's own tests, which `make django-test` runs."""
+
+import asyncio
+import os
+import threading
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from datetime import timedelta
+
+import pytest
+from django.core.exceptions import ImproperlyConfigured
+from simpul import Simpul
+from simpul.django.cache import SimpulCache
+from simpul.django.connection import options_of
+
+from tests.harness.support import DEADLINE_S
+
+
+@pytest.fixture
+def caches(urls: list[str], name: Callable[[], str]) -> list[SimpulCache]:
+    """One cache, as programs at three different nodes see it."""
+    params = {"KEY_PREFIX": name(), "OPTIONS": {"COMPUTE": 60}}
+    return [SimpulCache(url, params) for url in urls]
+
+
+def test_one_caller_computes_and_no_addition_is_lost(caches: list[SimpulCache]) -> None:
+    computed, together = [], threading.Barrier(9, timeout=DEADLINE_S)
+
+    def count(cache: SimpulCache) -> int:
+        together.wait()
+        cache.get_or_set("visits", lambda: computed.append(1) or 0, None)
+        return asyncio.run(cache.aincr("visits"))
+
+    with ThreadPoolExecutor(9) as threads:
+        assert sorted(threads.map(count, caches * 3)) == [*range(1, 10)]
+    assert computed == [1]
+
+
+@pytest.mark.filterwarnings("ignore::django.core.cache.CacheKeyWarning")
+def test_clear_stays_within_the_prefix(urls: list[str], sp: Simpul, name: Callable[[], str]) -> None:
+    prefix = name()
+    own, *others = (
+        SimpulCache(";".join(urls), {"KEY_PREFIX": one}) for one in (prefix, f"{prefix}:1", f"{prefix}x", "")
+    )
+    odd = ["x" * 600, "x" * 601, "a\nb", "\ud800"]
+    for cache in (own, *others):
+        cache.set(prefix, 1)
+    sp.put(prefix, 1)
+    own.set_many({key: key for key in odd})
+    assert own.get_many(odd) == {key: key for key in odd}
+    own.clear()
+    assert own.get_many([prefix, *odd]) == {}
+    assert [one.get(prefix) for one in (*others, sp)] == [1, 1, 1, 1]
+
+
+def test_a_value_that_is_too_large_is_logged_and_leaves_no_older_one(
+    caches: list[SimpulCache], caplog: pytest.LogCaptureFixture
+) -> None:
+    cache, large = caches[0], os.urandom(800 * 1024)
+    cache.set("page", "old")
+    assert cache.set_many({"page": large, "fits": large[: 760 * 1024], "big": 2**64}, timeout=10**10) == ["page"]
+    assert (cache.add("page", large), cache.get_or_set("page", large)) == (False, large)
+    assert cache.get_many(["page", "fits", "big"]) == {"fits": large[: 760 * 1024], "big": 2**64}
+    assert caplog.text.count(":page is not cached") == 3
+
+
+@pytest.mark.parametrize(
+    ("location", "options", "said"),
+    [
+        ("redis://localhost", {}, "does not begin with http"),
+        ("", {"CLIENT_CLASS": ""}, "no option CLIENT_CLASS"),
+        ("", {"COMPUTE": "long"}, "compute: 'long' is no number of seconds"),
+        ("", {"STRONG": "maybe"}, "strong: 'maybe' is neither True nor False"),
+    ],
+)
+def test_settings_that_are_left_from_redis_are_named(location: str, options: dict, said: str) -> None:
+    with pytest.raises(ImproperlyConfigured, match=said):
+        SimpulCache(location, {"OPTIONS": options})
+
+
+def test_times_and_switches_may_be_texts_as_they_come_from_the_environment(caches: list[SimpulCache]) -> None:
+    given = {"timeout": "2.5", "STRONG": "False", "keep": timedelta(hours=1), "time_limit": "", "prefix": "7"}
+    options = options_of(given, {"strong": True, "keep": 1, "time_limit": None, "prefix": ""})
+    assert [options[name.lower()] for name in given] == [2.5, False, 3600, None, "7"]
+    caches[0].set("page", "new", "3600")
+    assert caches[0].get("page") == "new"

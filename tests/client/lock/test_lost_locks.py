@@ -1,0 +1,48 @@
+"""Nobody counts on a lock that he has lost: `python -m tests.client.lock.lost_locks` tries it under many faults."""
+
+import asyncio
+import time
+from collections.abc import Callable
+
+import pytest
+from simpul import AsyncSimpul, LockLost, Simpul
+from simpul.common import clock
+
+from tests.chaos.proxy import Proxy, ProxyThread
+from tests.client.lock.held_and_wanted import TOLD_BY, Trial, hold_while
+from tests.harness.support import NodeProcess, RedisServer
+
+TTL_S = 4.0
+
+
+def test_holders_that_are_cut_off_know_it_before_others_get_their_locks(
+    nodes: list[NodeProcess], redis: RedisServer, name: Callable[[], str]
+) -> None:
+    ways = ProxyThread()
+    to_nodes = [Proxy(ways, node.port) for node in nodes]
+
+    def cut_off() -> None:
+        for proxy in to_nodes:
+            proxy.hold()
+        time.sleep(TTL_S)
+
+    trials = [Trial(name(), told_by, TTL_S) for told_by in TOLD_BY * 4]
+    try:
+        through = [f"http://127.0.0.1:{proxy.port}" for proxy in to_nodes]
+        directly = [node.url for node in nodes]
+        asyncio.run(hold_while(trials, cut_off, through=through, directly=directly, port=redis.port))
+    finally:
+        ways.stop()
+    assert all("was not renewed in time" in str(trial.loss) for trial in trials)
+    assert min(trial.margin_s for trial in trials) > 0
+
+
+async def test_the_end_of_a_block_tells_a_program_that_stood_still_for_longer_than_the_lease(
+    sp: Simpul, asp: AsyncSimpul, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Nothing else in the program runs before the block ends, so nothing else notices."""
+    with pytest.raises(LockLost, match="was not renewed in time"):
+        async with asp.lock(name(), ttl=30):
+            monkeypatch.setattr(clock, "moved_s", clock.moved_s + 31)
+    with pytest.raises(LockLost, match="was not renewed in time"), sp.lock(name(), ttl=30):
+        monkeypatch.setattr(clock, "moved_s", clock.moved_s + 31)

@@ -1,0 +1,83 @@
+"""`fail_fast`: after an outage has outlasted the timeout, calls try each node once."""
+
+import inspect
+from contextlib import suppress
+
+import pytest
+from simpul import AsyncSimpul, NoAnswer, Simpul, SimpulError
+from simpul.errors import StoreUnavailable
+from simpul.transport.call import Call
+from simpul.transport.nodes import Nodes
+from simpul.transport.retry_policy import Exchange
+
+from tests.client.test_both_clients import serving
+from tests.client.transport.test_retry_policy import URLS, now, refuse  # noqa: F401 - `now` is a fixture
+
+GET = Call("/cache/get", b"{}")
+
+
+@pytest.fixture
+def attempts(now):  # noqa: F811
+    """Sends a call that fails with `outcome` each time, on virtual time, and returns how often it was sent."""
+    nodes = Nodes(URLS)
+
+    def send(outcome: str, call: Call = GET, timeout_s: float = 10, fail_fast: bool = True) -> int:
+        exchange, count = Exchange(nodes, call, timeout_s, fail_fast=fail_fast), 0
+        with suppress(SimpulError):
+            while True:
+                *_, response_timeout_s = exchange.begin()
+                count += 1
+                now[0] += 0.001
+                if outcome == "served":
+                    exchange.on_response(200, None, b"{}")
+                    break
+                if outcome == "hangs":
+                    now[0] += response_timeout_s
+                    exchange.failed(TimeoutError())
+                elif outcome == "refuses":
+                    exchange.failed(ConnectionRefusedError(), was_sent=False)
+                else:
+                    refuse(exchange, outcome)
+                now[0] += exchange.pause_s
+        return count
+
+    return send
+
+
+@pytest.mark.parametrize(("outcome", "count"), [("store_unavailable", 3), ("refuses", 3), ("hangs", 1)])
+@pytest.mark.parametrize("recovery", ["served", "key_absent"])
+def test_calls_fail_fast_from_the_first_timeout_until_one_is_served(attempts, outcome, count, recovery) -> None:
+    assert attempts(outcome) > 3
+    assert [attempts(outcome), attempts(outcome)] == [count, count]
+    assert attempts(outcome, fail_fast=False) > 3
+    attempts(recovery)
+    assert attempts(outcome) > 3
+
+
+def test_a_short_outage_or_a_quota_does_not_make_calls_fail_fast(attempts) -> None:
+    attempts("quota_exceeded")
+    attempts("refuses", timeout_s=1)
+    attempts("refuses", GET._replace(is_optional=True))
+    assert attempts("refuses") > 3
+
+
+def test_a_background_request_does_not_end_an_outage(attempts) -> None:
+    attempts("store_unavailable")
+    attempts("served", Call("/cluster/emptied", b"", is_background=True))
+    assert attempts("store_unavailable") == 3
+
+
+@pytest.mark.parametrize("kind", [Simpul, AsyncSimpul])
+async def test_a_view_fails_fast_after_its_client_timed_out_and_the_client_still_retries(kind) -> None:
+    async def requests_of(client) -> int:
+        node.asked.clear()
+        with pytest.raises((StoreUnavailable, NoAnswer)):
+            if inspect.isawaitable(published := client.topic("a").publish(1)):
+                await published
+        return len(node.asked)
+
+    with serving(lambda _: (503, {}, {"code": "store_unavailable", "retry": "later"})) as node:
+        sp = kind(node.url, timeout=0.5)
+        assert [await requests_of(client) > 1 for client in (sp, sp.with_fail_fast(), sp)] == [True, False, True]
+        if inspect.isawaitable(closed := sp.close()):
+            await closed

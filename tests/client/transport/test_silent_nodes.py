@@ -1,0 +1,80 @@
+"""A request that waits at a node which hangs goes on waiting at another one."""
+
+import asyncio
+import signal
+import threading
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+
+import pytest
+from simpul import AsyncSimpul, LockHeld, Simpul
+from simpul.transport.nodes import Nodes
+
+from tests.harness.support import NodeProcess, wait_until
+
+Name = Callable[[], str]
+
+
+@pytest.fixture(autouse=True)
+def _checks_often(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("simpul.transport.silent_nodes.CHECKED_EVERY_S", 0.2)
+
+
+@contextmanager
+def hanging(node: NodeProcess) -> Iterator[None]:
+    node.signal(signal.SIGSTOP)
+    try:
+        yield
+    finally:
+        node.signal(signal.SIGCONT)
+
+
+def apart(nodes: list[NodeProcess], chosen: Nodes) -> tuple[NodeProcess, NodeProcess]:
+    """The node that a client asks, and another one."""
+    asked = next(node for node in nodes if node.url == chosen.choose())
+    return asked, next(node for node in nodes if node is not asked)
+
+
+def has_waiter(node: NodeProcess, lock: str) -> bool:
+    return bool(node.get(f"/lock/{lock}").json["waiter_count"])
+
+
+def test_a_thread_gets_its_lock_though_the_node_where_it_waits_hangs(
+    sp: Simpul, nodes: list[NodeProcess], name: Name
+) -> None:
+    lock, got = name(), threading.Event()
+    asked, other = apart(nodes, sp._nodes)
+    hold = {"resource": lock, "owner": "before"}
+    other.ok("/lock/acquire", **hold)
+
+    def work() -> None:
+        with sp.lock(lock, wait=60):
+            got.set()
+
+    thread = threading.Thread(target=work, daemon=True)
+    thread.start()
+    wait_until(lambda: has_waiter(other, lock), "the client to wait")
+    with hanging(asked):
+        other.ok("/lock/release", **hold)
+        assert got.wait(30)
+    thread.join()
+
+
+async def test_a_wait_that_goes_on_at_another_node_ends_with_an_answer(
+    urls: list[str], nodes: list[NodeProcess], name: Name, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """More than the client's `timeout` passes at the first node. So the whole wait does not fit in once more."""
+    monkeypatch.setattr("simpul.aio.connections.ANSWERS_WITHIN_S", 1.5)
+    lock, shared = name(), name()
+    async with AsyncSimpul(urls, timeout=1.0) as asp:
+        asked, other = apart(nodes, asp._nodes)
+        other.ok("/lock/acquire", resource=lock, owner="before")
+        other.ok("/lock/acquire", resource=shared, owner="reader", mode="shared")
+        reading = await asp.lock(shared, shared=True).acquire()
+        waits = asp.lock(lock, wait=3).acquire(), reading.upgrade(wait=3), asp.topic(name()).consume(wait=3)
+        waiting = asyncio.gather(*waits, return_exceptions=True)
+        await asyncio.to_thread(wait_until, lambda: has_waiter(other, lock), "the client to wait")
+        with hanging(asked):
+            *refusals, messages = await waiting
+    assert [type(one) for one in refusals] == [LockHeld, LockHeld]
+    assert messages == []

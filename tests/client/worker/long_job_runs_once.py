@@ -1,0 +1,110 @@
+"""A job that takes longer than its message is hidden for, while Redis fails over to a replica.
+
+    python -m tests.client.worker.long_job_runs_once --visibility 30 --times 20
+
+has a job of ten minutes with a visibility of 30 s, and fails if it was begun a second time.
+"""
+
+import argparse
+import asyncio
+import contextlib
+import sys
+import tempfile
+from collections.abc import AsyncIterator, Callable, Iterator
+from pathlib import Path
+
+from rich.progress import track
+from simpul import AsyncSimpul
+from simpul.aio.topic import AsyncMessage
+
+from tests.chaos.proxy import Proxy, ProxyThread
+from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, cluster, redis_server, wait_until
+
+PARTS = 100
+"""Of the job, for the progress bar."""
+
+
+@contextlib.asynccontextmanager
+async def working(sp: AsyncSimpul) -> AsyncIterator[None]:
+    work = asyncio.create_task(sp.run_workers())
+    try:
+        yield
+    finally:
+        work.cancel()
+        with contextlib.suppress(asyncio.CancelledError):
+            await work
+
+
+@contextlib.contextmanager
+def redis_that_fails_over(folder: Path) -> Iterator[tuple[str, Callable[[], None]]]:
+    """Its URL, and what kills the primary and promotes its replica."""
+    ways = ProxyThread()
+    with contextlib.ExitStack() as stack:
+        stack.callback(ways.stop)
+        primary = stack.enter_context(
+            redis_server(folder / "primary", DEFAULT_FLAVOUR, "--repl-diskless-sync-delay", "0")
+        )
+        follow = ("--replicaof", f"127.0.0.1 {primary.port}")
+        replica = stack.enter_context(redis_server(folder / "replica", DEFAULT_FLAVOUR, *follow))
+        proxy = Proxy(ways, primary.port)
+
+        def fail_over() -> None:
+            with primary.client() as old, replica.client() as new:
+                old.set("last write", 1)
+                wait_until(lambda: new.get("last write"), "the replica to be in step")
+                primary.kill()
+                new.replicaof("NO", "ONE")
+            proxy.retarget(replica.port)
+
+        wait_until(lambda: _is_in_step(replica), "the replica to be in step")
+        yield f"redis://127.0.0.1:{proxy.port}/0", fail_over
+
+
+def _is_in_step(replica: RedisServer) -> bool:
+    with replica.client() as client:
+        return bool(client.info("replication").get("master_link_status") == "up")
+
+
+async def attempts(url: str, fail_over: Callable[[], None], visibility_s: float, parts: Iterator[float]) -> list[int]:
+    """Which deliveries of one message began. Its job sleeps for each of `parts`; after the first Redis fails over."""
+    begun: list[int] = []
+    async with AsyncSimpul(url) as sp:
+        topic, has_begun, is_over = sp.topic("jobs"), asyncio.Event(), asyncio.Event()
+
+        @topic.worker(concurrency=2, visibility=visibility_s)
+        async def handle(message: AsyncMessage) -> None:
+            begun.append(message.attempt)
+            has_begun.set()
+            await is_over.wait()
+
+        await topic.publish("long")
+        async with working(sp):
+            await has_begun.wait()
+            await asyncio.sleep(next(parts))
+            await asyncio.to_thread(fail_over)
+            for part_s in parts:
+                await asyncio.sleep(part_s)
+            is_over.set()
+        assert await topic.peek("ready") == await topic.peek("inflight") == []
+    return begun
+
+
+def run(folder: Path, visibility_s: float, parts: Iterator[float]) -> list[int]:
+    with redis_that_fails_over(folder) as (redis_url, fail_over), cluster(folder, redis_url, nodes=1) as nodes:
+        return asyncio.run(attempts(nodes[0].url, fail_over, visibility_s, parts))
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--visibility", type=float, default=3.0, help="seconds")
+    parser.add_argument("--times", type=float, default=20.0, help="how many times as long the job takes")
+    options = parser.parse_args()
+    part_s = options.visibility * options.times / PARTS
+    with tempfile.TemporaryDirectory() as folder:
+        begun = run(Path(folder), options.visibility, iter(track([part_s] * PARTS, "the job")))
+    print(f"A job of {part_s * PARTS:g} s with a visibility of {options.visibility:g} s began {len(begun)} time(s).")
+    return 0 if begun == [1] else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())

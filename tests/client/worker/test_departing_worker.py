@@ -1,0 +1,88 @@
+"""A worker that is told to end while an answer is on its way to it loses and repeats nothing."""
+
+import os
+import signal
+import threading
+import time
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+import pytest
+from simpul import Message, Retry, Simpul
+
+from tests.harness.support import NodeProcess, call
+
+Name = Callable[[], str]
+MESSAGES = 100
+ABOUT_HALF = 40
+"""Messages that are handled before the moment comes."""
+
+
+@contextmanager
+def relay(node: NodeProcess, path: str, moment: Callable[[], None]) -> Iterator[str]:
+    """Passes requests on to a node. The node has answered a request to `path` when the `moment` is called."""
+
+    class Relay(BaseHTTPRequestHandler):
+        protocol_version = "HTTP/1.1"
+
+        def do_POST(self) -> None:
+            body = self.rfile.read(int(self.headers["Content-Length"]))
+            answer = call(node.url + self.path, "POST", body)
+            if self.path == path:
+                moment()
+            self.send_response(answer.status)
+            self.send_header("Content-Length", str(len(answer.body)))
+            self.end_headers()
+            self.wfile.write(answer.body)
+
+        def log_message(self, format: str, *args: object) -> None: ...
+
+    class Server(ThreadingHTTPServer):
+        def handle_error(self, request: object, client_address: object) -> None:
+            """The client has left."""
+
+    with Server(("127.0.0.1", 0), Relay) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        yield f"http://127.0.0.1:{server.server_port}"
+        server.shutdown()
+
+
+@pytest.mark.parametrize("path", ["/queue/consume", "/queue/ack", "/queue/nack", "/queue/extend", "/queue/undeliver"])
+@pytest.mark.parametrize("late_s", [0, 1, 4], ids=["in time", "late", "too late"])
+def test_no_moment_is_a_bad_one_to_end(
+    nodes: list[NodeProcess], sp: Simpul, name: Name, path: str, late_s: float
+) -> None:
+    topic, begun, delays, has_ended = sp.topic(name()), Counter[int](), [late_s], threading.Event()
+    topic.publish_many(range(MESSAGES))
+
+    def end() -> None:
+        if not has_ended.is_set():
+            has_ended.set()
+            os.kill(os.getpid(), signal.SIGTERM)
+
+    def moment() -> None:
+        if len(begun) >= ABOUT_HALF and delays:
+            end()
+            time.sleep(delays.pop())
+
+    with relay(nodes[0], path, moment) as url, Simpul(url) as own:
+
+        @own.topic(topic.name).worker(concurrency=2, visibility=4 if path == "/queue/extend" else 60)
+        def handle(message: Message) -> None:
+            begun[message.data] += 1
+            time.sleep(0.01)
+            if len(begun) >= ABOUT_HALF and path == "/queue/extend":
+                has_ended.wait()
+            if len(begun) >= ABOUT_HALF and path == "/queue/undeliver":
+                end()
+            if path == "/queue/nack":
+                raise Retry(60)
+
+        own.run_workers()
+    left = topic.consume(MESSAGES)
+    assert not delays, "the moment came"
+    assert set(begun.values()) == {1}
+    assert {one.attempt for one in left} == {1}
+    assert {one.data for one in left} == set(range(MESSAGES)) - set(begun)

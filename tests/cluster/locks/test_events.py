@@ -1,0 +1,172 @@
+"""What watchers are told of locks, through whatever node things happen, and what operators can do about holds."""
+
+from typing import Any
+
+from tests.cluster.lock_requests import Waiting, acquire, release
+from tests.harness.event_stream import Heard
+from tests.simulator.event_stream import watching
+from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
+
+
+def begun(stream: Heard) -> Heard:
+    assert stream.next().name == "state"
+    return stream
+
+
+@on_virtual_time
+def test_nothing_is_recorded_while_nobody_watches(cluster: TimedCluster) -> None:
+    one, two, _ = cluster.nodes
+    acquire(one, "r", "a")
+    release(two, "r", "a")
+    assert not [name for name in cluster.redis.names() if b"lock_events" in name]
+
+
+@on_virtual_time
+def test_a_watcher_hears_what_happens_through_other_nodes_in_order(cluster: TimedCluster) -> None:
+    one, two, three = cluster.nodes
+    acquire(one, "r", "a")
+    with watching(cluster, one, lock="r") as stream:
+        state = stream.next()
+        assert (state.name, state.data["holders"][0]["owner"]) == ("state", "a")
+        waiting = Waiting(cluster, two, "r", "b")
+        release(three, "r", "a")
+        assert waiting.result()["granted"]
+        release(three, "r", "b")
+        assert stream.names(3) == [("released", "a"), ("granted", "b"), ("released", "b")]
+    tokens = [told.data["token"] for told in stream.seen[1:]]
+    assert tokens[0] < tokens[1] == tokens[2]
+
+
+@on_virtual_time
+def test_a_watcher_that_comes_back_to_another_node_missed_nothing(cluster: TimedCluster) -> None:
+    one, two, three = cluster.nodes
+    with watching(cluster, one, lock="r") as stream:
+        begun(stream)
+        acquire(two, "r", "a")
+        assert stream.names(1) == [("granted", "a")]
+    release(two, "r", "a")
+    acquire(two, "r", "b")
+    with watching(cluster, three, stream.last_id, lock="r") as again:
+        release(one, "r", "b")
+        assert again.names(3) == [("released", "a"), ("granted", "b"), ("released", "b")]
+
+
+@on_virtual_time
+def test_the_end_of_a_lease_is_told_without_anybody_touching_the_lock(cluster: TimedCluster) -> None:
+    one, two, three = cluster.nodes
+    with watching(cluster, one, lock="expiring") as stream, watching(cluster, three, lock_prefix="expir") as other:
+        begun(stream)
+        acquire(two, "expiring", "a", ttl_ms=200)
+        assert stream.names(2) == [("granted", "a"), ("expired", "a")]
+        assert other.names(2) == [("granted", "a"), ("expired", "a")]
+        lasted_ms = stream.seen[2].data["at_ms"] - stream.seen[1].data["at_ms"]
+        assert 200 <= lasted_ms < 1_500
+        acquire(two, "expiring", "b")
+        assert stream.names(1) == [("granted", "b")], "one end for one hold, whoever watched"
+
+
+@on_virtual_time
+def test_the_history_of_a_lock_is_there_while_it_is_recorded(cluster: TimedCluster) -> None:
+    one, two, three = cluster.nodes
+    with watching(cluster, one, lock="history") as stream:
+        begun(stream)
+        for owner in "abc":
+            acquire(two, "history", owner)
+            release(two, "history", owner)
+        stream.names(6)
+        found = three.get("/lock/history?history=3").json["history"]
+    assert [(event["event"], event["owner"]) for event in found["events"]] == [
+        ("released", "c"),
+        ("granted", "c"),
+        ("released", "b"),
+    ]
+    assert found["more"]
+
+
+def forced_on(node: TimedNode) -> list[tuple[str, str]]:
+    return [(one["resource"], one["reason"]) for one in node.get("/cluster").json["forced_releases"]]
+
+
+def renewal(node: TimedNode, token: int) -> Any:
+    """What the former holder is answered."""
+    refused = node.post("/lock/renew", {"resource": "stuck", "owner": "a", "token": token})
+    assert (refused.status, refused.json["code"]) == (409, "lock_lost")
+    return refused.json
+
+
+@on_virtual_time
+def test_a_hold_ended_by_force_is_lost_for_a_reason_and_goes_to_the_next(cluster: TimedCluster) -> None:
+    leader, follower, third = cluster.leader_and_followers()
+    token = acquire(leader, "stuck", "a", ttl_ms=60_000)["token"]
+    waiting = Waiting(cluster, leader, "stuck", "b")
+    with watching(cluster, third, lock="stuck") as stream:
+        begun(stream)
+        forced = follower.post("/lock/force-release", {"resource": "stuck", "reason": "host is gone"})
+        assert forced.json["holds"] == [{"owner": "a", "token": token}]
+        assert stream.names(2) == [("released", "a"), ("granted", "b")]
+        assert stream.seen[1].data["reason"] == "host is gone"
+    assert waiting.result()["token"] > token
+    # Why is in the log, which reaches the other nodes a moment later.
+    cluster.wait_until(lambda: renewal(leader, token).get("reason") == "host is gone", "the reason to reach another")
+    cluster.wait_until(lambda: ("stuck", "host is gone") in forced_on(third), "the release to reach a third node")
+
+
+@on_virtual_time
+def test_a_forced_release_that_is_repeated_ends_nothing_that_came_later(cluster: TimedCluster) -> None:
+    one, two, three = cluster.nodes
+    acquire(one, "r", "a")
+    body = {"resource": "r", "reason": "twice", "request_id": "force-again"}
+    assert two.post("/lock/force-release", body).status == 200
+    acquire(one, "r", "b")
+    assert three.post("/lock/force-release", body).json["holds"][0]["owner"] == "a"
+    assert one.get("/lock/r").json["holders"][0]["owner"] == "b"
+    nobody = two.post("/lock/force-release", {"resource": "r", "reason": "x", "owner": "stranger"})
+    assert (nobody.status, nobody.json["code"]) == (409, "no_such_hold")
+
+
+@on_virtual_time
+def test_who_watches_the_lock_hears_of_a_deadlock(cluster: TimedCluster) -> None:
+    one, two, three = cluster.nodes
+    acquire(one, "1", "ann")
+    acquire(one, "2", "bob")
+    with watching(cluster, two, lock="1") as stream:
+        begun(stream)
+        first = Waiting(cluster, two, "2", "ann")
+        assert acquire(three, "1", "bob", timeout=12)["code"] == "lock_deadlock"
+        event = stream.until(lambda event: event.name == "deadlock").data
+    assert (event["owner"], event["mode"], event["about"]) == ("bob", "exclusive", {"because_of": "ann"})
+    release(one, "2", "bob")
+    assert first.result()["granted"]
+
+
+@on_virtual_time
+def test_pages_of_locks_show_each_that_is_held_or_waited_for(cluster: TimedCluster) -> None:
+    one, two, three = cluster.nodes
+    held = {f"page:{number}" for number in range(23)}
+    for resource in sorted(held):
+        acquire(one, resource, "a")
+    acquire(one, "other:1", "a")
+    found: list[str] = []
+    cursor = ""
+    for node in [one, two, three] * 100:
+        page = node.get(f"/locks?prefix=page:&limit=5&cursor={cursor}").json
+        found += [lock["resource"] for lock in page["locks"]]
+        cursor = page["cursor"]
+        if cursor is None:
+            break
+    assert set(found) == held
+
+
+@on_virtual_time
+def test_watchers_are_told_that_redis_may_have_lost_data(cluster: TimedCluster) -> None:
+    one, two, three = cluster.nodes
+    token = acquire(one, "doubtful", "a", ttl_ms=20_000)["token"]
+    with watching(cluster, two, lock="doubtful") as stream:
+        begun(stream)
+        cluster.redis.go_back(b"")
+        gap = stream.until(lambda told: told.name == "gap")
+        assert gap.data["reason"] == "generation"
+        state = stream.until(lambda told: told.name == "state")
+        assert [holder["token"] for holder in state.data["holders"]] == [token], "the restored hold"
+        assert three.post("/lock/release", {"resource": "doubtful", "owner": "a", "token": token}).status == 200
+        stream.until(lambda told: told.what == ("released", "a"))

@@ -1,0 +1,25 @@
+"""Any node tells who did what through all of them."""
+
+import signal
+from pathlib import Path
+
+from tests.harness.support import RedisServer, cluster
+
+
+def test_each_node_shows_the_actions_of_all_and_names_those_that_do_not_answer(
+    tmp_path: Path, server: RedisServer
+) -> None:
+    with cluster(tmp_path, server.url) as (first, second, third):
+        for node, topic in ((first, "a"), (second, "b"), (third, "c")):
+            assert node.post("/queue/settings", {"topic": topic, "max_length": 9}).status == 200
+        shown = second.get("/audit").json
+        assert [(one["node"], one["about"]["request"]["topic"]) for one in shown["entries"]] == [
+            ("n3", "c"),
+            ("n2", "b"),
+            ("n1", "a"),
+        ]
+        assert shown["silent"] == []
+        third.signal(signal.SIGKILL)
+        shown = first.get("/audit").json
+        assert [one["node"] for one in shown["entries"]] == ["n2", "n1"]
+        assert shown["silent"] == ["n3"]

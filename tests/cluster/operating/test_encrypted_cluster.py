@@ -1,0 +1,180 @@
+"""Three nodes that speak TLS to clients and to each other, and ask for keys."""
+
+import json
+import signal
+import socket
+import ssl
+import threading
+from collections.abc import Iterator
+from contextlib import suppress
+from pathlib import Path
+
+import pytest
+from simpul import Simpul
+from simpul.errors import KeyMissing, KeyUnknown, ScopeMissing
+
+from simpul_server.access.credential import Credential
+from tests.harness.certificates import make_certificates, settings_of, trusting
+from tests.harness.support import DEADLINE_S, NodeProcess, free_port, free_ports, redis_server, wait_until
+
+OLD, NEW = "the-first-cluster-secret", "the-second-cluster-secret"
+
+
+class Encrypted:
+    def __init__(self, folder: Path, redis_url: str) -> None:
+        self.certs = folder / "certs"
+        self.make_certificates()
+        ports = [*free_ports(3)]
+        urls = [f"https://localhost:{port}" for port in ports]
+        self.nodes = [
+            NodeProcess(
+                folder,
+                redis_url,
+                NODE_ID=f"n{number}",
+                HTTP_PORT=str(port),
+                SELF_URL=url,
+                PEERS=",".join(urls),
+                SIMPUL_ACCESS="keys",
+                SIMPUL_CLUSTER_SECRET=OLD,
+                SIMPUL_TLS_NODES_CA=str(self.certs / "ca.pem"),
+                **settings_of(self.certs, "localhost"),
+            )
+            for number, (port, url) in enumerate(zip(ports, urls, strict=True), 1)
+        ]
+        self.urls = urls
+        for node in self.nodes:
+            node.tls = self.trusted
+        for node in self.nodes:
+            node.spawn()
+        for node in self.nodes:
+            node.wait_for("/readyz")
+
+    @property
+    def trusted(self) -> ssl.SSLContext:
+        return trusting(self.certs)
+
+    def make_certificates(self) -> None:
+        make_certificates(self.certs, "localhost")
+
+    def client(self, key: str | None) -> Simpul:
+        return Simpul(self.urls, key=key, tls=self.trusted)
+
+    def make_key(self, *allow: str, root: str = OLD) -> str:
+        """Through the first node, as the root key of this secret allows it."""
+        made = Credential.make()
+        body = json.dumps({"name": "test", "digest": made.digest.hex(), "allow": allow}).encode()
+        self.ask("/access/create-key", body, root)
+        return str(made)
+
+    def ask(self, path: str, body: bytes, root: str) -> None:
+        assert self.nodes[0].post(path, body, Authorization=f"Bearer {Credential.root(root)}").status == 200
+
+
+@pytest.fixture
+def encrypted(tmp_path: Path) -> Iterator[Encrypted]:
+    with redis_server(tmp_path / "redis") as server:
+        made = Encrypted(tmp_path, server.url)
+        try:
+            yield made
+        finally:
+            for node in made.nodes:
+                node.stop()
+
+
+def test_keys_secrets_and_certificates_are_replaced_while_clients_work(encrypted: Encrypted) -> None:
+    key = encrypted.make_key("lock:use:a/", "queue:publish:a/")
+    failures: list[BaseException] = []
+    done, is_over = threading.Event(), threading.Event()
+
+    def work(client: Simpul) -> None:
+        number = 0
+        try:
+            while not is_over.is_set():
+                with client.lock(f"a/{number % 7}", wait=30):
+                    client.topic("a/b").publish(number)
+                number += 1
+                done.set()
+        except BaseException as error:
+            failures.append(error)
+            done.set()
+
+    with encrypted.client(key) as client:
+        worker = threading.Thread(target=work, args=(client,))
+        worker.start()
+        try:
+            for secrets in (f"{OLD} {NEW}", f"{NEW} {OLD}", NEW):
+                encrypted.make_certificates()
+                for node in encrypted.nodes:
+                    node.env["SIMPUL_CLUSTER_SECRET"] = secrets
+                    node.stop()
+                    node.spawn()
+                    node.wait_for("/readyz")
+                done.clear()
+                assert done.wait(DEADLINE_S)
+                assert not failures
+        finally:
+            is_over.set()
+            worker.join()
+    assert not failures
+    with encrypted.client(encrypted.make_key("lock:use:b/", root=NEW)) as other, other.lock("b/1"):
+        pass
+
+
+def test_a_client_is_told_what_its_key_lacks_and_a_revoked_one_is_refused_by_all_nodes(encrypted: Encrypted) -> None:
+    with encrypted.client(None) as nobody, pytest.raises(KeyMissing):
+        nobody.topic("a").publish(1)
+    key = encrypted.make_key("queue:publish:a/")
+    with encrypted.client(key) as client:
+        client.topic("a/b").publish(1)
+        with pytest.raises(ScopeMissing) as refused:
+            client.topic("b").publish(1)
+        assert (refused.value.scope, refused.value.name) == ("queue:publish", "b")
+    with encrypted.client(encrypted.make_key("lock:use:job")) as client:
+        with pytest.raises(ScopeMissing) as refused, client.lock("job", once="2031"):
+            pytest.fail("it begins work that cannot be noted")
+        assert refused.value.scope.startswith("cache:")
+    with encrypted.client(encrypted.make_key("queue:publish:c")) as client:
+        client.topic("c", max_deliveries=3).publish(1)  # its settings stay as they are
+    encrypted.ask("/access/revoke-key", json.dumps({"key_id": key.split("_")[1]}).encode(), OLD)
+    for url in encrypted.urls:
+
+        def is_refused(url: str = url) -> bool:
+            with Simpul(url, key=key, tls=encrypted.trusted) as client:
+                try:
+                    client.topic("a/b").publish(1)
+                except KeyUnknown:
+                    return True
+                return False
+
+        wait_until(is_refused, f"{url} to refuse a revoked key", 1.0)
+
+
+def test_a_node_that_stops_does_not_wait_for_who_is_about_to_be_secured(tmp_path: Path) -> None:
+    make_certificates(tmp_path, "localhost")
+    with redis_server(tmp_path / "redis") as server:
+        port = free_port()
+        url = f"https://localhost:{port}"
+        node = NodeProcess(
+            tmp_path, server.url, HTTP_PORT=str(port), SELF_URL=url, **settings_of(tmp_path, "localhost")
+        )
+        node.tls = trusting(tmp_path)
+        node.start()
+        received, sent = ssl.MemoryBIO(), ssl.MemoryBIO()
+        client = node.tls.wrap_bio(received, sent, server_hostname="localhost")
+        with socket.create_connection(("127.0.0.1", port)) as wire:
+            with pytest.raises(ssl.SSLWantReadError):
+                client.do_handshake()
+            wire.sendall(sent.read())
+            received.write(wire.recv(65536))
+            client.do_handshake()
+            node.signal(signal.SIGTERM)
+            wait_until(lambda: is_refused(port), "the node to take no more connections")
+            with suppress(OSError):
+                wire.sendall(sent.read())  # the end of the handshake
+            assert node.stop() == 0
+        assert "exceeded" not in node.log.read_text()
+
+
+def is_refused(port: int) -> bool:
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) != 0

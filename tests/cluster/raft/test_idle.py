@@ -1,0 +1,64 @@
+"""A cluster in which nothing happens: what it says to itself is counted, for what that costs is mostly being woken."""
+
+import re
+from pathlib import Path
+from time import perf_counter, sleep
+
+import pytest
+import redis
+
+from tests.cluster.raft_cluster import delegation_left_s, joined
+from tests.harness.support import NodeProcess, RedisServer, cluster, wait_until
+from tests.simulator.timed import TimedCluster, on_virtual_time, real_report_rate
+
+_REQUESTS = re.compile(rb"^simpul_raft_requests(?:_received)?_total\{.*\} ([0-9.]+)$", re.MULTILINE)
+OBSERVED_S = 3.0
+HEARTBEAT_S = 0.15
+
+
+def requests(node: NodeProcess) -> float:
+    """Number of Raft requests that this node sent and received."""
+    return sum(map(float, _REQUESTS.findall(node.get("/metrics").body)))
+
+
+def scripts_called(client: redis.Redis) -> int:
+    return int(client.info("commandstats")["cmdstat_evalsha"]["calls"])
+
+
+@pytest.mark.speed
+def test_an_idle_leader_sends_heartbeats_and_answers_reports_and_redis_is_asked_five_times_a_second_by_each_node(
+    tmp_path: Path, server: RedisServer
+) -> None:
+    with cluster(tmp_path, server.url) as nodes, server.client() as client:
+        leader = joined(nodes)
+        wait_until(lambda: all(delegation_left_s(node) > 0 for node in nodes), "all nodes to be at work")
+        called = -1
+        while called != (called := scripts_called(client)):
+            sleep(1)  # the partitions get their owners, who look at them once
+        began, asked, commands = perf_counter(), requests(leader), client.info("stats")["total_commands_processed"]
+        sleep(OBSERVED_S)  # nothing is waited for: it is a time in which nothing happens
+        commands = client.info("stats")["total_commands_processed"] - commands
+        asked = requests(leader) - asked
+        took_s = perf_counter() - began
+    heartbeats, reports = 2 * (took_s / HEARTBEAT_S + 1), 2 * (took_s + 1)
+    assert asked <= heartbeats + reports, "a report causes no round of its own"
+    # Each node asks: is it still the same Redis, how full is it, has its data gone back in time, may scripts publish,
+    # and is it still heard?
+    assert commands <= 3 * 5 * (took_s + 1) + 2
+
+
+@on_virtual_time
+@real_report_rate()
+def test_reports_are_confirmed_in_time_where_heartbeats_are_slow(cluster: TimedCluster) -> None:
+    node = cluster.replace_with_one_node(SIMPUL_HEARTBEAT_MS="2500", SIMPUL_ELECTION_MS="15000")
+    left_s, extensions = delegation_left_s(node), 0
+
+    def is_extended_three_times() -> bool:
+        """The first report brings news, which never waits; those after it do not."""
+        nonlocal left_s, extensions
+        cluster.pass_time(0.2)  # reading the metrics is expensive
+        before_s, left_s = left_s, delegation_left_s(node)
+        extensions += left_s > before_s
+        return extensions >= 3
+
+    cluster.wait_until(is_extended_three_times, "an extension of the delegation every second", 4)

@@ -1,0 +1,172 @@
+"""Answers wait for the in-sync replicas, so a failover to one of them loses nothing and holds no lock back."""
+
+import pytest
+
+from simpul_server.decisions.leader.in_sync import PROMOTED_S
+from simpul_server.decisions.node import reporter
+from simpul_server.decisions.replicated import commands
+from tests.cluster.data_loss.test_quarantine import acquire, renew
+from tests.simulator.redis.replicas import Replica
+from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
+
+PUBLISH = "/queue/publish", {"topic": "t", "data": 1}
+
+
+def view(node: TimedNode) -> dict:
+    (found,) = node.get("/cluster").json["redis"].values()
+    return found
+
+
+def with_replicas(cluster: TimedCluster, count: int = 2) -> list[Replica]:
+    """Connect replicas, and wait until a failover to any of them would be proved to lose nothing."""
+    replicas = [cluster.redis_server.add_replica() for _ in range(count)]
+    cluster.pass_time(5)
+    assert len(view(cluster.nodes[0])["in_sync"]) == count
+    return replicas
+
+
+def first_answer(cluster: TimedCluster, node: TimedNode) -> str:
+    """How the node answers for a free lock once it works with the new primary."""
+    generation = node.get("/raft/state").json["generation"]
+    cluster.wait_until(lambda: node.get("/raft/state").json["generation"] > generation, "a generation")
+    cluster.wait_until(lambda: node.post(*PUBLISH).status == 200, "writes", 2)
+    return acquire(node, "free", "bob").get("code", "granted")
+
+
+@pytest.mark.parametrize(
+    ("path", "body"),
+    [
+        PUBLISH,
+        ("/queue/consume", {"topic": "t"}),
+        ("/lock/acquire", {"resource": "free", "owner": "bob"}),
+        ("/lock/acquire", {"resource": "held", "owner": "alice", "request_id": "repeated"}),
+        ("/lock/release", {"resource": "held", "owner": "alice"}),
+        ("/cache/put", {"key": "k", "value": 1}),
+        ("/cache/get", {"key": "k", "consistency": "strong"}),
+        ("/cache/mget", {"keys": ["k"], "consistency": "strong"}),
+    ],
+)
+@on_virtual_time
+def test_an_answer_waits_for_every_replica_in_the_set(cluster: TimedCluster, path: str, body: dict) -> None:
+    node = cluster.nodes[0]
+    _, slow = with_replicas(cluster)
+    assert node.post("/lock/acquire", {"resource": "held", "owner": "alice", "request_id": "repeated"}).status == 200
+    cluster.redis.let_lag(slow)
+    cluster.redis_server.add_replica()  # WAIT counts this one, too
+    asking = node.begin_post(path, body)
+    cluster.pass_time(1)
+    assert not asking.done()
+    assert [node.get(path).status for path in ("/lock/held", "/queue/t", "/cache/other")] == [200, 200, 404]
+    slow.data = None
+    assert cluster.result(asking).status == 200
+
+
+@on_virtual_time
+def test_a_lost_host_holds_no_lock_back_and_costs_no_holder_its_lock(cluster: TimedCluster) -> None:
+    replica, _ = with_replicas(cluster)
+    lost, node, _ = cluster.leader_and_followers()
+    hold = acquire(lost, "held", "alice", ttl_ms=7_200_000)
+    lost.node.crash()
+    cluster.promote(replica)
+    assert first_answer(cluster, node) == "granted"
+    assert renew(node, hold)["renewed"]
+    assert not node.get("/readyz").json.get("data_losses")
+
+
+@pytest.mark.parametrize("flaw", ["left the set", "was restarted", "has just joined", "has a clock that is ahead"])
+@on_virtual_time
+def test_a_failover_to_another_replica_counts_as_a_loss(cluster: TimedCluster, flaw: str) -> None:
+    leader, lost, _ = cluster.leader_and_followers()
+    replica, _ = with_replicas(cluster)
+    if flaw == "left the set":
+        cluster.redis.let_lag(replica)
+        assert leader.post(*PUBLISH).status == 200
+        assert replica.host in view(leader)["risks"]["failover_loses"]
+    elif flaw == "was restarted":
+        replica.run_id = "f" * 40
+    elif flaw == "has just joined":
+        lost.cut_from_other_nodes()
+        replica = cluster.redis_server.add_replica()
+        cluster.pass_time(5)
+        assert len(view(leader)["in_sync"]) == 3, "but one node does not wait for it yet"
+    else:
+        replica.clock_ahead_s = 1
+        cluster.wait_until(lambda: "replica_unknown" in view(leader)["risks"], "the warning")
+    lost.node.crash()
+    cluster.promote(replica)
+    assert first_answer(cluster, leader) == "lock_quarantine"
+    assert leader.get("/readyz").json["data_losses"]
+
+
+@pytest.mark.parametrize(("is_dead", "within_s"), [(True, 1.5), (False, 3.5)])
+@on_virtual_time
+def test_a_replica_that_dies_or_hangs_leaves_the_set_and_joins_again(
+    cluster: TimedCluster, *, is_dead: bool, within_s: float
+) -> None:
+    node = cluster.nodes[0]
+    replica, _ = with_replicas(cluster)
+    cluster.redis.let_lag(replica)
+    replica.is_connected, began_s = not is_dead, cluster.now_s
+    assert node.post(*PUBLISH).status == 200
+    assert cluster.now_s - began_s < within_s
+    replica.is_connected, replica.data = True, None
+    cluster.wait_until(lambda: len(view(node)["in_sync"]) == 2, "the replica to join", 3)
+
+
+@on_virtual_time
+def test_the_old_primary_acknowledges_nothing_while_a_failover_is_under_way(cluster: TimedCluster) -> None:
+    node = cluster.nodes[0]
+    replica, _ = with_replicas(cluster)
+    replica.is_connected, replica.is_promoted = False, True
+    assert [node.post(*PUBLISH).json["code"] for _ in range(2)] == ["outcome_unknown", "store_too_few_replicas"]
+    assert node.get("/readyz?part=queues").json["code"] == "store_too_few_replicas"
+    cluster.pass_time(PROMOTED_S)
+    assert node.post(*PUBLISH).status == 200, "the replica was only taken away"
+
+
+@on_virtual_time
+def test_below_the_minimum_writes_are_refused_and_the_last_replica_stays_in_the_set(cluster: TimedCluster) -> None:
+    node = cluster.replace_with_one_node(SIMPUL_IN_SYNC_MIN="1")
+    assert node.post(*PUBLISH).json["code"] == "store_too_few_replicas"
+    (replica,) = with_replicas(cluster, 1)
+    assert node.post(*PUBLISH).status == 200
+    cluster.redis.let_lag(replica)
+    assert [node.post(*PUBLISH).json["code"] for _ in range(2)] == ["outcome_unknown", "store_too_few_replicas"]
+    assert node.post("/cache/get", {"key": "k"}).status == 200
+    replica.data = None
+    cluster.wait_until(lambda: node.post(*PUBLISH).status == 200, "writes", 1)
+
+
+@on_virtual_time
+def test_without_a_leader_answers_wait_for_the_set_as_it_was(cluster: TimedCluster) -> None:
+    replica, _ = with_replicas(cluster)
+    node = cluster.nodes[0]
+    for other in cluster.nodes[1:]:
+        other.node.crash()
+    cluster.pass_time(5)
+    assert (node.post(*PUBLISH).status, node.get("/readyz").status) == (200, 200)
+    replica.is_connected = False
+    assert node.post(*PUBLISH).json["code"] == "outcome_unknown"
+    assert node.get("/readyz").json["code"] == "store_too_few_replicas", "a balancer must try another node"
+
+
+@on_virtual_time
+def test_with_durability_primary_answers_do_not_wait_and_the_status_says_so(cluster: TimedCluster) -> None:
+    node = cluster.replace_with_one_node(SIMPUL_DURABILITY="primary")
+    cluster.redis_server.add_replica()
+    cluster.pass_time(5)
+    assert view(node)["in_sync"] == []
+    assert "SIMPUL_DURABILITY=primary" in view(node)["risks"]["failover_loses"]
+
+
+@on_virtual_time
+def test_no_set_is_decided_while_a_node_could_not_read_it(cluster: TimedCluster) -> None:
+    real = reporter.Report  # each test has a process of its own
+    old = cluster.leader_and_followers()[1].url
+    reporter.Report = lambda **told: real(**told | {"log_version": 4 if told["node"] == old else commands.VERSION})
+    cluster.pass_time(2)
+    cluster.redis_server.add_replica()
+    cluster.pass_time(5)
+    assert view(cluster.nodes[0])["in_sync"] == []
+    reporter.Report = real
+    cluster.wait_until(lambda: view(cluster.nodes[0])["in_sync"], "the set", 3)

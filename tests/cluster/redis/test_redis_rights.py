@@ -1,0 +1,196 @@
+"""The Redis user of docs/reference/redis-user.md has all the rights that nodes need, and no others."""
+
+import re
+import shlex
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, contextmanager
+from pathlib import Path
+from typing import NamedTuple
+
+import pytest
+
+from simpul_server.store.connection.redis_permissions import WELCOME
+from tests.cluster.releases import STEP_OF_TWO, activate, release, scripts_of, simpul, stage, upgrade
+from tests.cluster.traffic import use_every_operation
+from tests.docs.pages import page as read_page
+from tests.harness.redis_servers import ask, redis_cluster, watched
+from tests.harness.support import DEFAULT_FLAVOUR, ROOT, NodeProcess, RedisServer, cluster, redis_server, wait_until
+
+PAGE = read_page("docs/reference/redis-user.md")
+
+
+ALONE, CLUSTERED, SENTINELS = "One server, or behind Sentinel", "Redis Cluster", "On the sentinels"
+_WITHOUT = re.findall(r"^\* `\+(.+?)`", PAGE.section("What a node can do without"), re.MULTILINE)
+DISPENSABLE = {*_WITHOUT, *(command.partition("|")[0] for command in _WITHOUT)}
+"""Redis 6.2 names no subcommands."""
+
+
+class Served(NamedTuple):
+    """Redis in one of the topologies. `url` names the user of the page, whom nobody has made yet."""
+
+    url: str
+    servers: list[RedisServer]
+    section: str
+    """Of the page, with the line that makes the user."""
+    lose_data: Callable[[], object]
+
+    def make_user(self) -> None:
+        for server in self.servers:
+            ask(server, *words_of(self.section))
+
+    def refusals(self) -> set[str]:
+        """What the user was refused, by the servers that run."""
+        running = [server for server in self.servers if server.process is not None]
+        entries = [
+            dict(zip(one[::2], one[1::2], strict=True)) for server in running for one in ask(server, "ACL", "LOG")
+        ]
+        # A server that has just been restarted does not know the user yet.
+        known = [one for one in entries if one[b"username"] == b"simpul" and one[b"reason"] != b"auth"]
+        return {one[b"object"].decode() for one in known}
+
+
+def words_of(section: str) -> list[str]:
+    """The command that this section of the page gives redis-cli."""
+    block = next(block for block in PAGE.blocks if block.text in PAGE.text.partition(f"## {section}\n")[2])
+    return shlex.split(block.text.replace("\\\n", ""))[1:]
+
+
+def with_user(url: str) -> str:
+    return url.replace("://", "://simpul:a-long-password@")
+
+
+@contextmanager
+def standalone(folder: Path, flavour: str) -> Iterator[Served]:
+    with redis_server(folder, flavour) as server:
+
+        def restart() -> None:
+            server.kill()
+            server.start()
+            ask(server, *words_of(ALONE))
+
+        yield Served(with_user(server.url), [server], ALONE, restart)
+
+
+@contextmanager
+def behind_sentinels(folder: Path, flavour: str) -> Iterator[Served]:
+    with watched(folder, flavour) as redis:
+        for sentinel in redis.sentinels:
+            ask(sentinel, *words_of(SENTINELS))
+        url = f"{with_user(redis.url)}?sentinel_username=simpul&sentinel_password=a-long-password"
+        yield Served(url, [redis.primary, redis.replica], ALONE, redis.primary.kill)
+
+
+@contextmanager
+def clustered(folder: Path, flavour: str) -> Iterator[Served]:
+    with redis_cluster(folder, flavour, replicas=1) as redis:
+
+        def fail_over() -> None:
+            ask(redis.replica_of(redis.primaries[0]), "CLUSTER", "FAILOVER")
+
+        yield Served(with_user(redis.url), redis.servers, CLUSTERED, fail_over)
+
+
+@pytest.mark.parametrize(
+    ("topology", "flavour"),
+    [(standalone, "redis-6.2"), (behind_sentinels, "redis-7"), (clustered, DEFAULT_FLAVOUR)],
+)
+def test_the_user_of_the_page_is_refused_nothing_that_nodes_do(
+    tmp_path: Path, topology: Callable[[Path, str], AbstractContextManager[Served]], flavour: str
+) -> None:
+    newer = release(tmp_path / "newer", STEP_OF_TWO)
+    with topology(tmp_path / "redis", flavour) as redis:
+        redis.make_user()
+        with cluster(tmp_path, redis.url, nodes=1) as (node,):
+            use_every_operation(node, "before")
+            upgrade(node, newer)
+            assert stage(node, scripts_of(newer)).status == 200
+            wait_until(lambda: activate(node, scripts_of(newer)).status == 200, "a set that is loaded")
+            refused = redis.refusals()
+            generation = node.get("/raft/state").json["generation"]
+            redis.lose_data()
+            wait_until(lambda: node.get("/raft/state").json["generation"] > generation, "a new generation")
+            wait_until(lambda: b"simpul_store_up 1.0" in node.get("/metrics").body, "all of Redis")
+            use_every_operation(node, "after")
+            assert node.get("/locks?prefix=before").status == 200
+            status = simpul(ROOT, "status", "--url", node.url)
+            assert "locks, queues and caches work" in status.stdout, status
+            assert "unknown" in status.stdout, "it does without CONFIG"
+            assert (refused | redis.refusals()) <= DISPENSABLE
+
+
+@pytest.mark.parametrize(("topology", "flavour"), [(standalone, "redis-7"), (clustered, DEFAULT_FLAVOUR)])
+def test_a_node_asks_a_user_without_rights_for_those_of_the_page_and_for_no_others(
+    tmp_path: Path, topology: Callable[[Path, str], AbstractContextManager[Served]], flavour: str
+) -> None:
+    with topology(tmp_path / "redis", flavour) as redis:
+        words = words_of(redis.section)
+        ways_in = words.index(">a-long-password") + 1
+        give(redis.servers, *words[3:ways_in])
+        node, told = NodeProcess(tmp_path, redis.url), set[str]()
+
+        def is_ready() -> bool:
+            answer = node.get("/readyz")
+            rules = rules_told(answer.json.get("detail", ""))
+            told.update(rules)
+            give(redis.servers, *rules)
+            return answer.status == 200
+
+        try:
+            node.start(ready=False)
+            wait_until(is_ready, "the node to have all rights")
+        finally:
+            node.stop()
+        assert told == {*words[ways_in:]} - {f"+{command}" for command in WELCOME}
+        left = [key for server in redis.servers for key in ask(server, "KEYS", "*rights*")]
+        assert not left, "nothing is left of a trial"
+
+
+def give(servers: list[RedisServer], *rules: str) -> None:
+    for server in servers:
+        ask(server, "ACL", "SETUSER", "simpul", *rules)
+
+
+def rules_told(detail: str) -> list[str]:
+    """What an operator is told to give the user."""
+    told = re.search(r"ACL SETUSER simpul (.+?)\. Nothing", detail)
+    return told[1].split() if told else []
+
+
+GROUP = [
+    {"op": "queue.publish", "topic": "{g}:t", "data": 1, "id": "m"},
+    {"op": "cache.put", "key": "{g}:k", "value": 1},
+]
+
+
+def is_told_what_is_missing(node: NodeProcess, rule: str) -> bool:
+    answer = node.post("/cache/put", {"key": "k", "value": 1})
+    return answer.json.get("code") == "store_rights_missing" and rules_told(answer.json["detail"]) == [rule]
+
+
+@contextmanager
+def node_of_a_user_with_all_rights(folder: Path, server: RedisServer) -> Iterator[NodeProcess]:
+    give([server], "reset", "on", ">a-long-password", "~*", "&*", "+@all")
+    with cluster(folder, with_user(server.url), nodes=1) as (node,):
+        yield node
+
+
+@pytest.mark.parametrize(("taken", "rule"), [("resetchannels", "&simpul:simpul:*"), ("-publish", "+publish")])
+def test_a_node_finds_by_itself_that_scripts_cannot_publish_any_more(
+    tmp_path: Path, any_server: RedisServer, taken: str, rule: str
+) -> None:
+    with node_of_a_user_with_all_rights(tmp_path, any_server) as node:
+        give([any_server], taken)
+        wait_until(lambda: is_told_what_is_missing(node, rule), "the missing right to be told")
+        give([any_server], rule)
+        wait_until(lambda: node.get("/readyz").status == 200, "the node to go on once it has the right")
+
+
+def test_a_group_that_redis_stopped_half_way_is_an_unknown_outcome(tmp_path: Path, any_server: RedisServer) -> None:
+    with node_of_a_user_with_all_rights(tmp_path, any_server) as node:
+        assert node.post("/queue/publish", {"topic": "{g}:t", "data": "first"}).status == 200
+        give([any_server], "-set")
+        unknown = node.post("/atomic", {"operations": GROUP, "request_id": "r"})
+        (messages,) = any_server.client().keys("*{p*}:messages:{g}:t")
+        assert any_server.client().hlen(messages) == 2, "the message was published before Redis stopped"
+        assert (unknown.status, unknown.json["code"], unknown.json["retry"]) == (504, "outcome_unknown", "same-id")
+        wait_until(lambda: is_told_what_is_missing(node, "+set"), "the missing right to be told")

@@ -1,0 +1,173 @@
+"""Redis set-ups that need special handling, on real servers: backup replicas, unreachable replicas and fsync settings.
+
+`simpul check` and a running node must agree about each of them.
+"""
+
+import re
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+
+import pytest
+
+from tests.cluster.raft_cluster import complete_replicas
+from tests.cluster.redis.test_check import checked
+from tests.cluster.redis.test_replicas import risks
+from tests.cluster.traffic import ok
+from tests.harness.redis_proxy import proxied
+from tests.harness.redis_servers import ask, redis_cluster
+from tests.harness.support import (
+    DEFAULT_FLAVOUR,
+    NodeProcess,
+    RedisServer,
+    cluster,
+    free_port,
+    redis_server,
+    wait_until,
+)
+
+pytestmark = pytest.mark.slow
+
+PUBLISH = "/queue/publish", {"topic": "t", "data": 1}
+BACKUP = ("--replica-priority", "0")
+
+
+@contextmanager
+def primary_with(folder: Path, *replica_options: tuple[str, ...]) -> Iterator[list[RedisServer]]:
+    """A primary and one online replica for each tuple of options."""
+    with ExitStack() as stack:
+        primary = stack.enter_context(redis_server(folder / "0", DEFAULT_FLAVOUR, "--repl-diskless-sync-delay", "0"))
+        follow = ("--replicaof", "127.0.0.1", str(primary.port))
+        replicas = [
+            stack.enter_context(redis_server(folder / str(number), DEFAULT_FLAVOUR, *follow, *options))
+            for number, options in enumerate(replica_options, 1)
+        ]
+        wait_until(lambda: str(ask(primary, "INFO", "replication")).count("online") == len(replicas), "the replicas")
+        wait_until(
+            lambda: all(ask(replica, "INFO")["master_link_status"] == "up" for replica in replicas), "the copies"
+        )
+        yield [primary, *replicas]
+
+
+def in_sync_ports(node: NodeProcess) -> list[int]:
+    (view,) = node.get("/cluster").json["redis"].values()
+    return [int(address.rpartition(":")[2]) for address in view["in_sync"]] if view else []
+
+
+def checked_risks(server: RedisServer) -> dict[str, str]:
+    exit_code, result = checked(server.url, "--json")
+    assert exit_code == 0, result
+    return result["servers"][0]["risks"]
+
+
+def without_details(warning: str) -> str:
+    """The text of a socket error depends on the event loop."""
+    return re.sub(r"\(.*\)", "", warning)
+
+
+def test_writes_do_not_wait_for_a_replica_with_priority_0_or_stop_when_it_is_detached(tmp_path: Path) -> None:
+    with (
+        primary_with(tmp_path, (), BACKUP) as (primary, replica, backup),
+        cluster(tmp_path, primary.url, nodes=1) as (node,),
+    ):
+        wait_until(lambda: in_sync_ports(node) == [replica.port] and complete_replicas(node), "the in-sync set")
+        wait_until(lambda: risks(node) == checked_risks(primary), "the node to agree with the check")
+        assert f"{backup.port} has replica-priority 0" in risks(node)["replica_excluded"]
+        assert "failover_loses" not in risks(node)
+        ask(backup, "REPLICAOF", "NO", "ONE")
+        ok(node.post(*PUBLISH))
+
+
+def test_a_replica_with_priority_0_is_in_sync_only_while_the_minimum_needs_it(tmp_path: Path) -> None:
+    with (
+        primary_with(tmp_path, BACKUP, ()) as (primary, backup, replica),
+        cluster(tmp_path, primary.url, nodes=1, SIMPUL_IN_SYNC_MIN="1") as (node,),
+    ):
+        wait_until(lambda: in_sync_ports(node) == [replica.port], "the backup to be left out")
+        replica.kill()
+        wait_until(lambda: in_sync_ports(node) == [backup.port], "the backup to stand in")
+        wait_until(lambda: node.post(*PUBLISH).status == 200, "writes")
+        replica.start()
+        wait_until(lambda: in_sync_ports(node) == [replica.port], "the backup to leave again")
+
+
+def test_promoting_a_replica_with_priority_0_is_reported_as_a_possible_loss(tmp_path: Path) -> None:
+    with (
+        primary_with(tmp_path, BACKUP) as (primary, backup),
+        proxied(primary) as endpoint,
+        cluster(tmp_path, endpoint.url, nodes=1) as (node,),
+    ):
+        wait_until(lambda: "replica_excluded" in risks(node), "the backup to be left out")
+        ok(node.post("/lock/acquire", {"resource": "held", "owner": "alice", "ttl_ms": 600_000}))
+        endpoint.target = backup
+        primary.kill()
+        ask(backup, "REPLICAOF", "NO", "ONE")
+        wait_until(lambda: node.get("/readyz").json.get("data_losses"), "the report")
+        assert node.post("/lock/acquire", {"resource": "held", "owner": "bob", "timeout": 0}).status != 200
+
+
+def test_redis_cluster_ignores_priority_0_so_its_replicas_stay_in_sync(tmp_path: Path) -> None:
+    with redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR, replicas=1) as redis:
+        for server in redis.servers:
+            ask(server, "CONFIG", "SET", "replica-priority", "0")
+        with cluster(tmp_path, redis.url, nodes=1) as (node,):
+            wait_until(lambda: complete_replicas(node) == len(redis.primaries), "the replicas to be in sync")
+
+
+@pytest.mark.parametrize(("problem", "cause"), [("closed port", "cannot connect"), ("password", "requires a password")])
+def test_check_and_node_give_the_same_advice_about_an_unreachable_replica(
+    tmp_path: Path, problem: str, cause: str
+) -> None:
+    """Its priority cannot be read either, so writes wait for it."""
+    options = (*BACKUP, "--replica-announce-port", str(free_port())) if problem == "closed port" else BACKUP
+    with primary_with(tmp_path, options) as (primary, replica):
+        if problem == "password":
+            ask(replica, "CONFIG", "SET", "requirepass", "s3cret")
+        warning = checked_risks(primary)["replica_unknown"]
+        assert cause in warning
+        assert "managed Redis" in warning
+        with cluster(tmp_path, primary.url, nodes=1) as (node,):
+            wait_until(lambda: cause in risks(node).get("replica_unknown", ""), "the warning")
+            assert without_details(risks(node)["replica_unknown"]) == without_details(warning)
+            assert len(in_sync_ports(node)) == 1
+
+
+@pytest.mark.parametrize("allows_config", [True, False])
+def test_durability_fsync_with_appendfsync_no_names_the_disk(tmp_path: Path, *, allows_config: bool) -> None:
+    with redis_server(tmp_path / "redis", DEFAULT_FLAVOUR, "--appendonly", "yes", "--appendfsync", "no") as server:
+        ask(
+            server, "ACL", "SETUSER", "app", "on", ">pw", "~*", "&*", "+@all", "+config" if allows_config else "-config"
+        )
+        url = server.url.replace("//", "//app:pw@")
+        with cluster(tmp_path, url, nodes=1, SIMPUL_DURABILITY="fsync") as (node,):
+            exit_code, output = checked(url, SIMPUL_DURABILITY="fsync")
+            assert (exit_code, "appendfsync" in output) == (1, True), output
+            wait_until(lambda: node.get("/readyz?part=queues").json.get("code") == "store_disk_failed", "the probe")
+            assert node.get("/readyz").json["locks"]["code"] == "store_disk_failed"
+            refusal = node.post(*PUBLISH).json
+            assert (refusal["code"], "appendfsync" in refusal["action"]) == ("store_disk_failed", True)
+            assert ("fsync_disabled" in risks(node)) == allows_config
+            ask(server, "CONFIG", "SET", "appendfsync", "always")
+            wait_until(lambda: node.post(*PUBLISH).status == 200, "writes")
+            assert checked(url, SIMPUL_DURABILITY="fsync")[0] == 0
+
+
+def test_durability_fsync_follows_a_change_of_appendonly(tmp_path: Path) -> None:
+    def fsync_waits() -> int:
+        return ask(server, "INFO", "commandstats")["cmdstat_waitaof"]["calls"]
+
+    def publish_waits_for_fsync() -> bool:
+        before = fsync_waits()
+        ok(node.post(*PUBLISH))
+        return fsync_waits() > before
+
+    with (
+        redis_server(tmp_path / "redis", DEFAULT_FLAVOUR, "--appendfsync", "always") as server,
+        cluster(tmp_path, server.url, nodes=1, SIMPUL_DURABILITY="fsync") as (node,),
+    ):
+        assert not publish_waits_for_fsync()
+        ask(server, "CONFIG", "SET", "appendonly", "yes")
+        wait_until(publish_waits_for_fsync, "the wait for the disk")
+        ask(server, "CONFIG", "SET", "appendonly", "no")
+        wait_until(lambda: node.post(*PUBLISH).status == 200, "writes")
+        assert "fsync_absent" in risks(node)

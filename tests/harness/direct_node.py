@@ -1,0 +1,203 @@
+"""The queues and caches of a node over a real server, without the rest of the node.
+
+The scripts, and all that calls them, are the real ones. Only the connection is not: it waits for the reply, so nothing
+else runs during a call. A test takes milliseconds, and decides between which two calls something happens.
+"""
+
+import asyncio
+import itertools
+import socket
+from collections.abc import Callable
+from inspect import iscoroutinefunction
+from types import SimpleNamespace
+from typing import Any, cast
+
+import hiredis
+import msgspec
+import pytest
+
+from simpul_server.api.caller import PRESENT, Caller
+from simpul_server.api.names import NOT_REPEATED
+from simpul_server.api.operation import Declared, Perform, operations_in
+from simpul_server.api.read import reads_in
+from simpul_server.cache.context import CacheContext
+from simpul_server.cache.filling import WaitingReaders
+from simpul_server.cache.key_names import KeyNames
+from simpul_server.cache.near.audit import Auditor
+from simpul_server.cache.near.near_cache import NearCache
+from simpul_server.errors import SimpulError
+from simpul_server.keys import PARTITIONS, Keys
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.delivery.waiting_consumers import WaitingConsumers
+from simpul_server.queue.listing.list_topics import TopicListing
+from simpul_server.queue.listing.measured_rates import Rates
+from simpul_server.store.lua_build.bundle import shipped
+from simpul_server.store.scripts.script_call import Place, Request, Script
+from simpul_server.store.scripts.scripts import Scripts
+from simpul_server.store.topology.primaries import Primaries
+from tests.harness.support import DEADLINE_S
+
+_PACKAGES = ("simpul_server.queue", "simpul_server.cache")
+_API: dict[str, Declared] = {one.path: one for package in _PACKAGES for one in operations_in(package)}
+_API |= {one.path: one for package in _PACKAGES for one in reads_in(package)}
+ANSWER_MOST_S = 10.0
+"""What is to wait longer than a test waits for ever."""
+GENERATION = 1
+_INSTALL = Script("fence.install")
+_numbers = itertools.count(1)
+
+
+class DirectLink:
+    """Stands for Link."""
+
+    address = "directly"
+    is_up, may_evict, barrier = True, False, None
+    incarnation = SimpleNamespace(run_id="1")
+
+    def __init__(self, port: int) -> None:
+        self.port = port
+        self._socket = socket.create_connection(("127.0.0.1", port), timeout=DEADLINE_S)
+        self._reader = hiredis.Reader()
+        self.memory = SimpleNamespace(refusal=None, take=lambda _: None, points_above=None)
+        self.sent = b""
+        """The last call of a script."""
+
+    async def send(self, packed: bytes, *_: Any) -> Any:
+        self.sent = packed
+        self._socket.sendall(packed)
+        return self.read()
+
+    def flush(self) -> None:
+        return
+
+    async def execute(self, *command: Any) -> Any:
+        return self.ask(*command)
+
+    def ask(self, *command: Any) -> Any:
+        self._socket.sendall(hiredis.pack_command(command))
+        return self.read()
+
+    def read(self) -> Any:
+        while (reply := self._reader.gets()) is False:
+            self._reader.feed(self._socket.recv(1 << 16))
+        return reply
+
+    def close(self) -> None:
+        self._socket.close()
+
+
+class DirectSubscriber:
+    """Stands for Subscriber. A message is handed over when the test says so."""
+
+    def __init__(self, link: DirectLink) -> None:
+        self._link = link
+        self._handlers: dict[bytes, tuple[Callable[[bytes], None], Callable[[bool], None]]] = {}
+
+    def hear(
+        self, channel: bytes, handler: Callable[[bytes], None], on_change: Callable[[bool], None] = lambda _: None
+    ) -> None:
+        assert self._link.ask("SUBSCRIBE", channel)[0] == b"subscribe"
+        self._handlers[channel] = handler, on_change
+        on_change(True)
+
+    def hear_no_more(self, channel: bytes) -> None:
+        self.skip()
+        _, on_change = self._handlers.pop(channel)
+        assert self._link.ask("UNSUBSCRIBE", channel)[0] == b"unsubscribe"
+        on_change(False)
+
+    def deliver(self) -> None:
+        """Hand over the next message. If there is none yet, it must come soon."""
+        _, channel, message = self._link.read()
+        self._handlers[channel][0](message)
+
+    def skip(self) -> None:
+        """Lose the messages that have come. Redis sends the reply to PING behind them."""
+        reply = self._link.ask("PING")
+        while reply != [b"pong", b""]:
+            reply = self._link.read()
+
+    def close(self) -> None:
+        self._link.close()
+
+
+class _Scripts(Scripts):
+    """Lets a test act before a call, or after Redis has done what it says."""
+
+    def __init__(self, link: DirectLink, keys: Keys) -> None:
+        primaries = SimpleNamespace(table=[link] * PARTITIONS, links=[link], trip=lambda _: None)
+        self.primaries = cast(Primaries, primaries)
+        fences = cast(Any, SimpleNamespace(refusal=None))
+        super().__init__(self.primaries, fences, keys, outcome_keep_ms=60_000)
+        self.activate(shipped(), GENERATION, b"%d.set" % GENERATION)
+        self.before: dict[str, Callable[[], object]] = {}
+        """What happens before the next calls of a script, by its name. A coroutine function is called once."""
+        self.after: dict[str, Callable[[], object]] = {}
+        self.calls: list[str] = []
+
+    async def call(self, script: Script, place: Place, request: Request = NOT_REPEATED, /, **arguments: Any) -> Any:
+        self.calls.append(script.name)
+        await _act(self.before, script.name)
+        reply = await super().call(script, place, request, **arguments)
+        await _act(self.after, script.name)
+        return reply
+
+
+async def _act(acts: dict[str, Callable[[], object]], script_name: str) -> None:
+    act = acts.get(script_name)
+    if iscoroutinefunction(act):
+        del acts[script_name]
+        await act()
+    elif act:
+        act()
+
+
+class DirectNode:
+    """Its data begins empty, and no other test sees it."""
+
+    def __init__(self, link: DirectLink, keys: Keys | None = None) -> None:
+        """With the `keys` of another node, it has the same data."""
+        self.link = link
+        self.keys = keys or Keys(f"direct-{next(_numbers)}")
+        self.scripts = _Scripts(link, self.keys)
+        self.owner = "n1"
+        waiting = WaitingConsumers(self.scripts, self.keys, parked_max=10)
+        rates = Rates(self.scripts, self.keys, "n1", lambda: ["n1"])
+        self.queues = QueueContext(self.scripts, self.keys, waiting, rates, lambda _: self.owner)
+        self.near = NearCache(entries_max=100, bytes_max=100_000, bound_ms=60_000)
+        names = KeyNames(self.scripts, self.keys, self.scripts.primaries)
+        self.subscriber = DirectSubscriber(DirectLink(link.port))
+        self.subscriber.hear(waiting.channel, waiting.heard)
+        self.turned_away = 0
+        """Readers that could not wait for a value, because too many others do."""
+        readers = WaitingReaders(10, self._turn_away)
+        self.caches = CacheContext(self.scripts, self.keys, self.near, names, self.subscriber, waiting=readers)
+        self.topics = TopicListing(self.scripts, self.keys, rates)
+        self.auditor = Auditor(self.scripts, self.keys, self.near, per_s=4)
+        self._services = {type(one): one for one in (self.queues, self.caches, self.topics, self.auditor)}
+        self._performs: dict[str, Perform] = {}
+
+    def _turn_away(self) -> None:
+        self.turned_away += 1
+
+    async def begin(self) -> "DirectNode":
+        floor = GENERATION << 36
+        for partition in self.keys.partitions:
+            await self.scripts.call(_INSTALL, partition, floor=floor, cluster_id="c", lost_ms=0)
+        self.scripts.calls.clear()
+        return self
+
+    async def ask(self, path: str, caller: Caller = PRESENT, /, **body: Any) -> Any:
+        """The answer to a client with this request. Raises the refusal."""
+        declared = _API[path]
+        if path not in self._performs:
+            self._performs[path] = declared.bind(self._services)
+        request = msgspec.json.decode(msgspec.json.encode(body), type=declared.request)
+        async with asyncio.timeout(ANSWER_MOST_S):
+            return msgspec.json.decode(msgspec.json.encode(await self._performs[path](request, caller)))
+
+    async def refusal(self, path: str, caller: Caller = PRESENT, /, **body: Any) -> SimpulError:
+        """Of a request that must be refused."""
+        with pytest.raises(SimpulError) as refused:
+            await self.ask(path, caller, **body)
+        return refused.value

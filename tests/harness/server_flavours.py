@@ -1,0 +1,23 @@
+"""Selects tests by the Redis servers that they name, in a parameter or with the marker `needs_server`."""
+
+import pytest
+
+from tests.harness.support import DEFAULT_FLAVOUR, FLAVOURS, server_binaries
+
+
+def select(items: list[pytest.Item]) -> None:
+    """Drop the tests of servers that are not installed. Repeats on other than the default server are slow tests."""
+    items[:] = [item for item in items if _flavours_of(item) <= server_binaries().keys()]
+    for item in items:
+        if _flavours_of(item) - {DEFAULT_FLAVOUR}:
+            item.add_marker(pytest.mark.slow)
+
+
+def missing() -> list[str]:
+    return [flavour for flavour in FLAVOURS if flavour not in server_binaries()]
+
+
+def _flavours_of(item: pytest.Item) -> set[str]:
+    parameters = item.callspec.params.values() if hasattr(item, "callspec") else ()
+    marked = {flavour for marker in item.iter_markers("needs_server") for flavour in marker.args}
+    return marked | {value for value in parameters if isinstance(value, str) and value in FLAVOURS}

@@ -1,9 +1,0 @@
-"""The short way of operations and uvicorn's own give the same answers, and leave the same behind."""
-
-from tests.http.fuzz import check
-from tests.http.loop_node import LoopNode
-
-
-def test_two_ways_to_one_node_do_not_differ(loop_node: LoopNode) -> None:
-    """`make fuzz` goes on from here."""
-    check(loop_node, range(40))

@@ -1,0 +1,34 @@
+"""queue.import. That every field arrives: tests/client/queue/test_transfer.py."""
+
+import msgspec
+
+from tests.lua.runner import Reply, Runner
+
+PLAIN = {"data": "1", "state": "ready", "published_ms": 5, "priority": 0, "expires_at": 0, "key": "", "headers": ""}
+
+
+def imported(run: Runner, *messages: dict, **args) -> Reply:
+    packed = msgspec.msgpack.encode([{**PLAIN, "attempts": 1, "consumer": "c", **one} for one in messages])
+    return run.call("queue.import", "topic", messages=packed, **args)
+
+
+def test_settings_keep_no_message_out_and_drop_none(run: Runner) -> None:
+    run.configure(max_length=1, overflow="drop_oldest", dedup_ms=60_000)
+    run.publish("seen")
+    run.purge("ready")
+    run.publish("old")
+    run.configure(paused_in=True)
+    assert imported(run, {"id": "seen"}, {"id": "seen"}, {"id": "old"}).fields == [1, 0, -1]
+    assert run.peek_ids("ready") == ["old", "seen"]
+
+
+def test_what_is_imported_ends_in_its_time_and_leaves_nothing(run: Runner) -> None:
+    soon = run.redis.time()[0] * 1000 + 60_000
+    run.configure(dead_retention_ms=1_000)
+    kept = {"state": "finished", "at_ms": soon, "job": {"state": "done", "finished_ms": 6}, "result": "7"}
+    dead = {"state": "dead", "at_ms": soon, "reason": "bad", "traceback": "here", "delivered_ms": 6}
+    late = {"state": "delayed", "at_ms": soon + 600_000, "expires_at": soon, "key": "k", "delivered_ms": 6}
+    assert imported(run, {"id": "a", **kept}, {"id": "b", **dead}, {"id": "c", **late}).fields == [1, 1, 1]
+    run.pass_time(62_000)
+    run.process_due()
+    assert not run.redis.exists(run.key("messages", "topic"), run.key("keys_in_flight", "topic"))

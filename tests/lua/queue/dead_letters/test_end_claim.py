@@ -1,0 +1,71 @@
+"""queue.end_claim: a dead letter that has moved is gone, and one that has not is as it was."""
+
+import pytest
+
+from tests.lua.queue.dead_letters.test_claim import SENT, bury, ids
+from tests.lua.runner import CLAIM_MS, SESSION, Message, Runner, heard
+
+
+@pytest.mark.parametrize("end", ["refused", "lapsed"])
+def test_a_dead_letter_that_did_not_move_is_there_for_the_next(run: Runner, end: str) -> None:
+    bury(run, "a")
+    claim = run.claim("dead")
+    if end == "refused":
+        assert run.end_claim(claim, has_moved=False) == 1
+    else:
+        run.pass_time(CLAIM_MS + 1)
+    again = run.claim("dead", claim_ms=CLAIM_MS + 1)
+    assert [one[3] for one in again.letters] == [b"bad"]
+    assert run.end_claim(claim, has_moved=True) == 0, "it is another's now"
+    assert run.end_claim(again, has_moved=True) == 1
+
+
+@pytest.mark.parametrize(
+    ("ended", "priority"), [("together", 0), ("together", 4), ("one by one", 0), ("by time", 0), ("by time", 4)]
+)
+def test_one_that_was_ready_is_ready_again_in_its_place(run: Runner, ended: str, priority: int) -> None:
+    letter = Message("", headers=SENT, priority=priority, key="k")
+    run.configure(key_concurrency=2)
+    run.move_in(("x~1", letter), ("x~2", letter))
+    run.publish(Message("own", priority=priority, key="k"))
+    claim = run.claim("sent")
+    assert ids(claim.letters) == ["x~1", "x~2"]
+    if ended == "by time":
+        assert run.consume_ids(9) == [], "they keep their turns"
+        run.pass_time(CLAIM_MS + 1)
+        assert run.consume_ids(9) == ["x~1", "x~2"]
+        assert run.end_claim(claim, has_moved=True) == 0
+        return
+    groups = [claim.letters] if ended == "together" else [[letter] for letter in claim.letters]
+    for letters in groups:
+        assert run.end_claim(claim._replace(letters=letters), has_moved=False) == len(letters)
+    assert run.consume_ids(9) == ["x~1", "x~2"]
+
+
+@pytest.mark.parametrize("has_moved", [True, False])
+def test_more_dead_letters_are_sent_at_once_if_some_have_moved(run: Runner, has_moved: bool) -> None:
+    run.configure(dead_letter_topic="other")
+    bury(run, "a", "b")
+    run.process_due()
+    run.end_claim(run.claim("dead", most=1), has_moved=has_moved)
+    assert (run.due_topics().fields[0] == 0) == has_moved, "else after a pause"
+
+
+def test_the_next_of_an_ordering_key_is_ready_when_the_one_before_it_has_moved(run: Runner) -> None:
+    run.move_in(("x~1", Message("", headers=SENT, key="k")))
+    run.publish(Message("own", key="k"))
+    claim = run.claim("sent")
+    assert run.kick("delayed") == ("ok", [0, 1]), "nobody makes it ready"
+    assert run.end_claim(claim, has_moved=True) == 1
+    assert run.consume_ids(9) == ["own"]
+    assert run.counts() == (0, 0, 1)
+
+
+def test_one_that_is_ready_again_is_no_dead_letter_and_wakes_who_waits_for_it(run: Runner) -> None:
+    run.move_in(("x~1", Message("", headers=SENT)))
+    claim = run.claim("sent")
+    assert run.park() == []
+    with heard(run, f"simpul:test:wake:{SESSION}") as messages:
+        run.end_claim(claim, has_moved=False)
+    assert len(messages) == 1
+    assert run.publish("x~1").fields == [0], "it would be -1 for a dead letter"

@@ -1,0 +1,11 @@
+"""queue.find_batch."""
+
+from tests.lua.queue.jobs.test_batch import batch
+from tests.lua.runner import Runner
+
+
+def test_members_that_are_dropped_for_others_of_their_batch_have_failed(run: Runner) -> None:
+    run.configure(max_length=2, overflow="drop_oldest")
+    batch(run, "a", "b")
+    batch(run, "c", is_new="")
+    assert run.call("queue.find_batch", "topic", name="b") == ("ok", [3, 2, 1, b""])

@@ -1,0 +1,42 @@
+"""Kept messages as time passes. What clients see of jobs is in tests/server/http/queue/test_jobs.py."""
+
+from simpul_server.queue.records import job_of
+from tests.harness.script_replies import read_reply
+from tests.lua.runner import Message, Runner, heard
+
+
+def state(run: Runner, message_id: str) -> str:
+    code, fields = run.call("queue.find", "topic", id=message_id)
+    found = read_reply("queue.find", [code.encode(), *fields])
+    return (job_of(found.job).state or found.state) if found.is_ok else "gone"
+
+
+def test_finished_messages_go_by_themselves_a_hundred_at_a_time_and_leave_nothing(run: Runner) -> None:
+    run.configure(keep_finished_ms=60_000)
+    run.publish(*(f"m{number}" for number in range(150)))
+    run.ack(*(one.receipt for one in run.consume(150)))
+    run.configure(keep_finished_ms="")
+    moved, left_ms, *_ = run.process_due().fields
+    assert (moved, state(run, "m0")) == (0, "done")
+    assert 30_000 < left_ms <= 61_000
+    run.pass_time(61_000)
+    assert [run.process_due().fields[:2] for _ in range(2)] == [[100, 0], [50, -1]]
+    assert run.kinds() == set()
+    assert run.topics() == set()
+
+
+def test_every_end_of_a_kept_message_is_announced(run: Runner) -> None:
+    run.configure(keep_finished_ms=600_000, max_deliveries=1)
+    run.publish(Message("cancelled", key="k"), "dead", "done", Message("next", key="k"))
+    receipts = {one.id: one.receipt for one in run.consume(3)}
+    run.publish(Message("expired", ttl_ms=60_000), "gone")
+    run.call("queue.cancel", "topic", id="cancelled")
+    with heard(run, "simpul:test:wake:jobs") as notices:
+        run.ack(receipts["done"])
+        run.purge("", "gone")
+        run.pass_time(60_002)
+        run.process_due()
+    ends = ["cancelled", "dead", "done", "expired", "gone"]
+    assert sorted(one.partition(b"\0")[2].decode() for one in notices) == ends
+    assert [state(run, one) for one in ends] == ends
+    assert run.consume_ids(9) == ["next"]

@@ -1,5 +1,0 @@
-"""Run the simulator from the command line."""
-
-from tests.raft.simulator.cli import run
-
-run()

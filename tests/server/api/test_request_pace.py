@@ -1,0 +1,109 @@
+"""Requests of a tenant with a quota: when they begin, and when they are refused."""
+
+import asyncio
+
+import pytest
+import uvloop
+
+from simpul_server.api.quotas.refusal_pace import RefusalPace
+from simpul_server.api.quotas.request_pace import STEPS_PER_TURN, RequestPace
+from simpul_server.runtime.clock import steady_s
+from tests.harness.virtual_time import VIRTUAL_TIME, Backend
+
+
+@pytest.fixture
+def anyio_backend() -> Backend:
+    return VIRTUAL_TIME
+
+
+class Sent:
+    """A request that came from a connection."""
+
+    def __init__(self) -> None:
+        self.is_abandoned = False
+        self.began_s = self.refused_s = 0.0
+        self.answered = asyncio.Event()
+
+    def begin(self) -> None:
+        self.began_s = steady_s()
+        self.answered.set()
+
+    def refuse(self) -> None:
+        self.refused_s = steady_s()
+        self.answered.set()
+
+
+def _send(request: Sent, pace: RequestPace) -> None:
+    if pace.allows(request):
+        request.begin()
+
+
+async def _answered(*requests: Sent) -> None:
+    async with asyncio.timeout(10):
+        for one in requests:
+            await one.answered.wait()
+
+
+async def test_requests_begin_at_the_rate_of_the_quota_and_the_surplus_is_refused_soon() -> None:
+    pace, sent, came_s = RequestPace(100), [Sent() for _ in range(300)], steady_s()
+    for one in sent:
+        _send(one, pace)
+    await _answered(*sent)
+    begun = [one for one in sent if one.began_s]
+    assert pace.refused == len(sent) - len(begun)
+    assert 100 <= len(begun) <= 110
+    assert begun == sorted(begun, key=lambda one: one.began_s)
+    assert begun[-1].began_s - came_s > 0.9
+    assert all(0 <= one.refused_s - came_s < 3 for one in sent if one not in begun)
+
+
+async def test_who_has_left_takes_no_turn_from_the_others() -> None:
+    pace, left, last = RequestPace(10), [Sent() for _ in range(9)], Sent()
+    first = Sent()
+    _send(first, pace)
+    for one in left:
+        _send(one, pace)
+        one.is_abandoned = True
+    _send(last, pace)
+    await _answered(last)
+    assert last.began_s - first.began_s < 0.5  # and not after nine turns of 0.1 s
+    assert not any(one.began_s for one in left)
+
+
+async def test_a_burst_of_one_tenant_leaves_room_for_others_in_each_turn_of_the_loop() -> None:
+    pace, sent = RequestPace(100_000), [Sent() for _ in range(3 * STEPS_PER_TURN)]
+    for one in sent:
+        _send(one, pace)
+    assert sum(one.answered.is_set() for one in sent) == STEPS_PER_TURN
+    await asyncio.sleep(0)
+    assert sum(one.answered.is_set() for one in sent) == 2 * STEPS_PER_TURN
+
+
+async def test_those_that_wait_when_the_quota_falls_wait_for_no_longer_than_a_newcomer() -> None:
+    pace, sent, came_s = RequestPace(300), [Sent() for _ in range(300)], steady_s()
+    for one in sent:
+        _send(one, pace)
+    pace.change(2)
+    assert pace.refused > 280
+    await _answered(*sent)
+    assert all(0 <= (one.began_s or one.refused_s) - came_s < 5 for one in sent)
+
+
+def test_the_loop_sleeps_between_thousands_of_refusals() -> None:
+    """It has timers of a millisecond or more. Shorter ones are run at once, again and again."""
+    looks = []
+
+    class Watched(RefusalPace):
+        def _go_on(self) -> None:
+            looks.append(1)
+            super()._go_on()
+
+    async def refuse() -> None:
+        pace, last = Watched(), asyncio.Event()
+        for _ in range(5_000):
+            pace.call(lambda: None)
+        pace.call(last.set)
+        await asyncio.wait_for(last.wait(), 10)
+
+    uvloop.run(refuse())
+    assert len(looks) < 1_000

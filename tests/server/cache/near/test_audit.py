@@ -1,0 +1,178 @@
+"""The audit finds what is overwritten, says for how long at least, and finds a bound that is broken."""
+
+import asyncio
+import math
+
+import pytest
+
+from simpul_server.cache.get import GetRequest, get
+from simpul_server.cache.near.audit import CacheAudit
+from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, eventually
+from tests.server.cache.near.races import BOUND_MS, OTHER, K, Node, connected_node
+from tests.server.cache.near.redis_proxy import CALLS, MESSAGES
+
+
+@pytest.fixture
+def emptied(servers: dict[str, RedisServer]) -> RedisServer:
+    server = servers[DEFAULT_FLAVOUR]
+    with server.client() as client:
+        client.flushall()
+    return server
+
+
+LONG_MS = 3_000
+"""A bound that no stall of a busy machine outlasts, for what does not wait for its end."""
+
+
+async def kept_good(node: Node) -> None:
+    """Readers of another key, whose answers would confirm the copies of the partition if they could."""
+    while True:
+        await get(node.caches, GetRequest(key=OTHER, consistency="strong"))
+        await asyncio.sleep(BOUND_MS / 1000 / 20)
+
+
+async def audit_while_read(node: Node) -> CacheAudit:
+    reading = asyncio.create_task(kept_good(node))
+    try:
+        return await node.auditor.audit(10)
+    finally:
+        reading.cancel()
+
+
+async def serve_for_ever(node: Node) -> None:
+    """All copies, as if they had no bound."""
+    await node.caches.anti_entropy.stop()
+    good_until = node.near.freshness.good_until
+    good_until[:] = [math.inf] * len(good_until)
+
+
+async def test_copies_that_are_the_latest_are_not_stale(emptied: RedisServer) -> None:
+    async with connected_node(emptied, LONG_MS) as node:
+        node.write(b"1", OTHER)
+        await node.local(OTHER)
+        await node.local(K)
+        found = await node.auditor.audit(10)
+    assert found == CacheAudit(entries=2, sampled=2, stale=0, oldest_stale_ms=0, broken=0, bound_ms=LONG_MS)
+
+
+async def test_no_more_copies_are_looked_at_than_were_asked_for(emptied: RedisServer) -> None:
+    async with connected_node(emptied, LONG_MS) as node:
+        node.write(b"1", OTHER)
+        await node.local(OTHER)
+        await node.local(K)
+        found = await node.auditor.audit(1)
+    assert (found.entries, found.sampled) == (2, 1)
+
+
+async def test_a_copy_behind_a_message_is_stale_until_the_message_comes(emptied: RedisServer) -> None:
+    async with connected_node(emptied, LONG_MS) as node:
+        node.proxy.hold(MESSAGES)
+        node.write(b"2")
+        await node.held(MESSAGES)
+        answers = node.proxy.passed[CALLS]
+        audit = asyncio.create_task(node.auditor.audit(10))
+        await eventually(lambda: node.proxy.passed[CALLS] > answers, "the answer")
+        await asyncio.sleep(0.05)  # the delay that is to be found
+        node.proxy.let_go(MESSAGES)
+        found = await audit
+    assert (found.sampled, found.stale, found.broken) == (1, 1, 0)
+    assert 0 < found.oldest_stale_ms <= LONG_MS
+
+
+async def test_a_copy_that_took_the_place_of_a_stale_one_is_not_stale(emptied: RedisServer) -> None:
+    async with connected_node(emptied, LONG_MS) as node:
+        node.proxy.hold(MESSAGES)
+        version = node.write(b"2")
+        await node.held(MESSAGES)
+        answers = node.proxy.passed[CALLS]
+        audit = asyncio.create_task(node.auditor.audit(10))
+        await eventually(lambda: node.proxy.passed[CALLS] > answers, "the answer")
+        await node.get(K, consistency="strong")
+        node.proxy.let_go(MESSAGES)
+        reading = asyncio.create_task(kept_good(node))
+        try:
+            assert (await node.local(K)).version == version
+            found = await audit
+        finally:
+            reading.cancel()
+    assert (found.sampled, found.stale, found.broken) == (1, 1, 0)
+
+
+async def test_a_copy_whose_message_never_comes_is_stale_and_the_bound_is_kept(emptied: RedisServer) -> None:
+    async with connected_node(emptied, 1_000) as node:
+        node.proxy.deafen(MESSAGES)
+        node.write(b"2")
+        found = await audit_while_read(node)
+    assert (found.sampled, found.stale, found.broken) == (1, 1, 0)
+    assert found.oldest_stale_ms <= 1_000
+
+
+async def test_a_near_cache_that_breaks_its_bound_is_found_out(emptied: RedisServer) -> None:
+    async with connected_node(emptied) as node:
+        await serve_for_ever(node)
+        node.proxy.deafen(MESSAGES)
+        node.write(b"2")
+        found = await audit_while_read(node)
+        assert node.near.held(_key_of(node)) is None, "what broke the bound is dropped"
+        assert (node.auditor.sampled, node.auditor.stale, node.auditor.broken) == (1, 1, 1)
+    assert (found.stale, found.broken) == (1, 1)
+    assert found.oldest_stale_ms >= BOUND_MS
+
+
+async def test_a_key_that_was_taken_from_redis_behind_every_script_is_found_out(emptied: RedisServer) -> None:
+    """By hand, or by Redis itself for want of memory: no message tells of it, and the counter does not rise."""
+    async with connected_node(emptied, LONG_MS) as node:
+        reading = asyncio.create_task(kept_good(node))
+        node.elsewhere.redis.delete(_key_of(node))
+        await node.local(K)
+        try:
+            found = await node.auditor.audit(10)
+        finally:
+            reading.cancel()
+    assert (found.sampled, found.stale, found.broken) == (1, 1, 1)
+
+
+async def test_a_copy_that_redis_went_back_to_breaks_no_bound(emptied: RedisServer) -> None:
+    """It was overwritten by a write that Redis then lost."""
+    async with connected_node(emptied) as node:
+        await serve_for_ever(node)
+        node.proxy.deafen(MESSAGES)
+        before = node.elsewhere.redis.get(_key_of(node))
+        node.write(b"2")
+        node.proxy.hold(CALLS)
+        audit = asyncio.create_task(node.auditor.audit(10))
+        await node.held(CALLS)
+        node.elsewhere.redis.set(_key_of(node), before)
+        node.proxy.let_go(CALLS)
+        found = await audit
+    assert (found.stale, found.broken) == (1, 0)
+
+
+async def test_an_audit_renews_nothing_and_copies_that_lapsed_are_not_looked_at(emptied: RedisServer) -> None:
+    async with connected_node(emptied) as node:
+        hits = node.near.hits
+        node.near.freshness.used[7] = 0
+
+        async def lapsed() -> bool:
+            return not (await node.auditor.audit(10)).sampled
+
+        await eventually(lapsed, "the copy to lapse although it is audited")
+        assert (node.near.hits, node.near.freshness.used[7]) == (hits, 0)
+        found = await node.auditor.audit(10)
+    assert (found.entries, found.sampled, found.stale) == (1, 0, 0)
+
+
+async def test_copies_in_use_are_looked_at_unasked_and_others_are_no_reason_to_ask_redis(emptied: RedisServer) -> None:
+    async with connected_node(emptied, LONG_MS) as node:
+        await node.local(K)
+        await node.auditor.step()
+        found = await node.auditor.audit(10)
+        assert (node.auditor.sampled, found.sampled) == (2, 1)
+        node.near.freshness.good_until[7] = 0.0
+        node.proxy.kill(CALLS)
+        await node.auditor.step()  # would raise, had it asked
+        assert node.auditor.sampled == 2
+
+
+def _key_of(node: Node) -> bytes:
+    return node.elsewhere.partition.cache + K.encode()

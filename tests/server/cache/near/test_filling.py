@@ -1,0 +1,148 @@
+"""Readers of a value that one of them makes, on a node whose answers from Redis can be held back."""
+
+import asyncio
+from collections.abc import AsyncIterator
+from typing import Any
+
+import pytest
+from msgspec import UNSET
+
+from simpul_server.cache.get import GetRequest, get
+from simpul_server.cache.value import MissingValue
+from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, eventually
+from tests.lua.runner import now_ms
+from tests.server.cache.near.races import KEYS, OTHER, K, Node, connected_node, names
+from tests.server.cache.near.redis_proxy import CALLS, MESSAGES
+
+LONG_MS = 60_000
+THIRD = names()[2]
+
+
+@pytest.fixture
+async def node(servers: dict[str, RedisServer]) -> AsyncIterator[Node]:
+    server = servers[DEFAULT_FLAVOUR]
+    server.kept_client().flushall()
+    async with connected_node(server, LONG_MS) as made:
+        yield made
+
+
+def _key(name: str) -> bytes:
+    return KEYS.partition_of(name.encode()).cache + name.encode()
+
+
+def _store(node: Node, name: str, *, left_ms: int, delta_ms: int = 0) -> None:
+    """Store a value as if it had taken `delta_ms` to make, and were to become stale in `left_ms`."""
+    fresh_until = now_ms(node.elsewhere) + left_ms
+    version = int(node.elsewhere.redis.get(node.elsewhere.key("versions")))
+    node.elsewhere.redis.set(_key(name), f"{version}~{fresh_until}.{delta_ms}..0.0 1")
+
+
+def _store_absent(node: Node, name: str) -> None:
+    """Store that there was no value, until a second ago."""
+    version = int(node.elsewhere.redis.get(node.elsewhere.key("versions")))
+    node.elsewhere.redis.set(_key(name), f"0~{now_ms(node.elsewhere) - 1000}.0..0.{version} ")
+
+
+async def test_a_reader_that_waits_makes_the_value_if_its_lease_was_lost_with_the_data(node: Node) -> None:
+    asks = GetRequest(key=OTHER, fill_ms=LONG_MS)
+    await get(node.caches, asks)
+    waiting = asyncio.create_task(get(node.caches, asks))
+    await eventually(lambda: node.caches.filler.refills_avoided, "it to wait")
+    node.elsewhere.redis.delete(_key(OTHER))
+    node.caches.begin_anew()
+    async with asyncio.timeout(10):
+        found = await waiting
+    assert isinstance(found, MissingValue)
+    assert found.fill_token
+
+
+async def test_while_redis_refuses_writes_readers_get_what_it_has(node: Node) -> None:
+    options: dict[str, Any] = {"consistency": "strong", "fill_ms": LONG_MS, "stale_ms": LONG_MS}
+    _store(node, OTHER, left_ms=-1000)
+    _store(node, K, left_ms=LONG_MS, delta_ms=10**12)  # so that every reader tries to renew it early
+    node.elsewhere.redis.config_set("min-replicas-to-write", 1)
+    try:
+        stale, fresh = await node.get(OTHER, **options), await node.get(K, **options)
+        missing = await get(node.caches, GetRequest(key=THIRD, **options))
+    finally:
+        node.elsewhere.redis.config_set("min-replicas-to-write", 0)
+    assert (bytes(stale.value), stale.stale, stale.fill_token) == (b"1", True, UNSET)
+    assert (bytes(fresh.value), fresh.stale, fresh.fill_token) == (b"1", UNSET, UNSET)
+    assert missing == MissingValue()
+    assert (await node.get(K, **options)).fill_token, "it is renewed early as soon as this is possible"
+
+
+async def test_readers_of_a_stale_value_share_the_answers_of_redis(node: Node) -> None:
+    _store(node, OTHER, left_ms=-1000)
+    calls = node.caches.scripts.latency["cache.get_or_lease"].counts
+    node.proxy.hold(CALLS)
+    readers = [asyncio.create_task(node.get(OTHER, fill_ms=LONG_MS, stale_ms=LONG_MS)) for _ in range(100)]
+    await node.held(CALLS)
+    node.proxy.let_go(CALLS)
+    found = await asyncio.gather(*readers)
+    assert all((bytes(one.value), one.stale) == (b"1", True) for one in found)
+    assert sum(one.fill_token is not UNSET for one in found) == 1
+    assert sum(calls) == 2, "one for the first reader, and one for all who came meanwhile"
+
+
+async def test_a_reader_that_must_see_a_write_gets_no_older_answer_of_another_reader(node: Node) -> None:
+    node.write(b"1", OTHER)
+    node.proxy.hold(MESSAGES)
+    node.proxy.hold(CALLS)
+    first = asyncio.create_task(node.get(OTHER, fill_ms=LONG_MS))
+    await node.held(CALLS)
+    version = node.write(b"2", OTHER)
+    others = [asyncio.create_task(node.get(OTHER, fill_ms=LONG_MS, min_version=version)) for _ in range(2)]
+    await asyncio.sleep(0)  # until they wait for the first
+    node.proxy.let_go(CALLS)
+    assert (await first).version < version
+    assert [found.version for found in await asyncio.gather(*others)] == [version, version]
+
+
+async def test_a_node_that_stops_answers_waiting_readers(node: Node) -> None:
+    asks = GetRequest(key=OTHER, fill_ms=LONG_MS)
+    await get(node.caches, asks)
+    waiting = asyncio.create_task(get(node.caches, asks))
+    await eventually(lambda: node.caches.filler.parked, "it to wait")
+    node.caches.filler.close()
+    async with asyncio.timeout(10):
+        told, late = await waiting, await get(node.caches, asks)
+    assert isinstance(told, MissingValue)
+    assert isinstance(late, MissingValue)
+    assert told.filling_ms
+    assert late.filling_ms, "nobody begins to wait"
+
+
+async def test_who_accepts_that_there_was_no_value_does_not_wait_for_one(node: Node) -> None:
+    _store_absent(node, OTHER)
+    asks = GetRequest(key=OTHER, fill_ms=LONG_MS, stale_ms=LONG_MS)
+    first = await get(node.caches, asks)
+    async with asyncio.timeout(10):
+        second = await get(node.caches, asks)
+    assert first == MissingValue(absent=True, fill_token=first.fill_token)
+    assert first.fill_token
+    assert second == MissingValue(absent=True)
+
+
+async def test_a_value_that_was_overwritten_while_it_was_read_to_fill_is_not_kept(node: Node) -> None:
+    node.write(b"1", OTHER)
+    node.proxy.hold(CALLS)
+    reading = asyncio.create_task(node.get(OTHER, fill_ms=LONG_MS))
+    await node.held(CALLS)
+    version = node.write(b"2", OTHER)
+    await eventually(lambda: node.near.freshness.covers(7, version), "its message")
+    node.proxy.let_go(CALLS)
+    assert (await reading).version < version, "the test is about this answer"
+    assert (await node.get(OTHER)).version == version
+
+
+async def test_nobody_waits_for_a_value_that_could_not_be_stored(node: Node) -> None:
+    asks = GetRequest(key=OTHER, fill_ms=LONG_MS)
+    await get(node.caches, asks)
+    node.elsewhere.redis.config_set("maxmemory", 1)
+    try:
+        await eventually(lambda: node.caches.scripts.is_nearly_full(KEYS.partition_of(OTHER.encode())), "it to be full")
+        async with asyncio.timeout(10):
+            assert await get(node.caches, asks) == MissingValue()
+    finally:
+        node.elsewhere.redis.config_set("maxmemory", 0)

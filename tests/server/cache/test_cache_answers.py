@@ -1,0 +1,357 @@
+"""What a client is told about values, and which copies the node keeps of them."""
+
+import asyncio
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+
+from simpul_server.error_registry import StoreDiskFailed, StoreLoading
+from simpul_server.keys import NAMES_MARK
+from tests.harness.direct_node import DirectNode
+
+NONE = {"value": None, "found": False}
+
+
+@pytest.fixture
+def hearing(node: DirectNode) -> DirectNode:
+    """A node that hears of writes, and so serves copies."""
+    node.caches.subscribe()
+    return node
+
+
+async def put(node: DirectNode, key: str, value: Any = 1, **more: Any) -> int:
+    return int((await node.ask("/cache/put", key=key, value=value, **more))["version"])
+
+
+async def get(node: DirectNode, key: str, **more: Any) -> Any:
+    return await node.ask("/cache/get", key=key, **more)
+
+
+async def source(node: DirectNode, key: str) -> str | None:
+    """Where the next reader's value comes from; None if there is none."""
+    found = await get(node, key)
+    return found.get("source") if found["found"] else None
+
+
+async def held(node: DirectNode, *keys: str) -> None:
+    """Read them, so that the node has copies."""
+    for key in keys:
+        await get(node, key)
+        assert await source(node, key) == "local"
+
+
+# -- one value
+
+
+async def test_a_copy_answers_all_but_those_who_want_more(hearing: DirectNode) -> None:
+    version = await put(hearing, "k")
+    await held(hearing, "k")
+    for more in ({"consistency": "strong"}, {"min_version": version + 1}):
+        assert (await get(hearing, "k", **more))["source"] == "redis"
+    hearing.scripts.calls.clear()
+    assert await get(hearing, "k", fill_ms=5_000) == await get(hearing, "k")
+    _, shown = await hearing.ask("/cache/{key}", key="k")
+    assert (shown, hearing.scripts.calls) == (version, [])
+    assert (await hearing.refusal("/cache/{key}", key="none")).code == "key_absent"
+
+
+async def test_what_is_known_to_be_absent_is_not_found_anywhere(hearing: DirectNode) -> None:
+    await hearing.ask("/cache/put", key="k", negative_ttl_ms=60_000)
+    for _ in range(2):
+        assert await get(hearing, "k") == {**NONE, "absent": True}
+        assert await get(hearing, "k", fill_ms=5_000) == {**NONE, "absent": True}
+        (entry,) = (await hearing.ask("/cache/mget", keys=["k"]))["entries"]
+        assert entry == {**NONE, "absent": True}
+    assert (await hearing.refusal("/cache/{key}", key="k")).code == "key_absent"
+
+
+async def test_a_put_is_refused_by_what_is_there(node: DirectNode) -> None:
+    version = await put(node, "k", if_version=0)
+    assert node.scripts.calls == ["cache.put"], "the cheaper script"
+    refused = await node.refusal("/cache/put", key="k", value=2, if_version=0)
+    assert (refused.code, refused.fields) == ("version_mismatch", {"key": "k", "version": version, "if_version": 0})
+    refused = await node.refusal("/cache/put", key="k", value=2, fill_token="5")
+    assert (refused.code, refused.fields) == ("fill_superseded", {"key": "k"})
+    await put(node, "k", 3, request_id="r")
+    for more in ({"value": 4}, {"value": 4, "tags": ["t"]}):
+        assert (await node.refusal("/cache/put", key="k", request_id="r", **more)).code == "request_id_reused"
+
+
+async def test_a_write_ends_the_copy_of_its_own_node_before_its_message(hearing: DirectNode) -> None:
+    writes: list[dict[str, Any]] = [
+        {"path": "/cache/put", "key": "k", "value": 2},
+        {"path": "/cache/increment", "key": "k"},
+        {"path": "/cache/mput", "items": [{"key": "k", "value": 2}]},
+        {"path": "/cache/invalidate", "key": "k"},
+        {"path": "/cache/invalidate", "tag": "t"},
+        {"path": "/cache/invalidate", "prefix": "k", "all": True},
+    ]
+    for write in writes:
+        await put(hearing, "k", tags=["t"])
+        hearing.subscriber.skip()
+        await held(hearing, "k")
+        await hearing.ask(write.pop("path"), **write)
+        assert await source(hearing, "k") != "local", write
+        hearing.subscriber.skip()
+
+
+async def test_the_message_of_a_write_ends_copies(hearing: DirectNode) -> None:
+    await put(hearing, "k")
+    hearing.subscriber.deliver()
+    await held(hearing, "k")
+    elsewhere = await DirectNode(hearing.link, hearing.keys).begin()
+    await put(elsewhere, "k", 2)
+    assert (await get(hearing, "k"))["value"] == 1
+    hearing.subscriber.deliver()
+    assert (await get(hearing, "k"))["value"] == 2
+    elsewhere.subscriber.close()
+
+
+async def test_a_write_of_unknown_version_ends_the_copy_too(hearing: DirectNode) -> None:
+    await put(hearing, "k")
+    await held(hearing, "k")
+    partition = hearing.keys.partition_of(b"k")
+    hearing.caches.wrote(partition, partition.cache + b"k", None)
+    assert await source(hearing, "k") == "redis"
+
+
+async def test_without_a_subscription_no_copy_is_served(hearing: DirectNode) -> None:
+    await put(hearing, "k")
+    await held(hearing, "k")
+    hearing.caches.unsubscribe()
+    assert [await source(hearing, "k") for _ in range(2)] == ["redis"] * 2
+
+
+async def test_a_new_generation_ends_copies_and_waits(hearing: DirectNode) -> None:
+    await put(hearing, "k")
+    await held(hearing, "k")
+    first = await get(hearing, "missing", fill_ms=30_000)
+    waiting = asyncio.create_task(get(hearing, "missing", fill_ms=30_000))
+    await settled()
+    await hearing.link.execute("DEL", hearing.keys.partition_of(b"missing").cache + b"missing")
+    hearing.caches.begin_anew()
+    assert (await waiting)["fill_token"] != first["fill_token"], "the lease was lost with the data"
+    assert await source(hearing, "k") == "redis"
+
+
+async def test_tags_given_with_any_write_find_the_value(node: DirectNode) -> None:
+    await node.ask("/cache/increment", key="n", tags=["a"])
+    await node.ask("/cache/touch", key="n", ttl_ms=60_000, tags=["b"])
+    assert (await node.ask("/cache/invalidate", tag="b"))["invalidated"] == 1
+
+
+async def test_only_integers_are_added_to(node: DirectNode) -> None:
+    first = await node.ask("/cache/increment", key="n", by=5, ttl_ms=60_000)
+    assert (first["value"], (await node.ask("/cache/increment", key="n"))["value"]) == (5, 6)
+    await put(node, "text", "five")
+    assert (await node.refusal("/cache/increment", key="text")).code == "value_not_integer"
+    await node.ask("/cache/increment", key="n", request_id="r")
+    assert (await node.refusal("/cache/increment", key="n", by=2, request_id="r")).code == "request_id_reused"
+
+
+async def test_a_copy_does_not_outlive_a_shortened_lifetime(node: DirectNode) -> None:
+    await put(node, "k")
+    await node.ask("/cache/get", key="k")
+    version = (await node.ask("/cache/expire", key="k", ttl_ms=60_000))["version"]
+    read = await node.ask("/cache/get", key="k")
+    assert (read["version"], read["source"]) == (version, "redis")
+    assert (await node.refusal("/cache/expire", key="none")).code == "key_absent"
+    assert (await node.refusal("/cache/increment", key="none", must_exist=True)).code == "key_absent"
+
+
+async def test_a_touch_says_how_long_the_value_stays(node: DirectNode) -> None:
+    await put(node, "k", ttl_ms=1_000)
+    await put(node, "for ever")
+    assert 50_000 < (await node.ask("/cache/touch", key="k", ttl_ms=60_000))["left_ms"] <= 60_000
+    assert (await node.ask("/cache/touch", key="for ever", ttl_ms=60_000))["left_ms"] is None
+    assert (await node.refusal("/cache/touch", key="none", ttl_ms=1)).code == "key_absent"
+
+
+# -- several values
+
+
+async def test_values_are_read_where_they_are(hearing: DirectNode) -> None:
+    keys = [f"k{number}" for number in range(5)]
+    await hearing.ask("/cache/mput", items=[{"key": key, "value": key} for key in keys])
+    await held(hearing, *keys[:2])
+    entries = (await hearing.ask("/cache/mget", keys=[*keys, "none"]))["entries"]
+    assert [one["value"] for one in entries] == [*keys, None]
+    assert [one.get("source") for one in entries] == ["local"] * 2 + ["redis"] * 3 + [None]
+    entries = (await hearing.ask("/cache/mget", keys=keys[:1], consistency="strong"))["entries"]
+    assert entries[0]["source"] == "redis"
+    hearing.scripts.calls.clear()
+    await hearing.ask("/cache/mget", keys=keys[:2])
+    assert hearing.scripts.calls == []
+
+
+async def test_each_of_several_values_is_stored_or_refused_by_itself(node: DirectNode) -> None:
+    version = await put(node, "{p}a")
+    items = [{"key": "{p}a", "value": 2, "if_version": 0}, {"key": "{p}b", "value": 2}]
+    told = await node.ask("/cache/mput", items=items, request_id="r")
+    assert (told["ok"], [one["ok"] for one in told["results"]]) == (False, [False, True])
+    assert told["results"][0]["version"] == version
+    refused = await node.refusal("/cache/mput", items=items[1:], request_id="r")
+    assert refused.code == "request_id_reused"
+
+
+async def test_a_value_is_removed_only_on_the_condition_that_was_given(node: DirectNode) -> None:
+    version = await put(node, "k")
+    refused = await node.refusal("/cache/invalidate", key="k", if_version=version + 1)
+    assert refused.fields == {"key": "k", "version": version, "if_version": version + 1}
+    assert (await node.refusal("/cache/invalidate", key="k", fill_token="5")).code == "fill_superseded"
+    await node.ask("/cache/invalidate", key="{p}a", request_id="r")
+    assert (await node.refusal("/cache/invalidate", key="{p}b", request_id="r")).code == "request_id_reused"
+    assert await node.ask("/cache/invalidate", keys=["k", "none"]) == {"ok": True, "invalidated": 1}
+
+
+async def test_values_of_a_tag_are_removed_everywhere(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("simpul_server.cache.invalidate.REMOVED_MAX", 2)
+    for number in range(3):
+        await put(node, f"{{p}}{number}", tags=["t"])
+    await put(node, "elsewhere", tags=["t"])
+    node.scripts.calls.clear()
+    assert await node.ask("/cache/invalidate", tag="t") == {"ok": True, "invalidated": 3, "more": True}
+    assert node.scripts.calls.count("cache.remove_tagged") == 2, "one for each partition that has some"
+    assert await node.ask("/cache/invalidate", tag="t") == {"ok": True, "invalidated": 1}
+
+
+# -- values that one reader makes
+
+
+async def test_one_reader_makes_a_value_and_the_others_wait_for_it(hearing: DirectNode) -> None:
+    filler = hearing.caches.filler
+    first = await get(hearing, "k", fill_ms=30_000)
+    assert set(first) == {*NONE, "fill_token"}
+    told = await get(hearing, "k", fill_ms=30_000, wait_ms=0)
+    assert (set(told), 0 < told["filling_ms"] <= 30_000) == ({*NONE, "filling_ms"}, True)
+    leaving, *waiting = [asyncio.create_task(get(hearing, "k", fill_ms=30_000)) for _ in range(4)]
+    await settled()
+    leaving.cancel()
+    await settled()
+    (parked,) = filler._parked.values()
+    assert (filler.parked, len(parked.waiting)) == (3, 3)
+    await put(hearing, "k", "made", fill_token=first["fill_token"])
+    hearing.scripts.calls.clear()
+    hearing.subscriber.deliver()
+    found = await asyncio.gather(*waiting)
+    assert [(one["value"], "stale" in one) for one in found] == [("made", False)] * 3
+    assert hearing.scripts.calls == ["cache.get_or_lease"], "the others get the copy of the first"
+    assert (filler.parked, filler._parked, filler.granted, filler.refills_avoided) == (0, {}, 1, 5)
+    assert timers(filler.heard) == 0
+
+
+def timers(of: Callable[[bytes], None]) -> int:
+    """Calls of this method that the event loop will still make."""
+    loop: Any = asyncio.get_running_loop()
+    return sum(one._callback == of for one in loop._scheduled if not one.cancelled())
+
+
+async def test_who_shares_the_answer_of_another_does_not_share_its_lease(node: DirectNode) -> None:
+    """Three ask at once for a value that is removed after the first answer."""
+
+    async def let_others_ask() -> None:
+        await settled()
+
+    async def remove() -> None:
+        await node.ask("/cache/invalidate", key="k")
+
+    await put(node, "k")
+    node.scripts.before["cache.get_or_lease"] = let_others_ask
+    node.scripts.after["cache.get_or_lease"] = remove
+    asks = {"fill_ms": 5_000, "wait_ms": 0, "consistency": "strong"}
+    first, second, third = await asyncio.gather(*(get(node, "k", **asks) for _ in range(3)))
+    assert (first["found"], "fill_token" in second, third) == (True, True, {**NONE, "filling_ms": 5_000})
+
+
+async def settled() -> None:
+    for _ in range(30):
+        await asyncio.sleep(0)
+
+
+async def test_when_a_lease_to_fill_ends_a_waiting_reader_gets_the_next(hearing: DirectNode) -> None:
+    """No message tells of its end."""
+    first = await get(hearing, "k", fill_ms=50)
+    second = await get(hearing, "k", fill_ms=50, wait_ms=30_000)
+    assert second["fill_token"] != first["fill_token"]
+
+
+async def test_a_reader_waits_no_longer_than_it_says(hearing: DirectNode) -> None:
+    await get(hearing, "k", fill_ms=30_000)
+    told = await get(hearing, "k", fill_ms=30_000, wait_ms=10)
+    assert told["filling_ms"] > 0
+
+
+async def test_a_limited_number_of_readers_waits(hearing: DirectNode) -> None:
+    await get(hearing, "k", fill_ms=30_000)
+    waiting = [asyncio.create_task(get(hearing, "k", fill_ms=30_000)) for _ in range(10)]
+    await settled()
+    assert (await get(hearing, "k", fill_ms=30_000))["filling_ms"] > 0
+    assert hearing.turned_away == 1
+    hearing.caches.filler.close()
+    assert all(one["filling_ms"] > 0 for one in await asyncio.gather(*waiting))
+
+
+async def test_an_old_value_is_given_to_all_but_the_one_who_makes_the_next(node: DirectNode) -> None:
+    await put(node, "k", "old", ttl_ms=1, stale_ms=60_000)
+    await asyncio.sleep(0.002)
+    asks: dict[str, Any] = {"fill_ms": 5_000, "stale_ms": 60_000}
+    first, second = await get(node, "k", **asks), await get(node, "k", **asks)
+    assert (first["value"], first["stale"], "fill_token" in first) == ("old", True, True)
+    assert (second["value"], second["stale"], "fill_token" in second) == ("old", True, False)
+    assert (await get(node, "k", stale_ms=60_000))["value"] == "old"
+    assert await get(node, "k") == NONE
+
+
+async def test_while_redis_takes_no_writes_nobody_is_asked_to_make_a_value(node: DirectNode) -> None:
+    node.scripts.before["cache.get_or_lease"] = _full_disk_once
+    assert await get(node, "k", fill_ms=5_000) == NONE
+    node.link.memory.refusal = StoreLoading()
+    assert await get(node, "k", fill_ms=5_000) == NONE
+    node.link.memory.refusal = None
+    assert "fill_token" in await get(node, "k", fill_ms=5_000)
+
+
+async def _full_disk_once() -> None:
+    raise StoreDiskFailed()
+
+
+async def test_a_value_that_took_long_to_make_is_made_anew_before_it_ends(
+    hearing: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    token = (await get(hearing, "k", fill_ms=5_000))["fill_token"]
+    await asyncio.sleep(0.005)
+    await put(hearing, "k", ttl_ms=60_000, fill_token=token)
+    assert "fill_token" not in await get(hearing, "k", fill_ms=5_000)
+    monkeypatch.setattr("simpul_server.runtime.system_calls.rng.random", lambda: 0.5)
+    monkeypatch.setattr("simpul_server.cache.filling.steady_s", lambda: 1e12)
+    hearing.scripts.before["cache.get_or_lease"] = _full_disk_once
+    assert "fill_token" not in await get(hearing, "k", fill_ms=5_000), "another reader tries again"
+    assert "fill_token" not in await get(hearing, "k"), "this one did not offer it"
+    assert "fill_token" in await get(hearing, "k", fill_ms=5_000)
+    assert "fill_token" not in await get(hearing, "k", fill_ms=5_000), "one is enough"
+    assert hearing.caches.filler.granted == 2
+
+
+# -- names of keys
+
+
+async def names(node: DirectNode) -> set[bytes]:
+    found = [await node.link.execute("ZRANGE", one.names, 0, -1) for one in node.keys.partitions]
+    return {name for some in found for name in some if name}
+
+
+async def test_names_are_kept_from_the_first_removal_by_prefix_on(node: DirectNode) -> None:
+    version = await put(node, "before")
+    assert (version & NAMES_MARK, await names(node)) == (0, set())
+    assert await node.ask("/cache/invalidate", prefix="none") == {"ok": True, "invalidated": 0}
+    assert await names(node) == {b"before"}
+    node.scripts.calls.clear()
+    assert await put(node, "{after}1") & NAMES_MARK
+    assert await put(node, "{after}2") & NAMES_MARK
+    assert await names(node) == {b"before", b"{after}1", b"{after}2"}
+    assert node.scripts.calls == ["cache.put", "cache.put_with_options", "cache.put_with_options"], "it has learned it"
+    elsewhere = await DirectNode(node.link, node.keys).begin()
+    await get(elsewhere, "k", fill_ms=5_000)
+    assert elsewhere.caches.key_names.are_kept(node.keys.partition_of(b"k").number), "a lease has a name, too"
+    elsewhere.subscriber.close()

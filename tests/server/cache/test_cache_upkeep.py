@@ -1,0 +1,262 @@
+"""How a node keeps its copies valid, and how it finds out that one is not."""
+
+import asyncio
+from collections.abc import AsyncIterator, Callable
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+
+from simpul_server.cache.near import anti_entropy, audit, near_cache
+from simpul_server.cache.near.audit import Auditor
+from simpul_server.error_registry import StoreLoading
+from tests.harness.direct_node import DirectNode
+from tests.harness.support import eventually
+
+BOUND_S = 60.0
+PAUSE_S = 0.3
+"""Between two rounds, so that a busy machine reads once in between."""
+
+
+class Clock:
+    """The machine's steady clock, moved by hand."""
+
+    def __init__(self, patched: pytest.MonkeyPatch) -> None:
+        self.now = 1_000.0
+        for module in (near_cache, anti_entropy, audit):
+            patched.setattr(module, "steady_s", lambda: self.now)
+
+
+@pytest.fixture
+def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
+    return Clock(monkeypatch)
+
+
+async def copies(node: DirectNode, *keys: str) -> None:
+    """Have the node hold copies of new values."""
+    for key in keys:
+        await node.ask("/cache/put", key=key, value=1)
+    node.subscriber.skip()
+    for key in keys:
+        await node.ask("/cache/get", key=key)
+
+
+async def source(node: DirectNode, key: str) -> str:
+    return str((await node.ask("/cache/get", key=key))["source"])
+
+
+async def overwrite(node: DirectNode, key: str, *, is_heard: bool = False) -> None:
+    """By another node."""
+    other = await DirectNode(node.link, node.keys).begin()
+    await other.ask("/cache/put", key=key, value=2)
+    other.subscriber.close()
+    if is_heard:
+        node.subscriber.deliver()
+    else:
+        node.subscriber.skip()
+    node.scripts.calls.clear()
+
+
+# -- rounds
+
+
+async def test_copies_that_are_read_stay_good_and_the_others_lapse(node: DirectNode, clock: Clock) -> None:
+    node.caches.subscribe()
+    await copies(node, "read", "unread")
+    for _ in range(4):
+        clock.now += BOUND_S / 2
+        assert await source(node, "read") == "local"
+        assert await node.caches.anti_entropy.round(), "somebody reads"
+    assert not await node.caches.anti_entropy.round()
+    assert await source(node, "unread") == "redis"
+
+
+async def test_a_node_that_does_not_hear_asks_nothing(node: DirectNode) -> None:
+    await copies(node, "k")
+    node.scripts.calls.clear()
+    assert not await node.caches.anti_entropy.round()
+    assert node.scripts.calls == []
+
+
+async def test_after_a_lost_message_copies_are_compared_with_redis(node: DirectNode, clock: Clock) -> None:
+    node.caches.subscribe()
+    await copies(node, "{p}same", "{p}changed")
+    await overwrite(node, "{p}changed")
+    await node.ask("/cache/put", key="{p}another", value=1)
+    node.subscriber.deliver()
+    held = node.caches.near.held
+    keys = [node.keys.partition_of(b"{p}").cache + name for name in (b"{p}same", b"{p}changed")]
+    await source(node, "{p}another")
+    await node.caches.anti_entropy.round()
+    assert [held(key) is not None for key in keys] == [True, False]
+    assert node.caches.anti_entropy.repairs == 1
+
+
+async def test_a_message_that_an_answer_told_of_and_that_does_not_come_is_lost(node: DirectNode, clock: Clock) -> None:
+    node.caches.subscribe()
+    await copies(node, "{p}a", "{p}b")
+    await overwrite(node, "{p}a")
+    await node.ask("/cache/get", key="{p}b", consistency="strong")
+    clock.now += BOUND_S / 2
+    await source(node, "{p}b")
+    await node.caches.anti_entropy.round()
+    assert await source(node, "{p}a") == "redis"
+
+
+async def test_a_round_survives_a_redis_that_does_not_answer(node: DirectNode, clock: Clock) -> None:
+    async def fail() -> None:
+        raise StoreLoading()
+
+    node.caches.subscribe()
+    await copies(node, "k")
+    clock.now += BOUND_S / 2
+    await source(node, "k")
+    node.scripts.before["cache.find_stale"] = fail
+    assert await node.caches.anti_entropy.round()
+
+
+@pytest.fixture
+async def kept(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[DirectNode]:
+    """A node with a copy, whose rounds follow each other soon."""
+    monkeypatch.setattr(anti_entropy, "ROUNDS", BOUND_S / PAUSE_S)
+    await copies(node, "k")
+    node.caches.anti_entropy.start()
+    await source(node, "k")
+    await soon(lambda: node.near.freshness.is_on, "the subscription")
+    await soon(lambda: not node.near.freshness.is_doubted(node.keys.partition_of(b"k").number), "the comparison")
+    yield node
+    await node.caches.anti_entropy.stop()
+
+
+async def soon(condition: Callable[[], Any], what: str) -> None:
+    await eventually(condition, what, deadline_s=5.0)
+
+
+async def test_a_node_hears_of_writes_only_while_somebody_reads(
+    kept: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    near, keeper = kept.near, kept.caches.anti_entropy
+    await soon(lambda: keeper._rests, "a round in which nobody read")
+    await asyncio.sleep(1.3 * PAUSE_S)
+    assert near.freshness.is_on, "somebody may read again soon"
+    monkeypatch.setattr(anti_entropy, "SUBSCRIBED_S", 0.01)
+    for _ in range(2):
+        await source(kept, "k")
+        await kept.ask("/cache/get", key="k", consistency="strong")
+        await soon(lambda: not near.freshness.is_on, "the end of the subscription")
+
+
+async def test_a_copy_in_use_is_renewed_before_its_time_is_up(kept: DirectNode) -> None:
+    freshness, number = kept.near.freshness, kept.keys.partition_of(b"k").number
+    await source(kept, "k")
+    await kept.ask("/cache/get", key="k", consistency="strong")  # after which a round is due
+    half = freshness.good_until[number] - BOUND_S / 2
+    freshness.good_until[number] = half
+
+    async def is_renewed() -> bool:
+        assert await source(kept, "k") == "local"
+        return freshness.good_until[number] > half
+
+    await soon(is_renewed, "the round")
+    freshness.good_until[number] = half
+    await soon(is_renewed, "the next one")
+
+
+async def test_copies_are_compared_as_soon_as_messages_come_again(kept: DirectNode) -> None:
+    await soon(lambda: kept.caches.anti_entropy._rests, "a round in which nobody read")
+    await source(kept, "k")
+    kept.caches._changed(False)
+    kept.caches._changed(True)
+    await soon(lambda: kept.near.servable(kept.keys.partition_of(b"k").cache + b"k"), "the comparison")
+
+
+# -- the audit
+
+
+class VirtualTime(Clock):
+    """It passes when the audit sleeps."""
+
+    def __init__(self, patched: pytest.MonkeyPatch) -> None:
+        super().__init__(patched)
+        self.sleeps = 0
+        self.later: dict[float, Callable[[], None]] = {}
+        """What happens after so many seconds."""
+        self._began = self.now
+        patched.setattr(audit, "asyncio", SimpleNamespace(gather=asyncio.gather, Lock=asyncio.Lock, sleep=self.sleep))
+
+    async def sleep(self, seconds: float) -> None:
+        self.sleeps += 1
+        self.now += seconds
+        for at in [one for one in self.later if self.now >= self._began + one]:
+            self.later.pop(at)()
+        await asyncio.sleep(0)
+
+
+@pytest.fixture
+def time(monkeypatch: pytest.MonkeyPatch) -> VirtualTime:
+    return VirtualTime(monkeypatch)
+
+
+async def test_an_audit_measures_for_how_long_an_overwritten_copy_is_served(
+    node: DirectNode, time: VirtualTime
+) -> None:
+    node.caches.subscribe()
+    await copies(node, *(f"k{number}" for number in range(5)), "stale")
+    await overwrite(node, "stale")
+    key = node.keys.partition_of(b"stale").cache + b"stale"
+    time.later[0.25] = lambda: node.near.written(key, 1 << 50)  # its message
+    found = await node.ask("/caches/audit", sample=100)
+    assert 200 <= found.pop("oldest_stale_ms") <= 250
+    assert found == {"entries": 6, "sampled": 6, "stale": 1, "broken": 0, "bound_ms": 60_000}
+    assert (node.auditor.sampled, node.auditor.stale, node.auditor.broken) == (6, 1, 0)
+    assert sum(node.auditor.ages.counts) == 1
+    assert (await node.ask("/caches/audit", sample=2))["sampled"] == 2
+
+
+@pytest.mark.parametrize("goes_back", [False, True])
+async def test_a_copy_served_beyond_the_bound_breaks_it_and_is_dropped(
+    node: DirectNode, time: VirtualTime, goes_back: bool
+) -> None:
+    """Unless Redis has gone back to that version."""
+    node.caches.subscribe()
+    await copies(node, "k")
+    partition = node.keys.partition_of(b"k")
+    key = partition.cache + b"k"
+    before = node.link.ask("GET", key)
+    await overwrite(node, "k")
+    node.near.freshness.good_until[partition.number] = float("inf")
+    if goes_back:
+        time.later[1.0] = lambda: node.link.ask("SET", key, before)
+    found = await node.ask("/caches/audit")
+    assert (found["stale"], found["broken"], node.auditor.broken) == (1, int(not goes_back), int(not goes_back))
+    assert (node.near.held(key) is None) is not goes_back
+    assert time.sleeps < 100, "it looks less and less often"
+
+
+async def test_an_audit_looks_only_at_copies_that_may_be_served(node: DirectNode, clock: Clock) -> None:
+    for entries in (0, 1):
+        found = await node.ask("/caches/audit")
+        await node.auditor.step()
+        assert (found["entries"], found["sampled"], node.scripts.calls) == (entries, 0, [])
+        node.caches.subscribe()
+        await copies(node, "k")
+        clock.now += BOUND_S
+        node.scripts.calls.clear()
+
+
+async def test_a_node_audits_itself_unless_that_is_turned_off(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def fail() -> None:
+        raise StoreLoading()
+
+    monkeypatch.setattr(audit, "EVERY_S", 0.005)
+    node.caches.subscribe()
+    await copies(node, "k")
+    node.scripts.before["cache.find_stale"] = fail
+    node.auditor.start()
+    await eventually(lambda: node.auditor.sampled, "a copy to be looked at")
+    await node.auditor.stop()
+    off = Auditor(node.scripts, node.keys, node.near, per_s=0)
+    off.start()
+    assert off._task is None

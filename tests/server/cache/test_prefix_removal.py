@@ -1,0 +1,240 @@
+"""Removal by prefix: every value that was there before goes, and nothing else."""
+
+import asyncio
+import gc
+from typing import Any
+
+import pytest
+
+from simpul_server.cache import key_names, prefix_removal
+from simpul_server.error_registry import StoreLoading, StoreOutOfMemory
+from tests.harness.direct_node import DirectNode
+from tests.harness.support import eventually
+
+
+async def put(node: DirectNode, *keys: str, **more: Any) -> None:
+    for key in keys:
+        await node.ask("/cache/put", key=key, value=1, **more)
+
+
+async def remove(node: DirectNode, prefix: str = "pp:") -> tuple[int, bool]:
+    """How many were removed, and whether there may be more."""
+    told = await node.ask("/cache/invalidate", prefix=prefix)
+    return told["invalidated"], "more" in told
+
+
+async def left(node: DirectNode, *keys: str) -> list[str]:
+    entries = (await node.ask("/cache/mget", keys=[*keys], consistency="strong"))["entries"]
+    return [key for key, entry in zip(keys, entries, strict=True) if entry["found"]]
+
+
+async def out_of_memory() -> None:
+    raise StoreOutOfMemory()
+
+
+MANY = [f"pp:{number}" for number in range(20)]
+
+
+@pytest.mark.parametrize("has_memory", [True, False])
+async def test_all_values_with_the_prefix_go(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch, has_memory: bool
+) -> None:
+    """Also if there is no memory for the names of keys."""
+    monkeypatch.setattr(prefix_removal, "AT_A_TIME", 2)
+    await put(node, *MANY, "pp", "q:1", *(f"{{p:}}{number}" for number in range(5)))
+    if not has_memory:
+        node.scripts.before["cache.begin_key_index"] = out_of_memory
+    assert await remove(node) == (20, False)
+    assert await left(node, *MANY, "pp", "q:1") == ["pp", "q:1"]
+    assert await remove(node, "{p:}") == (5, False)
+    assert await remove(node) == (0, False)
+
+
+@pytest.mark.parametrize("has_memory", [True, False])
+async def test_one_request_removes_a_limited_number(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch, has_memory: bool
+) -> None:
+    monkeypatch.setattr(prefix_removal, "PREFIX_REMOVED_MAX", 5)
+    monkeypatch.setattr(prefix_removal, "AT_A_TIME", 5)
+    await put(node, *(f"{{p:}}{number}" for number in range(12)))
+    if not has_memory:
+        monkeypatch.setattr("simpul_server.store.all_keys.SCAN_COUNT", 1)
+        node.scripts.before["cache.begin_key_index"] = _always_out_of_memory
+    removed, has_more = await remove(node, "{p:}")
+    assert (5 <= removed < 12, has_more) == (True, True)
+    total = removed
+    while has_more:
+        removed, has_more = await remove(node, "{p:}")
+        total += removed
+    assert total == 12
+
+
+@pytest.mark.parametrize("has_memory", [True, False])
+async def test_who_has_removed_as_much_as_one_request_may_does_not_know_whether_there_is_more(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch, has_memory: bool
+) -> None:
+    for limit in ("PREFIX_REMOVED_MAX", "AT_A_TIME"):
+        monkeypatch.setattr(prefix_removal, limit, 3)
+    await put(node, *(f"{{p:}}{number}" for number in range(3)))
+    if not has_memory:
+        node.scripts.before["cache.begin_key_index"] = out_of_memory
+    assert await remove(node, "{p:}") == (3, True)
+
+
+def _always_out_of_memory() -> None:
+    raise StoreOutOfMemory()
+
+
+@pytest.mark.parametrize("has_memory", [True, False])
+async def test_values_put_during_the_removal_stay(node: DirectNode, has_memory: bool) -> None:
+    async def overwrite() -> None:
+        await put(node, "{p:}1")
+
+    await put(node, "{p:}1", "{p:}2")
+    if has_memory:
+        await remove(node, "none")
+    else:
+        node.scripts.before["cache.begin_key_index"] = out_of_memory
+    node.scripts.before["cache.remove_up_to_version"] = overwrite
+    assert await remove(node, "{p:}") == (1, False)
+    assert await left(node, "{p:}1", "{p:}2") == ["{p:}1"]
+
+
+async def test_a_copy_goes_with_its_value(node: DirectNode) -> None:
+    node.caches.subscribe()
+    await put(node, "pp:1")
+    for _ in range(2):
+        await node.ask("/cache/get", key="pp:1")
+    assert (await node.ask("/cache/get", key="pp:1"))["source"] == "local"
+    await remove(node)
+    assert not (await node.ask("/cache/get", key="pp:1"))["found"]
+
+
+@pytest.mark.parametrize(("failing_call", "code"), [(1, "store_loading"), (2, "outcome_unknown")])
+async def test_a_removal_that_fails_in_the_middle_is_no_refusal(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch, failing_call: int, code: str
+) -> None:
+    def fail() -> None:
+        if node.scripts.calls.count("cache.remove_up_to_version") == failing_call:
+            raise StoreLoading()
+
+    monkeypatch.setattr(prefix_removal, "AT_A_TIME", 1)
+    await put(node, "{p:}1", "{p:}2")
+    await remove(node, "none")
+    node.scripts.calls.clear()
+    node.scripts.before["cache.remove_up_to_version"] = fail
+    assert (await node.refusal("/cache/invalidate", prefix="{p:}")).code == code
+
+
+async def test_who_cannot_wait_for_the_names_of_all_keys_asks_again(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(prefix_removal, "MAKE_WHOLE_WITHIN_S", 0.0)
+    await put(node, *MANY)
+    assert await remove(node) == (0, True)
+    await eventually(lambda: node.caches.key_names._build and node.caches.key_names._build.done(), "the names")
+    assert await remove(node) == (20, False)
+
+
+# -- names of keys
+
+
+async def test_names_that_redis_lost_meanwhile_are_no_complete_list(node: DirectNode) -> None:
+    async def lose() -> None:
+        for partition in node.keys.partitions:
+            await node.link.execute("DEL", partition.names)
+
+    await put(node, "pp:1")
+    node.scripts.before["cache.index_keys"] = lose
+    assert (await node.refusal("/cache/invalidate", prefix="pp:1")).code == "store_unsettled"
+    assert await remove(node) == (1, False)
+
+
+async def test_names_are_made_once_for_all_who_wait(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
+    await put(node, *MANY)
+    await asyncio.gather(*(node.caches.key_names.make_whole(9.0) for _ in range(3)))
+    assert node.scripts.calls.count("cache.begin_key_index") == len(node.keys.partitions)
+    monkeypatch.setattr(key_names, "scanned", None)
+    await node.caches.key_names.make_whole(9.0)  # they are there, and no key is looked at
+
+
+async def test_a_search_that_nobody_waits_for_fails_silently(node: DirectNode) -> None:
+    told: list[Any] = []
+    asyncio.get_running_loop().set_exception_handler(lambda _, context: told.append(context))
+    node.scripts.before["cache.begin_key_index"] = _loading
+    await node.caches.key_names.make_whole(0.0)
+    await asyncio.sleep(0.01)
+    node.caches.key_names._build = None
+    gc.collect()
+    assert told == []
+
+
+async def test_a_node_that_stops_ends_its_search_for_names(node: DirectNode) -> None:
+    names = node.caches.key_names
+    names.start()
+    await names.make_whole(0.0)
+    await names.stop()
+    assert names._build
+    assert names._task
+    assert (names._build.cancelled(), names._task.done()) == (True, True)
+
+
+async def test_names_of_values_that_ended_are_forgotten_while_others_are_written(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(key_names, "SWEPT_AFTER", 6)
+    partition = node.keys.partition_of(b"{p}")
+    node.caches.key_names.start()
+
+    async def sweeps(*keys: str) -> int:
+        node.scripts.calls.clear()
+        await put(node, *keys, ttl_ms=1)
+        await asyncio.sleep(0.002)
+        return node.scripts.calls.count("cache.keys_with_prefix")
+
+    keys = [f"{{p}}{number}" for number in range(6)]
+    assert await sweeps(*keys) == 0, "no names are kept"
+    await remove(node, "none")
+    for _ in range(2):
+        assert (await sweeps(*keys[:5]), await sweeps(keys[5])) == (0, 1)
+    await put(node, *keys, ttl_ms=1)
+
+    async def are_forgotten() -> bool:
+        await put(node, "{p}new")
+        return [*await node.link.execute("ZRANGE", partition.names, 0, -1)] in ([b"", b"{p}new"], [b"{p}new"])
+
+    node.scripts.before["cache.keys_with_prefix"] = _loading
+    await eventually(are_forgotten, "the names to go")
+    await node.caches.key_names.stop()
+    assert await left(node, "{p}new") == ["{p}new"]
+
+
+async def _loading() -> None:
+    raise StoreLoading()
+
+
+async def test_a_sweep_goes_on_where_the_last_one_ended_and_then_begins_anew(node: DirectNode) -> None:
+    names, partition = node.caches.key_names, node.keys.partition_of(b"{p}")
+    await remove(node, "none")
+    await put(node, "{p}0", "{p}1")
+    await put(node, "{p}2", "{p}3", ttl_ms=1)
+    await asyncio.sleep(0.002)
+
+    async def swept() -> list[bytes]:
+        """The names that are left. Two are looked at for each that was written."""
+        names._writes[partition.number] = 1
+        await names.sweep(partition)
+        return [one for one in await node.link.execute("ZRANGE", partition.names, 0, -1) if one]
+
+    assert await swept() == [b"{p}0", b"{p}1", b"{p}2", b"{p}3"]
+    assert await swept() == [b"{p}0", b"{p}1"]
+    await node.ask("/cache/invalidate", keys=["{p}0", "{p}1"])
+    assert [len(await swept()) for _ in range(2)][-1] == 0
+
+
+async def test_a_prefix_means_what_it_says_where_all_keys_are_searched(node: DirectNode) -> None:
+    keys = ["x*y:1", "xzy:1", "x[z]y:1", "x\\y:1", "x?y:1"]
+    await put(node, *keys)
+    for key in keys:
+        node.scripts.before["cache.begin_key_index"] = out_of_memory
+        assert await remove(node, key[:-2]) == (1, False)

@@ -1,0 +1,419 @@
+"""When a generation begins, why, in which partitions locks are held back, and what the leader does if Redis does not
+take the fence."""
+
+from collections.abc import Iterator
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+
+from simpul_server.decisions.leader.generation_control import Disputed, Foreign, GenerationControl
+from simpul_server.decisions.leader.raise_limit import RAISES_AN_HOUR
+from simpul_server.decisions.node.fence_scripts import CHECK, INSTALL, Refused, closed_fence
+from simpul_server.decisions.recovery.highest_tokens import HighestTokens
+from simpul_server.decisions.replicated.commands import ActivateScripts, AdoptData, RaiseGeneration, StageScripts
+from simpul_server.decisions.status.inspection import read_partitions
+from simpul_server.error_registry import GenerationMoved
+from simpul_server.errors import SimpulError
+from simpul_server.keys import COUNTER_BITS, PARTITIONS
+from simpul_server.store.lua_build.bundle import pack
+from tests.harness.fenced_redis import SET, FencedRedis, Log
+from tests.harness.small_script_set import small_set
+from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
+
+NEXT = small_set(2)
+ALL = [*range(PARTITIONS)]
+FIRST, SECOND = ALL[::2], ALL[1::2]
+"""The partitions of each of two primaries."""
+READ_ONLY = "READONLY You can't write against a read only replica."
+
+
+class Leader:
+    def __init__(self, redis: FencedRedis) -> None:
+        self.redis, self.log = redis, Log().found()
+        self.log.decide(StageScripts(NEXT.version, pack(NEXT)))
+        self.adopted: list[int] = []
+        """Lengths of leases of former clusters that this node answers for."""
+        self.tokens = HighestTokens()
+        self.begin_term()
+
+    def begin_term(self) -> None:
+        """Of another node."""
+        parts: Any = (self.log.machine, self.log, self.redis, self.redis.keys, self.redis.scripts)
+        earlier: Any = self
+        no_replicas: Any = SimpleNamespace(is_possible=False, has_all_writes=lambda _: False)
+        self.control = GenerationControl(*parts, tokens=self.tokens, earlier_leases=earlier, in_sync=no_replicas)
+
+    async def adopt_leases(self, lease_ms: int) -> None:
+        self.adopted.append(lease_ms)
+
+    async def settle(self, hold_ms: int = 0, *objections: str) -> str:
+        """What prevented it, or "done"."""
+        try:
+            await self.control.settle(lambda: hold_ms, lambda *_: objections)
+            self.control.failures.raise_first()
+        except Refused as refused:
+            return refused.error.code
+        except SimpulError as error:
+            return error.code
+        except (Disputed, Foreign) as error:
+            return type(error).__name__
+        return "done"
+
+    @property
+    def generation(self) -> int:
+        return self.log.machine.state.generation
+
+    @property
+    def why(self) -> str:
+        return self.log.machine.state.generations[-1].why
+
+    @property
+    def is_certain(self) -> bool:
+        return self.log.machine.state.generations[-1].is_loss_certain
+
+    def fenced(self) -> list[int]:
+        """The partitions with a fence of the present generation, open or closed."""
+        fences = f"{self.generation}.{SET.version}", closed_fence(self.generation)
+        return [number for number, found in enumerate(self.redis.values("fence")) if found in fences]
+
+    async def held_back(self) -> list[int]:
+        """The partitions in which locks are held back for 5 s."""
+        found: dict[int, Any] = {}
+        primaries: Any = self.redis
+        for link in filter(lambda one: one.is_up, self.redis.links):
+            found |= await read_partitions(primaries, link)  # type: ignore[arg-type]
+        return sorted(number for number, one in found.items() if 4_000 < one.quarantine_left_ms <= 5_000)
+
+
+@pytest.fixture
+def redis(servers: dict[str, RedisServer]) -> Iterator[FencedRedis]:
+    made = FencedRedis(servers[DEFAULT_FLAVOUR].port)
+    yield made
+    made.close()
+
+
+@pytest.fixture
+def two(servers: dict[str, RedisServer]) -> Iterator[FencedRedis]:
+    """Two primaries."""
+    made = FencedRedis(servers[DEFAULT_FLAVOUR].port, 2)
+    yield made
+    made.close()
+
+
+@pytest.fixture
+async def leader(redis: FencedRedis) -> Leader:
+    made = Leader(redis)
+    assert await made.settle(5_000) == "done"
+    return made
+
+
+async def test_a_new_redis_gets_the_first_generation_and_is_then_left_alone(leader: Leader) -> None:
+    assert (leader.generation, leader.why, leader.fenced()) == (1, "first start", ALL)
+    assert await leader.held_back() == []
+    calls = leader.redis.links[0].calls
+    calls.clear()
+    assert await leader.settle() == "done"
+    assert calls == []
+    leader.redis.links[0].connects += 1
+    assert await leader.settle() == "done"
+    assert (calls, leader.generation) == ([CHECK] * PARTITIONS, 1)
+    calls.clear()
+    leader.control.take_over()
+    assert await leader.settle() == "done"
+    assert calls == [CHECK] * PARTITIONS
+
+
+def forget_all(redis: FencedRedis) -> None:
+    redis.forget()
+
+
+def forget_one(redis: FencedRedis) -> None:
+    redis.put("tokens", None, 7)
+
+
+def replace_process(redis: FencedRedis) -> None:
+    redis.links[0].replace(run_id="new", replication_id="new")
+
+
+def replace_and_forget(redis: FencedRedis) -> None:
+    replace_process(redis)
+    forget_all(redis)
+
+
+def go_back(redis: FencedRedis) -> None:
+    redis.put("fence", f"0.{SET.version}")
+
+
+def be_ahead(redis: FencedRedis) -> None:
+    redis.put("fence", f"8.{SET.version}", 3)
+
+
+@pytest.mark.parametrize(
+    ("happens", "generation", "why", "is_certain"),
+    [
+        (forget_all, 2, "Redis at redis1 was emptied", True),
+        (forget_one, 2, "Redis at redis1 lost keys in 1 of 64 partitions", True),
+        (replace_process, 2, "Redis at redis1 was restarted or replaced, and may have lost its latest writes", False),
+        (replace_and_forget, 2, "Redis at redis1 was restarted or replaced, and is empty", True),
+        (
+            go_back,
+            2,
+            "Redis at redis1 has older data than before: a backup, or that of a replica that lagged behind",
+            True,
+        ),
+        (be_ahead, 9, "Redis at redis1 has data of generation 8, which this cluster has not decided yet", True),
+    ],
+)
+async def test_a_loss_begins_a_generation_and_holds_locks_back(
+    leader: Leader, happens: Any, generation: int, why: str, is_certain: bool
+) -> None:
+    happens(leader.redis)
+    leader.control.check_all_again()
+    assert await leader.settle(5_000) == "done"
+    assert (leader.generation, leader.why, leader.is_certain) == (generation, why, is_certain)
+    assert (leader.fenced(), await leader.held_back()) == (ALL, ALL)
+    leader.control.check_all_again()
+    assert await leader.settle(5_000) == "done"
+    assert leader.generation == generation, "once"
+
+
+async def test_other_scripts_need_another_fence_but_no_generation(leader: Leader) -> None:
+    leader.log.decide(ActivateScripts(NEXT.version, SET.version))
+    assert await leader.settle() == "done"
+    fences = {*leader.redis.values("fence")}
+    assert (leader.generation, fences) == (1, {f"1.{NEXT.version}"})
+
+
+async def test_a_server_that_does_not_know_the_scripts_gets_them(redis: FencedRedis) -> None:
+    leader = Leader(redis)
+    redis.links[0].on_call = dict.fromkeys((CHECK, INSTALL), lambda: "NOSCRIPT No matching script.")
+    assert await leader.settle() == "done"
+    assert leader.fenced() == ALL
+
+
+async def test_a_counter_below_a_token_that_was_given_out_is_a_loss(leader: Leader) -> None:
+    leader.tokens.note(leader.redis.keys.partitions[3], (1 << COUNTER_BITS) + 100)
+    leader.control.check_all_again()
+    assert await leader.settle(5_000) == "done"
+    assert (leader.generation, "has older data" in leader.why) == (2, True)
+
+
+async def test_a_redis_that_most_nodes_do_not_reach_changes_nothing(leader: Leader) -> None:
+    replace_and_forget(leader.redis)
+    assert await leader.settle(0, "n2", "n3") == "Disputed"
+    assert (leader.generation, leader.fenced()) == (1, [])
+
+
+class TestOtherClusters:
+    async def test_their_data_is_taken_over_only_when_an_operator_says_so(self, redis: FencedRedis) -> None:
+        leader = Leader(redis)
+        redis.be_of("theirs", 5)
+        with pytest.raises(Foreign, match="Redis holds the data of the cluster theirs"):
+            await leader.control.settle(lambda: 0, lambda *_: ())
+        leader.log.decide(AdoptData("theirs", 9_000))
+        assert await leader.settle(5_000) == "done"
+        assert (leader.generation, leader.why) == (6, "took over data of generation 5")
+        assert (leader.fenced(), await leader.held_back(), leader.adopted) == (ALL, ALL, [9_000])
+
+    async def test_it_may_come_to_a_cluster_that_has_data_of_its_own(self, leader: Leader) -> None:
+        leader.redis.be_of("theirs", 5)
+        leader.control.check_all_again()
+        assert await leader.settle() == "Foreign"
+        leader.log.decide(AdoptData("theirs", 9_000))
+        leader.redis.forget(0)
+        assert await leader.settle(5_000) == "done"
+        assert (leader.generation, leader.fenced()) == (6, ALL)
+        assert (await leader.held_back(), leader.adopted) == (ALL, [9_000])
+        leader.redis.forget(0)
+        leader.control.check_all_again()
+        assert await leader.settle(5_000) == "done"
+        assert leader.adopted == [9_000], "its leases were counted already"
+
+    async def test_leases_of_an_adopted_cluster_are_waited_for_also_if_its_data_is_lost(
+        self, redis: FencedRedis
+    ) -> None:
+        leader = Leader(redis)
+        leader.log.decide(AdoptData("theirs", 9_000))
+        assert await leader.settle() == "done"
+        assert (leader.generation, leader.adopted) == (1, [9_000])
+
+    async def test_data_that_was_not_taken_over_in_an_earlier_term_holds_nothing_back(self, leader: Leader) -> None:
+        leader.redis.be_of("theirs", 5)
+        leader.control.check_all_again()
+        assert await leader.settle() == "Foreign"
+        leader.log.decide(AdoptData("theirs", 9_000))
+        leader.control.take_over()
+        leader.redis.forget()
+        assert await leader.settle() == "done"
+        assert (leader.generation, leader.adopted) == (2, [])
+
+    async def test_an_unmarked_backup_may_hold_any_leases(self, redis: FencedRedis) -> None:
+        leader = Leader(redis)
+        redis.be_of("ours", 5)
+        assert await leader.settle(5_000) == "done"
+        assert (leader.generation, leader.adopted) == (6, [60_000])
+
+    async def test_only_one_of_two_that_claim_a_new_redis_gets_it(self, redis: FencedRedis) -> None:
+        leader = Leader(redis)
+        redis.links[0].on_call[INSTALL] = lambda: redis.be_of("theirs", 1)
+        assert await leader.settle() == "Foreign"
+        assert redis.links[0].calls.count(INSTALL) == 1
+
+
+class TestRefusals:
+    async def test_no_generation_begins_that_redis_would_not_take(self, leader: Leader) -> None:
+        leader.redis.forget()
+        leader.control.check_all_again()
+        (link,) = leader.redis.links
+        for script in ("fence.check_writable", INSTALL):
+            link.on_call[script] = lambda: READ_ONLY
+        for _ in range(3):
+            assert await leader.settle() == "store_read_only"
+        assert (leader.generation, leader.redis.heeded[0]) == (1, READ_ONLY)
+
+    async def test_one_primary_that_takes_writes_is_enough_and_the_other_gets_the_fence_later(
+        self, two: FencedRedis
+    ) -> None:
+        leader = Leader(two)
+        assert await leader.settle() == "done"
+        two.forget()
+        leader.control.check_all_again()
+        for script in ("fence.check_writable", INSTALL):
+            two.links[0].on_call[script] = lambda: READ_ONLY
+        for _ in range(2):
+            assert await leader.settle(5_000) == "store_read_only"
+            assert (leader.generation, leader.fenced()) == (2, SECOND)
+        two.links[0].on_call.clear()
+        assert await leader.settle(5_000) == "done"
+        assert (leader.generation, leader.fenced(), await leader.held_back()) == (2, ALL, ALL)
+
+    async def test_other_errors_are_no_lasting_refusal(self, leader: Leader) -> None:
+        leader.control.check_all_again()
+        (link,) = leader.redis.links
+        link.on_call[CHECK] = lambda: "LOADING Redis is loading the dataset in memory"
+        assert await leader.settle() == "store_loading"
+        assert not link.has_doubtful_rights
+        link.on_call[CHECK] = lambda: "NOPERM this user has no permissions to run the 'evalsha' command"
+        assert await leader.settle() == "store_refused"
+        assert link.has_doubtful_rights
+
+    @pytest.mark.parametrize(("is_lost_again", "generation"), [(False, 2), (True, 3)])
+    async def test_after_a_lost_answer_it_is_not_known_whether_the_fence_was_there(
+        self, leader: Leader, is_lost_again: bool, generation: int
+    ) -> None:
+        leader.redis.forget()
+        leader.control.check_all_again()
+        leader.redis.links[0].answers_lost = {INSTALL}
+        assert await leader.settle(5_000) == "outcome_unknown"
+        leader.redis.links[0].answers_lost = set()
+        if is_lost_again:
+            leader.redis.forget()
+        assert await leader.settle(5_000) == "done"
+        assert (leader.generation, leader.fenced(), await leader.held_back()) == (generation, ALL, ALL)
+
+    async def test_a_partition_that_was_fenced_after_all_may_lose_its_data_later(self, leader: Leader) -> None:
+        leader.redis.forget()
+        leader.control.check_all_again()
+        leader.redis.links[0].answers_lost = {INSTALL}
+        assert await leader.settle() == "outcome_unknown"
+        leader.redis.links[0].answers_lost = set()
+        assert await leader.settle() == "done"
+        leader.redis.put("fence", f"1.{SET.version}", 0)
+        leader.control.check_all_again()
+        assert await leader.settle() == "done"
+        assert leader.generation == 3
+
+    @pytest.mark.parametrize("has_newer", [True, False])
+    async def test_redis_may_change_between_the_check_and_the_fence(self, leader: Leader, has_newer: bool) -> None:
+        leader.redis.forget()
+        if not has_newer:
+            leader.redis.be_of("ours", 1)
+            leader.log.decide(ActivateScripts(NEXT.version, SET.version))
+
+        def change() -> None:
+            leader.redis.put("fence", f"7.{SET.version}" if has_newer else None)
+
+        leader.control.check_all_again()
+        leader.redis.links[0].on_call[INSTALL] = change
+        await leader.control.settle(lambda: 0, lambda *_: ())
+        with pytest.raises(GenerationMoved) as refused:
+            leader.control.failures.raise_first()
+        assert refused.value.fields["generation"] == (f"7.{SET.version}" if has_newer else "incomplete")
+
+    async def test_a_partition_that_loses_its_data_after_the_check_is_held_back(self, two: FencedRedis) -> None:
+        leader = Leader(two)
+        assert await leader.settle() == "done"
+        two.forget(*FIRST)
+        leader.control.check_all_again()
+
+        def lose() -> None:
+            two.links[1].on_call.clear()
+            two.forget(*SECOND)
+
+        two.links[1].on_call[INSTALL] = lose
+        assert await leader.settle(5_000) == "done"
+        assert (leader.generation, await leader.held_back()) == (2, ALL)
+
+    async def test_too_many_losses_close_what_was_lost_until_the_next_generation(self, two: FencedRedis) -> None:
+        leader = Leader(two)
+        assert await leader.settle() == "done"
+        primaries = leader.log.machine.state.primaries
+        for number in range(2, RAISES_AN_HOUR + 1):
+            leader.log.decide(RaiseGeneration(number - 1, number, primaries, "lost"))
+        two.be_of("ours", RAISES_AN_HOUR)
+        assert await leader.settle() == "done"
+        two.put("tokens", None, 1)
+        leader.control.check_all_again()
+        assert await leader.settle() == "generation_delayed"
+        assert (leader.generation, leader.fenced()) == (RAISES_AN_HOUR, sorted([1, *FIRST]))
+
+
+class TestPrimariesAway:
+    async def test_a_cluster_begins_with_all_of_them(self, two: FencedRedis) -> None:
+        leader, away = Leader(two), two.links[1]
+        there, away.incarnation = away.incarnation, None
+        assert await leader.settle() == "done"
+        assert (leader.generation, leader.control.reaches()) == (0, True)
+        away.incarnation = there
+        assert await leader.settle() == "done"
+        assert leader.fenced() == ALL
+        for link in two.links:
+            link.incarnation = None
+        assert not leader.control.reaches()
+        assert await leader.settle() == "done"
+
+    async def test_one_that_returns_as_it_was_is_fenced_without_another_generation(self, two: FencedRedis) -> None:
+        leader, away = Leader(two), two.links[1]
+        assert await leader.settle() == "done"
+        there, away.incarnation = away.incarnation, None
+        two.forget(*FIRST)
+        leader.control.check_all_again()
+        assert await leader.settle(5_000) == "done"
+        assert (leader.generation, leader.fenced(), await leader.held_back()) == (2, FIRST, FIRST)
+        away.incarnation = there
+        assert await leader.settle(5_000) == "done"
+        assert (leader.generation, leader.fenced(), await leader.held_back()) == (2, ALL, ALL)
+
+    async def test_one_that_returns_empty_has_lost_nothing_that_was_granted_since(self, two: FencedRedis) -> None:
+        leader, away = Leader(two), two.links[1]
+        assert await leader.settle() == "done"
+        there, away.incarnation = away.incarnation, None
+        two.forget()
+        leader.control.check_all_again()
+        assert await leader.settle(5_000) == "done"
+        away.incarnation = there
+        assert await leader.settle(5_000) == "done"
+        assert (leader.generation, leader.fenced()) == (2, ALL)
+
+    async def test_another_leader_does_not_know_whether_it_was_fenced(self, two: FencedRedis) -> None:
+        leader, away = Leader(two), two.links[1]
+        assert await leader.settle() == "done"
+        there, away.incarnation = away.incarnation, None
+        two.forget(*FIRST)
+        leader.control.check_all_again()
+        assert await leader.settle() == "done"
+        leader.control.take_over()
+        away.incarnation = there
+        assert await leader.settle(5_000) == "done"
+        assert (leader.generation, leader.fenced()) == (3, ALL)

@@ -1,0 +1,244 @@
+"""How the leader changes the members: who may join, get a vote, lose it, move or leave, and what it refuses."""
+
+import asyncio
+from collections.abc import AsyncIterator
+from typing import Any, cast
+
+import pytest
+
+from simpul_server.decisions.leader import membership
+from simpul_server.decisions.leader.membership import LEARNERS_SINCE, Membership
+from simpul_server.error_registry import NodeOutdated
+from simpul_server.errors import SimpulError
+from tests.harness.raft_members import Member, Members
+from tests.harness.virtual_time import VIRTUAL_TIME, Backend, VirtualTime
+
+A, B, C = "http://a", "http://b", "http://c"
+D, AT_D = "http://d#disk", "http://d"
+"""A node that joins has a name of its own."""
+
+
+@pytest.fixture
+def anyio_backend() -> Backend:
+    return VIRTUAL_TIME
+
+
+class Cluster(Members):
+    """Changes are asked of its leader."""
+
+    def __init__(self) -> None:
+        super().__init__(A, B, C)
+        self.urls = {A: A, B: B, C: C}
+        """Where each node runs."""
+
+    async def begin(self) -> None:
+        self.lead = await self.start()
+        self.one, self.other = (id for id in self.all if id != self.lead.id)
+
+    async def is_at(self, node: str, url: str) -> bool:
+        """As simpul_server.raft.peers.network, which reaches the other nodes."""
+        return node != self.lead.id and self.urls[node] == url
+
+    def membership(self, at: Member | None = None) -> Membership:
+        lead = at or self.lead
+        parts: Any = {"network": self, "self_url": self.urls[lead.id]}
+        return Membership(lead.runner, lead.machine, lead.decisions, lead.statuses, **parts)
+
+    async def change(self, what: str, *about: str, at: Member | None = None) -> str:
+        """The reason of a refusal, or its code if it has none."""
+        try:
+            await getattr(self.membership(at), what)(*about)
+        except SimpulError as error:
+            return str(error.fields.get("reason", error.code))
+        return "done"
+
+    async def join(self, id: str) -> None:
+        assert await self.change("add", id) == "done"
+        self.begin_to_join(id)
+        await asyncio.sleep(1)
+
+    @property
+    def voters(self) -> set[str]:
+        return {*self.lead.runner.members.voters}
+
+    @property
+    def learners(self) -> set[str]:
+        return {*self.lead.runner.members.learners}
+
+
+@pytest.fixture
+async def cluster() -> AsyncIterator[Cluster]:
+    made = Cluster()
+    await made.begin()
+    yield made
+    made.stop()
+
+
+async def test_a_node_joins_without_a_vote_and_gets_one_once_it_has_the_log(cluster: Cluster) -> None:
+    for _ in range(2):
+        assert await cluster.change("add", D) == "done"
+    assert (cluster.voters, cluster.learners) == ({A, B, C}, {D})
+    assert await cluster.change("promote", AT_D) == "member_behind"
+    cluster.begin_to_join(D)
+    await asyncio.sleep(1)
+    for _ in range(2):
+        assert await cluster.change("promote", AT_D) == "done"
+        assert (cluster.voters, cluster.learners) == ({A, B, C, D}, set())
+    assert await cluster.change("promote", "http://e") == "member_unknown"
+
+
+async def test_a_new_disk_takes_the_place_of_a_learner_that_is_gone_but_not_of_a_member_that_answers(
+    cluster: Cluster,
+) -> None:
+    await cluster.join(D)
+    for running in (f"{AT_D}#new", f"{cluster.one}#new"):
+        assert "each node needs a SELF_URL of its own" in await cluster.change("add", running)
+    cluster.cut_off |= {D, cluster.one}
+    await asyncio.sleep(membership.GONE_S + 1)
+    assert await cluster.change("add", f"{AT_D}#new") == "done"
+    assert cluster.learners == {f"{AT_D}#new"}
+    assert await cluster.change("add", f"{cluster.one}#new") == "done"
+    assert cluster.voters == {A, B, C}, "the voter that is gone keeps its vote until it is replaced"
+
+
+async def test_nobody_joins_before_every_member_can_read_it_in_the_log(cluster: Cluster) -> None:
+    cluster.report(cluster.lead, cluster.one, log_version=LEARNERS_SINCE - 1)
+    with pytest.raises(NodeOutdated) as refused:
+        await cluster.membership().add(D)
+    assert refused.value.fields["node"] == cluster.one.removeprefix("http://")
+
+
+async def test_a_member_leaves_or_loses_its_vote(cluster: Cluster) -> None:
+    for _ in range(2):
+        assert await cluster.change("demote", cluster.one) == "done"
+        assert (cluster.voters, cluster.learners) == ({cluster.lead.id, cluster.other}, {cluster.one})
+    assert await cluster.change("remove", cluster.one) == "done"
+    assert cluster.learners == set()
+    assert (
+        await cluster.change("remove", cluster.one) == await cluster.change("demote", cluster.one) == "member_unknown"
+    )
+
+
+async def test_no_vote_is_taken_if_the_others_could_decide_nothing_without_it(cluster: Cluster) -> None:
+    """Also not while a member that has just stopped seems to answer still."""
+    cluster.cut_off.add(cluster.one)
+    assert await cluster.change("remove", cluster.other) == "quorum_at_risk"
+    assert await cluster.change("remove", cluster.one) == "done"
+    assert await cluster.change("remove", cluster.other) == "done"
+    assert await cluster.change("remove", cluster.lead.id) == "quorum_at_risk", "it is the last one"
+
+
+@pytest.mark.parametrize("change", ["remove", "demote"])
+async def test_a_leader_that_is_to_lose_its_vote_hands_over_and_the_next_one_takes_it(
+    cluster: Cluster, change: str
+) -> None:
+    former = cluster.lead.id
+    assert await cluster.change(change, former) == f"{former} led, and has handed over"
+    cluster.lead = await cluster.leader()
+    assert await cluster.change(change, former) == "done"
+    assert cluster.voters == {A, B, C} - {former}
+
+
+async def test_changes_asked_at_once_are_made_one_after_the_other(cluster: Cluster) -> None:
+    assert await asyncio.gather(*(cluster.change("add", f"http://{name}#disk") for name in "def")) == ["done"] * 3
+    assert len(cluster.learners) == 3
+    both = await asyncio.gather(*(cluster.change("remove", cluster.one) for _ in range(2)))
+    assert {*both} == {"done", "member_unknown"}
+
+
+async def test_a_change_that_is_not_committed_is_in_doubt_and_one_behind_it_was_never_made(cluster: Cluster) -> None:
+    for id in (cluster.one, cluster.other):
+        cluster.all[id].disk.hangs = True
+    both = await asyncio.gather(*(cluster.change("add", f"http://{name}#disk") for name in "de"))
+    in_doubt, never_made = sorted(both, key=len)
+    assert in_doubt == "it was not committed in time"
+    assert never_made.endswith("the change before this one is not committed yet")
+    assert await cluster.change("remove", cluster.other, at=cluster.all[cluster.one]) != "done", "it does not lead"
+
+
+class TestReplacing:
+    async def test_a_node_gets_the_vote_of_one_that_has_just_gone(self, cluster: Cluster) -> None:
+        await cluster.join(D)
+        cluster.cut_off.add(cluster.one)
+        assert await cluster.change("replace", cluster.one, AT_D) == "done"
+        assert cluster.voters == {cluster.lead.id, cluster.other, D}
+        assert await cluster.change("replace", cluster.one, AT_D) == "member_unknown"
+
+    async def test_a_new_disk_gets_the_vote_of_the_one_that_was_lost_at_its_address(self, cluster: Cluster) -> None:
+        cluster.cut_off.add(cluster.one)
+        await asyncio.sleep(membership.GONE_S + 1)
+        await cluster.join(f"{cluster.one}#new")
+        for _ in range(2):
+            assert await cluster.change("replace", cluster.one, cluster.one) == "done"
+            assert cluster.voters == {cluster.lead.id, cluster.other, f"{cluster.one}#new"}
+
+    async def test_a_voter_that_came_back_keeps_its_vote(self, cluster: Cluster) -> None:
+        cluster.cut_off.add(cluster.one)
+        await asyncio.sleep(membership.GONE_S + 1)
+        await cluster.join(f"{cluster.one}#new")
+        cluster.cut_off.clear()
+        await asyncio.sleep(1)
+        assert await cluster.change("replace", cluster.one, cluster.one) == "it answers the leader"
+        assert cluster.voters == {A, B, C}
+
+    async def test_a_voter_that_answers_can_take_the_place_of_one_that_does_not(self, cluster: Cluster) -> None:
+        cluster.cut_off.add(cluster.one)
+        assert await cluster.change("replace", cluster.one, cluster.other) == "done"
+        assert cluster.voters == {cluster.lead.id, cluster.other}
+
+    async def test_nothing_else_is_replaced(self, cluster: Cluster) -> None:
+        await cluster.join(D)
+        assert await cluster.change("replace", cluster.one, AT_D) == "it answers the leader"
+        assert await cluster.change("replace", AT_D, cluster.one) == "it has no vote"
+        assert await cluster.change("replace", "http://e", AT_D) == "member_unknown"
+        assert await cluster.change("replace", cluster.one, "http://e") == "member_unknown"
+        cluster.cut_off.add(cluster.one)
+        assert await cluster.change("replace", cluster.one, cluster.one) == "member_behind"
+        follower = cluster.all[cluster.other]
+        assert await cluster.change("replace", cluster.one, AT_D, at=follower) == "this node does not lead any more"
+        assert cluster.voters == {A, B, C}
+
+    async def test_a_leader_that_stood_still_does_not_take_a_dead_node_for_the_new_one(self, cluster: Cluster) -> None:
+        cluster.cut_off.add(cluster.one)
+        replacing = asyncio.ensure_future(cluster.change("replace", cluster.one, cluster.one))
+        await asyncio.sleep(0)
+        cast(VirtualTime, asyncio.get_running_loop()).pass_time(5)
+        assert await replacing == "member_behind"
+
+
+class TestMoving:
+    async def test_a_member_is_looked_for_where_it_runs_now(self, cluster: Cluster) -> None:
+        for id in (cluster.one, cluster.lead.id):
+            cluster.urls[id] = f"{id}-new"
+            for _ in range(2):
+                assert await cluster.change("move", id, f"{id}-new") == "done"
+                assert cluster.lead.runner.members.url_of(id) == f"{id}-new"
+
+    async def test_one_that_has_just_stopped_is_looked_for_where_it_will_run(self, cluster: Cluster) -> None:
+        cluster.cut_off.add(cluster.one)
+        assert await cluster.change("move", cluster.one, AT_D) == "done"
+
+    async def test_a_member_that_runs_is_not_looked_for_elsewhere(self, cluster: Cluster) -> None:
+        for id in (cluster.one, cluster.lead.id):
+            assert await cluster.change("move", id, AT_D) == "it still runs at its earlier address"
+        assert await cluster.change("move", cluster.one, cluster.other) == "another member is there"
+        assert await cluster.change("move", AT_D, "http://e") == "member_unknown"
+
+
+async def test_learners_that_are_silent_for_long_and_the_leases_of_former_members_are_forgotten(
+    cluster: Cluster, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(membership, "LEARNER_SILENT_S", 30)
+    await cluster.join(D)
+    for id in (D, cluster.one):
+        cluster.all[id].runner.stop()
+    assert await cluster.change("remove", cluster.one) == "done"
+    nodes = cluster.lead.machine.state.nodes
+    await cluster.change("tidy")
+    assert (cluster.learners, {*nodes}) == ({D}, {A, B, C})
+    await asyncio.sleep(31)
+    await cluster.change("tidy")
+    assert (cluster.learners, {*nodes}) == (set(), {A, B, C}), "its last lease may run"
+    await asyncio.sleep(60)
+    await cluster.change("tidy")
+    assert {*nodes} == {A, B, C} - {cluster.one}

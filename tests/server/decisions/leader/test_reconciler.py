@@ -1,0 +1,456 @@
+"""The leader's passes: when they are made, what each does, and what nodes and operators are told of them."""
+
+import asyncio
+from collections.abc import AsyncIterator, Callable, Collection
+from math import inf
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+
+from simpul_server.decisions.leader import reconciler
+from simpul_server.decisions.leader.generation_control import Disputed, Foreign
+from simpul_server.decisions.leader.primary_failures import PrimaryFailures
+from simpul_server.decisions.leader.reconciler import Reconciler
+from simpul_server.decisions.leader.restoration import Restoration
+from simpul_server.decisions.leader.rollout import Rollout
+from simpul_server.decisions.leader.suspensions import Suspensions
+from simpul_server.decisions.node.fence_scripts import Refused
+from simpul_server.decisions.node.reports import Answer, Report, answer_decoder, encoder
+from simpul_server.decisions.recovery.highest_tokens import HighestTokens
+from simpul_server.decisions.replicated.commands import Blessed, ChangeSetting, CoverLeases, RaiseGeneration
+from simpul_server.error_registry import NotCommitted, RaftMessageInvalid, StoreReadOnly, StoreUnavailable
+from simpul_server.errors import SimpulError
+from simpul_server.keys import PARTITIONS, Keys, Partition
+from simpul_server.limits import LEASE_MS_MIN
+from tests.harness.raft_members import Member, Members
+from tests.harness.small_script_set import small_set
+from tests.harness.virtual_time import VIRTUAL_TIME, Backend, until
+
+A, B, C = "http://a", "http://b", "http://c"
+READ_ONLY = StoreReadOnly(reason="it follows another server")
+AWAY = StoreUnavailable(address="redis:6379", reason="connection refused")
+
+
+@pytest.fixture
+def anyio_backend() -> Backend:
+    return VIRTUAL_TIME
+
+
+class Redis:
+    """Stands for GenerationControl: Redis takes the fence at once, or `trouble` is what it says instead."""
+
+    def __init__(self) -> None:
+        self.tokens = HighestTokens()
+        self.failures = PrimaryFailures()
+        self.trouble: Exception | None = None
+        self.is_reached = True
+        self.takes_s = 0.0
+        self.is_to_be_checked = False
+        self.checked_at: list[float] = []
+        self.whole_checks: list[float] = []
+        """When those began that looked at everything, and have ended."""
+        self.held_back_ms = -1
+        """For how long the latest fence held locks back."""
+        self.objections: tuple[str, ...] = ()
+        self.terms = 0
+        self.on_check: Callable[[], None] = lambda: None
+
+    def take_over(self) -> None:
+        self.terms += 1
+
+    def check_all_again(self) -> None:
+        self.is_to_be_checked = True
+
+    def reaches(self) -> bool:
+        return self.is_reached
+
+    def has_working_primary(self) -> bool:
+        return self.is_reached and self.trouble is None
+
+    def refused_partitions(self) -> list[tuple[SimpulError, tuple[Partition, ...]]]:
+        return []
+
+    async def settle(
+        self, hold_ms: Callable[[], int], outvotes: Callable[[str, Collection[str]], tuple[str, ...]]
+    ) -> None:
+        self.on_check()
+        began_s = asyncio.get_running_loop().time()
+        self.checked_at.append(began_s)
+        is_whole, self.is_to_be_checked = self.is_to_be_checked, False
+        await asyncio.sleep(self.takes_s)
+        if is_whole:
+            self.whole_checks.append(began_s)
+        self.held_back_ms = hold_ms()
+        self.objections = outvotes("new", ["new"])
+        if self.trouble is not None:
+            raise self.trouble
+
+    @property
+    def pauses_s(self) -> list[float]:
+        """Between one check and the next."""
+        return [round(after - before, 2) for before, after in zip(self.checked_at, self.checked_at[1:], strict=False)]
+
+
+class Leader:
+    """A member with what it does when it leads."""
+
+    def __init__(self, cluster: Members, member: Member) -> None:
+        self.cluster, self.member, self.redis = cluster, member, Redis()
+        self.statuses = member.statuses
+        machine, decisions = member.machine, member.decisions
+        unreached: Any = SimpleNamespace(closed=set(), is_fenced=lambda _: False)
+        of_restoration: Any = {"control": unreached, "node_statuses": member.statuses, "known_holds": None}
+        parts: Any = {
+            "generation_control": self.redis,
+            "membership": self,
+            "suspensions": Suspensions(machine, decisions, member.statuses, members=lambda: cluster.all, shipped=""),
+            "restoration": Restoration(machine, unreached, Keys("test"), unreached, **of_restoration),
+            "in_sync": SimpleNamespace(settle=lambda: asyncio.sleep(0)),
+        }
+        self.reconciler = Reconciler(
+            member.runner,
+            machine,
+            decisions,
+            node_statuses=member.statuses,
+            rollout=Rollout(machine, decisions, member.statuses, small_set(1), is_automatic=False),
+            **parts,
+        )
+        self.tidied = 0
+
+    async def tidy(self) -> None:
+        self.tidied += 1
+
+    async def report(self, node: str = A, **about: Any) -> Answer:
+        """What it answers. The state of the node is the one that the cluster has decided, with what is said of it."""
+        usual = {"old_leases_ms": 0, "is_troubled": False, "shipped": "", "loaded": {}, "redis": {}}
+        usual |= {"generation": self.member.machine.state.generation}
+        answer = await self.reconciler.receive(node, encoder.encode(Report(node, **{**usual, **about})))
+        return answer_decoder.decode(answer)
+
+
+class Cluster(Members):
+    def __init__(self) -> None:
+        super().__init__(A, B, C)
+        self.parts = {id: Leader(self, member) for id, member in self.all.items()}
+
+    async def begin(self) -> None:
+        await self.start()
+        for one in self.parts.values():
+            one.reconciler.start()
+        self.lead = self.parts[(await self.leader()).id]
+        command = RaiseGeneration(0, 1, (Blessed("run", "data"),), "first start")
+        await self.lead.member.decisions.propose(command)
+        await until(lambda: self.lead.member.machine.state.script_set)
+        await self.lead.report(self.lead.member.id)
+
+    async def end(self) -> None:
+        for one in self.parts.values():
+            await one.reconciler.stop()
+        self.stop()
+
+
+@pytest.fixture
+async def cluster() -> AsyncIterator[Cluster]:
+    made = Cluster()
+    await made.begin()
+    yield made
+    await made.end()
+
+
+@pytest.fixture
+def lead(cluster: Cluster) -> Leader:
+    return cluster.lead
+
+
+class TestReports:
+    async def test_only_a_node_reports_of_itself(self, lead: Leader) -> None:
+        for body in (b"?", encoder.encode(Report(B, 1, 0, False, "", {}, {}))):
+            with pytest.raises(RaftMessageInvalid):
+                await lead.reconciler.receive(A, body)
+
+    async def test_a_follower_refuses_them_at_once(self, cluster: Cluster) -> None:
+        follower = next(one for one in cluster.parts.values() if one is not cluster.lead)
+        cluster.cut_off.add(follower.member.id)
+        began_s = asyncio.get_running_loop().time()
+        with pytest.raises(NotCommitted, match="does not lead"):
+            await follower.report()
+        assert asyncio.get_running_loop().time() == began_s
+
+    async def test_a_leader_that_was_deposed_meanwhile_lets_nobody_grant_locks(self, lead: Leader) -> None:
+        await lead.report()
+        answer = asyncio.create_task(lead.report())
+        await asyncio.sleep(0)
+        assert await lead.member.runner.hand_over(1)
+        with pytest.raises(NotCommitted, match="does not lead"):
+            await answer
+
+    async def test_nor_does_one_that_no_majority_hears(self, cluster: Cluster) -> None:
+        cluster.cut_off.add(cluster.lead.member.id)
+        with pytest.raises(NotCommitted):
+            await cluster.lead.report()
+
+    async def test_registered_nodes_may_grant_locks_once_they_have_the_generation(self, lead: Leader) -> None:
+        usual_ms = lead.member.machine.setting("delegation_ms")
+        assert (await lead.report()).delegation_ms == usual_ms
+        assert (await lead.report(generation=0)).delegation_ms == 0
+        assert (await lead.report("http://stranger")).delegation_ms == 0
+
+    async def test_the_highest_tokens_that_any_node_knows_are_told_to_all(self, lead: Leader) -> None:
+        await lead.report(A, tokens=(7,) * PARTITIONS)
+        assert (await lead.report(B)).tokens == (7,) * PARTITIONS
+
+    async def test_an_answer_to_a_troubled_node_tells_of_a_check_that_began_after_its_report(
+        self, lead: Leader
+    ) -> None:
+        """Which does not wait for its regular time."""
+        redis, loop = lead.redis, asyncio.get_running_loop()
+        redis.takes_s = 0.1
+        await lead.report(is_troubled=True)
+        checks = len(redis.checked_at)
+        first = asyncio.create_task(lead.report(is_troubled=True))
+        await until(lambda: len(redis.checked_at) == checks + 1)
+        asked_s = loop.time()
+        await lead.report(is_troubled=True)
+        assert redis.whole_checks[-1] >= asked_s
+        assert loop.time() - asked_s < 0.5
+        await first
+
+    async def test_news_of_a_node_is_acted_upon_at_once(self, lead: Leader) -> None:
+        await lead.report()
+        for is_news in (False, True):
+            checks = len(lead.redis.checked_at)
+            await until(lambda: len(lead.redis.checked_at) > checks)  # noqa: B023
+            checks = len(lead.redis.checked_at)
+            await lead.report(shipped="other" if is_news else "")
+            await asyncio.sleep(0.3)
+            assert (len(lead.redis.checked_at) > checks) is is_news
+
+    async def test_a_troubled_node_is_refused_if_redis_does_not_answer_the_leader(self, lead: Leader) -> None:
+        await lead.report()
+        lead.redis.takes_s = reconciler.PASS_S + 1
+        with pytest.raises(NotCommitted, match="Redis does not answer the leader"):
+            await lead.report(is_troubled=True)
+
+
+class TestTrouble:
+    @pytest.mark.parametrize(
+        ("trouble", "told"),
+        [
+            (Refused(READ_ONLY), (READ_ONLY.detail, "", READ_ONLY.code)),
+            (Foreign("other"), ("Redis holds the data of the cluster other", "other", "")),
+            (Disputed("another Redis"), ("another Redis", "", "")),
+            (AWAY, (AWAY.detail, "", "")),
+        ],
+        ids=["refused", "foreign", "disputed", "away"],
+    )
+    async def test_nodes_are_told_why_redis_cannot_be_used(
+        self, lead: Leader, trouble: Exception, told: tuple[str, str, str]
+    ) -> None:
+        lead.redis.trouble = trouble
+        for _ in range(2):
+            answer = await lead.report(is_troubled=True)
+            assert (answer.trouble, answer.foreign, answer.refusal.code if answer.refusal else "") == told
+        lead.redis.trouble = None
+        await asyncio.sleep(1.1)
+        answer = await lead.report(is_troubled=True)
+        assert (answer.trouble, answer.foreign, answer.refusal) == ("", "", None)
+
+    async def test_while_redis_refuses_the_fence_nobody_waits_and_it_is_tried_less_and_less(self, lead: Leader) -> None:
+        lead.redis.trouble = Refused(READ_ONLY)
+        await lead.report(is_troubled=True)
+        lead.redis.checked_at.clear()
+        await asyncio.sleep(9)
+        asked_s = asyncio.get_running_loop().time()
+        assert (await lead.report(is_troubled=True)).refusal is not None
+        assert asyncio.get_running_loop().time() - asked_s < 0.2
+        assert lead.redis.pauses_s[-3:] == [1.0, 1.0, 1.0]
+        assert lead.redis.pauses_s[:3] == [0.06, 0.07, 0.09]
+        lead.redis.trouble = None
+        await asyncio.sleep(1.1)
+        lead.redis.trouble = Refused(READ_ONLY)
+        await asyncio.sleep(1.1)
+        assert 0.05 in lead.redis.pauses_s
+
+    async def test_other_trouble_is_looked_at_again_soon_and_a_calm_redis_once_a_second(self, lead: Leader) -> None:
+        await asyncio.sleep(5)
+        assert lead.redis.pauses_s[-3:] == [1.0, 1.0, 1.0]
+        lead.redis.trouble = AWAY
+        await asyncio.sleep(2)
+        assert lead.redis.pauses_s[-3:] == [0.05, 0.05, 0.05]
+
+    async def test_a_refusal_is_known_until_redis_says_something_else(self, lead: Leader) -> None:
+        lead.redis.trouble = Refused(READ_ONLY)
+        await lead.report(is_troubled=True)
+        lead.redis.trouble = AWAY
+        await asyncio.sleep(2)
+        assert lead.reconciler.refusal is READ_ONLY
+        lead.redis.is_reached, lead.redis.trouble = False, None
+        await asyncio.sleep(2)
+        assert lead.reconciler.refusal is READ_ONLY
+
+    async def test_each_trouble_is_logged_once_until_it_is_over(
+        self, lead: Leader, caplog: pytest.LogCaptureFixture
+    ) -> None:
+        caplog.set_level("INFO", "simpul.decisions")
+
+        def said() -> list[str]:
+            found = [one.getMessage() for one in caplog.records if "as decided" in one.msg or "again" in one.msg]
+            caplog.clear()
+            return found
+
+        for _ in range(2):
+            lead.redis.trouble = Refused(READ_ONLY)
+            await asyncio.sleep(3)
+            assert said() == [f"not as decided: {READ_ONLY.detail}"]
+            lead.redis.trouble = None
+            await asyncio.sleep(3)
+            assert said() == ["Redis accepts the generation again"]
+
+
+class TestTerms:
+    async def test_a_leader_begins_with_nothing_known_of_an_earlier_term(self, cluster: Cluster) -> None:
+        """Also if another one led for a moment only, and let nodes grant locks that this one does not know of."""
+        lead = cluster.lead
+        lead.redis.trouble = Refused(READ_ONLY)
+        await lead.report(is_troubled=True)
+        lead.reconciler._restoration._ends_at[Keys("test").partitions[0]] = inf
+        assert lead.reconciler.quarantine_left_s() > 0
+        terms = lead.redis.terms
+        assert await lead.member.runner.hand_over(1)
+        lead.redis.trouble = AWAY
+        other = await cluster.leader()
+        assert await other.runner.hand_over(1, lead.member.id)
+        await until(lambda: lead.redis.terms == terms + 1, 2)
+        await until(lambda: lead.reconciler.trouble, 1)
+        assert lead.statuses.heard == {}
+        assert lead.reconciler.refusal is None
+        assert lead.reconciler.quarantine_left_s() == 0
+
+    async def test_what_was_known_of_leases_in_an_earlier_term_holds_back_nothing(self, lead: Leader) -> None:
+        """Or locks could be granted too early."""
+        lead.redis.takes_s = 1
+        checks = len(lead.redis.checked_at)
+        await until(lambda: len(lead.redis.checked_at) > checks)
+        lead.redis.held_back_ms = -1
+        assert await lead.member.runner.hand_over(1)
+        other = await lead.cluster.leader()
+        assert await other.runner.hand_over(1, lead.member.id)
+        await until(lead.member.runner.leads, 0.5)
+        await asyncio.sleep(lead.redis.checked_at[-1] + 1.1 - asyncio.get_running_loop().time())
+        assert lead.redis.held_back_ms == -1
+
+    async def test_whoever_waits_for_a_check_of_a_deposed_leader_is_refused(self, lead: Leader) -> None:
+        lead.redis.takes_s = 0.3
+        waiting = asyncio.create_task(lead.report(is_troubled=True))
+        await asyncio.sleep(0.1)
+        assert await lead.member.runner.hand_over(1)
+        began_s = asyncio.get_running_loop().time()
+        with pytest.raises(NotCommitted, match="does not lead"):
+            await waiting
+        assert asyncio.get_running_loop().time() - began_s < 1
+
+    async def test_a_new_leader_knows_all_earlier_decisions_before_it_looks_at_redis(self, cluster: Cluster) -> None:
+        other = next(one for one in cluster.parts.values() if one is not cluster.lead)
+        core, knew = other.member.runner.core, list[bool]()
+        other.redis.on_check = lambda: knew.append(core.may_serve_reads() and core.log.applied == core.log.commit)
+        assert await cluster.lead.member.runner.hand_over(1, other.member.id)
+        await asyncio.sleep(3)
+        assert knew
+        assert all(knew)
+
+
+async def test_locks_are_held_back_for_as_long_as_the_nodes_say_that_their_leases_run(lead: Leader) -> None:
+    for longest_s in (20, 5):
+        for node in (A, B, C):
+            await lead.report(node, old_leases_ms=longest_s * 1000 if node == C else 0)
+        await asyncio.sleep(2)
+        assert lead.redis.held_back_ms == pytest.approx(1000 * longest_s - 2_000, abs=1_500)
+    await lead.member.decisions.propose(ChangeSetting("quarantine", 0))
+    await asyncio.sleep(1.1)
+    assert lead.redis.held_back_ms == 0
+
+
+class TestDuties:
+    async def test_partitions_belong_to_the_nodes_that_are_heard(self, lead: Leader) -> None:
+        state = lead.member.machine.state
+        assert not state.owners, "not all nodes had the time to report"
+        for node in (A, B, C):
+            await lead.report(node)
+        await until(lambda: {*state.owners} == {A, B, C})
+        assignment = state.assignment
+        await asyncio.sleep(3)
+        assert state.assignment == assignment, "nothing has changed"
+        await asyncio.sleep(3)
+        for node in (A, B):
+            await lead.report(node)
+        await until(lambda: {*state.owners} == {A, B})
+
+    async def test_members_are_tidied_and_longer_delegations_forgotten(self, lead: Leader) -> None:
+        assert lead.tidied
+        for node in (A, B, C):
+            await lead.member.decisions.propose(CoverLeases(node, 0, LEASE_MS_MIN))
+        await lead.member.decisions.propose(ChangeSetting("delegation_ms", 1_000))
+        assert lead.member.machine.state.delegation_most_ms() == 10_000
+        await asyncio.sleep(12)
+        assert lead.member.machine.state.delegation_most_ms() == 1_000
+
+
+class TestBlindness:
+    def sees(self, lead: Leader, node: str, *run_ids: str) -> None:
+        lead.cluster.report(lead.member, node, run_ids=run_ids)
+
+    async def test_a_leader_without_redis_hands_over_to_a_node_that_reaches_it(
+        self, lead: Leader, caplog: pytest.LogCaptureFixture
+    ) -> None:
+        better = next(id for id in lead.cluster.all if id != lead.member.id)
+        lead.redis.is_reached = False
+        await asyncio.sleep(3)
+        assert lead.member.runner.leads(), "nobody else reaches Redis"
+        self.sees(lead, better, "run")
+        await until(lambda: not lead.member.runner.leads(), 1.5)
+        assert (await lead.cluster.leader()).id == better
+        assert "leadership handed over" in caplog.text
+
+    async def test_a_short_absence_of_redis_costs_no_election(self, lead: Leader) -> None:
+        better = next(id for id in lead.cluster.all if id != lead.member.id)
+        for is_reached in (False, True, False):
+            lead.redis.is_reached = is_reached
+            self.sees(lead, better, "run")
+            await asyncio.sleep(reconciler.BLIND_S - 0.5)
+        assert lead.member.runner.leads()
+
+    async def test_a_leader_that_nobody_relieves_does_not_ask_all_the_time(
+        self, lead: Leader, caplog: pytest.LogCaptureFixture
+    ) -> None:
+        better = next(id for id in lead.cluster.all if id != lead.member.id)
+        lead.cluster.cut_off.add(better)
+        lead.redis.is_reached = False
+        for _ in range(10):
+            self.sees(lead, better, "run")
+            await asyncio.sleep(1)
+        assert 2 <= caplog.text.count("leadership kept") <= 4
+
+    async def test_a_leader_that_reaches_another_redis_than_most_hands_over(self, lead: Leader) -> None:
+        better = next(id for id in lead.cluster.all if id != lead.member.id)
+        lead.redis.trouble = Disputed("another Redis")
+        self.sees(lead, better, "other")
+        await asyncio.sleep(3)
+        assert lead.member.runner.leads(), "nor do the others reach the one that was accepted"
+        self.sees(lead, better, "run")
+        await until(lambda: not lead.member.runner.leads(), 1.5)
+        assert lead.redis.objections == (better.removeprefix("http://"),)
+
+
+async def test_redis_is_left_alone_before_the_cluster_is_founded() -> None:
+    members = Members(A)
+    lead = Leader(members, members.all[A])
+    lead.member.runner.start()
+    lead.reconciler.start()
+    await asyncio.sleep(3)
+    assert lead.redis.checked_at == []
+    await members.start()
+    await asyncio.sleep(3)
+    assert lead.redis.checked_at
+    await lead.reconciler.stop()
+    members.stop()

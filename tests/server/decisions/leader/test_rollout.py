@@ -1,0 +1,145 @@
+"""Which script set becomes active, and when: the first one, one that all nodes ship, and those that operators name."""
+
+from typing import Any
+
+import pytest
+
+from simpul_server.decisions.leader.node_status import NodeStatuses
+from simpul_server.decisions.leader.rollout import Rollout
+from simpul_server.decisions.node.reports import Report
+from simpul_server.decisions.replicated.commands import ActivateScripts, EnforceKeys, RegisterNode, StageScripts
+from simpul_server.error_registry import (
+    RequestIdReused,
+    ScriptSetFirst,
+    ScriptSetMoved,
+    ScriptSetNotLoaded,
+    ScriptSetUnknown,
+)
+from simpul_server.store.lua_build.bundle import pack
+from tests.harness.fenced_redis import Log
+from tests.harness.small_script_set import small_set
+
+A, B = "http://a", "http://b"
+OLD, NEW = small_set(1), small_set(2)
+
+
+class Leader:
+    def __init__(self, *, is_automatic: bool = False, ships: Any = OLD) -> None:
+        self.log = Log()
+        for node in (A, B):
+            self.log.decide(RegisterNode(node, node.removeprefix("http://"), node))
+        self.statuses = NodeStatuses(lambda: 0.0)
+        self.rollout = self.upgraded(ships, is_automatic=is_automatic)
+
+    def upgraded(self, ships: Any, *, is_automatic: bool) -> Rollout:
+        """Of a leader that was installed with this set."""
+        decisions: Any = self.log
+        return Rollout(self.log.machine, decisions, self.statuses, ships, is_automatic=is_automatic)
+
+    def hear(self, node: str, ships: Any, **why_not: str) -> None:
+        """It has loaded both sets, or says why not."""
+        loaded = {OLD.version: "", NEW.version: why_not.get("new", "")}
+        self.statuses.hear(Report(node, 1, 0, False, ships.version, loaded, {}), self.log.machine.state)
+
+    @property
+    def active(self) -> str:
+        return self.log.machine.state.script_set
+
+
+@pytest.fixture
+async def leader() -> Leader:
+    """Both sets are known, both nodes have them, and the new one is active."""
+    made = Leader()
+    await made.rollout.settle()
+    made.log.decide(StageScripts(NEW.version, pack(NEW)))
+    for node in (A, B):
+        made.hear(node, OLD)
+    await made.rollout.activate(NEW.version, "to new")
+    assert made.active == NEW.version
+    return made
+
+
+async def test_the_leader_says_once_that_an_upgrade_lacks_its_last_step(caplog: pytest.LogCaptureFixture) -> None:
+    leader = Leader()
+    await leader.rollout.settle()
+    rollout = leader.upgraded(NEW, is_automatic=False)
+    for node, reminders in ((A, 0), (B, 1), (B, 1)):
+        leader.hear(node, NEW)
+        await rollout.settle()
+        assert caplog.text.count("simpul scripts activate") == reminders
+
+
+async def test_a_new_cluster_begins_with_the_set_of_its_leader() -> None:
+    leader = Leader()
+    await leader.rollout.settle()
+    assert leader.active == OLD.version
+
+
+@pytest.mark.parametrize(
+    ("is_automatic", "ships", "why_not", "is_activated"),
+    [
+        (True, (NEW, NEW), "", True),
+        (True, (NEW, OLD), "", False),
+        (True, (NEW, NEW), "not yet", False),
+        (False, (NEW, NEW), "", False),
+    ],
+)
+async def test_the_set_that_all_nodes_ship_and_have_loaded_becomes_active_by_itself(
+    is_automatic: bool, ships: tuple[Any, Any], why_not: str, is_activated: bool
+) -> None:
+    leader = Leader()
+    await leader.rollout.settle()
+    upgraded = leader.upgraded(NEW, is_automatic=is_automatic)
+    await upgraded.settle()
+    assert leader.active == OLD.version, "nobody has reported yet"
+    for node, shipped in zip((A, B), ships, strict=True):
+        leader.hear(node, shipped, new=why_not)
+    index = leader.log.index
+    for _ in range(2):
+        await upgraded.settle()
+    assert (leader.active == NEW.version) is is_activated
+    assert leader.log.index <= index + 2, "staged and activated once"
+
+
+async def test_operators_activate_only_what_is_known_and_loaded_everywhere(leader: Leader) -> None:
+    with pytest.raises(ScriptSetUnknown):
+        await leader.rollout.activate("unknown")
+    index = leader.log.index
+    await leader.rollout.activate(NEW.version)
+    assert leader.log.index == index, "it is active already"
+    await leader.rollout.activate(OLD.version)
+    leader.hear(B, OLD, new="no memory")
+    with pytest.raises(ScriptSetNotLoaded, match="b: no memory"):
+        await leader.rollout.activate(NEW.version)
+    assert leader.active == OLD.version
+
+
+async def test_a_request_to_go_back_goes_back_once_however_often_it_comes(leader: Leader) -> None:
+    for _ in range(3):
+        assert await leader.rollout.go_back("back") == OLD.version
+        assert leader.active == OLD.version
+    assert await leader.rollout.go_back("again") == NEW.version
+    assert leader.active == NEW.version
+    leader.log.decide(EnforceKeys(True), "other")
+    with pytest.raises(RequestIdReused):
+        await leader.rollout.go_back("other")
+
+
+async def test_a_refused_request_to_go_back_stays_refused() -> None:
+    leader = Leader()
+    await leader.rollout.settle()
+    leader.log.decide(StageScripts(NEW.version, pack(NEW)))
+    with pytest.raises(ScriptSetMoved):
+        leader.log.decide(ActivateScripts(OLD.version, NEW.version), "back")
+    leader.log.decide(ActivateScripts(NEW.version, OLD.version))
+    with pytest.raises(ScriptSetMoved):
+        await leader.rollout.go_back("back")
+    assert leader.active == NEW.version
+
+
+async def test_there_is_nothing_before_the_first_set() -> None:
+    leader = Leader()
+    for _ in range(2):
+        with pytest.raises(ScriptSetFirst):
+            await leader.rollout.go_back()
+        await leader.rollout.settle()

@@ -1,0 +1,367 @@
+"""What a node sends to Redis: only to processes that the cluster has accepted, with scripts and fence of the log."""
+
+import asyncio
+from collections.abc import AsyncIterator
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+
+from simpul_server.decisions.node import fence as fences
+from simpul_server.decisions.node.delegation import Delegation
+from simpul_server.decisions.node.fence import BLESSING_S, Fence
+from simpul_server.decisions.node.fence_scripts import CHECK_WRITABLE
+from simpul_server.decisions.node.reports import Answer
+from simpul_server.decisions.node.rollback import RAISE_TOKEN_COUNTER, RollbackWatch
+from simpul_server.decisions.recovery.leases import Leases
+from simpul_server.decisions.replicated.commands import (
+    ActivateScripts,
+    Blessed,
+    Command,
+    RaiseGeneration,
+    StageScripts,
+    refused,
+)
+from simpul_server.decisions.replicated.rules import script_sets
+from simpul_server.decisions.status import node_health
+from simpul_server.error_registry import NodeRemoved, StoreReadOnly, StoreUnavailable
+from simpul_server.errors import SimpulError
+from simpul_server.keys import COUNTER_BITS
+from simpul_server.runtime.clock import steady_s
+from simpul_server.store.lua_build.bundle import ScriptSet, pack
+from simpul_server.store.scripts.script_call import Script
+from tests.harness.fenced_redis import SET, FencedRedis, Log, Primary
+from tests.harness.small_script_set import small_set
+from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
+from tests.harness.virtual_time import VIRTUAL_TIME, Backend, until
+
+ACCEPTED = Blessed("run of redis1", "data of redis1")
+READ_ONLY = StoreReadOnly(reason="it follows another server")
+NEXT = small_set(2)
+
+
+@pytest.fixture
+def anyio_backend() -> Backend:
+    return VIRTUAL_TIME
+
+
+class Node:
+    """It stands for the reporter, and for Scripts."""
+
+    def __init__(self, redis: FencedRedis) -> None:
+        self.redis, self.log = redis, Log().found()
+        self.fence = Fence(self.log.machine)
+        self.answer: Answer | None = Answer(0, 0, "", "")
+        """Of the leader."""
+        self.decides: list[Command] = []
+        """What it decides before it answers."""
+        self.asked = 0
+        self.takes_s = 0.0
+        self.active: list[tuple[str, int, bytes]] = []
+        self.changes: list[int] = []
+        self.news = 0
+        self.fence.on_generation(lambda: self.changes.append(self.fence.generation))
+        self.fence.on_news(self.hear_news)
+
+    def hear_news(self) -> None:
+        self.news += 1
+
+    def connect(self) -> None:
+        parts: Any = self.redis, self, self
+        self.fence.connect(*parts)
+
+    def activate(self, script_set: ScriptSet, generation: int, fence: bytes) -> None:
+        self.active.append((script_set.version, generation, fence))
+
+    async def trouble(self) -> Answer | None:
+        self.asked += 1
+        await asyncio.sleep(self.takes_s)
+        while self.decides:
+            self.log.decide(self.decides.pop(0))
+        return self.answer
+
+    @property
+    def link(self) -> Primary:
+        return self.redis.links[0]
+
+    async def admit(self) -> str:
+        """The refusal of the connection, or "ok"."""
+        link: Any = self.link
+        try:
+            await self.fence.admit(link)
+        except SimpulError as error:
+            return error.detail
+        return "ok"
+
+
+def raised(number: int, *primaries: Blessed) -> RaiseGeneration:
+    return RaiseGeneration(number - 1, number, primaries, "why")
+
+
+@pytest.fixture
+async def node(servers: dict[str, RedisServer]) -> AsyncIterator[Node]:
+    redis = FencedRedis(servers[DEFAULT_FLAVOUR].port)
+    yield Node(redis)
+    redis.close()
+
+
+class TestAdmission:
+    async def test_traffic_begins_when_the_log_names_the_process_and_redis_has_the_scripts(self, node: Node) -> None:
+        node.connect()
+        waiting = asyncio.create_task(node.admit())
+        await asyncio.sleep(1)
+        assert not waiting.done()
+        node.log.decide(raised(1, ACCEPTED))
+        assert await waiting == "ok"
+        assert node.fence.loaded() == {SET.version: ""}
+        (script,) = SET.scripts.values()
+        assert node.link.ask("SCRIPT", "EXISTS", script.sha) == [1]
+        assert node.asked == 1
+
+    async def test_what_the_leader_decides_before_it_answers_counts_at_once(self, node: Node) -> None:
+        node.connect()
+        node.decides = [raised(1, ACCEPTED)]
+        began_s = asyncio.get_running_loop().time()
+        assert await node.admit() == "ok"
+        assert asyncio.get_running_loop().time() == began_s
+
+    @pytest.mark.parametrize(
+        ("answer", "why"),
+        [
+            (None, "no leader is there to accept it"),
+            (Answer(0, 0, "theirs", "foreign"), "theirs"),
+            (Answer(0, 0, "", "", refused(READ_ONLY)), READ_ONLY.detail),
+            (Answer(0, 0, "", "a reason"), "a reason"),
+            (Answer(0, 0, "", ""), "the leader reaches another Redis"),
+        ],
+    )
+    async def test_a_process_that_the_cluster_does_not_accept_is_refused_with_the_reason(
+        self, node: Node, answer: Answer | None, why: str
+    ) -> None:
+        node.log.decide(raised(1, Blessed("other", "data")))
+        node.connect()
+        node.answer = answer
+        began_s = asyncio.get_running_loop().time()
+        assert why in await node.admit()
+        assert asyncio.get_running_loop().time() - began_s == pytest.approx(BLESSING_S)
+
+    async def test_whoever_asks_meanwhile_is_told_why_redis_refuses_the_fence(self, node: Node) -> None:
+        node.connect()
+        node.answer = Answer(0, 0, "", "", refused(READ_ONLY))
+        await node.admit()
+        assert [type(one) for one in node.link.explained] == [StoreReadOnly]
+
+    async def test_data_that_went_back_in_time_is_not_used(self, node: Node) -> None:
+        node.log.decide(raised(1, ACCEPTED))
+        node.connect()
+        node.fence.tokens.note(node.redis.keys.partitions[7], (1 << COUNTER_BITS) + 9)
+        assert "the leader reaches another Redis" in await node.admit()
+
+    async def test_a_redis_that_cannot_load_the_active_scripts_is_refused(self, node: Node) -> None:
+        node.log.decide(raised(1, ACCEPTED))
+        node.connect()
+        node.link.errors["SCRIPT"] = "NOPERM this user has no permissions to run the 'script|load' command"
+        assert "lacks a right" in await node.admit()
+        assert "cache.get at redis1" in node.fence.loaded()[SET.version]
+        node.link.errors["SCRIPT"] = StoreUnavailable(address="redis1", reason="it is lost")
+        assert "it is lost" in await node.admit()
+        assert "it is lost" in node.fence.loaded()[SET.version]
+
+    async def test_a_removed_node_uses_no_redis_until_it_is_a_member_again(self, node: Node) -> None:
+        node.log.decide(raised(1, ACCEPTED))
+        node.connect()
+        removed = NodeRemoved(url="http://n1")
+        node.fence.close(removed)
+        assert await node.admit() == removed.detail
+        node.fence.close(None)
+        assert await node.admit() == "ok"
+        assert node.link.ended == [removed.detail, "this node is a member again"]
+
+
+class TestFollowing:
+    async def test_generation_and_scripts_change_together_and_parts_learn_of_generations(self, node: Node) -> None:
+        node.log.decide(raised(1, ACCEPTED))
+        node.connect()
+        for command in (StageScripts(NEXT.version, pack(NEXT)), ActivateScripts(NEXT.version, SET.version)):
+            node.log.decide(command)
+        node.log.decide(raised(2, ACCEPTED))
+        assert node.active == [
+            (SET.version, 1, f"1.{SET.version}".encode()),
+            (NEXT.version, 1, f"1.{NEXT.version}".encode()),
+            (NEXT.version, 2, f"2.{NEXT.version}".encode()),
+        ]
+        assert node.changes == [1, 2]
+
+    async def test_connections_to_processes_that_are_no_longer_accepted_end(self, node: Node) -> None:
+        node.log.decide(raised(1, ACCEPTED))
+        node.connect()
+        node.log.decide(raised(2, ACCEPTED))
+        assert node.link.ended == []
+        node.log.decide(raised(3, Blessed("other", "data")))
+        assert node.link.ended == ["the cluster works with another Redis now"]
+
+    async def test_a_staged_set_is_loaded_at_once_and_the_leader_is_told(self, node: Node) -> None:
+        node.log.decide(raised(1, ACCEPTED))
+        node.connect()
+        node.log.decide(StageScripts(NEXT.version, pack(NEXT)))
+        assert node.fence.loaded()[NEXT.version] == "not loaded at redis1 yet"
+        news = node.news
+        await until(lambda: node.fence.loaded()[NEXT.version] == "")
+        assert node.news > news
+        assert {*node.fence.known_sets()} == {SET.version, NEXT.version}
+
+    async def test_sets_that_the_cluster_forgot_are_forgotten(
+        self, node: Node, monkeypatch: pytest.MonkeyPatch
+    ) -> None:
+        monkeypatch.setattr(script_sets, "SETS_KEPT", 2)
+        node.log.decide(raised(1, ACCEPTED))
+        node.connect()
+        later = small_set(3)
+        for one in (NEXT, later):
+            node.log.decide(StageScripts(one.version, pack(one)))
+        await asyncio.sleep(0.1)
+        assert {*node.fence.known_sets()} == {*node.fence.loaded()} == {SET.version, later.version}
+        for one in (NEXT, later):
+            node.log.decide(StageScripts(one.version, pack(one)))
+        assert node.fence.loaded()[later.version] == "not loaded at redis1 yet", "Redis may have been restarted since"
+
+
+class TestRefusedCalls:
+    async def begun(self, node: Node) -> Fence:
+        node.log.decide(raised(1, ACCEPTED))
+        node.connect()
+        return node.fence
+
+    async def test_a_node_that_has_caught_up_since_sends_the_call_again(self, node: Node) -> None:
+        fence = await self.begun(node)
+        assert await fence.refused(fence.text.encode(), 0)
+        assert node.asked == 0
+
+    async def test_calls_that_are_refused_at_once_ask_the_leader_once(self, node: Node) -> None:
+        fence = await self.begun(node)
+        node.takes_s = 0.1
+        for number in (1, 2):
+            assert await asyncio.gather(*(fence.refused(b"0.old", 0) for _ in range(5))) == [True] * 5
+            assert node.asked == number
+
+    async def test_without_a_leader_a_call_is_not_sent_again(self, node: Node) -> None:
+        fence = await self.begun(node)
+        node.answer = None
+        assert not await fence.refused(None, 0)
+        assert fence.refusal_of(0) is None
+
+    async def test_while_redis_refuses_the_fence_the_leader_is_asked_now_and_then(self, node: Node) -> None:
+        fence = await self.begun(node)
+        node.answer = Answer(0, 0, "", "", refused(READ_ONLY))
+        for _ in range(3):
+            assert not await fence.refused(None, 0)
+        assert (node.asked, type(fence.refusal_of(0))) == (1, StoreReadOnly)
+        await asyncio.sleep(fences.REFUSED_S)
+        node.decides = [raised(2, ACCEPTED)]
+        assert await fence.refused(None, 0), "there is a new fence to try"
+        assert node.asked == 2
+        node.answer = Answer(0, 0, "", "")
+        await asyncio.sleep(fences.REFUSED_S + 0.01)
+        assert await fence.refused(None, 0)
+        assert fence.refusal_of(0) is None
+
+
+class TestCondition:
+    """What a node says of itself in GET /readyz is what its clients would meet."""
+
+    @pytest.fixture(autouse=True)
+    async def _serving(self, node: Node) -> None:
+        node.log.decide(raised(1, ACCEPTED))
+        node.connect()
+        node.redis.be_of("ours", 1)
+        nothing: Any = None
+        self.delegation = Delegation(nothing, Leases(), usual_ms=60_000)
+        self.delegation.extend(steady_s(), 10_000)
+
+    async def refusals(self, node: Node) -> list[str | None]:
+        """Of all that needs Redis, and of new locks."""
+        primaries: Any = node.redis
+        authority: Any = SimpleNamespace(fence=node.fence, fence_scripts=node.redis.scripts, delegation=self.delegation)
+        found = await node_health.check(primaries, authority)
+        return [one.code if one else None for one in (found.store, found.locks)]
+
+    async def test_only_locks_need_a_delegation_and_everything_needs_writes(self, node: Node) -> None:
+        assert await self.refusals(node) == [None, None]
+        node.redis.put("tokens", f"{2**50} {(1 << COUNTER_BITS) + 1}", 7)  # the end of a quarantine, and the counter
+        assert await self.refusals(node) == [None, "locks_held_back"]
+        await asyncio.sleep(11)
+        assert await self.refusals(node) == [None, "no_delegation"]
+        node.link.on_call[CHECK_WRITABLE] = lambda: "READONLY You can't write against a read only replica."
+        assert await self.refusals(node) == ["store_read_only"] * 2
+
+    async def test_a_lost_fence_counts_only_if_the_leader_does_not_repair_it(self, node: Node) -> None:
+        node.redis.forget(7)
+        assert await self.refusals(node) == ["fence_missing"] * 2
+        node.decides = [raised(2, ACCEPTED)]
+        node.fence.on_generation(lambda: node.redis.be_of("ours", 2))
+        assert await self.refusals(node) == [None, None]
+
+    async def test_a_redis_that_answers_does_not_work_before_it_is_admitted(self, node: Node) -> None:
+        node.link.is_admitted = False
+        assert await self.refusals(node) == ["store_unavailable"] * 2
+
+
+class TestRollback:
+    """A running Redis may get older data back, and neither its ids nor its fences show it."""
+
+    async def watch(self, node: Node) -> RollbackWatch:
+        node.log.decide(raised(1, ACCEPTED))
+        node.connect()
+        node.redis.be_of("ours", 1)
+        redis: Any = node.redis
+        calls: Any = Calls(node)
+        made = RollbackWatch(node.log.machine, node.fence.tokens, redis, calls, node, place_of=lambda: 3)
+        made.start()
+        return made
+
+    async def test_a_node_that_used_redis_raises_a_counter_by_which_a_return_is_seen(self, node: Node) -> None:
+        watch = await self.watch(node)
+        partition = node.redis.keys.partitions[3]
+        await asyncio.sleep(1.1)
+        first = node.fence.tokens.highest(partition)
+        assert first == (1 << COUNTER_BITS) + 1
+        await asyncio.sleep(5)
+        assert node.fence.tokens.highest(partition) == first, "nothing was called since"
+        Calls.made += 1
+        await asyncio.sleep(1.1)
+        assert node.fence.tokens.highest(partition) == first + 1
+        assert node.asked == 0
+        node.link.ask("DECR", partition.tokens)  # only the last token is forgotten
+        await asyncio.sleep(1.1)
+        assert node.asked == 1
+        node.link.incarnation = None
+        await asyncio.sleep(3)
+        assert node.asked == 1
+        await watch.stop()
+
+
+class Calls:
+    """Stands for Scripts."""
+
+    made = 1
+
+    def __init__(self, node: Node) -> None:
+        self._node = node
+        self._raised = 0
+
+    @property
+    def latency(self) -> dict[str, Any]:
+        class Counted:
+            def __init__(self, count: int) -> None:
+                self.counts = [count]
+
+        return {"lock.acquire": Counted(Calls.made), RAISE_TOKEN_COUNTER.name: Counted(self._raised)}
+
+    async def call(self, script: Script, partition: Any) -> Any:
+        assert script is RAISE_TOKEN_COUNTER
+        self._raised += 1
+
+        class Reply:
+            token = self._node.link.ask("INCR", partition.tokens) - 1  # the counter is the next token
+
+        return Reply

@@ -1,0 +1,232 @@
+"""What a node reports to the leader, when, and what it may do after the answer."""
+
+import asyncio
+import itertools
+from collections.abc import AsyncIterator
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+
+from simpul_server.decisions.node.delegation import Delegation
+from simpul_server.decisions.node.fence import Fence
+from simpul_server.decisions.node.reporter import LEADERLESS_S, Reporter
+from simpul_server.decisions.node.reports import Answer, Report, encoder, report_decoder
+from simpul_server.decisions.recovery.announcement import LeaseAnnouncement
+from simpul_server.decisions.recovery.earlier_leases import EarlierLeases
+from simpul_server.decisions.recovery.leases import Leases
+from simpul_server.decisions.replicated.commands import (
+    Blessed,
+    ChangeSetting,
+    Command,
+    EnforceKeys,
+    RaiseGeneration,
+    RegisterNode,
+    StageScripts,
+)
+from simpul_server.error_registry import NoDelegation, NotCommitted
+from simpul_server.keys import PARTITIONS
+from simpul_server.raft.peers.connection import Unreachable
+from simpul_server.runtime.clock import steady_s
+from simpul_server.store.lua_build.bundle import pack
+from tests.harness.fenced_redis import FencedRedis, Log
+from tests.harness.small_script_set import small_set
+from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
+from tests.harness.virtual_time import VIRTUAL_TIME, Backend, until
+
+ME = "http://n1"
+ACCEPTED = Blessed("run of redis1", "data of redis1")
+
+
+@pytest.fixture
+def anyio_backend() -> Backend:
+    return VIRTUAL_TIME
+
+
+class Node:
+    """It stands for Runner, for LeaderConnection and for Scripts."""
+
+    def __init__(self, redis: FencedRedis, folder: Path, *, is_disk_new: bool = True) -> None:
+        self.log, self.redis = Log().found(), redis
+        self.soft_state = SimpleNamespace(leader="http://n2", term=1)
+        self.applied = 0
+        self.answer = Answer(10_000, 0, "", "")
+        self.is_away = False
+        self.reports: list[tuple[float, Report]] = []
+        self.caught_up = 0
+        self.leases = Leases()
+        self.fence = Fence(self.log.machine)
+        decisions: Any = self
+        announcement = LeaseAnnouncement(ME, self.log.machine, decisions)
+        self.delegation = Delegation(announcement, self.leases, usual_ms=60_000)
+        settled = EarlierLeases(
+            self.log.machine, decisions, announcement, self.leases, path=folder / "note", is_disk_new=is_disk_new
+        )
+        parts: Any = {"runner": self, "leader": self, "decisions": self, "primaries": redis}
+        self.reporter = Reporter(
+            ME,
+            machine=self.log.machine,
+            fence=self.fence,
+            leases=self.leases,
+            delegation=self.delegation,
+            shipped="set",
+            earlier_leases=settled,
+            **parts,
+        )
+        scripts: Any = self
+        primaries: Any = redis
+        self.fence.connect(primaries, scripts, self.reporter)
+        self._changed = asyncio.Event()
+
+    def activate(self, *_: Any) -> None: ...
+
+    async def changed(self) -> None:
+        await self._changed.wait()
+
+    async def propose(self, command: Command, **_: Any) -> None:
+        self.log.decide(command)
+
+    async def confirm_read(self, *_: Any) -> None:
+        self.caught_up += 1
+        if self.is_away:
+            raise NotCommitted(reason="no leader")
+
+    async def ask(self, _: str, told: bytes, __: float) -> bytes:
+        if self.is_away:
+            raise Unreachable("lost")
+        self.reports.append((steady_s(), report_decoder.decode(told)))
+        await asyncio.sleep(0.01)
+        return encoder.encode(self.answer)
+
+    async def report(self) -> int:
+        """Wait for the next one. Returns how many there are then."""
+        before = len(self.reports)
+        await until(lambda: len(self.reports) > before)
+        return before + 1
+
+    def pauses_s(self) -> list[float]:
+        times = [at for at, _ in self.reports]
+        return [round(after - before, 2) for before, after in itertools.pairwise(times)]
+
+
+@pytest.fixture
+async def node(servers: dict[str, RedisServer], tmp_path: Path) -> AsyncIterator[Node]:
+    redis = FencedRedis(servers[DEFAULT_FLAVOUR].port)
+    made = Node(redis, tmp_path)
+    made.log.decide(RegisterNode(ME, "n1", "disk"))
+    made.reporter.start()
+    await until(lambda: made.reports)
+    yield made
+    await made.reporter.stop()
+    redis.close()
+
+
+async def test_a_node_reports_each_second_and_more_often_if_less_is_delegated(node: Node) -> None:
+    await asyncio.sleep(5)
+    assert node.pauses_s()[-3:] == [1.0, 1.0, 1.0]
+    before = await node.report()
+    node.log.decide(ChangeSetting("delegation_ms", 2_000))
+    await asyncio.sleep(0.05)
+    assert len(node.reports) > before, "at once"
+    await asyncio.sleep(2)
+    assert node.pauses_s()[-3:] == [0.2, 0.2, 0.2]
+
+
+async def test_an_answer_lets_it_grant_locks_but_for_no_longer_than_the_others_know(node: Node) -> None:
+    await asyncio.sleep(0.02)
+    assert node.delegation.left_s() == pytest.approx(10, abs=0.1)
+    node.answer = Answer(600_000, 0, "", "", tokens=(7,) * PARTITIONS)
+    await asyncio.sleep(1.1)
+    assert node.delegation.left_s() == pytest.approx(10, abs=1.1)
+    assert node.fence.tokens.all() == (7,) * PARTITIONS
+    node.is_away = True
+    await asyncio.sleep(11)
+    assert node.delegation.left_s() == 0
+    with pytest.raises(NoDelegation) as refused:
+        node.delegation.check()
+    assert refused.value.fields["silent_ms"] == pytest.approx(11_500, abs=600)
+
+
+async def test_it_says_how_long_leases_of_the_earlier_generation_run_and_counts_none_of_the_new(node: Node) -> None:
+    node.leases.granted(b"lock", b"alice", 1, "exclusive", 30_000, sent_at=steady_s())
+    before = await node.report()
+    node.log.decide(RaiseGeneration(0, 1, (ACCEPTED,), "lost"))
+    node.leases.granted(b"lock", b"bob", 2, "exclusive", 90_000, sent_at=steady_s())
+    await asyncio.sleep(0.05)
+    assert len(node.reports) == before + 1, "at once"
+    report = node.reports[-1][1]
+    assert (report.generation, report.run_ids) == (1, ("run of redis1",))
+    assert report.old_leases_ms == pytest.approx(30_000, abs=1_100)
+
+
+async def test_it_reports_at_once_only_what_the_leader_waits_for(node: Node) -> None:
+    scripts = small_set(2)
+    for command, is_awaited in ((EnforceKeys(True), False), (StageScripts(scripts.version, pack(scripts)), True)):
+        before = await node.report()
+        node.log.decide(command)
+        await asyncio.sleep(0.05)
+        assert (len(node.reports) > before) is is_awaited
+
+
+async def test_a_longer_lease_is_announced_only_while_it_runs(node: Node) -> None:
+    await asyncio.sleep(0.05)
+    await node.delegation.obtain(600_000)
+    assert node.log.machine.state.cover(ME).lease_ms == 600_000
+    await until(lambda: node.log.machine.state.cover(ME).lease_ms == 60_000, 2)
+
+
+async def test_leases_of_an_earlier_process_are_reported(servers: dict[str, RedisServer], tmp_path: Path) -> None:
+    redis = FencedRedis(servers[DEFAULT_FLAVOUR].port)
+    node = Node(redis, tmp_path, is_disk_new=False)
+    node.log.decide(RegisterNode(ME, "n1", "disk"))
+    node.reporter.start()
+    await until(lambda: node.reports)
+    assert node.reports[0][1].old_leases_ms > 59_000
+    await node.reporter.stop()
+    redis.close()
+
+
+class TestTrouble:
+    async def test_the_answer_is_to_a_report_that_was_sent_after_the_call(self, node: Node) -> None:
+        await node.report()
+        asked_s = steady_s()
+        answers = await asyncio.gather(*(node.reporter.trouble() for _ in range(3)))
+        assert answers == [node.answer] * 3
+        assert steady_s() - asked_s < 0.1, "at once"
+        assert [(at >= asked_s, one.is_troubled) for at, one in node.reports[-2:]] == [(False, False), (True, True)]
+        await asyncio.sleep(1.1)
+        assert not node.reports[-1][1].is_troubled
+
+    async def test_the_node_knows_by_then_what_the_leader_had_decided(self, node: Node) -> None:
+        await asyncio.sleep(0.5)
+        for applied, catches_up in ((5, 1), (4, 0)):
+            node.applied, node.caught_up = 4, 0
+            node.answer = Answer(0, applied, "", "")
+            await node.reporter.trouble()
+            assert node.caught_up == catches_up
+
+    async def test_without_a_leader_there_is_no_answer(self, node: Node) -> None:
+        node.is_away, node.soft_state.leader = True, None
+        asked_s = steady_s()
+        assert await node.reporter.trouble() is None
+        assert steady_s() - asked_s == pytest.approx(LEADERLESS_S, abs=0.1)
+
+
+async def test_nothing_is_reported_before_the_leases_of_earlier_processes_are_known(
+    servers: dict[str, RedisServer], tmp_path: Path
+) -> None:
+    redis = FencedRedis(servers[DEFAULT_FLAVOUR].port)
+    node = Node(redis, tmp_path)
+    node.is_away = True
+    node.reporter.start()
+    await asyncio.sleep(3)
+    assert node.reports == []
+    node.is_away = False
+    await until(lambda: node.reports, 1.5)
+    node.log.decide(RegisterNode(ME, "n1", "disk"))
+    before = len(node.reports)
+    await asyncio.sleep(0.05)
+    assert len(node.reports) > before, "the leader may let it grant locks now"
+    await node.reporter.stop()
+    redis.close()

@@ -1,0 +1,43 @@
+"""A node forgets a long lease that was released through another one."""
+
+import asyncio
+
+from simpul_server.decisions.recovery.ended_leases import PATH, EndedLeases
+from simpul_server.decisions.recovery.leases import Leases
+from simpul_server.raft.messages import NodeId
+from simpul_server.runtime.clock import steady_s
+from tests.harness.support import DEADLINE_S
+from tests.server.raft.peers.local_listener import bound, listen, network
+
+LOCK, DAY_MS = b"lock:r", 86_400_000
+
+
+async def release_elsewhere(*, token: int) -> int:
+    """How long the granting node still reckons with its lease, whose token is 7, when it was told of `token`."""
+    at, granting = bound()
+    there, granted, told = network(granting, "me"), Leases(), asyncio.Event()
+    granted.granted(LOCK, b"alice", 7, "exclusive", DAY_MS, sent_at=steady_s())
+
+    async def answer(sender: NodeId, body: bytes) -> bytes:
+        told.set()
+        return await EndedLeases(granted, there).answer(sender, body)
+
+    listener = await listen(at, there, {PATH: answer})
+    releasing = EndedLeases(Leases(), network("me", granting))
+    releasing.note(LOCK, b"alice", token, 1)
+    releasing.start()
+    try:
+        async with asyncio.timeout(DEADLINE_S):
+            await told.wait()
+    finally:
+        await releasing.stop()
+        await listener.stop()
+    return granted.left_ms()
+
+
+def test_the_node_that_granted_it_reckons_with_it_no_more() -> None:
+    assert asyncio.run(release_elsewhere(token=7)) == 0
+
+
+def test_a_later_lease_of_the_same_owner_stays() -> None:
+    assert asyncio.run(release_elsewhere(token=6)) > DAY_MS / 2

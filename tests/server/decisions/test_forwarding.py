@@ -1,0 +1,69 @@
+"""Proposals on their way to the leader: whatever it answers, the node that asked goes on."""
+
+import asyncio
+
+import msgspec
+import pytest
+
+from simpul_server.decisions.decide import PATH, REQUEST_BYTES_MAX, _Forwarder
+from simpul_server.decisions.replicated.commands import Outcome
+from simpul_server.error_registry import NotCommitted
+from simpul_server.raft.waiting import Unknown
+from tests.server.raft.peers.local_listener import bound, listen, network
+
+ME = "http://127.0.0.1:1"
+
+
+@pytest.mark.parametrize("answer", [[], [("done", None, "")] * 3, "nonsense"], ids=["none", "too many", "no answers"])
+async def test_a_leader_that_answers_something_else_leaves_the_outcome_unknown(answer: object) -> None:
+    async def say(_: str, __: bytes) -> bytes:
+        return msgspec.msgpack.encode(answer)
+
+    at, leader = bound()
+    listener = await listen(at, network(leader, ME), {PATH: say})
+    forwarder = _Forwarder(leader, network(ME, leader))
+    with pytest.raises(Unknown):
+        await asyncio.wait_for(forwarder.propose(b"x"), 10)
+    await forwarder.stop()
+    await listener.stop()
+
+
+async def test_many_large_proposals_at_once_all_reach_the_leader() -> None:
+    async def say(_: str, body: bytes) -> bytes:
+        return msgspec.msgpack.encode([("done", Outcome("ok", {}), "")] * len(msgspec.msgpack.decode(body)))
+
+    at, leader = bound()
+    listener = await listen(at, network(leader, ME), {PATH: say})
+    forwarder = _Forwarder(leader, network(ME, leader))
+    largest = bytes(REQUEST_BYTES_MAX)
+    outcomes = await asyncio.gather(*(forwarder.propose(largest) for _ in range(40)))
+    assert {outcome.code for outcome in outcomes} == {"ok"}
+    await forwarder.stop()
+    await listener.stop()
+
+
+async def test_a_proposal_that_was_given_up_costs_those_with_it_nothing() -> None:
+    has_come, may_answer = asyncio.Event(), asyncio.Event()
+
+    async def say(_: str, body: bytes) -> bytes:
+        has_come.set()
+        await may_answer.wait()
+        return msgspec.msgpack.encode([("done", Outcome("ok", {}), "")] * len(msgspec.msgpack.decode(body)))
+
+    at, leader = bound()
+    listener = await listen(at, network(leader, ME), {PATH: say})
+    forwarder = _Forwarder(leader, network(ME, leader))
+    given_up, other = (asyncio.create_task(forwarder.propose(b"x")) for _ in range(2))
+    async with asyncio.timeout(10):
+        await has_come.wait()
+        given_up.cancel()
+        await asyncio.wait([given_up])
+        may_answer.set()
+        assert (await other).code == "ok"
+    await forwarder.stop()
+    await listener.stop()
+
+
+def test_a_refusal_of_a_later_release_is_a_refusal() -> None:
+    with pytest.raises(NotCommitted, match="it was refused as better_error"):
+        Outcome("better_error", {"because": "of it"}).result()

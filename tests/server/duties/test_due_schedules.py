@@ -1,0 +1,38 @@
+"""Schedules that are due at the same moment in all partitions leave room for other calls to Redis."""
+
+import asyncio
+from typing import Any, cast
+
+from simpul_server.duties.scheduler import DutyAssignment
+from simpul_server.duties.schedules import PARTITIONS_AT_ONCE, FireSchedules
+from simpul_server.keys import Keys
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.scripts import Scripts
+from tests.harness.script_replies import read_reply
+
+
+class _NothingDue:
+    """Answers the calls, and knows how many were under way at once."""
+
+    def __init__(self) -> None:
+        self.calls = self.under_way = self.most = 0
+
+    async def call(self, *_: Any, **__: Any) -> Reply:
+        self.calls += 1
+        self.under_way += 1
+        self.most = max(self.most, self.under_way)
+        await asyncio.sleep(0)
+        self.under_way -= 1
+        return read_reply("queue.due_schedules", [b"ok", -1, b"0"])
+
+
+def test_a_node_asks_few_partitions_at_once_what_is_due() -> None:
+    store, partitions = _NothingDue(), Keys("simpul").partitions
+
+    async def one_second() -> None:
+        nobody: Any = None
+        schedules = FireSchedules(cast("Scripts", store), nobody, nobody, nobody)
+        await asyncio.gather(*(schedules.work(partition, DutyAssignment(1, "n1")) for partition in partitions))
+
+    asyncio.run(one_second())
+    assert (store.calls, store.most) == (len(partitions), PARTITIONS_AT_ONCE)

@@ -1,0 +1,66 @@
+"""One real node over one real server for all HTTP tests of a process; names are unique, so nothing is emptied."""
+
+import itertools
+from collections.abc import Iterator
+
+import pytest
+
+from tests.harness import support
+from tests.harness.support import NewName, NodeProcess, cluster, free_port, redis_server
+from tests.server.http.loop_node import LoopNode
+from tests.server.http.wire import Wire, connected
+
+
+@pytest.fixture(scope="session")
+def node(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[NodeProcess | LoopNode]:
+    if support.NODES_LIVE_HERE:
+        yield request.getfixturevalue("loop_node")
+        return
+    folder = tmp_path_factory.mktemp("http")
+    port = str(free_port())
+    with redis_server(folder / "redis") as server, cluster(folder, server.url, nodes=1, METRICS_PORT=port) as nodes:
+        yield nodes[0]
+
+
+@pytest.fixture(scope="session")
+def loop_node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LoopNode]:
+    """For tests that look into the node's loop, or that compare it with uvicorn's own protocol."""
+    folder = tmp_path_factory.mktemp("loop")
+    with redis_server(folder / "redis") as server:
+        running = LoopNode(folder / "n1", server.url).start()
+        try:
+            yield running
+        finally:
+            running.stop()
+
+
+@pytest.fixture(autouse=True)
+def no_error_in_the_loop(caplog: pytest.LogCaptureFixture) -> Iterator[None]:
+    """A defect of the connection's own code ends in asyncio's log, and the client may get its answer all the same."""
+    yield
+    assert not [one.getMessage() for one in caplog.get_records("call") if one.name == "asyncio"]
+
+
+@pytest.fixture
+def wire(loop_node: LoopNode) -> Iterator[Wire]:
+    """A connection to it."""
+    with connected(loop_node.port) as one:
+        yield one
+
+
+_numbers = itertools.count(1)
+
+
+@pytest.fixture
+def name() -> NewName:
+    """A name no other test uses."""
+    return lambda: f"name-{next(_numbers)}"
+
+
+@pytest.fixture
+def topic(name: NewName) -> str:
+    """One such name. So are the fixtures with the names below."""
+    return name()
+
+
+key = lock = resource = topic

@@ -1,0 +1,146 @@
+"""A node inside of this process, so that a test can look into its loop and speak to it in two ways."""
+
+import asyncio
+import contextlib
+import ssl
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, contextmanager
+from pathlib import Path
+from typing import Any
+
+import uvicorn
+import uvloop
+from uvicorn.protocols.http.httptools_impl import HttpToolsProtocol
+
+from simpul_server.assembly import assemble
+from simpul_server.http.connection import Connection
+from simpul_server.node import application, protocol_of
+from simpul_server.runtime.garbage_collection import ShortCollections
+from simpul_server.settings import config
+from tests.harness.support import START_MOST_S, HttpNode, free_port, wait_until
+from tests.server.http.wire import Wire, connected
+
+
+class _Server(uvicorn.Server):
+    def capture_signals(self) -> Any:
+        """Signals are for the main thread."""
+        return contextlib.nullcontext()
+
+
+class LoopNode(HttpNode):
+    """Listens on `port` as a node does, and on `plain_port` with uvicorn's own protocol before the same application."""
+
+    def __init__(self, folder: Path, redis_url: str, tls: ssl.SSLContext | None = None, **env: str) -> None:
+        """`tls`: of its clients, for a node with a certificate."""
+        self.port, self.plain_port = free_port(), free_port()
+        self.tls = tls
+        self.url = f"http{'s' if tls else ''}://127.0.0.1:{self.port}"
+        self.env = {"SIMPUL_DATA": str(folder), "REDIS_URL": redis_url, "HTTP_PORT": str(self.port), **env}
+        self.context = assemble(config.load(self.env))
+        self.loop = uvloop.new_event_loop()
+        self._is_up = threading.Event()
+        self._collections = ShortCollections()
+        self._thread = threading.Thread(target=self.loop.run_until_complete, args=(self._serve(),), daemon=True)
+
+    async def _serve(self) -> None:
+        app = application(self.context)
+        common: dict[str, Any] = {"ws": "none", "log_config": None, "access_log": False, "proxy_headers": False}
+        plain = uvicorn.Config(app, lifespan="off", server_header=False, **common)
+        plain.load()
+        self.server = server = _Server(
+            uvicorn.Config(
+                app,
+                http=protocol_of(app, self.context.certificates),
+                port=self.port,
+                server_header=False,
+                timeout_graceful_shutdown=1,
+                **common,
+            )
+        )
+
+        def plain_protocol() -> HttpToolsProtocol:
+            return HttpToolsProtocol(plain, server.server_state, {})
+
+        listener = await self.loop.create_server(plain_protocol, "127.0.0.1", self.plain_port)
+        serving = asyncio.create_task(server.serve())
+        while not server.started and not serving.done():  # noqa: ASYNC110 - uvicorn tells nobody
+            await asyncio.sleep(0.01)
+        self._is_up.set()
+        await serving
+        listener.close()
+
+    def start(self) -> "LoopNode":
+        self._collections.begin()
+        self._thread.start()
+        assert self._is_up.wait(START_MOST_S)
+        wait_until(lambda: self.get("/readyz").status == 200, "the node to be ready", START_MOST_S)
+        return self
+
+    def stop(self) -> None:
+        self.server.should_exit = True
+        self._thread.join()
+        self.loop.close()
+        self._collections.end()
+
+    def connected(self) -> AbstractContextManager[Wire]:
+        """A new connection, secured if the node speaks TLS."""
+        return connected(self.port, tls=self.tls)
+
+    def connections(self) -> list[Connection]:
+        return [one for one in list(self.server.server_state.connections) if isinstance(one, Connection)]
+
+    def refused(self) -> list[Connection]:
+        """Those that were told a refusal and are still there."""
+        return [connection for connection in self.connections() if connection._refusal is not None]
+
+    def in_loop(self, work: Callable[[], Any]) -> None:
+        """Returns when it is done."""
+        done = threading.Event()
+        self.loop.call_soon_threadsafe(work)
+        self.loop.call_soon_threadsafe(done.set)
+        assert done.wait(START_MOST_S)
+
+    @contextmanager
+    def measuring(self, turns: "Turns") -> Iterator[None]:
+        self.in_loop(turns.begin)
+        yield
+        self.in_loop(turns.end)
+        turns.longest_s /= slowness()
+
+
+def slowness() -> float:
+    """How many times longer than 0.1 s this machine takes now to count to a million, at least 1.
+
+    A virtual machine may have half its speed while others share its processor, and CPU time does not show it.
+    """
+    began_s = time.thread_time()
+    sum(number * number for number in range(200_000))
+    return max(1.0, (time.thread_time() - began_s) / 0.02)
+
+
+class Turns:
+    """The CPU time of each turn of a loop. What other processes do does not count.
+
+    Once the measuring has ended, `longest_s` is what the turn takes on a machine that is not slow (see `slowness`).
+    """
+
+    def __init__(self, loop: asyncio.AbstractEventLoop) -> None:
+        self._loop = loop
+        self._began_s = 0.0
+        self._is_on = False
+        self.longest_s = 0.0
+
+    def begin(self) -> None:
+        self._is_on, self._began_s = True, time.thread_time()
+        self._loop.call_soon(self._turn)
+
+    def end(self) -> None:
+        self._is_on = False
+
+    def _turn(self) -> None:
+        now_s = time.thread_time()
+        self.longest_s, self._began_s = max(self.longest_s, now_s - self._began_s), now_s
+        if self._is_on:
+            self._loop.call_soon(self._turn)

@@ -1,0 +1,64 @@
+"""Streams that tell how topics stand."""
+
+from contextlib import ExitStack
+
+import pytest
+
+from simpul_server.queue.listing import topic_stream
+from tests.harness.event_stream import watching
+from tests.harness.support import NewName, wait_until
+from tests.server.http.loop_node import LoopNode
+
+
+def publish(node: LoopNode, topic: str) -> None:
+    assert node.post("/queue/publish", {"topic": topic, "data": 1}).status == 200
+
+
+def looks(node: LoopNode) -> int:
+    return sum(node.context.scripts.latency["queue.inspect"].counts)
+
+
+def test_a_stream_begins_with_the_state_of_each_topic_and_tells_every_change(
+    loop_node: LoopNode, name: NewName
+) -> None:
+    first, second = name(), name()
+    publish(loop_node, first)
+    with watching(loop_node.url, topic=[first, second, first]) as stream:
+        states = [stream.next(), stream.next()]
+        assert [(one.name, one.id, one.data["topic"], one.data["ready"]) for one in states] == [
+            ("state", "", first, 1),
+            ("state", "", second, 0),
+        ]
+        told = loop_node.get(f"/queue/{first}").json
+        assert {**states[0].data, "oldest_age_ms": told["oldest_age_ms"]} == told
+        publish(loop_node, second)
+        assert (changed := stream.next().data)["topic"] == second
+        assert changed["ready"] == 1
+        loop_node.post("/queue/consume", {"topic": first})
+        assert (changed := stream.next().data)["topic"] == first
+        assert (changed["ready"], changed["inflight"]) == (0, 1)
+
+
+def test_redis_is_asked_no_more_often_for_many_clients_than_for_one(
+    loop_node: LoopNode, name: NewName, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(topic_stream, "LOOK_EVERY_S", 3_600)
+    topic, before = name(), looks(loop_node)
+    with ExitStack() as stack:
+        for _ in range(20):
+            assert stack.enter_context(watching(loop_node.url, topic=topic)).next().data["topic"] == topic
+        assert looks(loop_node) == before + 1
+        assert loop_node.context.event_streams.open == 20
+    wait_until(lambda: loop_node.context.event_streams.open == 0, "the streams to end")
+    assert not loop_node.context.watched_topics._topics
+
+
+def test_a_quiet_stream_is_kept_by_comments(
+    loop_node: LoopNode, name: NewName, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(topic_stream, "LOOK_EVERY_S", 0.01)
+    monkeypatch.setattr(topic_stream, "QUIET_S", 0.02)
+    with watching(loop_node.url, topic=name()) as stream:
+        stream.next()
+        wait_until(lambda: stream.comments > 2, "comments")
+        assert len(stream.seen) == 1

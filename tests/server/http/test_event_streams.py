@@ -1,0 +1,84 @@
+"""What streams of events cost those who do not watch, and what a client is sent that comes back."""
+
+import time
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+
+import pytest
+
+from tests.harness.event_stream import watching
+from tests.harness.support import wait_until
+from tests.server.http.loop_node import LoopNode
+from tests.server.http.wire import Wire, connected, get, post
+
+STREAMS = 300
+PREFIXES_PER_STREAM = 32
+
+
+def event_stream(stack: ExitStack, node: LoopNode, query: str) -> Wire:
+    wire = stack.enter_context(connected(node.port))
+    wire.send(get(f"/events?{query}"))
+    assert b" 200 " in wire.line()
+    return wire
+
+
+@contextmanager
+def streams_of_other_locks(node: LoopNode) -> Iterator[None]:
+    with ExitStack() as stack:
+        for stream in range(STREAMS):
+            prefixes = (f"lock_prefix=other{stream}-{number}" for number in range(PREFIXES_PER_STREAM))
+            event_stream(stack, node, "&".join(prefixes))
+        yield
+    wait_until(lambda: node.context.watching.watchers == 0, "the streams to end")
+
+
+def cpu_s_of_lock_operations(node: LoopNode) -> float:
+    """What the event loop spends on some of them, without what other programs of this machine do to it."""
+    took_s: list[float] = []
+    with connected(node.port) as wire:
+        for _ in range(3):
+            node.in_loop(lambda: took_s.append(-time.thread_time()))
+            for number in range(100):
+                for operation in ("acquire", "release"):
+                    wire.send(post(f"/lock/{operation}", {"resource": f"cost{number}", "owner": "a"}))
+                    assert wire.answer().status == 200
+            node.in_loop(lambda: took_s.append(took_s.pop() + time.thread_time()))
+    return min(took_s)
+
+
+@pytest.mark.speed
+def test_lock_operations_cost_no_more_for_streams_that_do_not_watch_them(loop_node: LoopNode) -> None:
+    alone_s = cpu_s_of_lock_operations(loop_node)
+    with streams_of_other_locks(loop_node):
+        watched_s = cpu_s_of_lock_operations(loop_node)
+    assert watched_s < 3 * alone_s
+
+
+def test_the_head_of_a_stream_is_an_answer_of_its_own(wire: Wire) -> None:
+    wire.send(get("/events?lock=a").replace(b"GET", b"HEAD", 1) + get("/health"))
+    headers = wire.answer(has_body=False).headers
+    assert (headers["content-type"], headers.get("content-length")) == ("text/event-stream", None)
+    assert wire.answer().status == 200
+
+
+def test_a_client_that_comes_back_is_sent_all_that_it_missed_in_order(loop_node: LoopNode) -> None:
+    def use(resource: str) -> None:
+        for operation in ("acquire", "release"):
+            assert loop_node.post(f"/lock/{operation}", {"resource": resource, "owner": "a"}).status == 200
+
+    with watching(loop_node.url, lock_prefix="missed") as stream:
+        use("missed")
+        stream.until(lambda event: event.name == "released")
+    names = [f"missed{number % 3}" for number in range(300)]
+    for name in names:
+        use(name)
+        use("not" + name)
+    with watching(loop_node.url, stream.last_id, lock_prefix="missed") as again:
+        found = [again.next() for _ in range(2 * len(names))]
+        use("missed")
+        assert [event.data["resource"] for event in (again.next(), again.next())] == ["missed"] * 2
+    for name in set(names):
+        events = [event for event in found if event.data["resource"] == name]
+        assert [event.name for event in events] == ["granted", "released"] * 100
+        tokens = [event.data["token"] for event in events]
+        assert tokens == sorted(tokens)

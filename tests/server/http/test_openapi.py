@@ -1,0 +1,93 @@
+"""The API document is the API: equal to the routes and types, and every request made from it is answered."""
+
+from typing import Any
+
+import pytest
+import schemathesis
+import yaml
+from hypothesis import HealthCheck, assume, given, settings
+from schemathesis import GenerationMode
+from schemathesis.checks import not_a_server_error
+from schemathesis.specs.openapi.checks import (
+    content_type_conformance,
+    response_schema_conformance,
+    status_code_conformance,
+)
+
+from simpul_server.catalog import OPERATIONS, READS, SECTIONS
+from simpul_server.http.api_document.openapi import document
+from tests.harness.support import ROOT, NodeProcess
+
+CHECKS = [not_a_server_error, status_code_conformance, content_type_conformance, response_schema_conformance]
+
+
+@pytest.fixture(scope="module")
+def committed() -> Any:
+    # Eight times as fast as the loader in Python.
+    return yaml.load((ROOT / "docs/api_spec.yaml").read_text(), yaml.CSafeLoader)
+
+
+@pytest.fixture(scope="module")
+def operations(committed: Any) -> dict[str, Any]:
+    results: Any = schemathesis.openapi.from_dict(committed).get_all_operations()
+    return {found.ok().path: found.ok() for found in results}
+
+
+def test_the_committed_document_is_the_one_made_from_routes_and_types(committed: Any) -> None:
+    assert committed == document(SECTIONS)
+
+
+def test_the_node_serves_the_committed_document(node: NodeProcess, committed: Any) -> None:
+    assert node.get("/openapi.json").json == committed
+
+
+def test_every_example_in_the_document_is_accepted_as_well_formed(node: NodeProcess) -> None:
+    for operation in OPERATIONS:
+        for example in (one.request for one in operation.examples):
+            answer = node.post(operation.path, {**example, **({"timeout": 0} if "mode" in example else {})})
+            # What these examples name is made up, or comes later.
+            unknown = {
+                **dict.fromkeys(
+                    ("/scripts/stage", "/scripts/activate", "/queue/delete", "/queue/find", "/cache/touch"), 404
+                ),
+                **dict.fromkeys(("/cache/expire", "/queue/cancel", "/queue/find-batch", "/queue/run-schedule"), 404),
+                "/cluster/adopt": 422,
+                **dict.fromkeys(("/access/rotate-key", "/access/revoke-key", "/access/remove-tenant"), 404),
+            }
+            is_made_up = answer.status == unknown.get(operation.path)
+            assert answer.status in (200, 409) or is_made_up, (operation.path, example, answer)
+
+
+def _paths() -> list[str]:
+    """All but the document's own path, which schemathesis leaves out and another test compares byte for byte, and the
+    stream of events, which does not end: test_events.py and test_bad_input.py are about that one. After the last, all
+    other tests would need keys."""
+    paths = [*(one.path for one in OPERATIONS), *(one.path for one in READS)]
+    return [
+        path for path in paths if path not in ("/openapi.json", "/events", "/access/enforce-keys", "/queue/consume")
+    ]
+
+
+@pytest.mark.parametrize("path", _paths())
+def test_generated_requests_never_get_a_5xx_nor_an_undocumented_answer(
+    node: NodeProcess, operations: dict[str, Any], path: str
+) -> None:
+    operation, used_ids = operations[path], set()
+
+    @settings(max_examples=15, deadline=None, derandomize=True, database=None, suppress_health_check=list(HealthCheck))
+    @given(case=operation.as_strategy() | operation.as_strategy(generation_mode=GenerationMode.NEGATIVE))
+    def every_request_is_answered(case: Any) -> None:
+        if path == "/lock/acquire" and isinstance(case.body, dict):
+            # Names repeat from case to case, and what one holds the next would wait for.
+            case.body.setdefault("timeout", 0)
+            assume(not isinstance(case.body["timeout"], int | float) or case.body["timeout"] <= 0)
+        if isinstance(case.body, dict) and type(case.body.get("wait_ms")) is int:
+            case.body["wait_ms"] = min(case.body["wait_ms"], 1)  # nothing will come
+        if isinstance(case.body, dict) and isinstance(request_id := case.body.get("request_id"), str):
+            # An id that repeats with other keys lets only a part of a batch be done, which is outcome_unknown.
+            if request_id in used_ids:
+                del case.body["request_id"]
+            used_ids.add(request_id)
+        case.call_and_validate(base_url=node.url, checks=CHECKS)
+
+    every_request_is_answered()

@@ -1,0 +1,115 @@
+"""A request id belongs to one request: a repeat gets the first answer, and another request is refused."""
+
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+
+from simpul_server.catalog import OPERATIONS
+from tests.harness.support import NodeProcess
+
+Bodies = tuple[dict[str, Any], dict[str, Any]]
+_EXPORTED = {"id": "a", "state": "ready", "published_ms": 1, "data": 1}
+ON_TOPICS: dict[str, Bodies] = {
+    "batch": ({"messages": [{"data": 1}]}, {"messages": [{"data": 2}]}),
+    "cancel": ({"id": "a"}, {"id": "b"}),
+    "consume": ({"max": 1}, {"max": 2}),
+    "import": ({"messages": [_EXPORTED]}, {"messages": []}),
+    "kick": ({"max": 1}, {"max": 2}),
+    "pause": ({"consume": False}, {"publish": False}),
+    "publish": ({"data": 1}, {"data": 2}),
+    "purge": ({"state": "dead"}, {"state": "ready"}),
+    "redrive": ({"max": 1}, {"max": 2}),
+    "run-schedule": ({"name": "s"}, {"name": "t"}),
+    "schedule": ({"name": "s", "data": 1, "every_ms": 600_000}, {"name": "s", "data": 2, "every_ms": 600_000}),
+    "settings": ({"max_length": 5}, {"max_length": 6}),
+    "subscribe": ({"subscription": "a"}, {"subscription": "b"}),
+    "unschedule": ({"name": "s"}, {"name": "t"}),
+    "unsubscribe": ({"subscription": "a"}, {"subscription": "b"}),
+}
+ON_DELIVERIES: dict[str, Bodies] = {
+    "ack": ({}, {"receipt": None, "id": "another"}),
+    "bury": ({"reason": "a"}, {"reason": "b"}),
+    "extend": ({"visibility_ms": 60_000}, {"visibility_ms": 90_000}),
+    "nack": ({"delay_ms": 60_000}, {"delay_ms": 90_000}),
+}
+ON_KEYS: dict[str, Bodies] = {
+    "expire": ({"ttl_ms": 60_000}, {}),
+    "increment": ({"by": 1}, {"by": 2}),
+    "invalidate": ({}, {"if_version": 1}),
+    "put": ({"value": 1}, {"value": 2}),
+    "touch": ({"ttl_ms": 60_000}, {"ttl_ms": 90_000}),
+}
+ON_LOCKS: dict[str, Bodies] = {
+    "acquire": ({"owner": "b", "mode": "shared"}, {"owner": "c", "mode": "shared"}),
+    "downgrade": ({}, {"owner": "b"}),
+    "force-release": ({"reason": "a"}, {"reason": "b"}),
+    "release": ({}, {"owner": "b"}),
+    "renew": ({"ttl_ms": 60_000}, {"ttl_ms": 90_000}),
+    "upgrade": ({}, {"owner": "b"}),
+}
+REQUESTS = {
+    f"{noun}/{name}": (field, bodies)
+    for noun, field, some in (
+        ("/queue", "topic", ON_TOPICS | ON_DELIVERIES),
+        ("/cache", "key", ON_KEYS),
+        ("/lock", "resource", ON_LOCKS),
+    )
+    for name, bodies in some.items()
+}
+OF_ONE_ANSWER = ("ttl_ms", "waited_ms", "expires_in_ms")
+"""A repeat is told what is left."""
+
+
+def test_all_operations_on_a_name_are_here() -> None:
+    with_id = {one.path for one in OPERATIONS if "request_id" in one.request.__struct_fields__}
+    of_many_names = {"/cache/mput", "/queue/heartbeat"}
+    assert {path for path in with_id if path.startswith(("/cache/", "/lock/", "/queue/"))} - of_many_names == {
+        *REQUESTS
+    }
+
+
+def _prepared(node: NodeProcess, path: str, about: dict[str, Any]) -> dict[str, Any]:
+    """What the operation needs is there; returns the fields that name it."""
+    if path in ("/cache/expire", "/cache/touch"):
+        node.post("/cache/put", {**about, "value": 1})
+    if path == "/queue/cancel":
+        node.post("/queue/publish", {**about, "id": "a", "data": 1})
+    if path == "/queue/run-schedule":
+        node.post("/queue/schedule", {**about, "name": "s", "data": 1, "every_ms": 600_000, "paused": True})
+    if path == "/queue/unsubscribe":
+        node.post("/queue/subscribe", {**about, "subscription": "a"})
+    if path == "/queue/consume" or path.removeprefix("/queue/") in ON_DELIVERIES:
+        node.post("/queue/publish", {**about, "data": 1})
+    if path.removeprefix("/queue/") in ON_DELIVERIES:
+        about["receipt"] = node.post("/queue/consume", about).json["receipt"]
+    if path.startswith("/lock/") and path != "/lock/acquire":
+        about["owner"] = "a"
+        mode = "shared" if path == "/lock/upgrade" else "exclusive"
+        about["token"] = node.post("/lock/acquire", {**about, "mode": mode}).json["token"]
+    return about
+
+
+@pytest.mark.parametrize("path", REQUESTS)
+def test_an_id_cannot_be_used_for_another_request(node: NodeProcess, name: Callable[[], str], path: str) -> None:
+    field, (first, other) = REQUESTS[path]
+    about = _prepared(node, path, {field: name()}) | {"request_id": name()}
+
+    def answer(body: dict[str, Any]) -> Any:
+        told = node.post(path, {**about, **body})
+        return told.status, {name: value for name, value in told.json.items() if name not in OF_ONE_ANSWER}
+
+    assert answer(first) == answer(first)
+    status, reused = answer(other)
+    assert (status, reused["code"]) == (422, "request_id_reused")
+
+
+def test_who_stops_waiting_for_a_lock_learns_whether_it_was_granted(node: NodeProcess, name: Callable[[], str]) -> None:
+    """By the same request, which no longer waits."""
+    lock, other = name(), name()
+    for locks in ({"resource": lock}, {"resources": [lock, other]}):
+        asked = {**locks, "owner": "a", "request_id": name()}
+        granted = node.post("/lock/acquire", {**asked, "timeout": 60}).json
+        again = node.post("/lock/acquire", {**asked, "timeout": 0}).json
+        assert [again.get("token"), again.get("tokens")] == [granted.get("token"), granted.get("tokens")]
+        assert node.post("/lock/release", {**locks, "owner": "a"}).status == 200

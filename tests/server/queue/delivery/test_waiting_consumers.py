@@ -1,0 +1,177 @@
+"""Consumers that wait for a message get it, and what they no longer wait for is nobody's."""
+
+import asyncio
+from typing import Any
+
+import pytest
+
+from simpul_server.api.remote_caller import RemoteCaller
+from simpul_server.error_registry import KeyUnknown, OutcomeUnknown, StoreLoading
+from simpul_server.queue.delivery import waiting_consumers
+from tests.harness.direct_node import DirectNode
+from tests.harness.support import eventually
+
+LONG_MS = 20_000
+
+
+async def begin(node: DirectNode, path: str = "/queue/consume", **more: Any) -> asyncio.Task[Any]:
+    """A request that waits now."""
+    before = node.queues.waiting_consumers.parked
+    asking = asyncio.create_task(node.ask(path, **{"topic": "t", "wait_ms": LONG_MS, **more}))
+    await eventually(lambda: node.queues.waiting_consumers.parked > before, "it to wait")
+    await settled()
+    return asking
+
+
+async def settled() -> None:
+    for _ in range(20):
+        await asyncio.sleep(0)
+
+
+async def publish(node: DirectNode, data: Any = 1) -> None:
+    await node.ask("/queue/publish", topic="t", data=data)
+
+
+async def counts(node: DirectNode) -> tuple[int, int]:
+    """Messages that are ready, and consumers that wait."""
+    state = await node.ask("/queue/{topic}", topic="t")
+    return state["ready"], state["consumers"]
+
+
+async def test_a_message_wakes_a_consumer(node: DirectNode) -> None:
+    asking = await begin(node)
+    assert await counts(node) == (0, 1)
+    await publish(node)
+    node.subscriber.deliver()
+    assert (await asking)["message"]["data"] == 1
+    assert (await counts(node), node.queues.waiting_consumers.parked) == ((0, 0), 0)
+
+
+async def test_a_consumer_that_is_woken_in_vain_waits_again(node: DirectNode) -> None:
+    asking = await begin(node)
+    node.scripts.calls.clear()
+    node.queues.waiting_consumers.wake_all()
+    node.queues.waiting_consumers.heard(b"somebody who has left")
+    await settled()
+    assert not asking.done()
+    assert node.scripts.calls == ["queue.consume"] * 2, "the second with the keys that one needs who waits"
+    asking.cancel()
+
+
+async def test_a_wait_ends_with_its_time(node: DirectNode) -> None:
+    assert await node.ask("/queue/consume", topic="t", wait_ms=10) == {"message": None}
+    assert (await counts(node), node.queues.waiting_consumers.parked) == ((0, 0), 0)
+
+
+@pytest.mark.parametrize("is_unknown", [False, True])
+async def test_who_leaves_loses_the_place(node: DirectNode, is_unknown: bool) -> None:
+    """Also when the subscription has gone with it."""
+    named = {"subscription": "s"} if is_unknown else {}
+    if is_unknown:
+        await node.ask("/queue/subscribe", topic="t", subscription="s")
+    asking = await begin(node, **named)
+    if is_unknown:
+        await node.ask("/queue/unsubscribe", topic="t", subscription="s")
+    asking.cancel()
+    await settled()
+    await node.queues.waiting_consumers.take_backs.stop()
+    assert (await counts(node), node.queues.waiting_consumers.parked) == ((0, 0), 0)
+    assert not node.queues.waiting_consumers.withdrawals._pending
+
+
+async def test_a_repeat_gets_the_messages_that_the_first_waited_for(node: DirectNode) -> None:
+    """However long it waits itself."""
+    asking = await begin(node, request_id="r")
+    await publish(node)
+    node.subscriber.deliver()
+    got = await asking
+    assert [await node.ask("/queue/consume", topic="t", request_id="r", wait_ms=ms) for ms in (0, 9)] == [got, got]
+    asked = {"receipt": got["receipt"], "then": "consume", "request_id": "s"}
+    acking = await begin(node, "/queue/ack", **asked)
+    await publish(node, 2)
+    node.subscriber.deliver()
+    told = await acking
+    assert told["next"]["messages"][0]["message"]["data"] == 2
+    assert await node.ask("/queue/ack", topic="t", wait_ms=LONG_MS, **asked) == told
+    other = await node.refusal("/queue/consume", topic="t", request_id="r", max=2)
+    assert other.code == "request_id_reused"
+
+
+async def test_a_limited_number_waits(node: DirectNode) -> None:
+    waiting = [await begin(node) for _ in range(10)]
+    refused = await node.refusal("/queue/consume", topic="t", wait_ms=LONG_MS)
+    assert (refused.code, refused.fields) == ("consumers_full", {"limit": 10})
+    node.queues.waiting_consumers.close()
+    assert await asyncio.gather(*waiting) == [{"message": None}] * 10, "the node stops"
+    assert await node.ask("/queue/consume", topic="t", wait_ms=LONG_MS) == {"message": None}
+
+
+async def test_consumers_look_again_when_redis_has_lost_their_session(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def fail_once() -> None:
+        raise StoreLoading()
+
+    monkeypatch.setattr(waiting_consumers, "RENEWED_EVERY_S", 0.01)
+    asking = await begin(node)
+    partition = node.keys.partition_of(b"t")
+    await node.link.execute("DEL", partition.sessions, partition.waiting_consumers + b"t")
+    await publish(node)
+    node.scripts.before["queue.renew_session"] = fail_once
+    node.queues.waiting_consumers.start()
+    async with asyncio.timeout(10):
+        assert (await asking)["message"]["data"] == 1
+    node.scripts.calls.clear()
+    await node.queues.waiting_consumers.stop()
+    task = node.queues.waiting_consumers._task
+    assert task
+    assert task.done()
+
+
+async def test_a_node_that_stops_gives_back_first(node: DirectNode) -> None:
+    asking = await begin(node)
+    waiting = node.queues.waiting_consumers
+    waiting.start()
+    node.scripts.before["queue.withdraw"] = settled  # so the withdrawal is under way when the node stops
+    asking.cancel()
+    await asyncio.wait([asking])
+    await waiting.stop()
+    assert await counts(node) == (0, 0)
+
+
+async def test_an_outcome_that_is_unknown_ends_the_wait_and_the_place(node: DirectNode) -> None:
+    asking = await begin(node)
+
+    async def fail() -> None:
+        raise OutcomeUnknown(reason="the connection was lost")
+
+    node.scripts.after["queue.consume"] = fail
+    node.queues.waiting_consumers.wake_all(node.keys.partition_of(b"t"))
+    with pytest.raises(OutcomeUnknown):
+        await asking
+    await node.queues.waiting_consumers.take_backs.stop()
+    assert await counts(node) == (0, 0)
+
+
+async def test_a_consumer_whose_key_ended_during_a_call_takes_no_later_message(node: DirectNode) -> None:
+    class Revoked(RemoteCaller):
+        def watch(self, end: Any) -> None:
+            end(KeyUnknown())
+
+        def unwatch(self, _: Any) -> None:
+            return
+
+    async def publish_meanwhile() -> None:
+        await publish(node)
+        node.subscriber.deliver()
+
+    def at_its_join() -> None:
+        if node.queues.waiting_consumers.parked:
+            del node.scripts.before["queue.consume"]
+            node.scripts.after["queue.consume"] = publish_meanwhile
+
+    await node.ask("/queue/settings", topic="t", max_length=10)
+    node.scripts.before["queue.consume"] = at_its_join
+    assert (await node.refusal("/queue/consume", Revoked(), topic="t", wait_ms=LONG_MS)).code == "key_unknown"
+    await node.queues.waiting_consumers.take_backs.stop()
+    assert await counts(node) == (1, 0)

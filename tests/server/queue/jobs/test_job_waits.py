@@ -1,0 +1,65 @@
+"""Waits for jobs, results on a full Redis, and jobs while the scripts of an earlier release are active."""
+
+import asyncio
+from dataclasses import replace
+from typing import Any
+
+import pytest
+
+from simpul_server.error_registry import StoreNearlyFull
+from simpul_server.limits import SMALL_RESULT_BYTES_MAX
+from simpul_server.store.lua_build.bundle import shipped
+from tests.harness.direct_node import GENERATION, DirectNode
+
+
+async def running(node: DirectNode, *ids: str, **more: Any) -> list[str]:
+    await node.ask("/queue/publish", topic="t", messages=[{"id": one, "data": 0, **more} for one in ids])
+    return [one["receipt"] for one in (await node.ask("/queue/consume", topic="t", max=9))["messages"]]
+
+
+@pytest.mark.parametrize("is_heard", [True, False])
+async def test_a_wait_ends_with_the_job_even_if_the_notice_is_lost(node: DirectNode, is_heard: bool) -> None:
+    (receipt,) = await running(node, "j", keep_finished_ms=60_000)
+    waiting, looked = node.queues.waiting_consumers, asyncio.Event()
+    node.subscriber.hear(waiting.job_notices.channel, waiting.job_notices.heard)
+    node.scripts.after["queue.find"] = looked.set
+    found = asyncio.create_task(node.ask("/queue/find", topic="t", id="j", wait_ms=60_000))
+    await looked.wait()
+    await node.ask("/queue/ack", topic="t", receipt=receipt, result=7)
+    if is_heard:
+        node.subscriber.deliver()
+    else:
+        waiting.wake_all()
+    assert (await asyncio.wait_for(found, 5))["result"] == 7
+    assert node.scripts.calls.count("queue.find") == 2
+
+
+async def test_a_nearly_full_redis_takes_acknowledgements_without_their_large_results(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    receipts = await running(node, "small", "large", keep_finished_ms=60_000)
+
+    def refuse(_: int) -> None:
+        raise StoreNearlyFull(limit_percent=90, resumes_percent=85)
+
+    monkeypatch.setattr(node.link.memory, "take", refuse)
+    await node.ask("/queue/ack", topic="t", receipts=receipts, results=[1, "x" * SMALL_RESULT_BYTES_MAX])
+    found = [await node.ask("/queue/find", topic="t", id=one) for one in ("small", "large")]
+    told = [(one["state"], one.get("result"), one.get("result_dropped")) for one in found]
+    assert told == [("done", 1, None), ("done", None, True)]
+    assert await node.ask("/queue/heartbeat", consumer="w", topics=["t"]) == {"cancelling": [], "listed": False}
+
+
+async def test_what_earlier_scripts_would_misread_is_refused(node: DirectNode) -> None:
+    earlier = {name: script for name, script in shipped().scripts.items() if name != "queue.cancel"}
+    node.scripts.activate(replace(shipped(), version="earlier", scripts=earlier), GENERATION, b"%d.set" % GENERATION)
+    requests: dict[str, dict[str, Any]] = {
+        "publish": {"data": 1, "keep_finished_ms": 1},
+        "settings": {"keep_finished_ms": 1},
+        "purge": {"state": "finished"},
+        "peek": {"state": "finished"},
+        "find": {"id": "j", "wait_ms": 1},
+    }
+    for route, fields in requests.items():
+        assert (await node.refusal(f"/queue/{route}", topic="t", **fields)).code == "script_absent"
+    assert not node.scripts.calls

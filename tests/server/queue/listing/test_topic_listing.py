@@ -1,0 +1,79 @@
+"""A node lists a hundred thousand topics and goes on with its other work meanwhile."""
+
+import asyncio
+from typing import Any, cast
+
+import pytest
+
+from simpul_server.keys import Keys, Partition
+from simpul_server.queue.listing.list_topics import TopicListing
+from simpul_server.queue.listing.measured_rates import TOLD_MAX, Rates
+from simpul_server.queue.listing.topic_counts import TOPICS as TOPICS_SCRIPT
+from simpul_server.queue.listing.topic_summaries import REPORTS
+from simpul_server.queue.topics import Topics
+from simpul_server.store.scripts.script_call import Script
+from simpul_server.store.scripts.script_reply import Reply
+from simpul_server.store.scripts.scripts import Scripts
+from tests.harness.script_replies import read_reply
+from tests.server.http.loop_node import Turns, slowness
+
+TOPICS = 100_000
+NAMES = [b"%d" % (number * 7919 % TOPICS) for number in range(TOPICS)]
+PAGE = 250
+"""Number of names in a reply of lua/queue/listing/topics.lua."""
+TURN_S_MAX = 0.025
+KEYS = Keys("simpul")
+
+
+class _Store:
+    """All topics are in its first partition. It knows no summaries, and keeps what it is told."""
+
+    def __init__(self) -> None:
+        self.told = b""
+
+    async def call(
+        self, script: Script, place: Partition, *_: Any, cursor: int = 0, report: bytes = b"", **__: Any
+    ) -> Reply:
+        if script is TOPICS_SCRIPT:
+            await asyncio.sleep(0)
+            page = NAMES[cursor : cursor + PAGE] if place is KEYS.partitions[0] else []
+            return read_reply(script.name, [b"ok", b"%d" % (cursor + PAGE if page else 0), *page])
+        if script is REPORTS:
+            return read_reply(script.name, [b"ok", b""])
+        self.told = report
+        return read_reply(script.name, [b"ok"])
+
+
+@pytest.mark.speed
+def test_no_turn_is_long_while_a_hundred_thousand_topics_are_sorted_and_searched() -> None:
+    async def longest_turn_s() -> float:
+        scripts = cast("Scripts", _Store())
+        listing = TopicListing(scripts, KEYS, Rates(scripts, KEYS, "n1", tuple))
+        turns = Turns(asyncio.get_running_loop())
+        turns.begin()
+        assert (await listing.page("name", "no topic begins so", 100, "", (b"",))).topics == []
+        turns.end()
+        return turns.longest_s / slowness()
+
+    assert asyncio.run(longest_turn_s()) < TURN_S_MAX
+
+
+def test_a_node_tells_the_rates_of_its_busiest_topics_only() -> None:
+    store = _Store()
+    rates = Rates(cast("Scripts", store), KEYS, "n1", tuple)
+    topics = Topics(cast("Scripts", store), KEYS)
+    for number in range(2 * TOLD_MAX):
+        rates.published(topics.get("x" * 400 + str(number)), 1)
+    rates.published(topics.get("busy"), 2)
+    asyncio.run(rates.tell(1.0))
+    assert b"busy" in store.told
+    assert len(store.told) < TOLD_MAX * 500
+
+
+def test_a_node_knows_a_limited_number_of_topics(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("simpul_server.queue.topics._KNOWN_MAX", 2)
+    topics = Topics(cast("Scripts", _Store()), KEYS)
+    first = topics.get("0")
+    assert topics.get("0") is first
+    assert topics.get("1") is not topics.get("2")
+    assert topics.get("0") is not first

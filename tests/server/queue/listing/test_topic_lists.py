@@ -1,0 +1,271 @@
+"""Lists of topics: their order, their pages, and how seldom a long one is counted."""
+
+import asyncio
+import gc
+from typing import Any, cast
+
+import pytest
+
+from simpul_server.error_registry import StoreLoading
+from simpul_server.keys import Keys
+from simpul_server.queue.listing import cached_list, list_topics, own_topics, topic_summaries
+from simpul_server.queue.listing import measured_rates as rates
+from simpul_server.queue.listing.cached_list import KEPT_FROM, KEPT_S, CachedList
+from simpul_server.queue.listing.list_topics import _listed
+from simpul_server.queue.listing.own_topics import COUNTED_S, OwnTopics
+from simpul_server.queue.listing.topic_counts import Counted
+from simpul_server.queue.listing.topic_summaries import summary_of
+from simpul_server.queue.metrics import TopicMetrics
+from tests.harness.direct_node import DirectNode
+from tests.harness.support import eventually
+
+
+class Time:
+    """That of the running event loop, moved by hand."""
+
+    def __init__(self, patched: pytest.MonkeyPatch) -> None:
+        self.now = 1_000.0
+        patched.setattr(asyncio.get_running_loop(), "time", lambda: self.now)
+
+
+async def publish(node: DirectNode, topic: str, count: int = 1, **more: Any) -> None:
+    await node.ask("/queue/publish", topic=topic, messages=[{"data": 1, **more}] * count)
+
+
+async def listed(node: DirectNode, **more: Any) -> list[str]:
+    return [one["topic"] for one in (await node.ask("/queues", **more))["topics"]]
+
+
+async def five_topics(node: DirectNode) -> None:
+    """Each is the first in one order."""
+    await publish(node, "a", delay_ms=60_000)
+    await publish(node, "oldest")
+    await publish(node, "running")
+    await node.ask("/queue/consume", topic="running")
+    await asyncio.sleep(0.002)  # so that the times of the others differ
+    await publish(node, "deep", 3)
+    await publish(node, "graves", 2)
+    for _ in range(2):
+        taken = await node.ask("/queue/consume", topic="graves")
+        await node.ask("/queue/bury", topic="graves", receipt=taken["receipt"])
+
+
+@pytest.mark.parametrize("is_summed_up", [False, True])
+@pytest.mark.parametrize(
+    ("sort", "first"),
+    [("name", "a"), ("depth", "deep"), ("dead", "graves"), ("oldest", "oldest"), ("running", "running")],
+)
+async def test_the_order_decides_which_topic_is_first(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch, sort: str, first: str, is_summed_up: bool
+) -> None:
+    """Also if the order comes from what the owners of the partitions have counted."""
+    await five_topics(node)
+    if is_summed_up:
+        monkeypatch.setattr(cached_list, "KEPT_FROM", 5)
+        await own(node).count()
+        node.scripts.calls.clear()
+    assert (await listed(node, sort=sort))[0] == first
+    pages, cursor = list[str](), cast(str | None, "")
+    while cursor is not None:
+        page = await node.ask("/queues", sort=sort, limit=1, cursor=cursor)
+        pages += [one["topic"] for one in page["topics"]]
+        cursor = page["cursor"]
+    assert (pages[0], sorted(pages)) == (first, ["a", "deep", "graves", "oldest", "running"])
+    assert ("queue.topics" in node.scripts.calls) is not is_summed_up
+
+
+async def test_a_page_ends_where_there_are_no_more(node: DirectNode) -> None:
+    for topic in ("a1", "a2", "b"):
+        await publish(node, topic)
+    page = await node.ask("/queues", prefix="a", limit=2)
+    assert ([one["topic"] for one in page["topics"]], page["cursor"]) == (["a1", "a2"], None)
+    cursor = (await node.ask("/queues", limit=1))["cursor"]
+    refused = await node.refusal("/queues", limit=1, cursor=cursor, sort="depth")
+    assert (refused.fields["field"], "sorted by name" in refused.detail) == ("cursor", True)
+
+
+async def test_a_topic_in_the_list_says_what_it_has(node: DirectNode) -> None:
+    await publish(node, "t", 2)
+    await node.ask("/queue/settings", topic="t", max_length=2)
+    (before,) = (await node.ask("/queues"))["topics"]
+    assert (before["is_full"], before["oldest_age_ms"] is None, before["longest_delivery_ms"]) == (True, False, None)
+    await node.ask("/queue/consume", topic="t", max=2)
+    (after,) = (await node.ask("/queues"))["topics"]
+    assert (after["inflight"], after["oldest_age_ms"], after["longest_delivery_ms"] is None) == (2, None, False)
+
+
+def test_what_began_in_this_millisecond_has_an_age() -> None:
+    counted = Counted(b"t", Keys("test").partitions[0], 5, 1, 0, 1, 0, 0, 0, 0, longest_delivery_ms=0)
+    listed = _listed(counted, {counted.partition.ready + b"t": (0.0, 0.0)})
+    assert (listed.oldest_age_ms, listed.longest_delivery_ms) == (0, 0)
+    assert (summary_of(counted).next_published_ms, summary_of(counted).running_since_ms) == (5, 5)
+
+
+async def test_all_topics_together_have_a_depth_and_dead_letters(node: DirectNode) -> None:
+    await five_topics(node)
+    assert await node.topics.totals() == (6, 2)
+
+
+async def test_a_topic_has_a_moment_for_each_count_in_which_it_was_among_the_largest(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(list_topics, "TOPICS_KEPT", 1)
+    for topic, count in (("a", 1), ("b", 2), ("a", 2)):
+        await publish(node, topic, count)
+        await node.topics.totals()
+    days = [await node.topics.day_of(topic, None) for topic in "abc"]
+    assert [[one.depth for one in day.moments] for day in days] == [[1, None, 3, 3], [2, None, 2], [0]]
+
+
+async def test_topics_that_are_many_are_told_by_the_owners_of_their_partitions(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(own_topics, "KEYS_FROM", 1)
+    await publish(node, "t")
+    assert await topic_summaries.read(node.scripts, node.keys.partitions) is None
+    assert await own(node).count_if_many() > 0
+    told = await topic_summaries.read(node.scripts, node.keys.partitions)
+    assert told
+    assert [(one.name, one.depth) for some in told for one in some] == [(b"t", 1)]
+
+
+async def test_few_topics_are_not_counted_in_the_background(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
+    keys = int(await node.link.execute("DBSIZE"))
+    for least, calls in ((keys + 1, False), (keys, True)):
+        monkeypatch.setattr(own_topics, "KEYS_FROM", least)
+        node.scripts.calls.clear()
+        await own(node).count_if_many()
+        assert bool(node.scripts.calls) is calls
+
+
+# -- lists that are kept
+
+
+class Made:
+    """Lists of one partition; the number of the latest is in each."""
+
+    def __init__(self, length: int) -> None:
+        self.times = 0
+        self.length = length
+
+    async def __call__(self) -> list[list[int]]:
+        self.times += 1
+        await asyncio.sleep(0)
+        return [[self.times] * self.length]
+
+
+@pytest.mark.parametrize(
+    ("length", "age_s", "times"),
+    [(KEPT_FROM, KEPT_S - 0.5, 1), (KEPT_FROM, KEPT_S, 2), (KEPT_FROM - 1, 0.0, 2)],
+)
+async def test_a_long_list_is_kept_for_a_while(
+    monkeypatch: pytest.MonkeyPatch, length: int, age_s: float, times: int
+) -> None:
+    time, kept = Time(monkeypatch), CachedList(Made(length))
+    assert list(await asyncio.gather(kept.get(), kept.get())) == [[[1] * length]] * 2, "those who ask at once share it"
+    time.now += age_s
+    assert (await kept.get())[0][0] == times
+
+
+async def test_a_list_that_nobody_waits_for_any_more_fails_silently() -> None:
+    async def fail() -> list[list[int]]:
+        await asyncio.sleep(0)
+        raise StoreLoading()
+
+    told: list[Any] = []
+    asyncio.get_running_loop().set_exception_handler(lambda _, context: told.append(context))
+    asking = asyncio.create_task(CachedList(fail).get())
+    await asyncio.sleep(0)
+    asking.cancel()
+    await asyncio.wait([asking])
+    for _ in range(5):
+        await asyncio.sleep(0)
+    del asking
+    gc.collect()
+    assert told == []
+
+
+# -- metrics
+
+
+def own(node: DirectNode) -> OwnTopics:
+    return OwnTopics(node.scripts, node.scripts.primaries, lambda: node.keys.partitions)
+
+
+def shown(metrics: TopicMetrics) -> dict[tuple[str, str], float]:
+    """By name and topic."""
+    return {
+        (one.name, one.labels.get("topic", "")): one.value for family in metrics.collect() for one in family.samples
+    }
+
+
+async def test_metrics_show_the_topics_with_the_most_messages(node: DirectNode) -> None:
+    await five_topics(node)
+    metrics = TopicMetrics(own(node), node.queues.waiting_consumers, 2)
+    assert shown(metrics)["simpul_topics_counted", ""] == 0
+    await metrics.refresh()
+    found = shown(metrics)
+    assert {topic: value for (name, topic), value in found.items() if name == "simpul_topic_messages"} == {
+        "deep": 3,
+        "graves": 0,
+    }
+    assert (found["simpul_topic_dead_letters", "graves"], found["simpul_topic_oldest_age_seconds", "graves"]) == (2, 0)
+    assert found["simpul_topic_longest_delivery_seconds", "deep"] == 0
+    assert (found["simpul_topics_counted", ""], found["simpul_topics_left_out", ""]) == (1, 3)
+    node.scripts.before["queue.topics"] = _loading
+    await metrics.refresh()
+    assert shown(metrics)["simpul_topics_counted", ""] == 0, "no old numbers"
+
+
+def _loading() -> None:
+    raise StoreLoading()
+
+
+async def test_metrics_without_topics_ask_redis_nothing(node: DirectNode) -> None:
+    await TopicMetrics(own(node), node.queues.waiting_consumers, 0).refresh()
+    assert node.scripts.calls == []
+
+
+@pytest.mark.parametrize(
+    ("least", "age_s", "is_kept"), [(2, COUNTED_S - 0.5, True), (2, COUNTED_S, False), (3, 0.0, False)]
+)
+async def test_metrics_use_the_counts_of_the_background(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch, least: int, age_s: float, is_kept: bool
+) -> None:
+    time = Time(monkeypatch)
+    await publish(node, "a")
+    await publish(node, "b")
+    monkeypatch.setattr(cached_list, "KEPT_FROM", least)
+    owned = [*node.keys.partitions]
+    topics = OwnTopics(node.scripts, node.scripts.primaries, lambda: owned)
+    await topics.count()
+    time.now += age_s
+    node.scripts.calls.clear()
+    assert len(await topics.counted()) == 2
+    assert (node.scripts.calls == []) is is_kept
+    owned.remove(node.keys.partition_of(b"a"))
+    assert [one.name for one in await topics.counted()] == [b"b"]
+
+
+# -- rates
+
+
+async def test_a_node_tells_its_rates_while_there_are_some_and_once_more(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(rates, "TELL_EVERY_S", 0.01)
+    own_rates = node.queues.rates
+    await own_rates.tell(1.0)
+    assert node.scripts.calls == []
+    await publish(node, "t", 4)
+    await own_rates.tell(2.0)
+    (told,) = (await node.ask("/queues"))["topics"]
+    assert told["published_per_s"] == 2
+    node.scripts.calls.clear()
+    await own_rates.tell(1.0)
+    await own_rates.tell(1.0)
+    assert node.scripts.calls == ["queue.save_report"]
+    own_rates.start()
+    await publish(node, "t", 4)
+    await eventually(lambda: node.scripts.calls.count("queue.save_report") == 3, "the rates and their end")
+    await own_rates.stop()

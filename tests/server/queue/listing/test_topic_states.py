@@ -1,0 +1,186 @@
+"""What is told of one topic: to those who ask, and to those who watch it."""
+
+import asyncio
+import gc
+from collections.abc import AsyncGenerator, Sequence
+from typing import Any
+
+import msgspec
+import pytest
+
+from simpul_server.api.event_stream_limits import EventStreams
+from simpul_server.error_registry import StoreLoading
+from simpul_server.queue.listing import topic_stream
+from simpul_server.queue.listing.topic_stream import WatchedTopics, topic_states
+from tests.harness.direct_node import DirectNode
+from tests.harness.support import eventually
+
+
+async def publish(node: DirectNode, topic: str = "t", **more: Any) -> None:
+    await node.ask("/queue/publish", topic=topic, data=1, **more)
+
+
+async def state(node: DirectNode, **more: Any) -> Any:
+    return await node.ask("/queue/{topic}", topic="t", **more)
+
+
+async def test_a_topic_says_how_old_its_next_message_is_and_how_long_the_longest_delivery_runs(
+    node: DirectNode,
+) -> None:
+    times = ("oldest_age_ms", "longest_delivery_ms")
+    assert [(await state(node))[one] for one in times] == [None, None]
+    assert not (await state(node))["exists"]
+    await publish(node)
+    told = await state(node)
+    assert ([told[one] is None for one in times], told["exists"]) == ([False, True], True)
+    await node.ask("/queue/consume", topic="t")
+    told = await state(node)
+    assert [told[one] is None for one in times] == [True, False]
+
+
+async def test_a_message_of_this_millisecond_has_an_age(node: DirectNode) -> None:
+    async def age() -> bool:
+        await node.ask("/queue/purge", topic="t", state="ready")
+        await publish(node)
+        return bool((await state(node))["oldest_age_ms"] == 0)
+
+    await eventually(age, "two calls within a millisecond", deadline_s=5.0)
+
+
+async def test_a_topic_shows_its_last_errors(node: DirectNode) -> None:
+    await publish(node, id="m")
+    taken = await node.ask("/queue/consume", topic="t", consumer="c")
+    await node.ask("/queue/nack", topic="t", receipt=taken["receipt"], error="no paper")
+    (error,) = (await state(node))["errors"]
+    assert (error["id"], error["consumer"], error["error"]) == ("m", "c", "no paper")
+
+
+async def test_a_message_says_how_many_come_before_it(node: DirectNode) -> None:
+    for message_id in ("a", "b"):
+        await publish(node, id=message_id)
+    await publish(node, id="late", delay_ms=60_000)
+    found = {one: (await node.ask("/queue/find", topic="t", id=one)) for one in ("a", "b", "late")}
+    assert {one: (told["state"], told["ahead"]) for one, told in found.items()} == {
+        "a": ("ready", 0),
+        "b": ("ready", 1),
+        "late": ("delayed", None),
+    }
+    assert (await node.refusal("/queue/find", topic="t", id="c")).code == "message_unknown"
+    with_delivery = await node.ask("/queue/consume", topic="t")
+    told = await node.ask("/queue/find", topic="t", id=with_delivery["id"])
+    assert ("delivered_ms" in found["a"], told["delivered_ms"] > 0, told["attempts"]) == (False, True, 1)
+
+
+async def test_messages_are_shown_page_by_page(node: DirectNode) -> None:
+    for _ in range(3):
+        await publish(node)
+    first = await node.ask("/queue/peek", topic="t", max=2)
+    second = await node.ask("/queue/peek", topic="t", max=2, offset=first["next"])
+    assert (len(first["messages"]), len(second["messages"]), second["next"]) == (2, 1, None)
+
+
+# -- streams
+
+
+class Watcher:
+    """Reads one stream. The clock of the node's loop is the real one, and a look is due at once."""
+
+    def __init__(self, watched: WatchedTopics, names: Sequence[str]) -> None:
+        self.stream: AsyncGenerator[bytes, None] = topic_states(watched, names, "")
+
+    async def next(self) -> list[tuple[str, int]]:
+        """Topics and their ready messages in the next event."""
+        async with asyncio.timeout(10):
+            text = await anext(self.stream)
+        events = [part.partition(b"data: ")[2] for part in text.split(b"\n\n") if part]
+        return [(one["topic"], one["ready"]) for one in map(msgspec.json.decode, events)]
+
+
+@pytest.fixture
+def watched(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> WatchedTopics:
+    monkeypatch.setattr(topic_stream, "LOOK_EVERY_S", 0.001)
+    return WatchedTopics(node.queues, EventStreams(10))
+
+
+async def test_a_watcher_is_told_every_topic_and_then_each_that_changes(
+    node: DirectNode, watched: WatchedTopics
+) -> None:
+    await publish(node, "a")
+    watcher = Watcher(watched, ["a", "b", "a"])
+    assert await watcher.next() == [("a", 1), ("b", 0)]
+    await publish(node, "b")
+    assert await watcher.next() == [("b", 1)]
+    node.scripts.before["queue.inspect"] = _fail_once
+    await publish(node, "a")
+    assert await watcher.next() == [("a", 2)]
+    watched.streams.close()
+    with pytest.raises(StopAsyncIteration):
+        await watcher.next()
+    assert not watched._topics, "nobody watches them any more"
+
+
+async def _fail_once() -> None:
+    raise StoreLoading()
+
+
+async def test_a_stream_that_cannot_begin_is_refused(node: DirectNode, watched: WatchedTopics) -> None:
+    node.scripts.before["queue.inspect"] = _fail_once
+    with pytest.raises(StoreLoading):
+        await Watcher(watched, ["a"]).next()
+    assert not watched._topics
+
+
+def _looks() -> list[Any]:
+    return [one for one in asyncio.all_tasks() if one.get_name() == "look at a topic"]
+
+
+async def test_a_look_that_nobody_waits_for_fails_silently(node: DirectNode, watched: WatchedTopics) -> None:
+    async def fail_later() -> None:
+        await has_left.wait()
+        raise StoreLoading()
+
+    has_left, told = asyncio.Event(), list[Any]()
+    asyncio.get_running_loop().set_exception_handler(lambda _, context: told.append(context))
+    node.scripts.before["queue.inspect"] = fail_later
+    beginning = asyncio.ensure_future(Watcher(watched, ["a"]).next())
+    await eventually(lambda: node.scripts.calls, "the look")
+    beginning.cancel()
+    await asyncio.wait([beginning])
+    del beginning
+    has_left.set()
+    await eventually(lambda: not _looks(), "its end")
+    gc.collect()
+    assert told == []
+
+
+async def test_a_quiet_stream_shows_that_it_is_open(
+    node: DirectNode, watched: WatchedTopics, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(topic_stream, "QUIET_S", 0.005)
+    watcher = Watcher(watched, ["a"])
+    await watcher.next()
+    assert await watcher.next() == []
+    await watcher.stream.aclose()
+
+
+async def test_all_who_watch_a_topic_share_one_look(
+    node: DirectNode, watched: WatchedTopics, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(topic_stream, "LOOK_EVERY_S", 60.0)
+    first, second = Watcher(watched, ["a"]), Watcher(watched, ["a"])
+    assert list(await asyncio.gather(first.next(), second.next())) == [[("a", 0)]] * 2
+    assert await Watcher(watched, ["a"]).next() == [("a", 0)]
+    assert node.scripts.calls == ["queue.inspect"]
+    await first.stream.aclose()
+    assert watched._topics, "the other one still watches it"
+    await second.stream.aclose()
+
+
+async def test_time_that_passes_is_no_change(node: DirectNode, watched: WatchedTopics) -> None:
+    await publish(node, "a")
+    watcher = Watcher(watched, ["a"])
+    await watcher.next()
+    waiting = asyncio.ensure_future(anext(watcher.stream))
+    await eventually(lambda: node.scripts.calls.count("queue.inspect") > 5, "some looks")
+    assert not waiting.done()
+    waiting.cancel()

@@ -1,0 +1,372 @@
+"""What a client is told about messages, and what the node remembers of it."""
+
+import time
+from typing import Any
+
+import pytest
+
+from simpul_server.api.caller import Caller
+from simpul_server.error_registry import OutcomeUnknown, StoreLoading
+from tests.harness.direct_node import DirectNode
+from tests.harness.support import wait_until
+
+NEVER = "1.1.1763890000123.never-was"
+
+
+class Leaving(Caller):
+    """Is gone before the answer."""
+
+    def __init__(self) -> None:
+        self.is_told = False
+
+    def on_unheard(self, take_back: Any) -> None:
+        self.is_told = True
+        take_back()
+
+
+async def publish(node: DirectNode, *data: Any, topic: str = "t", **more: Any) -> None:
+    for one in data:
+        await node.ask("/queue/publish", topic=topic, id=str(one), data=one, **more)
+
+
+async def take(node: DirectNode, **more: Any) -> list[Any]:
+    return list((await node.ask("/queue/consume", topic="t", max=100, **more))["messages"])
+
+
+async def state(node: DirectNode, topic: str = "t") -> Any:
+    return await node.ask("/queue/{topic}", topic=topic)
+
+
+def outcome_unknown() -> None:
+    raise OutcomeUnknown(reason="the connection was lost")
+
+
+def loading() -> None:
+    raise StoreLoading()
+
+
+# -- publish
+
+
+async def test_a_batch_says_which_messages_there_were_and_which_of_them_are_dead(node: DirectNode) -> None:
+    await publish(node, "dead", "there")
+    await node.ask("/queue/bury", topic="t", receipt=(await node.ask("/queue/consume", topic="t"))["receipt"])
+    batch = [{"id": one, "data": 1} for one in ("new", "dead", "there")]
+    told = await node.ask("/queue/publish", topic="t", messages=batch)
+    assert told == {"ok": True, "ids": ["new", "dead", "there"], "duplicates": ["dead", "there"], "dead": ["dead"]}
+    again = await node.ask("/queue/publish", topic="t", id="dead", data=1)
+    assert again == {"ok": True, "id": "dead", "duplicate": True, "dead": True}
+    assert await node.ask("/queue/publish", topic="t", messages=batch[2:]) == {
+        "ok": True,
+        "ids": ["there"],
+        "duplicates": ["there"],
+    }
+
+
+async def test_an_empty_batch_asks_redis_nothing(node: DirectNode) -> None:
+    assert await node.ask("/queue/publish", messages=[]) == {"ok": True, "ids": [], "duplicates": []}
+    assert node.scripts.calls == []
+
+
+@pytest.mark.parametrize("is_batch", [False, True])
+async def test_attributes_of_a_message_reach_its_consumer(node: DirectNode, is_batch: bool) -> None:
+    message = {"data": 1, "priority": 3, "key": "k", "headers": {"a": "b"}, "ttl_ms": 60_000}
+    await node.ask("/queue/publish", topic="t", **({"messages": [{"data": 0}, message]} if is_batch else message))
+    first, *_ = await take(node)
+    assert {name: first["message"][name] for name in ("data", "priority", "key", "headers")} == {
+        "data": 1,
+        "priority": 3,
+        "key": "k",
+        "headers": {"a": "b"},
+    }
+
+
+async def test_a_topic_may_be_named_and_messages_have_ids_of_their_own(node: DirectNode) -> None:
+    ids = [(await node.ask("/queue/publish", data=1))["id"] for _ in range(2)]
+    ids += [(await node.ask("/queue/publish", data=1, request_id=one))["id"] for one in ("a", "b")]
+    batch = await node.ask("/queue/publish", messages=[{"data": 1}, {"data": 2}], request_id="c")
+    assert len({*ids, *batch["ids"]}) == 6
+    assert (await node.ask("/queue/publish", data=1, request_id="a"))["id"] == ids[2]
+
+
+async def test_a_topic_without_settings_costs_few_keys_and_no_topic_two_calls(node: DirectNode) -> None:
+    rare = node.keys.partition_of(b"t").flow
+    await publish(node, 1)
+    await publish(node, "other")
+    assert rare not in node.link.sent
+    await node.ask("/queue/settings", topic="t", rate_per_s=100)
+    await publish(node, 2)
+    node.scripts.calls.clear()
+    await publish(node, 3)
+    assert (node.scripts.calls, rare in node.link.sent) == (["queue.publish"], True)
+
+
+async def test_a_queue_is_found_by_its_name_in_keys(node: DirectNode) -> None:
+    topics = node.queues.topics
+    assert topics.stored_as("t\1s") is topics.get("t", "s")
+    assert topics.stored_as("t") is topics.get("t") is not topics.get("t", "s")
+
+
+async def test_a_delayed_message_costs_one_call_too(node: DirectNode) -> None:
+    await publish(node, 1)
+    await publish(node, 2, delay_ms=60_000)
+    assert node.scripts.calls == ["queue.publish"] * 3, "the first message of a topic costs two"
+
+
+async def test_only_what_was_stored_counts_as_published(node: DirectNode) -> None:
+    await publish(node, "a", "a")
+    await node.ask("/queue/publish", topic="t", messages=[{"id": "a", "data": 1}, {"id": "b", "data": 1}])
+    await node.queues.rates.tell(1.0)
+    (listed,) = (await node.ask("/queues"))["topics"]
+    assert listed["published_per_s"] == 2
+
+
+# -- ack
+
+
+async def test_an_ack_counts_each_message_and_takes_as_many_as_it_is_told(node: DirectNode) -> None:
+    await publish(node, *range(6))
+    one, two, three = (await take(node, wait_ms=0))[:3]
+    await node.ask("/queue/undeliver", topic="t", receipts=[])
+    assert await node.ask("/queue/ack", topic="t", receipts=[]) == {"ack": True, "acked": 0, "refused": []}
+    assert await node.ask("/queue/ack", topic="t", receipts=[one["receipt"], two["receipt"]]) == {
+        "ack": True,
+        "acked": 2,
+        "refused": [],
+    }
+    told = await node.ask("/queue/ack", topic="t", receipts=[three["receipt"], NEVER])
+    assert (told["ack"], told["acked"], [one["code"] for one in told["refused"]]) == (False, 1, ["already_acked"])
+    await node.queues.rates.tell(1.0)
+    (listed,) = (await node.ask("/queues"))["topics"]
+    assert listed["acknowledged_per_s"] == 3
+
+
+async def test_one_receipt_that_is_refused_refuses_the_request(node: DirectNode) -> None:
+    assert (await node.refusal("/queue/ack", topic="t", receipt=NEVER)).code == "already_acked"
+    assert (await node.refusal("/queue/ack", topic="t", receipt=NEVER, then="consume")).code == "already_acked"
+
+
+async def test_an_id_of_another_ack_takes_nothing_along(node: DirectNode) -> None:
+    await publish(node, 1, 2)
+    (first,) = (await node.ask("/queue/consume", topic="t", max=1),)
+    asked = {"topic": "t", "then": "consume", "request_id": "r"}
+    done = await node.ask("/queue/ack", receipt=first["receipt"], **asked)
+    assert await node.ask("/queue/ack", receipt=first["receipt"], **asked) == done
+    assert (await node.refusal("/queue/ack", id="2", **asked)).code == "request_id_reused"
+    assert (await node.refusal("/queue/ack", topic="t", id="2", request_id="r")).code == "request_id_reused"
+
+
+async def test_a_list_of_acks_takes_the_next_messages_whatever_was_refused(node: DirectNode) -> None:
+    await publish(node, 1)
+    told = await node.ask("/queue/ack", topic="t", receipts=[NEVER], then="consume")
+    assert (told["acked"], [one["id"] for one in told["next"]["messages"]]) == (0, ["1"])
+
+
+@pytest.mark.parametrize(("fails", "code"), [(loading, ""), (outcome_unknown, "outcome_unknown")])
+async def test_an_ack_is_done_though_the_wait_for_the_next_message_fails(
+    node: DirectNode, fails: Any, code: str
+) -> None:
+    """But if a message may have been delivered, the caller must ask again."""
+    await publish(node, 1)
+    receipt = (await node.ask("/queue/consume", topic="t"))["receipt"]
+    node.scripts.before["queue.consume"] = fails
+    asked = {"topic": "t", "receipt": receipt, "then": "consume", "wait_ms": 1_000}
+    if code:
+        assert (await node.refusal("/queue/ack", **asked)).code == code
+    else:
+        assert await node.ask("/queue/ack", **asked) == {"ack": True, "next": {"messages": []}}
+
+
+# -- other answers about a delivery
+
+
+async def test_a_nack_says_where_the_message_went_unless_it_went_where_it_was_sent(node: DirectNode) -> None:
+    async def nack(**more: Any) -> Any:
+        (taken,) = await take(node)
+        told = await node.ask("/queue/nack", topic="t", receipt=taken["receipt"], **more)
+        await node.ask("/queue/kick", topic="t")
+        return told
+
+    await publish(node, 1)
+    assert await nack() == {"nack": True}
+    assert await nack(delay_ms=60_000) == {"nack": True}
+    assert await nack(default_delay_ms=60_000) == {"nack": True, "state": "delayed", "delay_ms": 60_000}
+    await node.ask("/queue/settings", topic="t", backoff_ms=50_000, max_deliveries=5)
+    told = await nack()
+    assert (told["state"], told["delay_ms"] >= 50_000) == ("delayed", True)
+    assert await nack(count_attempt=False) == {"nack": True}, "it has not failed, so there is no back-off"
+    assert await nack(error="no \0 paper") == {"nack": True, "state": "dead"}
+    (dead,) = (await node.ask("/queue/peek", topic="t", state="dead"))["messages"]
+    assert dead["error"] == "no  paper"
+
+
+async def test_a_delivery_says_how_long_it_has_left(node: DirectNode) -> None:
+    await publish(node, 1)
+    receipt = (await node.ask("/queue/consume", topic="t", visibility_ms=60_000))["receipt"]
+    left = await node.ask("/queue/left", topic="t", receipt=receipt)
+    assert 50_000 < left["left_ms"] <= 60_000 < left["extendable_ms"]
+    assert (await node.refusal("/queue/left", topic="t", receipt=NEVER)).code == "already_acked"
+
+
+@pytest.mark.parametrize(
+    ("path", "body"),
+    [
+        ("/queue/left", {"receipt": NEVER}),
+        ("/queue/peek", {}),
+        ("/queue/find", {"id": "m"}),
+        ("/queue/consume", {}),
+        ("/queue/ack", {"receipt": NEVER}),
+        ("/queue/{topic}", {}),
+    ],
+)
+async def test_a_subscription_that_nobody_made_is_unknown(node: DirectNode, path: str, body: dict[str, Any]) -> None:
+    await publish(node, 1)
+    refused = await node.refusal(path, topic="t", subscription="s", **body)
+    assert (refused.code, refused.fields["subscription"]) == ("subscription_unknown", "s")
+
+
+# -- consume
+
+
+async def test_what_a_caller_that_left_was_given_is_ready_again(node: DirectNode) -> None:
+    await publish(node, 1, 2)
+    for ask in (
+        {"max": 2, "request_id": "r"},
+        {"max": 1},
+    ):
+        caller = Leaving()
+        await node.ask("/queue/consume", caller, topic="t", **ask)
+        await node.queues.waiting_consumers.take_backs.stop()
+        assert caller.is_told
+        assert (await state(node))["ready"] == 2
+    nobody = Leaving()
+    await node.ask("/queue/consume", nobody, topic="nothing here")
+    assert not nobody.is_told, "nothing was given"
+
+
+async def test_one_message_is_an_object_and_several_are_a_list(node: DirectNode) -> None:
+    assert await node.ask("/queue/consume", topic="t") == {"message": None}
+    assert await node.ask("/queue/consume", topic="t", max=2) == {"messages": []}
+    await publish(node, 1)
+    assert (await node.ask("/queue/consume", topic="t"))["attempt"] == 1
+
+
+async def test_a_consume_names_its_visibility_or_takes_that_of_the_topic(node: DirectNode) -> None:
+    await node.ask("/queue/settings", topic="t", visibility_ms=500_000)
+    await publish(node, 1, 2)
+    for more, expected_ms in (({}, 500_000), ({"visibility_ms": 40_000}, 40_000)):
+        receipt = (await node.ask("/queue/consume", topic="t", **more))["receipt"]
+        left_ms = (await node.ask("/queue/left", topic="t", receipt=receipt))["left_ms"]
+        assert expected_ms - 10_000 < left_ms <= expected_ms
+
+
+# -- topics
+
+
+async def test_a_purge_and_a_redrive_of_no_ids_change_nothing(node: DirectNode) -> None:
+    await publish(node, "late", delay_ms=60_000)
+    await publish(node, 1, 2)
+    await node.ask("/queue/bury", topic="t", receipt=(await node.ask("/queue/consume", topic="t"))["receipt"])
+    assert await node.ask("/queue/purge", topic="t", ids=[]) == {"purged": 0, "more": False}
+    assert await node.ask("/queue/kick", topic="t", ids=[]) == {"kicked": 0, "left": 1}
+    for to in ({}, {"to": "t"}, {"to": "u"}):
+        assert await node.ask("/queue/redrive", topic="t", ids=[], **to) == {"redriven": 0, "left": 1}
+    assert ((await state(node))["ready"], (await state(node))["dead"]) == (1, 1)
+
+
+async def test_a_pause_is_ended_by_its_opposite(node: DirectNode) -> None:
+    for paused in (True, False):
+        told = await node.ask("/queue/pause", topic="t", publish=paused, consume=paused)
+        assert (told["settings"]["paused_in"], told["settings"]["paused_out"]) == (paused, paused)
+    told = await node.ask("/queue/settings", topic="t", max_deliveries=3, visibility_ms=5_000)
+    assert told["settings"]["max_deliveries"] == 3
+    told = await node.ask("/queue/settings", topic="t", max_deliveries=None)
+    assert (told["settings"]["max_deliveries"], told["settings"]["visibility_ms"]) == (5, 5_000)
+
+
+async def test_a_topic_is_deleted_with_all_that_is_in_it(node: DirectNode) -> None:
+    await publish(node, *range(3))
+    await node.ask("/queue/consume", topic="t")
+    refused = await node.refusal("/queue/delete", topic="t")
+    assert (refused.code, "in flight" in refused.detail) == ("topic_in_use", True)
+    node.scripts.calls.clear()
+    assert await node.ask("/queue/delete", topic="t", force=True) == {"deleted": True, "purged": 3}
+    assert node.scripts.calls == ["queue.purge"]
+    assert (await node.refusal("/queue/delete", topic="t")).code == "topic_unknown"
+
+
+async def test_a_large_topic_is_deleted_though_messages_are_delivered_meanwhile(node: DirectNode) -> None:
+    for _ in range(2):
+        await node.ask("/queue/publish", topic="t", messages=[{"data": 1}] * 1_000)
+    await publish(node, "last")
+    assert await node.ask("/queue/delete", topic="t") == {"deleted": True, "purged": 2_001}
+
+
+async def test_two_who_delete_a_large_topic_both_succeed(node: DirectNode) -> None:
+    async def delete_too() -> None:
+        assert (await node.ask("/queue/delete", topic="t"))["deleted"]
+
+    for _ in range(2):
+        await node.ask("/queue/publish", topic="t", messages=[{"data": 1}] * 1_000)
+    node.scripts.after["queue.purge"] = delete_too
+    assert (await node.ask("/queue/delete", topic="t"))["deleted"]
+
+
+@pytest.mark.parametrize(("failing_call", "code"), [(1, "store_loading"), (2, "outcome_unknown")])
+async def test_a_topic_that_is_deleted_in_part_is_no_refusal(node: DirectNode, failing_call: int, code: str) -> None:
+    def fail() -> None:
+        if node.scripts.calls.count("queue.purge") == failing_call:
+            raise StoreLoading()
+
+    for _ in range(2):
+        await node.ask("/queue/publish", topic="t", messages=[{"data": 1}] * 1_000)
+    node.scripts.before["queue.purge"] = fail
+    assert (await node.refusal("/queue/delete", topic="t")).code == code
+    assert (await node.ask("/queue/delete", topic="t"))["deleted"]
+
+
+async def test_a_subscription_is_removed_with_its_messages(node: DirectNode) -> None:
+    asked = {"topic": "t", "subscription": "s"}
+    assert await node.ask("/queue/subscribe", **asked) == {"subscribed": True, "created": True}
+    assert await node.ask("/queue/subscribe", **asked) == {"subscribed": True, "created": False}
+    await publish(node, 1, 2)
+    await node.ask("/queue/consume", **asked)
+    assert (await node.refusal("/queue/unsubscribe", **asked)).code == "topic_in_use"
+    node.scripts.calls.clear()
+    assert await node.ask("/queue/unsubscribe", **asked, force=True) == {"unsubscribed": True, "purged": 2}
+    assert node.scripts.calls.count("queue.purge") == 1
+    assert (await node.refusal("/queue/unsubscribe", **asked)).code == "subscription_unknown"
+
+
+async def test_a_repeated_unsubscribe_leaves_a_subscription_that_was_made_since(node: DirectNode) -> None:
+    asked = {"topic": "t", "subscription": "s"}
+    await node.ask("/queue/subscribe", **asked)
+    await node.ask("/queue/unsubscribe", **asked, request_id="r")
+    await node.ask("/queue/subscribe", **asked)
+    await publish(node, 1)
+    assert await node.ask("/queue/unsubscribe", **asked, request_id="r") == {"unsubscribed": True, "purged": 0}
+    assert (await state(node))["subscriptions"]["s"]["ready"] == 1
+
+
+@pytest.mark.parametrize(
+    ("path", "body", "code", "field"),
+    [
+        ("/queue/publish", {"data": 1, "id": "new"}, "topic_full", ("length", 2)),
+        ("/queue/settings", {"max_length": 1}, "topic_in_use", ("reason", "max_length is below")),
+        ("/queue/settings", {"key_concurrency": 2}, "topic_in_use", ("reason", "key_concurrency")),
+        ("/queue/extend", {"visibility_ms": 43_200_000}, "extension_too_long", ("most_ms", 4)),
+    ],
+    ids=str,
+)
+async def test_a_refusal_says_what_stands_in_the_way(
+    node: DirectNode, path: str, body: dict[str, Any], code: str, field: tuple[str, Any]
+) -> None:
+    await publish(node, 1, 2, key="k")
+    await node.ask("/queue/settings", topic="t", max_length=2)
+    receipt = (await node.ask("/queue/consume", topic="t"))["receipt"]
+    delivered_s = time.time()
+    wait_until(lambda: time.time() > delivered_s + 0.001, "the next millisecond")  # until then, 12 hours are allowed
+    refused = await node.refusal(path, topic="t", **body, **({"receipt": receipt} if path == "/queue/extend" else {}))
+    name, beginning = field
+    assert (refused.code, str(refused.fields[name])[: len(str(beginning))]) == (code, str(beginning))
+    assert refused.detail

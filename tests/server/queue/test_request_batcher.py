@@ -1,0 +1,110 @@
+"""Requests for one topic that arrive together share a call, and cannot tell."""
+
+import asyncio
+from collections import Counter
+from dataclasses import replace
+from typing import Any
+
+import hiredis
+import pytest
+
+from simpul_server.error_registry import OutcomeUnknown
+from simpul_server.queue.request_batcher import PAYLOAD_BYTES_MAX, REQUESTS_MAX
+from simpul_server.store.lua_build.bundle import shipped
+from tests.harness.direct_node import GENERATION, DirectNode
+
+
+async def together(node: DirectNode, path: str, *bodies: dict[str, Any]) -> list[Any]:
+    """The answers, or the codes of refusals. `scripts.calls` has only the calls for these."""
+    node.scripts.calls.clear()
+    asked = (node.ask(f"/queue/{path}", **{"topic": "t", **body}) for body in bodies)
+    return [getattr(one, "code", one) for one in await asyncio.gather(*asked, return_exceptions=True)]
+
+
+def messages(count: int) -> list[dict[str, Any]]:
+    return [{"id": f"m{number}", "data": number, "request_id": f"p{number}"} for number in range(count)]
+
+
+async def test_each_gets_its_own_answer_also_when_it_is_repeated(node: DirectNode) -> None:
+    count = 2 * REQUESTS_MAX + 3
+    published = await together(node, "publish", *messages(count))
+    assert published == [{"ok": True, "id": f"m{number}"} for number in range(count)]
+    assert node.scripts.calls.count("queue.publish_each") == 3
+    consumes = [{"request_id": f"c{number}"} for number in range(count)]
+    taken = await together(node, "consume", *consumes)
+    assert [one["message"]["data"] for one in taken] == list(range(count))
+    assert node.scripts.calls == ["queue.consume_each"] * 3, "at a busy topic the first has no call of its own"
+    assert await together(node, "consume", *consumes) == taken
+    acks = [{"receipt": one["receipt"], "request_id": f"a{one['id']}"} for one in taken]
+    assert await together(node, "ack", *acks) == [{"ack": True}] * count
+    assert node.scripts.calls == ["queue.ack_each"] * 3
+    assert await together(node, "ack", *acks) == [{"ack": True}] * count
+    assert await together(node, "publish", *messages(count)) == published
+    assert await node.ask("/queue/consume", topic="t") == {"message": None}
+
+
+async def test_a_request_that_comes_alone_has_the_usual_call(node: DirectNode) -> None:
+    await together(node, "publish", *messages(3))
+    for _ in range(2):
+        await together(node, "publish", {"data": 1})
+        assert node.scripts.calls == ["queue.publish"]
+    assert not node.queues.topics.get("t").is_busy
+
+
+async def test_only_requests_that_are_alike_share_a_call(node: DirectNode) -> None:
+    large = {"data": "x" * PAYLOAD_BYTES_MAX}
+    await together(node, "publish", large, large, large, *({"topic": f"t{n}", "data": n} for n in range(3)))
+    assert set(node.scripts.calls) == {"queue.publish"}
+    await together(node, "consume", *({"visibility_ms": 1_000 * n} for n in (1, 2, 3)), *[{"max": 2}] * 3)
+    assert set(node.scripts.calls) == {"queue.consume"}
+
+
+async def test_a_refusal_is_only_for_those_it_concerns(node: DirectNode) -> None:
+    await node.ask("/queue/settings", topic="t", max_length=3)
+    published = await together(node, "publish", *messages(4))
+    assert [one if one == "topic_full" else one["ok"] for one in published] == [True, True, True, "topic_full"]
+    taken = await together(node, "consume", *[{}] * 4)
+    assert Counter(one["message"] is None for one in taken) == {False: 3, True: 1}
+    acks = [{"receipt": one["receipt"]} for one in taken if one["message"]]
+    assert await together(node, "ack", *acks, acks[1]) == [*[{"ack": True}] * 3, "already_acked"]
+    assert await together(node, "consume", *[{"subscription": "none"}] * 3) == ["subscription_unknown"] * 3
+
+
+@pytest.mark.parametrize("count", [3, 1 + REQUESTS_MAX])
+async def test_if_the_outcome_of_the_call_is_unknown_all_are_told_and_nothing_is_sent_again(
+    node: DirectNode, count: int
+) -> None:
+    def lose() -> None:
+        raise OutcomeUnknown(reason="the connection was lost")
+
+    node.scripts.after["queue.publish_each"] = lose
+    assert (await together(node, "publish", *[{"data": 1}] * count))[1:] == ["outcome_unknown"] * (count - 1)
+    assert (await node.ask("/queue/{topic}", topic="t"))["ready"] == count
+
+
+def roll_back(node: DirectNode) -> None:
+    earlier = {name: script for name, script in shipped().scripts.items() if not name.endswith("_each")}
+    node.scripts.activate(replace(shipped(), version="earlier", scripts=earlier), GENERATION, b"%d.set" % GENERATION)
+
+
+async def test_scripts_of_an_earlier_release_serve_each_request_alone(node: DirectNode) -> None:
+    roll_back(node)
+    assert [one["ok"] for one in await together(node, "publish", *messages(4))] == [True] * 4
+    taken = await together(node, "consume", *[{}] * 4)
+    assert await together(node, "ack", *({"receipt": one["receipt"]} for one in taken)) == [{"ack": True}] * 4
+
+
+async def test_a_call_that_ran_counts_though_its_script_is_rolled_back_before_the_reply(node: DirectNode) -> None:
+    await node.ask("/queue/publish", topic="t", messages=[{"data": number} for number in range(8)])
+    send, refusals = node.link.send, [hiredis.ReplyError("NOSCRIPT No matching script")]
+
+    async def send_and_roll_back(packed: bytes, *_: Any) -> Any:
+        if shipped().scripts["queue.consume_each"].sha.encode() not in packed:
+            return await send(packed)
+        if refusals:
+            return refusals.pop()
+        roll_back(node)
+        return await send(packed)
+
+    node.link.send = send_and_roll_back
+    assert [one["message"]["data"] for one in await together(node, "consume", *[{}] * 4)] == [0, 1, 2, 3]

@@ -1,0 +1,154 @@
+"""Lanes, answers that ride home, bounds and chunks: two transports with real connections between them."""
+
+import asyncio
+from collections.abc import AsyncIterator, Callable
+from contextlib import asynccontextmanager
+
+from simpul_server.raft.disk.storage import Identity
+from simpul_server.raft.members import Members
+from simpul_server.raft.messages import (
+    AppendReply,
+    AppendRequest,
+    Entry,
+    Heartbeat,
+    HeartbeatReply,
+    InstallSnapshot,
+    Message,
+    Snapshot,
+    VoteReply,
+    VoteRequest,
+)
+from simpul_server.raft.peers import wire
+from simpul_server.raft.peers.transport import PATHS, QUEUE_MESSAGES_MAX, Events, Transport
+from tests.harness.support import eventually
+from tests.server.raft.peers.local_listener import bound, listen, network
+
+Hear = Callable[["End", Message], None]
+
+
+class End:
+    """One node's end: a transport with its listener, and what it told its runner."""
+
+    def __init__(self, hear: Hear = lambda _end, _message: None) -> None:
+        self.heard: list[Message] = []
+        self.unreachable: list[str] = []
+        self.snapshots_ended: list[bool] = []
+        self.bodies: list[int] = []
+        self.holds_back = False
+        self.hear = hear
+        self._socket, self.url = bound()
+
+    async def join(self, members: tuple[str, ...], hold_s: float) -> None:
+        events = Events(
+            message=self._heard,
+            unreachable=self.unreachable.append,
+            snapshot_ended=lambda _peer, delivered: self.snapshots_ended.append(delivered),
+            admit=lambda _node, _disk: True,
+            disk_of=lambda _node: "",
+        )
+        identity = Identity("c", self.url, "n", members, f"disk of {self.url}")
+        own = network(self.url, *(url for url in members if url != self.url))
+        self.transport = Transport(identity, events, own, deadline_s=0.5, hold_s=hold_s)
+        self._listener = await listen(self._socket, own, dict.fromkeys(PATHS, self._answer))
+
+    def _heard(self, message: Message) -> None:
+        self.heard.append(message)
+        self.hear(self, message)
+
+    async def _answer(self, sender: str, body: bytes) -> bytes:
+        self.bodies.append(len(body))
+        if self.holds_back:
+            await asyncio.Event().wait()
+        return await self.transport.receive(sender, body)
+
+    async def close(self) -> None:
+        await self.transport.stop()
+        await self._listener.stop()
+
+
+@asynccontextmanager
+async def ends(hear: Hear, hold_s: float = 5.0) -> AsyncIterator[tuple[End, End]]:
+    """Two that are connected, of which the second hears with `hear`."""
+    here, there = End(), End(hear)
+    for end in (here, there):
+        await end.join((here.url, there.url), hold_s)
+    yield here, there
+    await here.close()
+    await there.close()
+
+
+def answering(end: End, message: Message) -> None:
+    if isinstance(message, VoteRequest):
+        end.transport.send([VoteReply(message.to, message.sender, message.term, granted=True)])
+    elif isinstance(message, Heartbeat):
+        end.transport.send([HeartbeatReply(message.to, message.sender, message.term, message.read_round)])
+
+
+def silent(_end: End, _message: Message) -> None:
+    pass
+
+
+async def test_an_answer_rides_home_in_the_response() -> None:
+    async with ends(answering) as (here, there):
+        here.transport.send([VoteRequest(here.url, there.url, 3, 0, 0), Heartbeat(here.url, there.url, 3, 0, 7)])
+        await eventually(lambda: len(here.heard) == 2, "both answers")
+        assert set(here.heard) == {
+            VoteReply(there.url, here.url, 3, granted=True),
+            HeartbeatReply(there.url, here.url, 3, 7),
+        }
+        assert not there.transport.counts.requests, "no request of its own"
+
+
+async def test_an_answer_that_comes_late_travels_by_itself() -> None:
+    async with ends(silent, hold_s=0.02) as (here, there):
+        here.transport.send([VoteRequest(here.url, there.url, 3, 0, 0)])
+        await eventually(lambda: there.heard, "the request")
+        await eventually(lambda: not there.transport.peers[here.url].parked, "its response to leave empty")
+        there.transport.send([VoteReply(there.url, here.url, 3, granted=True)])
+        await eventually(lambda: here.heard == [VoteReply(there.url, here.url, 3, granted=True)], "the answer")
+        assert sum(there.transport.counts.requests.values()) == 1
+
+
+async def test_a_heartbeat_does_not_wait_for_entries_that_are_not_answered() -> None:
+    async with ends(answering) as (here, there):
+        here.transport.deadline_s = 10.0
+        here.transport.send([AppendRequest(here.url, there.url, 3, 0, 0, (Entry(3, 1, b"x"),), 0)])
+        await eventually(lambda: len(there.heard) == 1, "the entries")
+        here.transport.send([Heartbeat(here.url, there.url, 3, 0, 7)])
+        await eventually(lambda: here.heard == [HeartbeatReply(there.url, here.url, 3, 7)], "the heartbeat's answer")
+
+
+async def test_what_waits_for_a_peer_that_hangs_is_bounded_and_the_newest_is_kept() -> None:
+    async with ends(silent, hold_s=0.01) as (here, there):
+        there.holds_back = True
+        here.transport.deadline_s = 1.0
+        here.transport.send([AppendReply(here.url, there.url, 3, 0)])
+        await eventually(lambda: there.bodies, "the first to be on its way")
+        for number in range(1, 2 * QUEUE_MESSAGES_MAX):
+            here.transport.send([AppendReply(here.url, there.url, 3, number)])
+        assert len(here.unreachable) == QUEUE_MESSAGES_MAX - 1, "as many were dropped"
+        there.holds_back = False
+        await eventually(lambda: len(there.heard) == QUEUE_MESSAGES_MAX, "the others")
+        matches = [message.match for message in there.heard if isinstance(message, AppendReply)]
+        assert matches == list(range(QUEUE_MESSAGES_MAX, 2 * QUEUE_MESSAGES_MAX))
+
+
+async def test_a_snapshot_travels_in_bounded_requests_and_its_end_is_told() -> None:
+    async with ends(silent) as (here, there):
+        members = Members((here.url, there.url))
+        snapshot = Snapshot(9, 2, members, bytes(range(256)) * 4096)
+        here.transport.send([InstallSnapshot(here.url, there.url, 3, snapshot)])
+        await eventually(lambda: here.snapshots_ended == [True], "its end")
+        assert there.heard == [InstallSnapshot(here.url, there.url, 3, snapshot)]
+        assert len(there.bodies) == len(snapshot.data) // wire.CHUNK_BYTES
+        assert max(there.bodies) < wire.CHUNK_BYTES + 1024
+
+
+async def test_a_snapshot_to_a_peer_that_does_not_answer_ends_as_not_delivered() -> None:
+    async with ends(silent) as (here, there):
+        there.holds_back = True
+        here.transport.send(
+            [InstallSnapshot(here.url, there.url, 3, Snapshot(9, 2, Members((here.url, there.url)), b"x"))]
+        )
+        await eventually(lambda: here.snapshots_ended == [False], "its end")
+        assert here.unreachable == [there.url]

@@ -1,0 +1,55 @@
+"""Requests about many things let others be answered in between."""
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from itertools import count
+from typing import Any
+
+import pytest
+
+from simpul_server.runtime import loop_turns
+from tests.harness.direct_node import DirectNode
+
+MANY = 40
+PARTITIONS_OF_MANY = 25
+"""At least so many partitions have a topic then."""
+
+
+async def turns_of(work: Awaitable[Any]) -> int:
+    """Turns of the event loop until it is done."""
+    doing, turns = asyncio.ensure_future(work), 0
+    while not doing.done():
+        turns += 1
+        await asyncio.sleep(0)
+    await doing
+    return turns
+
+
+async def publish_one_by_one(node: DirectNode) -> None:
+    for number in range(MANY):
+        await node.ask("/queue/publish", topic=f"t{number}", data=1)
+
+
+@pytest.mark.parametrize(
+    ("ask", "steps"),
+    [
+        (lambda node: node.ask("/queue/publish", messages=[{"data": 1}] * MANY), MANY),
+        (lambda node: node.ask("/cache/mput", items=[{"key": f"k{n}", "value": 1} for n in range(MANY)]), MANY),
+        (lambda node: node.ask("/queues"), 2 * PARTITIONS_OF_MANY),
+        (lambda node: node.topics.totals(), PARTITIONS_OF_MANY),
+    ],
+    ids=["publish", "mput", "queues", "totals"],
+)
+async def test_who_takes_long_passes_on_after_each_step(
+    node: DirectNode, monkeypatch: pytest.MonkeyPatch, ask: Callable[[DirectNode], Awaitable[Any]], steps: int
+) -> None:
+    await publish_one_by_one(node)
+    fast = await turns_of(ask(node))
+    monkeypatch.setattr(loop_turns, "steady_s", count().__next__)  # a second for every look at the clock
+    assert await turns_of(ask(node)) >= fast + steps
+
+
+async def test_one_request_in_a_turn_searches_for_ticks_of_cron(node: DirectNode) -> None:
+    asked = {"topic": "t", "data": 1, "cron": "0 3 * * *"}
+    both = [node.ask("/queue/schedule", name=str(number), **asked) for number in range(MANY)]
+    assert await turns_of(asyncio.gather(*both)) >= 2 * MANY - 2
