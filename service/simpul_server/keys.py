@@ -163,7 +163,7 @@ class Keys:
         """A Redis pattern for all keys and all channels."""
         self.trial_key = f"simpul:{cluster}:{{p00}}:rights".encode()
         self.trial_channel = f"simpul:{cluster}:rights".encode()
-        """With these, a node tests the permissions of its Redis user (simpul_server/store/connection/redis_permissions.py)."""
+        """With these, a node tests the permissions of its Redis user (store/connection/redis_permissions.py)."""
         self.wake_channel = f"simpul:{cluster}:wake".encode()
         self.invalidate_channel = f"simpul:{cluster}:invalidate".encode()
 

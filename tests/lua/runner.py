@@ -1085,7 +1085,7 @@ def _fives(values: list[Any]) -> list[tuple[Any, ...]]:
 
 
 def delivery_named(receipt: str) -> dict[str, Any]:
-    """A receipt taken apart as simpul_server.queue.delivery.receipt_format does; a bare id stands for its current delivery."""
+    """A receipt taken apart as receipt_format.py does; a bare id stands for its current delivery."""
     if "." not in receipt:
         return {"id": receipt, "delivery": "", "generation": ""}
     generation, attempt, delivered_ms, message_id = receipt.split(".", 3)

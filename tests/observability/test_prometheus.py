@@ -42,7 +42,7 @@ IMPATIENT_NODE = (
     "blocked_locks.SHOWN_FROM_S = 2; cli.main()",
     "node",
 )
-"""A node that shows a blocked lock after two seconds. tests/server/lock/operations/test_operators.py checks the real time."""
+"""A node that shows a blocked lock after two seconds. test_operators.py checks the real time."""
 
 
 class Prometheus(NamedTuple):

@@ -101,7 +101,7 @@ class Invocation:
     partition: Partition
 
     def evalsha_line(self, redis_cli: list[str]) -> str:
-        """The redis-cli line. `redis_cli` are the words before the command (see simpul_server/store/topology/by_hand.py)."""
+        """The redis-cli line. `redis_cli` are the words before the command (see store/topology/by_hand.py)."""
         call = ["EVALSHA", self.script.sha, str(len(self.keys)), *_texts(self.keys + self.args)]
         if not all(word.isprintable() or (word.isascii() and "\0" not in word) for word in call):
             return shlex.join([*redis_cli, "--quoted-input", *map(_escaped, call)])  # a shell cannot pass all bytes

@@ -26,7 +26,7 @@ class FanOut:
     async def publish(
         self, topic: Topic, request: RequestIdentity, arguments: dict[str, Any], *, is_delayed: bool
     ) -> Reply:
-        """Publish messages. `arguments` come from simpul_server/queue/publishing/outgoing.py. Raises what the store raises."""
+        """Publish messages. `arguments` come from outgoing.py. Raises what the store raises."""
         # A delayed message may be due before the owner of the partition next looks at the topic. To schedule that, the
         # script needs all keys.
         call = self._topics.call_with_all if is_delayed else self._topics.call

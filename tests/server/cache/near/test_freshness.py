@@ -1,4 +1,4 @@
-"""What a node may conclude from messages and answers: the rules of simpul_server/cache/near/freshness.py, one by one."""
+"""What a node may conclude from messages and answers: the rules of cache/near/freshness.py, one by one."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""`python -m tests.server.lock.deadlock`: rules against the oracle, planted circles and random schedules on three real nodes."""
+"""`python -m tests.server.lock.deadlock`: the rules against brute force, and deadlocks on three real nodes."""
 
 import argparse
 import asyncio
