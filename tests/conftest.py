@@ -18,7 +18,7 @@ from tests.harness.file_order import rank_of
 from tests.harness.script_replies import kept_commands_of
 from tests.harness.support import EXTREMES, FLAVOURS, RedisServer, redis_server, server_binaries
 
-collect_ignore = ["chaos/test_nemeses.py"]
+collect_ignore = ["chaos/self_tests/test_nemeses.py"]
 """It checks the faults of `make chaos`, which runs it."""
 
 # How long an example takes says how busy the machine is, and nothing about what is claimed of it.

@@ -8,11 +8,11 @@ import asyncio
 from collections.abc import Callable, Coroutine, Sequence
 from typing import Any
 
-from tests.chaos import dead_letter_clients, job_clients, queue_clients
-from tests.chaos.cache_clients import CACHE_CLIENTS
-from tests.chaos.dead_letter_clients import DEAD_LETTER_CLIENTS
-from tests.chaos.lock_clients import LOCK_CLIENTS
-from tests.chaos.queue_clients import QUEUE_CLIENTS
+from tests.chaos.clients import dead_letter_clients, job_clients, queue_clients
+from tests.chaos.clients.cache_clients import CACHE_CLIENTS
+from tests.chaos.clients.dead_letter_clients import DEAD_LETTER_CLIENTS
+from tests.chaos.clients.lock_clients import LOCK_CLIENTS
+from tests.chaos.clients.queue_clients import QUEUE_CLIENTS
 from tests.chaos.run_context import RunContext
 
 ClientFunction = Callable[[RunContext, str], Coroutine[Any, Any, None]]

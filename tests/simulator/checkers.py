@@ -12,9 +12,9 @@ from tests.chaos.checkers.lease import lease_end_ms
 from tests.chaos.history import NEMESIS, Event, Violation, by_target, conflict, losses, select
 from tests.simulator.cluster import NODES
 from tests.simulator.faults import UNNOTICED_S, redis_goes_back_in_time
-from tests.simulator.node import RESTART
 from tests.simulator.operator_changes import REMOVING_FAULTS
 from tests.simulator.recovery import DEADLOCK, RECOVERY_S_MAX
+from tests.simulator.system.node import RESTART
 
 NEAR_STALE_MS = 1_000
 PROBES_MS = 1_000

@@ -10,14 +10,14 @@ from contextlib import contextmanager
 from typing import Any
 
 from tests.harness.support import ROOT
-from tests.simulator import fake_system
-from tests.simulator.machine import Machine
-from tests.simulator.network import Acceptor, Network
-from tests.simulator.node import Node, url_of
 from tests.simulator.redis.server import DeterministicValkey
-from tests.simulator.redis_server import PORT as REDIS_PORT
-from tests.simulator.redis_server import RedisServer
-from tests.simulator.world import S, Stuck, World
+from tests.simulator.system import fake_system
+from tests.simulator.system.machine import Machine
+from tests.simulator.system.network import Acceptor, Network
+from tests.simulator.system.node import Node, url_of
+from tests.simulator.system.redis_server import PORT as REDIS_PORT
+from tests.simulator.system.redis_server import RedisServer
+from tests.simulator.system.world import S, Stuck, World
 
 NODES = 3
 

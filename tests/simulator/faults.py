@@ -18,9 +18,9 @@ from typing import Any, NamedTuple
 from simpul_server.decisions.leader.in_sync import LAG_S
 from simpul_server.limits import CLOCK_DRIFT_MAX
 from tests.simulator.cluster import Cluster
-from tests.simulator.node import Node
-from tests.simulator.pipe import Route
-from tests.simulator.redis_server import SharedAddress
+from tests.simulator.system.node import Node
+from tests.simulator.system.pipe import Route
+from tests.simulator.system.redis_server import SharedAddress
 
 AN_HOUR_S = 3_600.0
 UNNOTICED_S = 1.0

@@ -13,10 +13,10 @@ from random import Random
 from typing import TYPE_CHECKING, NamedTuple
 from zlib import crc32
 
-from tests.simulator.world import MS
+from tests.simulator.system.world import MS
 
 if TYPE_CHECKING:
-    from tests.simulator.loop import Loop
+    from tests.simulator.system.loop import Loop
 
 HELD_US = 2 * MS, 20 * MS, 100 * MS, 700 * MS
 """The times for which a message may be held. The fault starts during the hold, and may even end during a long one."""

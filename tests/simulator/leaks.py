@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from tests.chaos.history import History, Violation, conflict
 from tests.simulator.cluster import Cluster
-from tests.simulator.node import PORT
+from tests.simulator.system.node import PORT
 
 RULE = "leak"
 CLEANUP_S = 6.0

@@ -13,7 +13,7 @@ from tests.simulator import releases
 from tests.simulator.cluster import Cluster
 from tests.simulator.faults import VICTIM, Fault, node_restarts
 from tests.simulator.http import Http
-from tests.simulator.node import PORT, Node
+from tests.simulator.system.node import PORT, Node
 
 TIMEOUT_S = 10.0
 RETRY_S = 0.1

@@ -14,7 +14,6 @@ from tests.chaos.workload import ClientFunction
 from tests.simulator.clients import ALWAYS_ON, WORKLOADS
 from tests.simulator.clients.worst_case import Scenario, worst_case_clients
 from tests.simulator.cluster import NODES, Cluster
-from tests.simulator.fake_system import SNAPSHOT_ENTRIES_MIN
 from tests.simulator.faults import (
     FAULTS,
     Fault,
@@ -27,7 +26,8 @@ from tests.simulator.faults import (
 )
 from tests.simulator.injection_points import GRANTS, HANDED_OVER, Trigger
 from tests.simulator.operator_changes import OPERATOR_CHANGES, change_setting
-from tests.simulator.world import MS
+from tests.simulator.system.fake_system import SNAPSHOT_ENTRIES_MIN
+from tests.simulator.system.world import MS
 
 WARM_UP_S = 0.3
 """The time before the first fault."""

@@ -9,7 +9,7 @@ from tests.chaos.recorder import Client
 from tests.chaos.run_context import RunContext, random_node
 from tests.chaos.world import SETTINGS
 from tests.simulator.clients.status_probes import PROBE_REQUESTS, STATUS_PAGES, healthy_pages
-from tests.simulator.node import RESTART
+from tests.simulator.system.node import RESTART
 
 RECOVERY_S_MAX = 8.0
 """The time allowed for recovery after the last fault. The slowest case is a node that was silent when Redis lost its

@@ -14,12 +14,12 @@ from tests.simulator.cluster import Cluster
 from tests.simulator.faults import VICTIM
 from tests.simulator.injection_points import HELD_US
 from tests.simulator.leaks import find_leaks
-from tests.simulator.node import PORT, RESTART
 from tests.simulator.pace import Pace
 from tests.simulator.plan import Plan, ScheduledFault, Spec, plan
 from tests.simulator.recovery import probe_recovery
 from tests.simulator.story import format_story
-from tests.simulator.world import MS, Stuck
+from tests.simulator.system.node import PORT, RESTART
+from tests.simulator.system.world import MS, Stuck
 
 TAIL_S = 0.5
 """How long the clients keep running after the last fault."""

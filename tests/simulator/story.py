@@ -4,8 +4,8 @@ from collections.abc import Sequence
 from operator import itemgetter
 
 from tests.chaos.history import NEMESIS, Event, Violation
+from tests.simulator.system.world import S
 from tests.simulator.trace import Trace
-from tests.simulator.world import S
 
 SHOWN_KINDS = ("fault", "log", "defect")
 

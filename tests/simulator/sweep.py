@@ -16,13 +16,14 @@ from typing import Generic, NamedTuple, TypeVar
 
 from simpul_server.store.lua_build import bundle
 from tests.chaos.world import SETTINGS
-from tests.simulator import fake_system, releases
+from tests.simulator import releases
 from tests.simulator.checkpoint import Checkpoint
 from tests.simulator.cluster import Cluster, simulated_cluster
 from tests.simulator.forks import ForkFailed, end_with_parent, in_fork
 from tests.simulator.plan import Spec
 from tests.simulator.redis.server import DeterministicValkey
 from tests.simulator.run import RunResult, prepare, simulate
+from tests.simulator.system import fake_system
 
 SEEDS_PER_CHECKPOINT = 100
 """This many consecutive seeds start from the same booted cluster."""

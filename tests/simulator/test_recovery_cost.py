@@ -4,14 +4,14 @@ from random import Random
 
 from simpul_server.keys import PARTITIONS
 from tests.chaos.world import SETTINGS
-from tests.simulator import fake_system
 from tests.simulator.cluster import simulated_cluster
 from tests.simulator.faults import redis_restarts, restart_redis_with
 from tests.simulator.forks import in_fork
 from tests.simulator.patches import replace
 from tests.simulator.redis.server import DeterministicValkey
 from tests.simulator.run import prepare
-from tests.simulator.world import MS, S
+from tests.simulator.system import fake_system
+from tests.simulator.system.world import MS, S
 
 
 def _calls_after_all_data_is_lost() -> dict[str, int]:

@@ -39,14 +39,14 @@ from tests.simulator.cluster import Cluster, simulated_cluster
 from tests.simulator.forks import ForkFailed, end_with_parent
 from tests.simulator.http import Http
 from tests.simulator.injection_points import Trigger
-from tests.simulator.machine import Machine
-from tests.simulator.node import Node
 from tests.simulator.redis import determinism
 from tests.simulator.redis.replicas import Replica
 from tests.simulator.redis.server import DeterministicValkey
-from tests.simulator.redis_server import RedisServer, SharedAddress
-from tests.simulator.transport import Transport
-from tests.simulator.world import MS, S
+from tests.simulator.system.machine import Machine
+from tests.simulator.system.node import Node
+from tests.simulator.system.redis_server import RedisServer, SharedAddress
+from tests.simulator.system.transport import Transport
+from tests.simulator.system.world import MS, S
 
 _Parameters = ParamSpec("_Parameters")
 _Value = TypeVar("_Value")

@@ -8,8 +8,8 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
+from tests.chaos.clients.lock_clients import JOBS, TTL_MS
 from tests.chaos.history import Event, select
-from tests.chaos.lock_clients import JOBS, TTL_MS
 from tests.chaos.nemeses import data_loss, nodes, redis_connections, redis_without_loss, refused_writes
 from tests.chaos.nemeses.commands import command
 from tests.chaos.nemeses.registry import FAULT_S, Fault, nemesis

@@ -3,10 +3,10 @@
 A workload is a group of clients that contend with each other. Each run has ALWAYS_ON and a sample of WORKLOADS.
 """
 
-from tests.chaos import job_clients, lock_clients, queue_clients
-from tests.chaos.cache_clients import CACHE_CLIENTS
-from tests.chaos.counter_clients import COUNTER_CLIENTS
-from tests.chaos.dead_letter_clients import DEAD_LETTER_CLIENTS
+from tests.chaos.clients import job_clients, lock_clients, queue_clients
+from tests.chaos.clients.cache_clients import CACHE_CLIENTS
+from tests.chaos.clients.counter_clients import COUNTER_CLIENTS
+from tests.chaos.clients.dead_letter_clients import DEAD_LETTER_CLIENTS
 from tests.chaos.workload import ClientFunction
 from tests.simulator.clients import programs
 from tests.simulator.clients.lease_holders import LEASE_HOLDERS

@@ -3,7 +3,7 @@
 The next holder starts as early as it can. Any error in a lease's length therefore shows up as two holders.
 """
 
-from tests.chaos.lock_clients import GRANT_FIELDS, Holder, LockSession
+from tests.chaos.clients.lock_clients import GRANT_FIELDS, Holder, LockSession
 from tests.chaos.run_context import RunContext, random_node
 
 RESOURCE = "kept"

@@ -11,9 +11,9 @@ from simpul.lock import hold
 from simpul.queue import message
 from simpul.transport import nodes, request_id, retry_policy
 
-from tests.simulator.loop import Loop
 from tests.simulator.patches import replace
-from tests.simulator.transport import Socket
+from tests.simulator.system.loop import Loop
+from tests.simulator.system.transport import Socket
 
 
 def library(urls: list[str]) -> AsyncSimpul:

@@ -10,8 +10,8 @@ from typing import Any
 from simpul import AsyncMessage, AsyncSimpul, SimpulError
 
 from tests.chaos.checkers.register import GUARDED, PLAIN
+from tests.chaos.clients.lock_clients import LIMIT, MIXED, REENTRANT, SEMAPHORE
 from tests.chaos.history import Event
-from tests.chaos.lock_clients import LIMIT, MIXED, REENTRANT, SEMAPHORE
 from tests.chaos.run_context import EXCLUSIVE, RunContext
 from tests.simulator.clients.library import library
 

@@ -8,7 +8,7 @@ import asyncio
 from functools import partial
 from typing import Literal
 
-from tests.chaos.lock_clients import GRANT_FIELDS, Holder, LockSession, force_release
+from tests.chaos.clients.lock_clients import GRANT_FIELDS, Holder, LockSession, force_release
 from tests.chaos.run_context import RunContext
 from tests.chaos.workload import ClientFunction
 

@@ -4,7 +4,7 @@ from itertools import islice
 
 import pytest
 
-from tests.chaos.dead_letter_clients import DEAD_LETTER_CLIENTS
+from tests.chaos.clients.dead_letter_clients import DEAD_LETTER_CLIENTS
 from tests.simulator.forks import in_fork
 from tests.simulator.known_bugs import KNOWN_BUGS, KnownBug, find
 from tests.simulator.plan import Plan, Spec, plans_with

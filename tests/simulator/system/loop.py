@@ -15,10 +15,10 @@ from contextvars import Context, copy_context
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from tests.simulator import fake_system
+from tests.simulator.system import fake_system
 
 if TYPE_CHECKING:
-    from tests.simulator.machine import Machine
+    from tests.simulator.system.machine import Machine
 
 GRAIN_S = 1e-6
 """The resolution of virtual time. A timer that is due within this time fires now."""

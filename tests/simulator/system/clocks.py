@@ -3,7 +3,7 @@
 import time
 from math import ceil
 
-from tests.simulator.world import BEGAN_AT_S, S, World
+from tests.simulator.system.world import BEGAN_AT_S, S, World
 
 
 class Clocks:

@@ -8,10 +8,10 @@ import socket
 from collections import deque
 from typing import TYPE_CHECKING, Any, cast
 
-from tests.simulator.pipe import Pipe, Segment
+from tests.simulator.system.pipe import Pipe, Segment
 
 if TYPE_CHECKING:
-    from tests.simulator.loop import Loop
+    from tests.simulator.system.loop import Loop
 
 Address = tuple[str, int]
 

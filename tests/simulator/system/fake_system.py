@@ -38,7 +38,7 @@ from simpul_server.store.scripts import scripts
 from tests.harness.script_replies import kept_commands_of
 
 if TYPE_CHECKING:
-    from tests.simulator.machine import Machine
+    from tests.simulator.system.machine import Machine
 
 
 PARTITIONS = 4

@@ -12,13 +12,13 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, Protocol, cast
 
 from tests.simulator.injection_points import InjectionPoints
-from tests.simulator.pipe import Pipe, Receiver, Route, Segment
-from tests.simulator.transport import Address, Transport
-from tests.simulator.world import S, World
+from tests.simulator.system.pipe import Pipe, Receiver, Route, Segment
+from tests.simulator.system.transport import Address, Transport
+from tests.simulator.system.world import S, World
 
 if TYPE_CHECKING:
-    from tests.simulator.loop import Loop
-    from tests.simulator.machine import Machine
+    from tests.simulator.system.loop import Loop
+    from tests.simulator.system.machine import Machine
 
 SYN_RETRY_US = 1 * S
 

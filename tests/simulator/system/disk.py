@@ -16,10 +16,10 @@ from simpul_server.raft.messages import Entry, EntryKind, HardState, NodeId, Sna
 from simpul_server.raft.state import Stored
 from simpul_server.runtime.histogram import LatencyHistogram
 from tests.simulator.injection_points import InjectionPoints
-from tests.simulator.world import MS, World
+from tests.simulator.system.world import MS, World
 
 if TYPE_CHECKING:
-    from tests.simulator.loop import Loop
+    from tests.simulator.system.loop import Loop
 
 FLUSH_US = 300, 3 * MS
 

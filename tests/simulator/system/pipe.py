@@ -7,8 +7,8 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING, Protocol
 
 if TYPE_CHECKING:
-    from tests.simulator.machine import Machine
-    from tests.simulator.network import Network
+    from tests.simulator.system.machine import Machine
+    from tests.simulator.system.network import Network
 
 Route = tuple[str, str]
 """The names of the source machine and the target machine."""

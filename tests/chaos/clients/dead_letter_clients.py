@@ -10,7 +10,7 @@ from functools import partial
 from typing import Any
 
 from tests.chaos.checkers.payloads import BILLS, GRAVES, LETTERS, ORDERS, RETURNS
-from tests.chaos.queue_clients import READERS, QueueClient, QueueSession, drain_all, published
+from tests.chaos.clients.queue_clients import READERS, QueueClient, QueueSession, drain_all, published
 from tests.chaos.run_context import RunContext
 
 MAX_DELIVERIES = 2

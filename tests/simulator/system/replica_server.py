@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from tests.simulator.machine import Machine
-from tests.simulator.network import Network
-from tests.simulator.pipe import Segment
 from tests.simulator.redis.commands import read_commands
-from tests.simulator.transport import Transport
+from tests.simulator.system.machine import Machine
+from tests.simulator.system.network import Network
+from tests.simulator.system.pipe import Segment
+from tests.simulator.system.transport import Transport
 
 
 class ReplicaServer:

@@ -7,10 +7,10 @@ from typing import Any
 import pytest
 
 from tests.simulator.injection_points import InjectionPoint, Trigger
-from tests.simulator.machine import Machine
-from tests.simulator.network import Network
-from tests.simulator.transport import HIGH_BYTES, KERNEL_BYTES
-from tests.simulator.world import S, World
+from tests.simulator.system.machine import Machine
+from tests.simulator.system.network import Network
+from tests.simulator.system.transport import HIGH_BYTES, KERNEL_BYTES
+from tests.simulator.system.world import S, World
 
 PORT = 80
 

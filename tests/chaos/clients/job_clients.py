@@ -8,8 +8,8 @@ from typing import Any
 
 from tests.chaos.checkers.jobs import RECOVERY_MS, SOON_MS
 from tests.chaos.checkers.messages import BATCHED, LIMITED, TASKS
+from tests.chaos.clients.queue_clients import KEYS, RETRY_S, QueueClient, QueueSession, drain_all, published
 from tests.chaos.history import Event
-from tests.chaos.queue_clients import KEYS, RETRY_S, QueueClient, QueueSession, drain_all, published
 from tests.chaos.run_context import RunContext, random_node
 
 KEPT_MS = 600_000

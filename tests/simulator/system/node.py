@@ -10,12 +10,12 @@ from simpul_server.assembly import NodeContext, assemble
 from simpul_server.node import Server
 from simpul_server.settings import config
 from simpul_server.store.lua_build import bundle
-from tests.simulator import fake_system
-from tests.simulator.disk import opener
-from tests.simulator.loop import Loop
-from tests.simulator.machine import Machine
-from tests.simulator.transport import Socket
-from tests.simulator.world import S
+from tests.simulator.system import fake_system
+from tests.simulator.system.disk import opener
+from tests.simulator.system.loop import Loop
+from tests.simulator.system.machine import Machine
+from tests.simulator.system.transport import Socket
+from tests.simulator.system.world import S
 
 PORT = 8010
 """Owners of partitions are chosen by a hash of their URLs. With this port, each of the three nodes owns a partition."""

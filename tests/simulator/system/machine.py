@@ -4,11 +4,11 @@ import asyncio
 from collections.abc import Coroutine
 from typing import Any, Literal
 
-from tests.simulator.clocks import Clocks
-from tests.simulator.disk import Disk
-from tests.simulator.loop import Loop
-from tests.simulator.network import Network
-from tests.simulator.world import World
+from tests.simulator.system.clocks import Clocks
+from tests.simulator.system.disk import Disk
+from tests.simulator.system.loop import Loop
+from tests.simulator.system.network import Network
+from tests.simulator.system.world import World
 
 Role = Literal["node", "redis", "client"]
 BOOT_S = 20.0

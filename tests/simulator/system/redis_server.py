@@ -6,16 +6,16 @@ from collections.abc import Collection
 from functools import cache
 
 from simpul_server.store.lua_build.bundle import shipped
-from tests.simulator.machine import Machine
-from tests.simulator.network import Acceptor, Network
-from tests.simulator.pipe import Pipe, Segment
 from tests.simulator.redis.commands import read_commands
 from tests.simulator.redis.replicas import Replica
 from tests.simulator.redis.server import DeterministicValkey
 from tests.simulator.releases import newer_scripts
-from tests.simulator.replica_server import ReplicaServer
-from tests.simulator.transport import Transport
-from tests.simulator.world import MS, World
+from tests.simulator.system.machine import Machine
+from tests.simulator.system.network import Acceptor, Network
+from tests.simulator.system.pipe import Pipe, Segment
+from tests.simulator.system.replica_server import ReplicaServer
+from tests.simulator.system.transport import Transport
+from tests.simulator.system.world import MS, World
 
 PORT = 6379
 

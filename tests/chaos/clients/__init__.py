@@ -1,0 +1,1 @@
+"""Clients that record what they send and receive."""
