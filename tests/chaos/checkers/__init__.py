@@ -1,6 +1,6 @@
 """The checkers: pure functions that take a history and return its violations.
 
-No checker flags a history that a correct service can produce. tests/chaos/self_tests/test_checkers.py shows what each one flags.
+No checker flags a history that a correct service can produce. self_tests/test_checkers.py shows what each one flags.
 """
 
 from collections.abc import Callable
