@@ -1488,7 +1488,7 @@ paths:
   /queue/bury:
     post:
       operationId: buryMessage
-      summary: 'Give a delivery up: its message becomes a dead letter, unless its cancel was asked for.'
+      summary: 'Give up on a delivery: its message becomes a dead letter, unless its cancellation was requested.'
       description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
 
 
@@ -2373,7 +2373,7 @@ paths:
   /queue/find:
     post:
       operationId: findMessage
-      summary: Find a message with its place, progress or result, or wait for its end.
+      summary: Find a message with its position, progress or result, or wait for its end.
       description: 'It was so at some moment between your request and the answer. It may have changed since.
 
 
@@ -2751,7 +2751,7 @@ paths:
   /queue/import:
     post:
       operationId: importMessages
-      summary: Store exported messages in one queue, each in its state and with its past. Those in flight become ready.
+      summary: Store exported messages in one queue, each with its state and delivery history. Those in flight become ready.
       description: 'The message is always where somebody can find it, until it is acknowledged, or its `ttl_ms`, the retention
         of its topic, `drop_oldest` or a purge removes it. It is in two places only while it moves between partitions, or
         after a move that was interrupted. This holds while Redis keeps its data.
@@ -3128,7 +3128,7 @@ paths:
   /queue/nack:
     post:
       operationId: nackMessage
-      summary: Give a delivery back, to be delivered again now or after `delay_ms`.
+      summary: Reject a delivery, so that its message is delivered again now or after `delay_ms`.
       description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
 
 
@@ -3666,7 +3666,7 @@ paths:
   /queue/purge:
     post:
       operationId: purgeMessages
-      summary: Remove messages for good.
+      summary: Remove messages permanently.
       description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
 
 
@@ -3787,7 +3787,7 @@ paths:
   /queue/redrive:
     post:
       operationId: redriveMessages
-      summary: Give dead letters another chance, in this topic or in another.
+      summary: Requeue dead letters, in this topic or in another.
       description: 'The message is always where somebody can find it, until it is acknowledged, or its `ttl_ms`, the retention
         of its topic, `drop_oldest` or a purge removes it. It is in two places only while it moves between partitions, or
         after a move that was interrupted. This holds while Redis keeps its data.
@@ -4441,8 +4441,8 @@ paths:
   /queue/undeliver:
     post:
       operationId: undeliverMessages
-      summary: Give back messages that you have not begun. Each is ready again in its old place, and the delivery does not
-        count as an attempt.
+      summary: Requeue messages that you have not started. Each is ready again at its old position, and the delivery does
+        not count as an attempt.
       description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
 
 
@@ -11067,8 +11067,8 @@ components:
           minimum: 1000
           maximum: 604800000
           format: int64
-          description: 'Milliseconds after which the batch is forgotten unless another request adds to it or closes it. Its
-            members stay, as ordinary messages. Default: `3600000`.'
+          description: 'Milliseconds after which the batch expires unless another request adds to it or closes it. Its members
+            stay, as ordinary messages. Default: `3600000`.'
         request_id:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string
@@ -11123,7 +11123,7 @@ components:
           additionalProperties:
             type: string
           maxProperties: 32
-          description: Texts for the consumer besides the payload, by name.
+          description: 'Headers for the consumer: strings by name, next to the payload.'
         keep_finished_ms:
           type:
           - integer
@@ -11252,7 +11252,7 @@ components:
           minimum: 1
           maximum: 1000
           format: int64
-          description: 'Largest number of messages to take. Above 1, the answer is a list. Default: `1`.'
+          description: 'Largest number of messages to take. Above 1, the response is a list. Default: `1`.'
         visibility_ms:
           type: integer
           minimum: 50
@@ -11341,8 +11341,8 @@ components:
           minimum: 50
           maximum: 43200000
           format: int64
-          description: Shortest time for which the message stays hidden, in milliseconds from now. To give it back sooner,
-            use /queue/nack.
+          description: Shortest time for which the message stays hidden, in milliseconds from now. To requeue it sooner, use
+            /queue/nack.
         topic:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string
@@ -11356,7 +11356,7 @@ components:
           minLength: 1
           description: 'Subscription of the topic. Without it: the topic''s own queue.'
         progress:
-          description: 'How far the job is: any JSON. It replaces the last one, and /queue/find shows it. At most 16384 bytes.'
+          description: 'Progress of the job: any JSON. It replaces the last one, and /queue/find shows it. At most 16384 bytes.'
         request_id:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string
@@ -11395,7 +11395,7 @@ components:
           maximum: 60000
           format: int64
           description: 'Milliseconds to wait until the message is `done`, `cancelled`, `expired` or `dead`. After that the
-            answer has the current state. The message must be one that is kept after its end. Default: `0`.'
+            response has the current state. The message must be one that is kept after its end. Default: `0`.'
       required:
       - id
       additionalProperties: false
@@ -11474,7 +11474,7 @@ components:
           items:
             $ref: '#/components/schemas/KnownMessage'
           maxItems: 32000
-          description: '`cancelling` of the last answer. Default: `[]`.'
+          description: '`cancelling` of the last response. Default: `[]`.'
         leaving:
           type: boolean
           description: 'Takes the worker off the list. Default: `false`.'
@@ -11483,14 +11483,14 @@ components:
           type: string
           maxLength: 512
           minLength: 1
-          description: 'Not needed: a repeat has the same effect.'
+          description: 'Not needed: a retry has the same effect.'
       required:
       - consumer
       - topics
       additionalProperties: false
     KnownMessage:
       type: object
-      description: A message of whose cancel the worker knows.
+      description: A message whose cancellation the worker already knows about.
       properties:
         topic:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
@@ -11576,7 +11576,7 @@ components:
           type: object
           additionalProperties:
             type: string
-          description: Texts beside the payload, by name.
+          description: 'Headers: strings by name, next to the payload.'
         expires_ms:
           type: integer
           minimum: 1
@@ -11587,8 +11587,8 @@ components:
           type: number
           minimum: 1
           maximum: 9999999999999
-          description: When a `delayed` one is due, when a `dead` one died, or until when a `finished` one is kept. Fractions
-            order messages that are due together.
+          description: When a `delayed` message is due, when a `dead` one was dead-lettered, or until when a `finished` one
+            is kept. Fractions order messages that are due together.
         keep_finished_ms:
           type: integer
           minimum: 0
@@ -11625,7 +11625,7 @@ components:
           maxLength: 8000
           description: 'End of the traceback with which it became a dead letter. Default: `""`.'
         progress:
-          description: What its consumer reported last. At most 16384 bytes.
+          description: Last progress that its consumer reported. At most 16384 bytes.
         ended:
           type: string
           enum:
@@ -11633,22 +11633,22 @@ components:
           - dead
           - done
           - expired
-          description: How a `finished` one ended.
+          description: How a `finished` message ended.
         finished_ms:
           type: integer
           minimum: 1
           maximum: 9999999999999
           format: int64
-          description: When a `finished` one ended.
+          description: When a `finished` message ended.
         result:
-          description: Result of a `finished` one. At most 1048576 bytes.
+          description: Result of a `finished` message. At most 1048576 bytes.
         result_dropped:
           type: boolean
           description: 'Whether its result was not stored, because Redis was nearly full. Default: `false`.'
         cancelling:
           type: boolean
-          description: 'Whether it is in flight although its cancel was asked for. It is imported as a dead letter. Default:
-            `false`.'
+          description: 'Whether it is in flight although its cancellation was requested. It is imported as a dead letter.
+            Default: `false`.'
         in_batch:
           type: boolean
           description: 'Whether it is a member of a batch. It is imported without the batch. Default: `false`.'
@@ -11701,7 +11701,7 @@ components:
       additionalProperties: false
     LeftRequest:
       type: object
-      description: Which delivery to look at.
+      description: Which delivery to inspect.
       properties:
         receipt:
           type: string
@@ -11725,7 +11725,7 @@ components:
       additionalProperties: false
     NackRequest:
       type: object
-      description: Which delivery to give back.
+      description: Which delivery to reject.
       properties:
         receipt:
           type: string
@@ -11890,7 +11890,7 @@ components:
           additionalProperties:
             type: string
           maxProperties: 32
-          description: Texts for the consumer, by name.
+          description: 'Headers for the consumer: strings by name.'
         keep_finished_ms:
           type:
           - integer
@@ -12118,7 +12118,7 @@ components:
           additionalProperties:
             type: string
           maxProperties: 30
-          description: Texts for the consumer beside the payload, by name. The schedule adds two headers of its own.
+          description: 'Headers for the consumer: strings by name. The schedule adds two headers of its own.'
         request_id:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string
@@ -12214,7 +12214,7 @@ components:
           minimum: 1000
           maximum: 31536000000
           format: int64
-          description: Longest life of a message, in milliseconds. A message can have a shorter `ttl_ms`. A change applies
+          description: Maximum lifetime of a message, in milliseconds. A message can have a shorter `ttl_ms`. A change applies
             to messages that are published afterwards.
         dead_retention_ms:
           type:
@@ -12343,7 +12343,7 @@ components:
       additionalProperties: false
     UndeliverRequest:
       type: object
-      description: Which deliveries to give back.
+      description: Which deliveries to requeue.
       properties:
         receipts:
           type: array
@@ -12936,7 +12936,7 @@ components:
           additionalProperties:
             type: string
           maxProperties: 32
-          description: Texts for the consumer besides the payload, by name.
+          description: 'Headers for the consumer: strings by name, next to the payload.'
         keep_finished_ms:
           type:
           - integer
@@ -13766,7 +13766,7 @@ components:
           description: Id of the message.
         receipt:
           type: string
-          description: Identifies this delivery. Send it back unchanged to acknowledge, extend or give back the message.
+          description: Identifies this delivery. Send it back unchanged to acknowledge, extend or nack the message.
         attempt:
           type: integer
           format: int64
@@ -13776,8 +13776,8 @@ components:
           description: The published message.
         handle_alone:
           type: boolean
-          description: Sent as true if earlier deliveries ended without an answer and this is the last one. The message may
-            end the process that handles it, so handle no other message meanwhile.
+          description: Sent as true if earlier deliveries ended without an ack or nack and this is the last one. The message
+            may crash the process that handles it, so handle no other message meanwhile.
       required:
       - id
       - receipt
@@ -13802,7 +13802,7 @@ components:
           - 'null'
           description: Ordering key.
         headers:
-          description: Texts beside the payload, by name.
+          description: 'Headers: strings by name, next to the payload.'
       required:
       - ts
       - data
@@ -13889,7 +13889,7 @@ components:
       - buried
     Cancelled:
       type: object
-      description: What became of the message.
+      description: Outcome of the cancellation.
       properties:
         cancelled:
           type: boolean
@@ -13903,8 +13903,8 @@ components:
           - dead
           - done
           - expired
-          description: '`cancelling`: it is in flight, and its consumer is told. It ends as `cancelled` when the delivery
-            is given back or lapses, and as `done` if it is still acknowledged. `dead`: it is a dead letter that has moved,
+          description: '`cancelling`: it is in flight, and its consumer is notified. It ends as `cancelled` when the delivery
+            is nacked or times out, and as `done` if it is still acknowledged. `dead`: it is a dead letter that has moved,
             or is moving, to another topic.'
       required:
       - cancelled
@@ -14062,7 +14062,7 @@ components:
           - 'null'
           additionalProperties:
             type: string
-          description: Texts beside the payload, by name.
+          description: 'Headers: strings by name, next to the payload.'
         expires_ms:
           type:
           - integer
@@ -14077,8 +14077,8 @@ components:
           - 'null'
           minimum: 1
           maximum: 9999999999999
-          description: When a `delayed` one is due, when a `dead` one died, or until when a `finished` one is kept. Fractions
-            order messages that are due together.
+          description: When a `delayed` message is due, when a `dead` one was dead-lettered, or until when a `finished` one
+            is kept. Fractions order messages that are due together.
         keep_finished_ms:
           type:
           - integer
@@ -14119,7 +14119,7 @@ components:
           maxLength: 8000
           description: End of the traceback with which it became a dead letter.
         progress:
-          description: What its consumer reported last.
+          description: Last progress that its consumer reported.
         ended:
           type:
           - string
@@ -14129,7 +14129,7 @@ components:
           - dead
           - done
           - expired
-          description: How a `finished` one ended.
+          description: How a `finished` message ended.
         finished_ms:
           type:
           - integer
@@ -14137,15 +14137,15 @@ components:
           minimum: 1
           maximum: 9999999999999
           format: int64
-          description: When a `finished` one ended.
+          description: When a `finished` message ended.
         result:
-          description: Result of a `finished` one.
+          description: Result of a `finished` message.
         result_dropped:
           type: boolean
           description: Whether its result was not stored, because Redis was nearly full.
         cancelling:
           type: boolean
-          description: Whether it is in flight although its cancel was asked for. It is imported as a dead letter.
+          description: Whether it is in flight although its cancellation was requested. It is imported as a dead letter.
         in_batch:
           type: boolean
           description: Whether it is a member of a batch. It is imported without the batch.
@@ -14167,17 +14167,17 @@ components:
         visibility_ms:
           type: integer
           format: int64
-          description: 'Milliseconds for which the message stays hidden, from now on: the time asked for, or the time that
+          description: 'Milliseconds for which the message stays hidden, from now on: the requested time, or the time that
             was left if that is longer.'
         cancelling:
           type: boolean
-          description: Given if a cancel of the message was asked for. Stop the work, then give the delivery back.
+          description: Given if cancellation of the message was requested. Stop the work, then nack the delivery.
       required:
       - extended
       - visibility_ms
     Found:
       type: object
-      description: A message and its place in the topic.
+      description: A message and its position in the topic.
       properties:
         id:
           type: string
@@ -14216,7 +14216,7 @@ components:
           description: End of the traceback with which it became a dead letter.
         cancelling:
           type: boolean
-          description: Whether it is in flight although its cancel was asked for.
+          description: Whether it is in flight although its cancellation was requested.
         finished_ms:
           type:
           - integer
@@ -14264,14 +14264,14 @@ components:
         now_ms:
           type: integer
           format: int64
-          description: Time of the answer, in milliseconds since 1970 by the clock of Redis.
+          description: Time of the response, in milliseconds since 1970 by the clock of Redis.
         result:
           description: Result with which it was acknowledged, byte for byte.
         result_dropped:
           type: boolean
           description: Whether its result was not stored because Redis was nearly full.
         progress:
-          description: What its consumer reported last with /queue/extend.
+          description: Last progress that its consumer reported with /queue/extend.
       required:
       - id
       - message
@@ -14324,8 +14324,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/MessageName'
-          description: Messages in flight with this consumer whose cancel was asked for. Stop each, then give its delivery
-            back.
+          description: Messages in flight with this consumer whose cancellation was requested. Stop each, then nack its delivery.
         listed:
           type: boolean
           description: Whether the worker is listed. It is not after `leaving`, or while Redis has no room for it.
@@ -14347,7 +14346,7 @@ components:
       - id
     ImportedPage:
       type: object
-      description: What became of the messages.
+      description: Outcome of the import.
       properties:
         stored:
           type: integer
@@ -14360,7 +14359,7 @@ components:
         expired:
           type: integer
           format: int64
-          description: Number of messages that were not stored because their life is over.
+          description: Number of messages that were not stored because they have expired.
         taken:
           type: array
           items:
@@ -14397,13 +14396,13 @@ components:
         extendable_ms:
           type: integer
           format: int64
-          description: The largest `visibility_ms` that an extension takes now.
+          description: The largest `visibility_ms` that an extension accepts now.
       required:
       - left_ms
       - extendable_ms
     Nacked:
       type: object
-      description: The delivery is given back.
+      description: The delivery is rejected.
       properties:
         nack:
           type: boolean
@@ -14411,7 +14410,7 @@ components:
         state:
           type: string
           description: 'Given only if the message is not simply ready again: `dead` after its last delivery, `expired` after
-            its life, `delayed` by a back-off, `cancelled` if its cancel was asked for.'
+            its TTL, `delayed` by a back-off, `cancelled` if its cancellation was requested.'
         delay_ms:
           type: integer
           format: int64
@@ -14477,7 +14476,7 @@ components:
           - integer
           - 'null'
           format: int64
-          description: Longest life of a message, in milliseconds. A message can have a shorter `ttl_ms`. A change applies
+          description: Maximum lifetime of a message, in milliseconds. A message can have a shorter `ttl_ms`. A change applies
             to messages that are published afterwards.
         dead_retention_ms:
           type: integer
@@ -14573,7 +14572,7 @@ components:
         now_ms:
           type: integer
           format: int64
-          description: Time of the answer, in milliseconds since 1970 by the clock of Redis.
+          description: Time of the response, in milliseconds since 1970 by the clock of Redis.
       required:
       - messages
       - next
@@ -14619,7 +14618,7 @@ components:
           description: End of the traceback with which it became a dead letter.
         cancelling:
           type: boolean
-          description: Whether it is in flight although its cancel was asked for.
+          description: Whether it is in flight although its cancellation was requested.
         finished_ms:
           type:
           - integer
@@ -14797,7 +14796,7 @@ components:
         undelivered:
           type: integer
           format: int64
-          description: Number of deliveries that were given back. Deliveries that had already ended are not counted.
+          description: Number of deliveries that were requeued. Deliveries that had already ended are not counted.
       required:
       - undelivered
     Unscheduled:
@@ -15710,7 +15709,7 @@ components:
           type:
           - string
           - 'null'
-          description: Name of the node that does the partition's duties.
+          description: Name of the node that owns the partition.
         dead:
           type: integer
           format: int64
@@ -15758,7 +15757,7 @@ components:
           - 'null'
           format: int64
           description: How long the longest running delivery has lasted, extensions included, in milliseconds; null if there
-            is none. Of more than 20, it is looked for among those whose time is up next.
+            is none. If there are more than 20, only the 20 whose visibility timeout ends next are considered.
       required:
       - topic
       - ready
@@ -15876,7 +15875,8 @@ components:
         inflight:
           type: integer
           format: int64
-          description: Messages that were delivered and are hidden until they are acknowledged or their time is up.
+          description: Messages that were delivered and are hidden until they are acknowledged or their visibility timeout
+            ends.
         waiting:
           type: integer
           format: int64
@@ -15908,7 +15908,7 @@ components:
           - 'null'
           format: int64
           description: How long the longest running delivery has lasted, extensions included, in milliseconds; null if there
-            is none. Of more than 20, it is looked for among those whose time is up next.
+            is none. If there are more than 20, only the 20 whose visibility timeout ends next are considered.
         is_full:
           type: boolean
           description: Whether a publish is refused (`topic_full`), because there are `max_length` messages.
@@ -15934,7 +15934,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/TopicMoment'
-          description: One for each minute, and last the present one. A node records the 200 topics with the most messages
+          description: One sample for each minute, then the current one. A node records the 200 topics with the most messages
             and dead letters, from its first request about queues until it stops.
       required:
       - moments
@@ -16043,7 +16043,7 @@ components:
           type: string
           description: Ordering key. Messages with the same key are delivered one at a time, in order.
         headers:
-          description: Texts for the consumer besides the payload, by name.
+          description: 'Headers for the consumer: strings by name, next to the payload.'
       required:
       - name
       - next_ms
@@ -16094,7 +16094,7 @@ components:
         now_ms:
           type: integer
           format: int64
-          description: Time of the answer, in milliseconds since 1970 by the clock of Redis.
+          description: Time of the response, in milliseconds since 1970 by the clock of Redis.
       required:
       - workers
       - next
@@ -16145,7 +16145,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/RunningMessage'
-          description: Its deliveries, oldest first. They are looked for among 1000 of each topic.
+          description: Its deliveries, oldest first. At most 1000 deliveries of each topic are searched.
       required:
       - name
       - host

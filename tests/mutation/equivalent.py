@@ -69,7 +69,7 @@ _REASONS = {
     "queue/admin/peek.py:peek:boundary:1": "a page has at least one message, so the next one never begins at 0",
     "queue/delivery/receipt_format.py:parse_all:never:1": "the receipts are parsed one by one, which only costs more",
     "queue/schedules/schedule_times.py:Times.after:boundary:1": "CronSim never returns the time that it starts from",
-    "queue/listing/topic_stream.py:WatchedTopic.look:boundary:1": "two readings of a clock are never equal",
+    "queue/listing/topic_stream.py:WatchedTopic.refresh:boundary:1": "two readings of a clock are never equal",
     "queue/listing/topic_stream.py:topic_states:boundary:1": "two readings of a clock are never equal",
     "queue/listing/topic_stream.py:topic_states:drop:3": "the same events are sent, in fewer turns of the event loop",
     "queue/delivery/undeliver.py:undeliver:never:1": "an empty list costs a call of Redis, which gives back nothing",

@@ -169,7 +169,7 @@ def _equal_names() -> None:
 def _remembered_names() -> None:
     # In ARGV, a dead letter's name follows its id.
     come = "for at = FIRST.id, #ARGV, 3 do if ARGV[at] == id then id = ARGV[at + 1] break end end"
-    replace_in_lua({"queue/dead_letters/move_in": before("has_come", come)})
+    replace_in_lua({"queue/dead_letters/move_in": before("was_moved_in", come)})
 
 
 @_known_bug("an error after a write says that nothing was changed")
@@ -254,7 +254,7 @@ def _silent_cancel() -> None:
 
 @_known_bug("jobs: a cancel frees the key of a running message")
 def _frees_key() -> None:
-    frees = r"\0 pass_turn(queue, (select(3, attributes_of_delivery(delivered))))"
+    frees = r"\0 release_key_slot(queue, (select(3, attributes_of_delivery(delivered))))"
     replace_in_lua({"queue/jobs/cancel": text("mark_jobs(queue)", frees)})
 
 

@@ -1,6 +1,6 @@
 --- queue.configure: change the settings of a topic.
--- Promises: the named settings are set or reset; the others stay. A change is refused if it would disturb the order of messages
---   under way or drop accepted messages. Waiting consumers are woken if the change lets them have messages.
+-- Promises: the named settings are set or reset; the others stay. A change is refused if it would disturb the order of queued
+--   messages or drop accepted messages. Waiting consumers are woken if the change lets them have messages.
 -- KEYS: fence outcome queue
 -- ARGV:
 --   changes: values by name, packed; an empty value resets a setting
@@ -9,10 +9,10 @@
 --   TOPIC_IN_USE why:text: refused: the change would harm existing messages
 -- Complexity: O(log f) with f in flight; wakes at most 1000
 --- @use lib/idempotency, queue/lib/due, queue/lib/queue, queue/lib/waiting_consumers
-local queue, answer = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
-answer = answer or find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local config, changes = queue.config, cmsgpack.unpack(ARGV.changes)
 if changes.key_concurrency and (tonumber(changes.key_concurrency) or 1) ~= (config.key_concurrency or 1) then
@@ -32,6 +32,6 @@ mark_special(queue)
 queue.packed_settings = cmsgpack.pack(config)
 redis.call("SET", queue.settings, queue.packed_settings)
 -- The owner of the partition finds out what is due under the new settings.
-expect_by(queue, queue.now_ms)
+wake_owner_by(queue, queue.now_ms)
 wake_consumers(queue)
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, queue.packed_settings })

@@ -16,7 +16,7 @@
 -- Retry: read-only
 --- @use queue/lib/job, queue/lib/record
 local part, last, place = ARGV.part, ARGV.member, ARGV.place
-local page_max, look_max, bytes_max = 100, 1000, 1048576
+local page_max, scan_max, bytes_max = 100, 1000, 1048576
 local sets = {
   inflight = KEYS.inflight,
   delayed = KEYS.delayed,
@@ -38,15 +38,15 @@ local function start_in(set)
   return redis.call("ZCOUNT", set, "-inf", "(" .. place)
 end
 
--- The same in the list, whose head may have moved. Returns false if the last member must be looked for nearer the head, and
+-- The same in the list, whose head may have moved. Returns false if the last member must be searched for nearer the head, and
 -- where.
 local function start_in_list()
   local at = tonumber(place)
   if at == 0 or redis.call("LINDEX", KEYS.ready, at - 1) == last then
     return at
   end
-  local from = math.max(at - look_max, 0)
-  for offset, id in ipairs(redis.call("LRANGE", KEYS.ready, from, at + look_max)) do
+  local from = math.max(at - scan_max, 0)
+  for offset, id in ipairs(redis.call("LRANGE", KEYS.ready, from, at + scan_max)) do
     if id == last then
       return from + offset
     end
@@ -90,14 +90,14 @@ for at = 1, #found, 2 do
     break
   end
   reply[3], reply[4] = member, score
-  local id = part == "waiting" and id_in_line(member) or member
+  local id = part == "waiting" and ordering_member_id(member) or member
   local record, delivered, reason, job, result, progress, traceback = unpack(redis.call(
     "HMGET", KEYS.messages, id, delivery_field .. id, reason_field .. id, job_field .. id, result_field .. id,
     progress_field .. id, traceback_field .. id
   ))
   if record and not is_elsewhere(id) then
     local _, expires_at = attributes_of(record)
-    local follows_batch = part == "waiting" and string.sub(key_in_line(member), 1, 1) == batch_field
+    local follows_batch = part == "waiting" and string.sub(ordering_member_key(member), 1, 1) == batch_field
     record = record .. (KEYS.shared and (redis.call("HGET", KEYS.shared, id) or "null") or "")
     bytes = bytes + #record + #(result or "") + #(progress or "") + #(traceback or "")
     for _, value in ipairs({

@@ -1,21 +1,21 @@
---- queue.import: store exported messages in a queue, each in its state and with its past.
--- Promises: they are stored in the order given. A message is not stored if its id is in the queue, or if its life is over. A
---   pause, max_length and dedup_ms keep none out, and no other message is dropped.
+--- queue.import: store exported messages in a queue, each with its state and delivery history.
+-- Promises: they are stored in the order given. A message is not stored if its id is in the queue, or if it has expired. A
+--   pause, max_length and dedup_ms do not apply, and no other message is dropped.
 -- KEYS: fence outcome queue
 -- ARGV:
 --   messages: packed, each by name: id, data, state (ready, delayed, dead or finished), published_ms, priority, expires_at,
 --     key, headers; at_ms: when it is due, when it died, or until when it is kept. If it has them: attempts, consumer,
 --     delivered_ms, error; reason, traceback, job, result, progress as in queue/lib/record
 -- Replies:
---   OK stored[]: for each message 1; 0 when it is there already; -1 when another message has its id; -2 when its life is over.
+--   OK stored[]: for each message 1; 0 when it is there already; -1 when another message has its id; -2 when it has expired.
 --     At the read budget only the first ones have a value: call again for the others
 -- Complexity: O(n log m) with n messages, at most 100, and m messages of the queue
 --- @use lib/idempotency, limits, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/read_budget
 --- @use queue/lib/record, queue/lib/waiting_consumers
-local queue, answer = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
-answer = answer or find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local dead_retention_ms = queue.config.dead_retention_ms or dead_retention_ms_default
 
@@ -28,7 +28,7 @@ local function end_of(message)
 end
 
 -- Returns the reply for a message that is not to be stored.
-local function keep_out(message)
+local function skip_code(message)
   local record = read_record(queue, message.id)
   if record ~= "" then
     return published_ms(record) == message.published_ms and 0 or -1
@@ -75,7 +75,7 @@ local function write_fields(message)
   end
 end
 
-local function give_state(message)
+local function set_state(message)
   local id, state, ends_at = message.id, message.state, end_of(message)
   if state == "dead" then
     redis.call("ZADD", queue.dead, message.at_ms, id)
@@ -84,13 +84,13 @@ local function give_state(message)
     redis.call("ZADD", queue.expiring, string.format("%.0f", (state == "finished" and finished_band or 0) + ends_at), id)
   end
   if ends_at > 0 then
-    expect_by(queue, ends_at)
+    wake_owner_by(queue, ends_at)
   end
-  -- A delayed message has the turn of its ordering key only if it was given back.
-  if state == "delayed" and (not message.delivered_ms or take_turn(queue, id, message.key)) then
+  -- A delayed message holds a slot of its ordering key only if it was nacked.
+  if state == "delayed" and (not message.delivered_ms or acquire_key_slot(queue, id, message.key)) then
     redis.call("ZADD", queue.delayed, message.at_ms, id)
-    expect_by(queue, math.ceil(message.at_ms))
-  elseif state == "ready" and take_turn(queue, id, message.key) then
+    wake_owner_by(queue, math.ceil(message.at_ms))
+  elseif state == "ready" and acquire_key_slot(queue, id, message.key) then
     make_ready(queue, id, message.priority)
   end
 end
@@ -100,11 +100,11 @@ for at, message in ipairs(cmsgpack.unpack(ARGV.messages)) do
   if not has_read_budget(queue) then
     break
   end
-  reply[at + 1] = keep_out(message) or 1
+  reply[at + 1] = skip_code(message) or 1
   if reply[at + 1] == 1 then
     mark_special(queue)
     write_fields(message)
-    give_state(message)
+    set_state(message)
   end
 end
 wake_consumers(queue)

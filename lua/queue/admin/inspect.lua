@@ -1,5 +1,5 @@
 --- queue.inspect: show the number of messages in each state of a topic, and its settings.
--- Promises: changes nothing. Lapsed deliveries and messages whose delay is over count as ready.
+-- Promises: changes nothing. Timed-out deliveries and messages whose delay is over count as ready.
 -- KEYS: fence messages ready delayed inflight settings urgent ordering_queue removed waiting_consumers dead flow
 -- Replies:
 --   OK ready delayed inflight oldest_age_ms dead waiting waiting_consumers expired dropped settings:bytes errors:bytes

@@ -14,10 +14,10 @@
 -- Complexity: O(n log m) with n messages, at most 1000, and m in the state
 --- @use lib/idempotency, limits, queue/lib/message, queue/lib/queue, queue/lib/read_budget, queue/lib/record
 --- @use queue/lib/waiting_consumers
-local queue, answer = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
-answer = answer or find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local messages, are_dead = queue.messages, ARGV.state == "dead"
 local from = are_dead and queue.dead or queue.delayed
@@ -51,7 +51,7 @@ local function kick(id)
   elseif delivered then
     key = ""
   end
-  if take_turn(queue, id, key) then
+  if acquire_key_slot(queue, id, key) then
     make_ready(queue, id, priority)
   end
   return true

@@ -15,7 +15,7 @@
 -- Retry: read-only
 --- @use lib/clock, limits, queue/lib/job, queue/lib/message, queue/lib/record
 local state, offset, limit = ARGV.state, tonumber(ARGV.offset), math.min(ARGV.limit, peek_max)
-local look_max = 10000
+local scan_max = 10000
 local sets = { delayed = KEYS.delayed, inflight = KEYS.inflight, waiting = KEYS.ordering_queue, dead = KEYS.dead }
 
 -- Ids of the list, with an empty one in place of each that is to be skipped. Far behind the head, it is not known which ids
@@ -25,8 +25,8 @@ local function list_page(past, count)
   if redis.call("EXISTS", KEYS.removed) == 0 then
     return ids
   end
-  local is_removed = removal_reader(KEYS.removed)
-  if past > 0 and past <= look_max then
+  local is_removed = tombstone_reader(KEYS.removed)
+  if past > 0 and past <= scan_max then
     for _, id in ipairs(redis.call("LRANGE", KEYS.ready, 0, past - 1)) do
       is_removed(id)
     end
@@ -67,7 +67,7 @@ end
 for at = 1, #found, 2 do
   local id, time = found[at], found[at + 1]
   if state == "waiting" then
-    id, time = id_in_line(id), ""
+    id, time = ordering_member_id(id), ""
   elseif state == "finished" then
     time = time - finished_band
   end

@@ -15,15 +15,15 @@
 -- Complexity: O(n log m) with n removed, at most 1000 a call, or 200 of a topic with jobs, and m in the state; reads about 8 MiB
 --- @use lib/idempotency, lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/message, queue/lib/queue
 --- @use queue/lib/read_budget, queue/lib/record, queue/lib/waiting_consumers
-local queue, answer = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
-answer = answer or find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local state, config, removed = ARGV.state, queue.config, 0
 -- A purge has twice the usual budget, because it sends none of the records back.
 queue.bytes_read = -script_read_bytes_max
-local at_once = config.has_jobs and jobs_at_once_max or queue_move_max
+local batch_max = config.has_jobs and jobs_at_once_max or queue_move_max
 if state == "topic" and (config.subscriptions or config.subscription and not config.is_leaving) then
   return { TOPIC_IN_USE, config.subscription and "subscription" or "subscriptions" }
 end
@@ -38,7 +38,7 @@ end
 
 -- Takes this many of the remaining members of a set, and at least one.
 local function first_of(set)
-  return redis.call("ZRANGE", set, 0, math.max(at_once - removed, 1) - 1)
+  return redis.call("ZRANGE", set, 0, math.max(batch_max - removed, 1) - 1)
 end
 
 local function remove(id)
@@ -46,7 +46,7 @@ local function remove(id)
   removed = removed + 1
 end
 
--- `id_of` finds the id in a member that is none itself.
+-- `id_of` finds the id in a member that is not a plain id.
 local function purge_set(set, id_of)
   for _, member in ipairs(first_of(set)) do
     if has_read_budget(queue) then
@@ -59,11 +59,11 @@ end
 -- Ids leave the list with their messages, so that none remains to be skipped.
 local function purge_ready()
   purge_set(queue.urgent)
-  local ids, examined = redis.call("LPOP", queue.ready, math.max(at_once - removed, 1)) or {}, 0
+  local ids, examined = redis.call("LPOP", queue.ready, math.max(batch_max - removed, 1)) or {}, 0
   while examined < #ids and has_read_budget(queue) do
     examined = examined + 1
     local id = ids[examined]
-    if not is_passed_over(queue, id) then
+    if not consume_tombstone(queue, id) then
       local _, _, key = attributes_of(read_record(queue, id))
       end_message(queue, id, "removed", key)
       removed = removed + 1
@@ -75,12 +75,12 @@ local function purge_ready()
   return redis.call("EXISTS", queue.urgent, queue.ready) > 0
 end
 
-local function purge_line()
-  return purge_set(queue.ordering_queue, id_in_line)
+local function purge_ordering_queue()
+  return purge_set(queue.ordering_queue, ordering_member_id)
 end
 
 local function purge_finished()
-  for _, id in ipairs(first_finished(queue, finished_band - 1, math.max(at_once - removed, 1))) do
+  for _, id in ipairs(first_finished(queue, finished_band - 1, math.max(batch_max - removed, 1))) do
     end_message(queue, id, "removed", "")
     removed = removed + 1
   end
@@ -92,11 +92,11 @@ local function purge_ids()
   local running, is_left = {}, false
   for at = FIRST.id, math.min(#ARGV, FIRST.id + queue_move_max - 1) do
     local id = ARGV[at]
-    local is_meant = state == "" or redis.call("ZSCORE", queue.dead, id)
-    if is_meant and redis.call("ZSCORE", queue.inflight, id) then
+    local is_selected = state == "" or redis.call("ZSCORE", queue.dead, id)
+    if is_selected and redis.call("ZSCORE", queue.inflight, id) then
       running[#running + 1] = id
-    elseif is_meant and redis.call("HEXISTS", queue.messages, id) == 1 then
-      is_left = removed >= at_once or not has_read_budget(queue)
+    elseif is_selected and redis.call("HEXISTS", queue.messages, id) == 1 then
+      is_left = removed >= batch_max or not has_read_budget(queue)
       if not is_left then
         remove(id)
       end
@@ -107,7 +107,7 @@ end
 
 -- Messages that wait for their ordering key go first, so that they do not become ready meanwhile.
 local function purge_topic()
-  local more = purge_line()
+  local more = purge_ordering_queue()
     or purge_set(queue.delayed)
     or purge_set(queue.inflight)
     or purge_ready()
@@ -122,7 +122,7 @@ local function purge_topic()
     -- Consumers that wait get the next message, as if they had come after the removal.
     if not queue.shared and redis.call("EXISTS", queue.waiting_consumers) == 1 then
       mark_special(queue)
-      expect_by(queue, queue.now_ms)
+      wake_owner_by(queue, queue.now_ms)
     end
   end
   return more
@@ -135,7 +135,7 @@ if state == "topic" then
 elseif state == "ready" then
   more = purge_ready()
 elseif state == "waiting" then
-  more = purge_line()
+  more = purge_ordering_queue()
 elseif state == "" or (ARGV[FIRST.id] or "") ~= "" then
   more, running = purge_ids()
 elseif state == "finished" then
@@ -145,7 +145,7 @@ else
 end
 if state ~= "topic" and queue.is_listed then
   wake_consumers(queue)
-  -- The owner of the partition forgets an empty topic, and deletes a list that has only ids of removed messages.
-  expect_by(queue, queue.now_ms)
+  -- The owner of the partition deletes an empty topic, and deletes a list that has only ids of removed messages.
+  wake_owner_by(queue, queue.now_ms)
 end
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, removed, more and 1 or 0, running })

@@ -14,7 +14,7 @@
 --     more = 1 when there are other dead letters, 2 when there may be more among the ready messages; unexamined = number of given
 --     ids that the call did not reach; delivered is described in queue/lib/record; reason = redrive for a message that was ready
 -- Complexity: O(n log m) with n = 1000 messages examined, or the ids, and m in the topic; see also queue/lib/read_budget
--- Retry: safe with the same request id; a repeat claims what is left of the same messages
+-- Retry: safe with the same request id; a retry claims what is left of the same messages
 --- @use lib/idempotency, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/read_budget
 --- @use queue/lib/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
@@ -44,8 +44,8 @@ local function examine(id, is_ready)
   if record == "" or published_ms(record) > first_claimed_at then
     return -- gone, or published since under the same id
   end
-  local is_meant = which ~= "sent" and not is_ready or was_sent_here(record)
-  if is_meant then
+  local is_selected = which ~= "sent" and not is_ready or was_sent_here(record)
+  if is_selected then
     record = record .. count_read(queue, queue.shared and (redis.call("HGET", queue.shared, id) or "null"))
     reason = is_ready and "redrive" or without_claim(reason)
     found[#found + 1] = { id = id, delivered = delivered or "", record = record, reason = reason, is_ready = is_ready }
@@ -68,7 +68,7 @@ end
 -- behind another message keeps its place.
 local function first_ready()
   local ids, present, staying, leaving = redis.call("LRANGE", queue.ready, 0, examined_max - 1), {}, {}, {}
-  local is_removed = removal_reader(queue.removed)
+  local is_removed = tombstone_reader(queue.removed)
   for _, id in ipairs(ids) do
     local is_there = not is_removed(id)
     if is_there then
@@ -85,7 +85,7 @@ local function first_ready()
     redis.call("LPUSH", queue.ready, staying[at])
   end
   for _, id in ipairs(leaving) do
-    is_passed_over(queue, id)
+    consume_tombstone(queue, id)
   end
   return present
 end
@@ -140,7 +140,7 @@ for place, letter in ipairs(found) do
   if letter.is_ready then
     has_ready = true
     if not redis.call("ZSCORE", queue.delayed, letter.id) and redis.call("ZREM", queue.urgent, letter.id) == 0 then
-      leave_behind(queue, letter.id)
+      add_tombstone(queue, letter.id)
     end
     -- The first message goes back last, so that it is at the head again.
     redis.call("ZADD", queue.delayed, claimed_to + (#found - place) / 4096, letter.id)
@@ -153,7 +153,7 @@ for place, letter in ipairs(found) do
   end
 end
 if has_ready then
-  expect_by(queue, now_ms + ARGV.claim_ms)
+  wake_owner_by(queue, now_ms + ARGV.claim_ms)
 end
 if first_outcome then
   outcome, first_outcome[3] = first_outcome, claimed_to

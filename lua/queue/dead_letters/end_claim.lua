@@ -11,10 +11,10 @@
 -- Complexity: O(n log m) with n messages, at most 100, and m dead letters
 --- @use lib/idempotency, queue/lib/due, queue/lib/ending, queue/lib/message, queue/lib/queue, queue/lib/record
 --- @use queue/lib/waiting_consumers
-local queue, answer = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
-answer = answer or find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local ended = 0
 
@@ -45,6 +45,6 @@ end
 wake_consumers(queue)
 -- As long as the dead-letter topic accepts them, the owner sends the next ones without a pause.
 if ARGV.has_moved == "1" and queue.config.dead_letter_topic then
-  expect_by(queue, queue.now_ms)
+  wake_owner_by(queue, queue.now_ms)
 end
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, ended })

@@ -27,7 +27,7 @@ if subscription ~= "" and (not queues[1].packed_settings or queues[1].config.is_
   return { SUBSCRIPTION_UNKNOWN }
 end
 
-local function has_come(id)
+local function was_moved_in(id)
   for _, queue in ipairs(queues) do
     if tonumber(redis.call("ZSCORE", queue.seen, id) or 0) > now_ms then
       return true
@@ -46,7 +46,7 @@ local function is_taken(name)
 end
 
 -- A job that was kept when it moved away as a dead letter makes room for its return. Returns its own keep_ms, if it has one.
-local function forget_moved(name)
+local function remove_moved_job(name)
   local keep_ms
   for _, queue in ipairs(queues) do
     local job = queue.config.has_jobs and read_packed(queue.messages, job_field .. name)
@@ -60,7 +60,7 @@ end
 
 local new, present = {}, {}
 for at = FIRST.id, math.min(#ARGV, FIRST.id + 299), 3 do
-  if not has_come(ARGV[at]) then
+  if not was_moved_in(ARGV[at]) then
     new[#new + 1] = at
   end
 end
@@ -82,7 +82,7 @@ local options = unpack_options(ARGV.options)
 for _, at in ipairs(new) do
   local id, name = ARGV[at], ARGV[at + 1]
   local own = named_options(options[(at - FIRST.id) / 3 + 1])
-  own.keep_ms = name ~= "" and forget_moved(name) or nil
+  own.keep_ms = name ~= "" and remove_moved_job(name) or nil
   local known_as = name ~= "" and not is_taken(name) and name or id
   for _, queue in ipairs(queues) do
     -- The ids that a queue keeps for deduplication concern only publishes.
@@ -92,7 +92,7 @@ for _, at in ipairs(new) do
   store_for_all(queues, known_as, "0", ARGV[at + 2], own, at, present)
   for _, queue in ipairs(queues) do
     redis.call("ZADD", queue.seen, now_ms + remembered_ms, id)
-    expect_by(queue, now_ms + remembered_ms)
+    wake_owner_by(queue, now_ms + remembered_ms)
   end
 end
 wake_in_all(queues)

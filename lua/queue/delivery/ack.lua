@@ -25,9 +25,9 @@ if is_special or KEYS.shared then
   end
 end
 if ARGV.fingerprint ~= "" then
-  local answer = find_outcome(KEYS.outcome, ARGV.fingerprint)
-  if answer then
-    return answer
+  local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
+  if early_reply then
+    return early_reply
   end
 end
 local queue, end_acked

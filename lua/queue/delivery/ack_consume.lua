@@ -31,8 +31,8 @@ if is_refused then
   return first_outcome
 end
 local generation = generation_of(ARGV.fence)
-local asked = new_request(tonumber(ARGV.max), ARGV.visibility_ms, ARGV.overrides, ARGV.consumer, generation)
-local now_ms = tonumber(asked.now_ms)
+local request = new_request(tonumber(ARGV.max), ARGV.visibility_ms, ARGV.overrides, ARGV.consumer, generation)
+local now_ms = tonumber(request.now_ms)
 local plain = {
   messages = KEYS.messages,
   ready = KEYS.ready,
@@ -51,7 +51,7 @@ end
 -- The fast path is for a plain list for which the time of the next due work is known.
 local due_at = tonumber(redis.call("ZSCORE", KEYS.due, KEYS.ready) or nil)
 local is_special = packed_settings and packed_settings ~= ""
-local is_plain = not is_special and due_at and due_at > now_ms and due_at <= asked.ends_at
+local is_plain = not is_special and due_at and due_at > now_ms and due_at <= request.ends_at
 if not is_plain and not KEYS.flow then
   return { TOPIC_KEYS_WANTED, 0 }
 end
@@ -66,7 +66,7 @@ if acked == 0 and ARGV.if_acked == "1" then
   return reply
 end
 if is_plain then
-  take_plainly(plain, asked, reply, outcome)
+  take_plainly(plain, request, reply, outcome)
 else
   if acked == 0 then
     ignore_maxmemory(queue.due)
@@ -75,10 +75,10 @@ else
   -- A consumer that was woken because of the freed capacity now has a message kept for it, too.
   due_at = process_if_due(queue, tonumber(redis.call("ZSCORE", queue.due, queue.ready) or nil))
   if FIRST.id + 3 * #codes > #ARGV then
-    take(queue, asked, "", due_at, reply, outcome)
+    take(queue, request, "", due_at, reply, outcome)
   end
 end
--- A caller that waits for messages next needs the outcome even if nothing has changed. Its repeat must take no other messages.
+-- A caller that waits for messages next needs the outcome even if nothing has changed. Its retry must take no other messages.
 if acked > 0 or #outcome > 2 or ARGV.keeps_only_changes ~= "1" then
   keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, outcome)
 end

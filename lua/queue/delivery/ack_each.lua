@@ -1,5 +1,5 @@
 --- queue.ack_each: serve several requests that each acknowledge one message of a topic, without a result.
--- Promises: the same as queue.ack for one request after the other. If one of them is a repeat, none is served (see
+-- Promises: the same as queue.ack for one request after the other. If one of them is a retry, none is served (see
 --   queue/lib/each_request).
 -- KEYS: fence queue outcome+
 -- ARGV:

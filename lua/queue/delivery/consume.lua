@@ -9,13 +9,13 @@
 --   consumer: name of the consumer
 --   overrides?: 1 = visibility_ms applies even if the topic has its own visibility timeout, empty = the topic's applies
 --   consumer_id?: session:number of a consumer that waits, empty = it does not wait
---   session_ms=0: how long the consumer_id keeps its place in the queue if there is no message for it, ms; 0 = it takes no
+--   session_ms=0: how long the consumer_id keeps its position in the queue if there is no message for it, ms; 0 = it takes no
 --     place
 -- Replies:
 --   OK messages[id:text receipt:text attempt record:bytes]: receipt is generation.attempt.time.id; attempt is negative if the
 --     message should be handled alone (see queue/lib/poison_messages); record is the publish time in ms, a space, and
 --     the payload, or a form with attributes (see queue/lib/record)
--- Complexity: O(n log f) with n = max, at most 1000, and f in flight; processes at most 1000 lapsed deliveries
+-- Complexity: O(n log f) with n = max, at most 1000, and f in flight; processes at most 1000 timed-out deliveries
 --   and 100 due messages of each other kind
 --- @use lib/clock, lib/fence, lib/idempotency, queue/lib/delivery, queue/lib/process_due, queue/lib/queue, queue/lib/receipt
 --- @use queue/lib/record, queue/lib/take, queue/lib/waiting_consumers
@@ -25,8 +25,8 @@ if found[1] ~= ARGV.fence then
   return refuse_fence(found[1], ARGV.fence)
 end
 
--- The fast path for one message of a topic without settings, for which the time of the next due work is known. It stands before
--- the functions that the other cases need, because to create those costs more than the whole fast path.
+-- The fast path for one message of a topic without settings, for which the time of the next due work is known. It comes before
+-- the functions that the other cases need, because creating those costs more than the whole fast path.
 local consumer_id, has_empty_settings = ARGV.consumer_id, packed_settings == empty_settings and KEYS.flow and not KEYS.shared
 local is_alone = ARGV.max == "1" and (packed_settings == "" and consumer_id == "" or has_empty_settings)
 local is_new = is_alone and (ARGV.fingerprint == "" or redis.call("EXISTS", KEYS.outcome) == 0)
@@ -50,7 +50,7 @@ if due_at and due_at ~= "inf" then
     priority, expires_at, key = attributes_of(known[1])
   end
   if has_empty_settings and known and (known[2] or expires_at and expires_at > 0) then
-    -- It may have expired, or have to come alone.
+    -- It may have expired, or have to be delivered alone.
     redis.call("LPUSH", KEYS.ready, id)
   elseif known and known[1] then
     local generation = generation_of(ARGV.fence)
@@ -74,7 +74,7 @@ if is_special or KEYS.shared then
   end
 end
 local generation, reply, outcome = generation_of(ARGV.fence), { OK }, nil
-local asked = new_request(ARGV.max, ARGV.visibility_ms, ARGV.overrides, ARGV.consumer, generation)
+local request = new_request(ARGV.max, ARGV.visibility_ms, ARGV.overrides, ARGV.consumer, generation)
 if ARGV.fingerprint ~= "" then
   local first_outcome, is_refused = find_outcome(KEYS.outcome, ARGV.fingerprint)
   if is_refused then
@@ -86,9 +86,9 @@ if ARGV.fingerprint ~= "" then
       if not KEYS.flow then
         return { TOPIC_KEYS_WANTED, 0 }
       end
-      settle_consumer(with_settings(KEYS.queue, packed_settings, asked.now_ms + 0), consumer_id, 0, false)
+      settle_consumer(with_settings(KEYS.queue, packed_settings, request.now_ms + 0), consumer_id, 0, false)
     end
-    local queue = { messages = KEYS.messages, inflight = KEYS.inflight, shared = KEYS.shared, now_ms = asked.now_ms }
+    local queue = { messages = KEYS.messages, inflight = KEYS.inflight, shared = KEYS.shared, now_ms = request.now_ms }
     return deliver_again(queue, first_outcome, 2, KEYS.outcome, reply)
   end
   outcome = { OK }
@@ -97,9 +97,9 @@ end
 -- The fast path is for a plain list for which the time of the next due work is known.
 due_at = redis.call("ZSCORE", KEYS.due, KEYS.ready)
 local is_plain = not is_special and consumer_id == "" and due_at
-if is_plain and due_at - asked.now_ms > 0 and due_at - asked.ends_at <= 0 then
+if is_plain and due_at - request.now_ms > 0 and due_at - request.ends_at <= 0 then
   local queue = { messages = KEYS.messages, ready = KEYS.ready, inflight = KEYS.inflight }
-  local taken = take_plainly(queue, asked, reply, outcome)
+  local taken = take_plainly(queue, request, reply, outcome)
   if taken > 0 and outcome then
     keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, outcome)
   end
@@ -109,9 +109,9 @@ if not KEYS.flow then
   return { TOPIC_KEYS_WANTED, 0 }
 end
 
-local queue = with_settings(KEYS.queue, packed_settings, asked.now_ms + 0)
+local queue = with_settings(KEYS.queue, packed_settings, request.now_ms + 0)
 due_at = process_if_due(queue, tonumber(due_at or nil))
-local taken = take(queue, asked, consumer_id, due_at, reply, outcome)
+local taken = take(queue, request, consumer_id, due_at, reply, outcome)
 settle_consumer(queue, consumer_id, tonumber(ARGV.session_ms) or 0, taken > 0)
 if taken > 0 and outcome then
   keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, outcome)

@@ -1,6 +1,6 @@
 --- queue.consume_each: serve several requests that each take one message of a topic, and do not wait.
 -- Promises: the same as queue.consume for one request after the other. Only requests that get a message are served, and none if
---   one of them is a repeat (see queue/lib/each_request).
+--   one of them is a retry (see queue/lib/each_request).
 -- KEYS: fence queue outcome+
 -- ARGV:
 --   visibility_ms: visibility timeout of the deliveries, ms
@@ -18,10 +18,10 @@ if refusal then
   return refusal
 end
 local consumers = { unpack(ARGV, FIRST.consumer, math.min(#ARGV, FIRST.consumer + consume_batch_max - 1)) }
-local asked, taken = new_request(#consumers, ARGV.visibility_ms, ARGV.overrides, "", generation_of(ARGV.fence)), {}
-asked.consumers = consumers
+local request, taken = new_request(#consumers, ARGV.visibility_ms, ARGV.overrides, "", generation_of(ARGV.fence)), {}
+request.consumers = consumers
 local due_at = process_if_due(queue, tonumber(redis.call("ZSCORE", queue.due, queue.ready) or nil))
-for number = 1, take(queue, asked, "", due_at, reply, taken) do
+for number = 1, take(queue, request, "", due_at, reply, taken) do
   keep_own_outcome(outcomes[number], ARGV.keep_ms, taken[2 * number - 1], taken[2 * number])
 end
 return reply

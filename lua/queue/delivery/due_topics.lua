@@ -1,4 +1,4 @@
---- queue.due_topics: list the topics of a partition that need work, and say when the next does; a duty of its owner.
+--- queue.due_topics: list the topics of a partition that need work, and say when the next does; called by its owner.
 -- Promises: changes nothing except the recorded time of the owner's next check. The owner is woken if a topic needs work before
 --   that time.
 -- KEYS: fence duty due

@@ -10,7 +10,8 @@
 --   visibility_ms: minimum remaining time from now, ms
 --   progress?: replaces the progress of the message, opaque bytes; empty = it stays
 -- Replies:
---   OK left_ms is_cancelling?: the message stays invisible for this long from now; is_cancelling = 1 if its cancel was asked for
+--   OK left_ms is_cancelling?: the message stays invisible for this long from now; is_cancelling = 1 if its cancellation was
+--     requested
 --   EXTENSION_TOO_LONG most_ms: refused: most_ms is the longest extension that is still possible
 -- Complexity: O(log f) with f in flight
 --- @use lib/clock, lib/fence, lib/idempotency, lib/memory, limits, queue/lib/queue, queue/lib/receipt, queue/lib/record
@@ -29,13 +30,13 @@ local code, delivered, ends_at = look_up_receipt(queue, id, ARGV.delivery, ARGV.
 if code ~= OK then
   return { code }
 end
--- To search the settings costs less than to unpack them.
+-- Searching the settings costs less than unpacking them.
 local may_be_job = found[2] and string.find(found[2], "has_jobs", 1, true)
 local is_cancelling
 if may_be_job then
   is_cancelling = read_packed(queue.messages, job_field .. id).is_cancelled and 1
 end
--- This check comes after the look-up of the first outcome: a repeat must not report a delivery as extended if it has lapsed
+-- This check comes after the look-up of the first outcome: a retry must not report a delivery as extended if it has timed out
 -- since.
 if first_outcome then
   return { OK, first_outcome[2] or math.floor(ends_at - now_ms), is_cancelling } -- layout 2 did not keep the time

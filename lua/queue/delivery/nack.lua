@@ -1,8 +1,8 @@
---- queue.nack: give a delivered message back, or make it a dead letter.
+--- queue.nack: requeue a delivered message, or make it a dead letter.
 -- Promises: the message is delivered again, at once or after a delay. This delivery counts, unless `uncounted` is set. After
 --   max_deliveries deliveries, or if a reason is given, the message becomes a dead letter. Messages of an ordering key stay in
---   order. The last reported error is kept with the message until the message is gone. A message whose cancel was asked
---   for ends as cancelled.
+--   order. The last reported error is kept with the message until the message is gone. A message whose cancellation was
+--   requested ends as cancelled.
 -- KEYS: fence outcome queue
 -- ARGV:
 --   id: of the message
@@ -10,7 +10,7 @@
 --   generation: generation of its delivery
 --   delay_ms: how long it stays invisible first, ms
 --   backs_off?: 1 = the topic's back-off, if it has one, replaces delay_ms; empty = delay_ms applies
---   reason?: why it becomes a dead letter, empty = it is given back
+--   reason?: why it becomes a dead letter, empty = it is requeued
 --   uncounted?: 1 = this delivery does not count as an attempt, empty = it does
 --   error?: description of the error, without a <nul>, empty = none
 --   traceback?: kept if the message becomes a dead letter, empty = none
@@ -20,10 +20,10 @@
 --- @use lib/idempotency, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/last_errors, queue/lib/message
 --- @use queue/lib/poison_messages, queue/lib/queue, queue/lib/receipt, queue/lib/record, queue/lib/reserve
 --- @use queue/lib/subscription, queue/lib/waiting_consumers
-local queue, answer = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
-answer = answer or find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local id, reason, now_ms, config = ARGV.id, ARGV.reason, queue.now_ms, queue.config
 local code, delivered = look_up_receipt(queue, id, ARGV.delivery, ARGV.generation, generation_of(ARGV.fence))
@@ -32,7 +32,7 @@ if code ~= OK then
 end
 local is_uncounted, error_text = ARGV.uncounted == "1", ARGV.error
 local attempt = attempt_of(delivered) - (is_uncounted and 1 or 0)
--- A worker that answers has not vanished, even if it reports no error.
+-- A worker that sends a nack has not vanished, even if it reports no error.
 local replaces_error = error_text ~= "" or (not is_uncounted and has_vanished(delivered))
 
 -- The delay doubles with each delivery, up to a maximum. Jitter takes up to the given percentage off, so that messages that
@@ -48,8 +48,8 @@ local delay_ms = ARGV.backs_off == "1" and config.backoff_ms and back_off() or t
 local state = "ready"
 redis.call("ZREM", queue.inflight, id)
 if is_uncounted or replaces_error then
-  local noted = replaces_error and with_error(delivered, error_text) or delivered
-  redis.call("HSET", queue.messages, delivery_field .. id, with_attempt(noted, attempt))
+  local updated = replaces_error and with_error(delivered, error_text) or delivered
+  redis.call("HSET", queue.messages, delivery_field .. id, with_attempt(updated, attempt))
 end
 if is_cancelled(queue, id) then
   state = "cancelled"
@@ -67,14 +67,14 @@ elseif delay_ms > 0 then
   state = "delayed"
   shrink_reserve(queue.messages, id)
   redis.call("ZADD", queue.delayed, now_ms + delay_ms, id)
-  expect_by(queue, now_ms + delay_ms)
+  wake_owner_by(queue, now_ms + delay_ms)
 else
   make_ready(queue, id, priority, true)
 end
 if error_text ~= "" and state ~= "cancelled" or state == "dead" then
-  note_error(queue, id, delivered, error_text ~= "" and error_text or reason)
+  record_error(queue, id, delivered, error_text ~= "" and error_text or reason)
 end
-note_use(queue)
+record_use(queue)
 wake_consumers(queue)
 local reply = { OK, state, state == "delayed" and delay_ms or 0 }
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)

@@ -1,5 +1,5 @@
---- queue.process_due: do the due work of a topic; a duty of the partition's owner.
--- Promises: lapsed deliveries and messages whose delay is over become ready or dead letters, messages whose ttl_ms has passed
+--- queue.process_due: do the due work of a topic; called by the partition owner.
+-- Promises: timed-out deliveries and messages whose delay is over become ready or dead letters, messages whose ttl_ms has passed
 --   are removed, and waiting consumers are woken. queue.consume does the same work, so consumers need not wait for the owner.
 -- KEYS: fence duty queue
 -- Replies:
@@ -7,7 +7,7 @@
 --     number of messages moved; time until the next work is due, -1 = none; topic to which the
 --     dead letters should be sent, empty = none
 --     is_idle = 1 when queue.expire_subscription is to be called
--- Complexity: O(log m) with m messages of the topic; processes at most 1000 lapsed deliveries and 100 due messages of each other
+-- Complexity: O(log m) with m messages of the topic; processes at most 1000 timed-out deliveries and 100 due messages of each other
 --   kind, and wakes at most 1000 consumers
 --- @use lib/duty, lib/memory, queue/lib/process_due, queue/lib/queue, queue/lib/subscription
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)

@@ -1,7 +1,7 @@
---- queue.undeliver: take back deliveries whose reply reached no caller, or whose message the consumer has not begun.
+--- queue.undeliver: requeue deliveries whose response was lost, or whose message the consumer has not started.
 -- Promises: the messages are ready again at their former places, and these deliveries are not counted. Deliveries that were
---   sent again in reply to a repeat of the request stay. A later repeat counts as a new request. Cancelled and expired
---   messages end instead: up to 200 in this call, and the others lapse, so that the owner ends them.
+--   sent again in reply to a retry of the request stay. A later retry counts as a new request. Cancelled and expired
+--   messages end instead: up to 200 in this call, and the others time out, so that the owner ends them.
 -- KEYS: fence outcome queue
 -- ARGV:
 --   caller?: caller that did not receive the deliveries, hexadecimal; it counts once, however often this call is sent
@@ -9,7 +9,7 @@
 --   delivery+: attempt and time of its delivery
 --   generation+: generation of its delivery
 -- Replies:
---   OK undelivered: number of messages taken back
+--   OK undelivered: number of messages requeued
 -- Complexity: O(n log f) with n messages, at most 1000, and f in flight; examines 100 messages of each priority
 -- Retry: safe without a fingerprint, or with the same caller
 --- @use lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/message, queue/lib/queue
@@ -18,9 +18,9 @@ local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
 end
-local messages, now_ms, look_max, callers_bytes_max = queue.messages, queue.now_ms, 100, 1000
+local messages, now_ms, scan_max, callers_bytes_max = queue.messages, queue.now_ms, 100, 1000
 
--- Whether the first delivery of this call is in the outcome. If not, the outcome belongs to a later repeat of the request.
+-- Whether the first delivery of this call is in the outcome. If not, the outcome belongs to a later retry of the request.
 local function has_these_deliveries(outcome, from)
   for at = from, #outcome, 2 do
     if outcome[at] == ARGV[FIRST.id] then
@@ -30,8 +30,8 @@ local function has_these_deliveries(outcome, from)
   return false
 end
 
--- Deletes the first outcome of the request, or removes one repeat from it. Returns whether these deliveries may be taken back.
-local function forget_outcome()
+-- Deletes the first outcome of the request, or removes one retry from it. Returns whether these deliveries may be requeued.
+local function revoke_outcome()
   local kept = redis.call("GET", KEYS.outcome)
   kept = kept and cmsgpack.unpack(kept)
   -- The outcome ends with the id and delivery of each message. In that of queue.ack_consume, the codes of the acknowledged
@@ -60,7 +60,7 @@ local function forget_outcome()
 end
 
 ignore_maxmemory(queue.due)
-if ARGV.fingerprint ~= "" and not forget_outcome() then
+if ARGV.fingerprint ~= "" and not revoke_outcome() then
   return { OK, 0 }
 end
 
@@ -76,7 +76,7 @@ end
 -- The first ids of one priority that came back earlier and had left the head before `place`. The id of a removed message keeps
 -- its position among its neighbours.
 local function returned_before(place, priority)
-  local first, is_removed = {}, removal_reader(queue.removed)
+  local first, is_removed = {}, tombstone_reader(queue.removed)
   local function is_before(id)
     if priority == 0 and is_removed(id) then
       return true
@@ -85,7 +85,7 @@ local function returned_before(place, priority)
     return delivered and first_taken_us(delivered) < place
   end
   local id = ready_at(0, priority)
-  while id and #first < look_max and is_before(id) do
+  while id and #first < scan_max and is_before(id) do
     first[#first + 1] = id
     id = ready_at(#first, priority)
   end
@@ -98,7 +98,7 @@ local function put_back_in_order(returned, priority)
   if #first > 0 and priority == 0 then
     redis.call("LPOP", queue.ready, #first)
   elseif #first > 0 then
-    redis.call("ZREM", queue.urgent, unpack(first, 1, math.min(#first, look_max)))
+    redis.call("ZREM", queue.urgent, unpack(first, 1, math.min(#first, scan_max)))
   end
   local at = #returned
   for other = #first, 1, -1 do
@@ -114,7 +114,7 @@ local function put_back_in_order(returned, priority)
   end
 end
 
-local undelivered, ended, has_lapsed, by_priority, current = 0, 0, false, {}, generation_of(ARGV.fence)
+local undelivered, ended, has_timed_out, by_priority, current = 0, 0, false, {}, generation_of(ARGV.fence)
 for at = FIRST.id, math.min(#ARGV, FIRST.id + 2999) - 2, 3 do
   local id = ARGV[at]
   local code, delivered = look_up_receipt(queue, id, ARGV[at + 1], ARGV[at + 2], current)
@@ -128,10 +128,10 @@ for at = FIRST.id, math.min(#ARGV, FIRST.id + 2999) - 2, 3 do
       end_message(queue, id, how, key)
     elseif how then
       redis.call("ZADD", queue.inflight, now_ms, id)
-      has_lapsed = true
+      has_timed_out = true
     else
       -- Messages that were taken together have the same place: the order in which they are named decides.
-      delivered = taken_back(delivered, (at - FIRST.id) / 3)
+      delivered = undone_delivery(delivered, (at - FIRST.id) / 3)
       redis.call("HSET", messages, delivery_field .. id, delivered)
       local returned = by_priority[priority] or {}
       returned[#returned + 1] = { id = id, place = first_taken_us(delivered) }
@@ -139,12 +139,12 @@ for at = FIRST.id, math.min(#ARGV, FIRST.id + 2999) - 2, 3 do
     end
   end
 end
-if has_lapsed then
-  expect_by(queue, now_ms)
+if has_timed_out then
+  wake_owner_by(queue, now_ms)
 end
 for priority, returned in pairs(by_priority) do
-  table.sort(returned, function(one, other)
-    return one.place < other.place
+  table.sort(returned, function(left, other)
+    return left.place < other.place
   end)
   put_back_in_order(returned, priority)
 end

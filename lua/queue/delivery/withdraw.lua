@@ -7,10 +7,10 @@
 --   OK withdrawn: 1, or 0 when the consumer did not wait
 -- Complexity: O(log t) with t waiting consumers; wakes at most 1000
 --- @use lib/idempotency, queue/lib/queue, queue/lib/waiting_consumers
-local queue, answer = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
-answer = answer or find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local withdrawn = redis.call("ZREM", queue.waiting_consumers, ARGV.consumer_id)
 if withdrawn == 1 then

@@ -1,6 +1,6 @@
 --- queue.batch: open a batch, publish members of it, and close it with the message that follows them.
--- Promises: either all of this is done or nothing. The message that follows is stored at once and waits. It becomes ready once,
---   when every member has ended. A message whose id is taken is not stored, and is no member. An open batch is forgotten
+-- Promises: the call is atomic. The message that follows is stored at once and waits. It becomes ready once,
+--   when every member has ended. A message whose id is taken is not stored, and is not a member. An open batch expires
 --   open_ms after its last call.
 -- KEYS: fence outcome queue
 -- ARGV:
@@ -19,10 +19,10 @@
 -- Complexity: O(n log m) with n messages, at most 1001, and m messages of the topic
 --- @use lib/idempotency, queue/lib/due, queue/lib/job, queue/lib/options, queue/lib/queue, queue/lib/record, queue/lib/store
 --- @use queue/lib/waiting_consumers
-local queue, answer = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
-answer = answer or find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local name, messages, now_ms = ARGV.name, cmsgpack.unpack(ARGV.batch), queue.now_ms
 local field, count = batch_field .. name, #messages / 3
@@ -69,14 +69,14 @@ for number = 1, then_id and count - 1 or count do
   reply[number + 3] = is_stored and 1 or 0
 end
 if then_id then
-  local place = place_in_line(field, 0, then_id)
+  local place = ordering_member(field, 0, then_id)
   store(queue, then_id, "0", messages[#messages], named_options(options[count]), count, true)
   redis.call("ZADD", queue.ordering_queue, 0, place)
   redis.call("HSET", queue.messages, place_field .. then_id, place)
   redis.call("ZREM", queue.expiring, field)
 else
   redis.call("ZADD", queue.expiring, now_ms + ARGV.open_ms, field)
-  expect_by(queue, now_ms + ARGV.open_ms)
+  wake_owner_by(queue, now_ms + ARGV.open_ms)
 end
 batch.then_id, reply[3] = then_id, batch.total
 save_batch(queue, name, batch)

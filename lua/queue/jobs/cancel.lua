@@ -1,6 +1,6 @@
 --- queue.cancel: end a message, whatever its state.
--- Promises: no delivery of a cancelled message begins. One that is in flight stays there, and keeps the turn of its ordering
---   key, until its consumer answers or the delivery lapses. The nodes are told which consumer has it.
+-- Promises: no delivery of a cancelled message begins. One that is in flight stays there, and keeps its slot of the ordering
+--   key, until it is acknowledged, is nacked or times out. The nodes are notified of its consumer.
 -- KEYS: fence outcome queue
 -- ARGV:
 --   id: of the message
@@ -10,10 +10,10 @@
 -- Complexity: O(log m) with m messages of the topic
 --- @use lib/idempotency, lib/memory, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/message, queue/lib/queue
 --- @use queue/lib/record, queue/lib/waiting_consumers
-local queue, answer = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
-answer = answer or find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local id, messages = ARGV.id, queue.messages
 if redis.call("HEXISTS", messages, id) == 0 then
@@ -40,7 +40,7 @@ if tonumber(redis.call("ZSCORE", queue.inflight, id) or 0) > queue.now_ms then
 else
   discard(queue, id, "cancelled")
   wake_consumers(queue)
-  -- The owner of the partition forgets an empty topic, and deletes a list that has only ids of removed messages.
-  expect_by(queue, queue.now_ms)
+  -- The owner of the partition deletes an empty topic, and deletes a list that has only ids of removed messages.
+  wake_owner_by(queue, queue.now_ms)
 end
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, state })

@@ -1,4 +1,4 @@
---- queue.cancelling: list the messages of a consumer whose cancel was asked for.
+--- queue.cancelling: list the messages of a consumer whose cancellation was requested.
 -- Promises: changes nothing. A message is listed until its delivery has ended.
 -- KEYS: fence settings expiring shared?
 -- ARGV:

@@ -6,14 +6,14 @@
 -- Replies:
 --   OK now_ms state:text ahead at_ms:digits delivered:bytes record:bytes reason:text traceback?:text job?:bytes result?:bytes
 --     progress?:bytes is_kept?: Redis time; the state: ready, delayed, inflight, waiting, dead or finished; ahead = number of
---     messages before a ready one, or, for a waiting one, the messages of its ordering key that wait before it or are under
---     way, or the pending members of its batch, -1 = not known; is_kept = 1 if it is kept after its end; the other fields as in
+--     messages before a ready one, or, for a waiting one, the messages of its ordering key that wait before it or hold a
+--     slot, or the pending members of its batch, -1 = not known; is_kept = 1 if it is kept after its end; the other fields as in
 --     queue.peek and queue/lib/record
 --   MESSAGE_UNKNOWN: there is no such message
 -- Complexity: O(log m) with m messages; searches the first 1000 of the list of ready ones
 -- Retry: read-only
 --- @use lib/clock, queue/lib/job, queue/lib/queue, queue/lib/record
-local id, look_max = ARGV.id, 1000
+local id, scan_max = ARGV.id, 1000
 local record, delivered, reason, place =
   unpack(redis.call("HMGET", KEYS.messages, id, delivery_field .. id, reason_field .. id, place_field .. id))
 if not record then
@@ -23,8 +23,8 @@ end
 local traceback, job, result, progress =
   unpack(redis.call("HMGET", KEYS.messages, traceback_field .. id, job_field .. id, result_field .. id, progress_field .. id))
 
-local function ahead_in_line()
-  local key = key_in_line(place)
+local function ahead_in_ordering_queue()
+  local key = ordering_member_key(place)
   if string.sub(key, 1, 1) == batch_field then
     return read_packed(KEYS.messages, key).pending or -1
   end
@@ -38,17 +38,17 @@ local function ahead_of_ready()
     return rank
   end
   -- Ids of removed messages do not count, even if they are equal to this one.
-  local at = redis.call("EXISTS", KEYS.removed) == 0 and redis.call("LPOS", KEYS.ready, id, "MAXLEN", look_max)
+  local at = redis.call("EXISTS", KEYS.removed) == 0 and redis.call("LPOS", KEYS.ready, id, "MAXLEN", scan_max)
   return at and at + redis.call("ZCARD", KEYS.urgent) or -1
 end
 
 -- Returns the state, the number of messages ahead, and the time that belongs to the state.
-local function whereabouts()
+local function locate()
   if result then
     return "finished", -1, string.format("%.0f", (redis.call("ZSCORE", KEYS.expiring, id) or finished_band) - finished_band)
   end
   if place then
-    return "waiting", ahead_in_line(), ""
+    return "waiting", ahead_in_ordering_queue(), ""
   end
   for state, set in pairs({ delayed = KEYS.delayed, inflight = KEYS.inflight, dead = KEYS.dead }) do
     local at_ms = redis.call("ZSCORE", set, id)
@@ -62,7 +62,7 @@ end
 if KEYS.shared then
   record = record .. (redis.call("HGET", KEYS.shared, id) or "null")
 end
-local state, ahead, at_ms = whereabouts()
+local state, ahead, at_ms = locate()
 local config = with_settings({}, redis.call("GET", KEYS.settings)).config
 local keep_ms = job and cmsgpack.unpack(job).keep_ms or config.keep_finished_ms or 0
 return {

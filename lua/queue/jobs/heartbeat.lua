@@ -4,7 +4,7 @@
 -- KEYS: fence workers worker_ends
 -- ARGV:
 --   member: queue<nul>consumer
---   about: what the worker says of itself, opaque bytes
+--   about: metadata of the worker, opaque bytes
 --   listed_ms: how long it is listed from now, ms; 0 = it leaves
 -- Replies:
 --   OK is_listed: 0 when it has left, or the partition has the maximum number of workers

@@ -1,4 +1,4 @@
---- queue.running: list the deliveries of a queue that have not lapsed, with their consumers.
+--- queue.running: list the deliveries of a queue that have not timed out, with their consumers.
 -- Promises: changes nothing.
 -- KEYS: fence messages inflight
 -- Replies:

@@ -7,7 +7,7 @@ local function first_in_list(queue)
   if redis.call("EXISTS", queue.removed) == 0 then
     return redis.call("LINDEX", queue.ready, 0)
   end
-  local is_removed = removal_reader(queue.removed)
+  local is_removed = tombstone_reader(queue.removed)
   for _, id in ipairs(redis.call("LRANGE", queue.ready, 0, 99)) do
     if not is_removed(id) then
       return id
@@ -15,7 +15,7 @@ local function first_in_list(queue)
   end
 end
 
--- How long the longest of the running deliveries has lasted, in ms; -1 if there is none. Also returns how many it looked at:
+-- How long the longest of the running deliveries has lasted, in ms; -1 if there is none. Also returns how many it examined:
 -- the 20 whose visibility timeout ends next. If there are more, a delivery that is extended again and again is among those 20
 -- before each extension.
 local function longest_delivery(queue, now_ms)
@@ -39,7 +39,7 @@ end
 
 -- Returns the counts and how many bytes it had to read. The counts: ready, delayed and in-flight messages; the age in ms of the
 -- next message in the list of ready ones (-1 if it is not known); dead letters; messages that wait for their ordering key;
--- waiting consumers. Lapsed deliveries and messages whose delay is over count as ready.
+-- waiting consumers. Timed-out deliveries and messages whose delay is over count as ready.
 local function count_messages(queue, now_ms)
   local head
   local counts = { redis.call("LLEN", queue.ready), 0, 0, -1, 0, 0, 0 }

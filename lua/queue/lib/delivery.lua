@@ -84,7 +84,7 @@ end
 
 -- Call this after acknowledgements in a queue that is more than a list. Wakes the consumers that these deliveries blocked.
 local function after_acks(queue)
-  note_use(queue)
+  record_use(queue)
   wake_consumers(queue)
 end
 
@@ -95,9 +95,9 @@ local function describe(reply, id, delivery, attempt, record, generation, handle
   reply[to + 3], reply[to + 4] = handle_alone and -attempt or attempt, record
 end
 
--- Adds the deliveries of a first outcome, starting at `from`, to the reply to a repeat of the request. The stored outcome has
--- no copies of the payloads. Deliveries that were acknowledged, have lapsed or were repeated since are left out, because their
--- receipts are no longer valid.
+-- Adds the deliveries of a first outcome, starting at `from`, to the reply to a retry of the request. The stored outcome has
+-- no copies of the payloads. Deliveries that were acknowledged, have timed out or were redelivered since are left out, because
+-- their receipts are no longer valid.
 local function deliver_again(queue, first_outcome, from, outcome, reply)
   for at = from, #first_outcome, 2 do
     local id, delivery = first_outcome[at], first_outcome[at + 1]
@@ -109,7 +109,7 @@ local function deliver_again(queue, first_outcome, from, outcome, reply)
       describe(reply, id, delivery, attempt_of(delivered), record, generation_of_delivery(delivered), has_vanished(delivered))
     end
   end
-  -- Counts how often the deliveries were sent again, because queue.undeliver takes back only deliveries that no caller
+  -- Counts how often the deliveries were sent again, because queue.undeliver requeues only deliveries that no caller
   -- received.
   local kept = cmsgpack.unpack(redis.call("GET", outcome))
   kept[3] = (kept[3] or 0) + 1

@@ -1,7 +1,7 @@
--- Scripts that serve several requests in one call, each with its own answer and request id.
+-- Scripts that serve several requests in one call, each with its own response and request id.
 --
 -- They serve the first n requests, perhaps none, and reply with one item for each. Nothing was done for the others: their node
--- sends each of them to the script for one request, which handles repeats and says why a request is refused.
+-- sends each of them to the script for one request, which handles retries and reports why a request is refused.
 --- @use lib/idempotency, queue/lib/queue
 
 -- Opens the queue. Returns a reply if no request can be served. Otherwise returns nothing and, by number of the request, where

@@ -11,7 +11,7 @@ local function release_payload(queue, id)
 end
 
 -- Ends a message that is in no state any more. `how`: done, cancelled, expired, or dead for a dead letter that has moved to
--- another topic; with these it may be kept as finished. With removed it never is. `key`: its ordering key if it has the turn of
+-- another topic; with these it may be kept as finished. With removed it never is. `key`: its ordering key if it holds a slot of
 -- that key, else empty.
 --
 -- Acknowledgements also pass the `result`. They come many at once and know the record, so they save commands with two more
@@ -39,7 +39,7 @@ local function end_message(queue, id, how, key, result, expires_at, is_deleted)
     redis.call("HINCRBY", queue.flow, "expired", 1)
   end
   if key ~= "" then
-    pass_turn(queue, key)
+    release_key_slot(queue, key)
   end
 end
 
@@ -58,7 +58,7 @@ local function discard(queue, id, how)
     local delivered, claim = unpack(redis.call("HMGET", queue.messages, delivery_field .. id, reason_field .. id))
     key = (delivered or claim) and key or ""
   elseif redis.call("ZREM", queue.inflight, id) == 0 and redis.call("ZREM", queue.urgent, id) == 0 and priority == 0 then
-    leave_behind(queue, id)
+    add_tombstone(queue, id)
   end
   end_message(queue, id, how, key)
 end
@@ -73,6 +73,6 @@ local function bury(queue, id, reason, key)
   if config.has_jobs then
     end_job(queue, id, "buried")
   end
-  pass_turn(queue, key)
-  expect_by(queue, config.dead_letter_topic and now_ms or now_ms + (config.dead_retention_ms or dead_retention_ms_default))
+  release_key_slot(queue, key)
+  wake_owner_by(queue, config.dead_letter_topic and now_ms or now_ms + (config.dead_retention_ms or dead_retention_ms_default))
 end

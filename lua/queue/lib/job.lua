@@ -4,12 +4,12 @@
 -- A finished message keeps its fields (see queue/lib/record), so nothing is copied and its id stays taken.
 --
 -- Every key costs each call of a queue's scripts, so jobs have no key of their own. They use three bands of scores in `expiring`:
---   a time                               besides the messages that expire then: the field of a batch that is forgotten then
+--   a time                               besides the messages that expire then: the field of a batch that expires then
 --   finished_band + a time               a finished message that is kept until then
---   cancelling_band + hash of consumer   a message in flight whose cancel was asked for
+--   cancelling_band + hash of consumer   a message in flight whose cancellation was requested
 --
--- Nodes hear of jobs on one channel: `e` or `c`, the queue's key `ready`, <nul>, and the id of a message that has ended or the
--- consumer whose message is being cancelled (simpul_server/queue/jobs/job_notices.py).
+-- Nodes are notified of jobs on one channel: `e` or `c`, the queue's key `ready`, <nul>, and the id of a message that has ended or
+-- the consumer whose message is being cancelled (simpul_server/queue/jobs/job_notices.py).
 --- @use limits, queue/lib/due, queue/lib/message, queue/lib/read_budget, queue/lib/record
 
 local finished_band, cancelling_band = 281474976710656, 562949953421312
@@ -41,22 +41,22 @@ local function save_batch(queue, name, batch)
     return
   end
   redis.call("ZADD", queue.expiring, queue.now_ms + batch_known_ms, field)
-  expect_by(queue, queue.now_ms + batch_known_ms)
+  wake_owner_by(queue, queue.now_ms + batch_known_ms)
   -- It waits with the field of the batch as its ordering key. It may have been removed, and its id used again.
-  local place = place_in_line(field, 0, id)
+  local place = ordering_member(field, 0, id)
   if redis.call("ZREM", queue.ordering_queue, place) == 1 then
     local counts = string.format('"batch-total":"%d","batch-failed":"%d"', batch.total, batch.failed)
     local record = with_headers(read_record(queue, id), counts)
     local priority, _, key = attributes_of(record)
     redis.call("HSET", messages, id, record)
     redis.call("HDEL", messages, place_field .. id)
-    if take_turn(queue, id, key) then
+    if acquire_key_slot(queue, id, key) then
       make_ready(queue, id, priority)
     end
   end
 end
 
--- What the end of a message means for jobs: its batch counts it, and those who wait for it are told. `how` as in end_message, or
+-- What the end of a message means for jobs: its batch counts it, and its waiters are notified. `how` as in end_message, or
 -- buried for a message that stays as a dead letter. Returns whether the message is kept as finished.
 local function end_job(queue, id, how, result)
   local messages, now_ms = queue.messages, queue.now_ms
@@ -91,7 +91,7 @@ local function end_job(queue, id, how, result)
   local until_ms = math.ceil((now_ms + keep_ms) / 1000) * 1000
   if queue.kept_until ~= until_ms then
     queue.kept_until, queue.kept_score = until_ms, string.format("%.0f", finished_band + until_ms)
-    expect_by(queue, until_ms)
+    wake_owner_by(queue, until_ms)
   end
   redis.call("ZADD", queue.expiring, queue.kept_score, id)
   return true

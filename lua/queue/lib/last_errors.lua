@@ -4,7 +4,7 @@
 local errors_max, characters_max = 5, 200
 
 -- `delivered`: the record of the failed delivery.
-local function note_error(queue, id, delivered, text)
+local function record_error(queue, id, delivered, text)
   local packed = redis.call("HGET", queue.flow, "errors")
   local errors = packed and cmsgpack.unpack(packed) or {}
   if #text > characters_max then

@@ -18,10 +18,10 @@ local function make_ready(queue, id, priority, is_first)
   redis.call("ZADD", queue.urgent, string.format("%.0f", score), id)
 end
 
--- Whether a message may become ready now. Messages with the same ordering key are under way one at a time (or key_concurrency
--- of them), in the order in which they came. The others wait in `ordering_queue`. A message is under way if it is ready, in
--- flight, or delayed after it was given back.
-local function take_turn(queue, id, key)
+-- Whether a message may become ready now. Messages with the same ordering key share one slot (or key_concurrency slots), in
+-- order of arrival. The others wait in `ordering_queue`. A message holds a slot while it is ready, in flight, or delayed after a
+-- nack.
+local function acquire_key_slot(queue, id, key)
   if key == "" then
     return true
   end
@@ -29,14 +29,14 @@ local function take_turn(queue, id, key)
     redis.call("HINCRBY", queue.keys_in_flight, key, 1)
     return true
   end
-  local place = place_in_line(key, redis.call("HINCRBY", queue.flow, "places", 1), id)
+  local place = ordering_member(key, redis.call("HINCRBY", queue.flow, "places", 1), id)
   redis.call("ZADD", queue.ordering_queue, 0, place)
   redis.call("HSET", queue.messages, place_field .. id, place)
   return false
 end
 
--- Call this when a message is no longer under way: the next message of its ordering key becomes ready.
-local function pass_turn(queue, key)
+-- Call this when a message frees its slot: the next message of its ordering key becomes ready.
+local function release_key_slot(queue, key)
   if key == "" then
     return
   end
@@ -47,22 +47,23 @@ local function pass_turn(queue, key)
     end
     return
   end
-  local id = id_in_line(place)
+  local id = ordering_member_id(place)
   redis.call("ZREM", queue.ordering_queue, place)
   redis.call("HDEL", queue.messages, place_field .. id)
   make_ready(queue, id, (attributes_of(read_record(queue, id))))
 end
 
--- Marks an id in the list of ready messages as removed. It is skipped when it reaches the head, because to search the list
+-- Marks an id in the list of ready messages as removed. It is skipped when it reaches the head, because searching the list
 -- would cost too much.
-local function leave_behind(queue, id)
+local function add_tombstone(queue, id)
   redis.call("HINCRBY", queue.removed, id, 1)
   redis.call("HINCRBY", queue.removed, "", 1)
   mark_special(queue)
 end
 
--- Whether an id taken from the list of ready messages belongs to a message that has been removed since.
-local function is_passed_over(queue, id)
+-- Whether an id taken from the list of ready messages belongs to a message that has been removed since. If so, removes its
+-- tombstone.
+local function consume_tombstone(queue, id)
   if not redis.call("HGET", queue.removed, id) then
     return false
   end
@@ -75,9 +76,9 @@ local function is_passed_over(queue, id)
   return true
 end
 
--- Returns a function that tells whether an id in the list belongs to a removed message. Call it for one id after the other,
+-- Returns a function that checks whether an id in the list belongs to a removed message. Call it for one id after the other,
 -- starting at the head: if a message was published again under the same id, the removed one comes first.
-local function removal_reader(removed)
+local function tombstone_reader(removed)
   local times_seen = {}
   return function(id)
     times_seen[id] = (times_seen[id] or 0) + 1

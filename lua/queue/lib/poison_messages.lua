@@ -1,15 +1,16 @@
--- Messages whose worker vanished: it neither acknowledged them nor gave them back.
+-- Messages whose worker vanished: it neither acknowledged nor nacked them.
 --
--- A message that ends its worker's process, for example because it needs too much memory, also ends the deliveries of all
+-- A message that crashes its worker's process, for example because it needs too much memory, also ends the deliveries of all
 -- others that this process had. If these were always delivered together again, all would become dead letters. So a message that
--- lapsed before its last delivery comes alone, and its consumer learns that it should handle no other meanwhile.
+-- timed out before its last delivery is delivered alone, and its consumer learns that it should handle no other meanwhile.
 --- @use queue/lib/record
 
--- The last error of such a message. It marks the message until a worker gives it back.
-local vanished = "the worker vanished or took too long: it did not answer before the visibility timeout"
+-- The last error of such a message. It marks the message until a worker nacks it. Stored records are compared with this text, so it
+-- must not change.
+local vanished = "the worker vanished or took too long: it did not early_reply before the visibility timeout"
 
--- Notes in the record of a lapsed delivery that the worker vanished.
-local function note_vanished(queue, id, delivered)
+-- Marks in the record of a timed-out delivery that the worker vanished.
+local function mark_vanished(queue, id, delivered)
   redis.call("HSET", queue.messages, delivery_field .. id, with_error(delivered, vanished))
 end
 

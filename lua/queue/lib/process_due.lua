@@ -1,4 +1,4 @@
--- Does the due work of a queue: lapsed deliveries become ready again, delays end, expired messages are removed, and consumers
+-- Does the due work of a queue: timed-out deliveries become ready again, delays end, expired messages are removed, and consumers
 -- are woken. One call does a limited amount of work; what is left is due again at once. `due` stays correct: nothing falls due
 -- before the time that it has.
 --- @use lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/last_errors, queue/lib/message
@@ -7,11 +7,11 @@
 local batch_max, retry_ms = 100, 1000
 
 -- The first members of a sorted set whose time has come.
-local function over(set, until_ms)
+local function due_members(set, until_ms)
   return redis.call("ZRANGEBYSCORE", set, "-inf", until_ms, "LIMIT", 0, batch_max)
 end
 
--- `delivered`: the record of the lapsed delivery. Returns whether that cost much: a dead letter, or the end of a job.
+-- `delivered`: the record of the timed-out delivery. Returns whether that cost much: a dead letter, or the end of a job.
 local function end_delivery(queue, id, delivered)
   local priority, expires_at, key = attributes_of_delivery(delivered)
   local deliveries_left = (queue.config.max_deliveries or max_deliveries_default) - attempt_of(delivered)
@@ -24,44 +24,44 @@ local function end_delivery(queue, id, delivered)
     return queue.config.has_jobs
   end
   if deliveries_left <= 0 then
-    note_vanished(queue, id, delivered)
+    mark_vanished(queue, id, delivered)
     bury(queue, id, "max_deliveries", key)
-    note_error(queue, id, delivered, vanished)
+    record_error(queue, id, delivered, vanished)
     return true
   end
   if deliveries_left == 1 and delivered ~= "" then
-    note_vanished(queue, id, delivered)
+    mark_vanished(queue, id, delivered)
     mark_special(queue)
   end
   make_ready(queue, id, priority, true)
   return false
 end
 
--- Lapsed deliveries go back to the head of the queue, so that they keep their place before newer messages. Those that lapsed
--- last go first, because the others will stand before them. All messages that a consumer took at once go back in one call, so
--- that nobody gets them out of order. Dead letters cost more, and a call makes fewer of them.
+-- Timed-out deliveries go back to the head of the queue, so that they keep their place before newer messages. Those that timed
+-- out last are pushed first, so that the others end up before them. All messages that a consumer took together go back in one call,
+-- so that nobody gets them out of order. Dead letters cost more, and a call makes fewer of them.
 local function end_deliveries(queue)
-  local lapsed = redis.call("ZREVRANGEBYSCORE", queue.inflight, queue.now_ms, "-inf", "LIMIT", 0, consume_batch_max)
+  local timed_out = redis.call("ZREVRANGEBYSCORE", queue.inflight, queue.now_ms, "-inf", "LIMIT", 0, consume_batch_max)
   local ended, died = 0, 0
-  while ended < #lapsed and died < batch_max and has_read_budget(queue) do
+  while ended < #timed_out and died < batch_max and has_read_budget(queue) do
     local from, fields = ended + 1, {}
-    for at = from, math.min(ended + batch_max, #lapsed) do
-      fields[#fields + 1] = delivery_field .. lapsed[at]
+    for at = from, math.min(ended + batch_max, #timed_out) do
+      fields[#fields + 1] = delivery_field .. timed_out[at]
     end
     for _, delivered in ipairs(redis.call("HMGET", queue.messages, unpack(fields))) do
       if has_read_budget(queue) then
         ended = ended + 1
-        died = died + (end_delivery(queue, lapsed[ended], delivered or "") and 1 or 0)
+        died = died + (end_delivery(queue, timed_out[ended], delivered or "") and 1 or 0)
       end
     end
-    redis.call("ZREM", queue.inflight, unpack(lapsed, from, ended))
+    redis.call("ZREM", queue.inflight, unpack(timed_out, from, ended))
   end
   return ended
 end
 
 local function end_delays(queue)
-  local over_now = over(queue.delayed, queue.now_ms)
-  for number, id in ipairs(over_now) do
+  local due_ids = due_members(queue.delayed, queue.now_ms)
+  for number, id in ipairs(due_ids) do
     if not has_read_budget(queue) then
       return number - 1
     end
@@ -71,25 +71,25 @@ local function end_delays(queue)
       local _
       priority, _, key = attributes_of(count_read(queue, record))
       was_claimed = claim and redis.call("HDEL", queue.messages, reason_field .. id) == 1
-      -- A message that was given back, or claimed while it was ready, already has its turn for its ordering key.
+      -- A message that was nacked, or claimed while it was ready, already holds a slot of its ordering key.
       key = (delivered or was_claimed) and "" or key
     end
     redis.call("ZREM", queue.delayed, id)
-    if take_turn(queue, id, key) then
+    if acquire_key_slot(queue, id, key) then
       make_ready(queue, id, priority, was_claimed)
     end
   end
-  return #over_now
+  return #due_ids
 end
 
 local function end_expired(queue)
   local now_ms = queue.now_ms
-  local ended = over(queue.expiring, now_ms)
+  local ended = due_members(queue.expiring, now_ms)
   for number, id in ipairs(ended) do
     if not has_read_budget(queue) then
       return number - 1
     end
-    -- A message in flight may still be acknowledged. It expires when its delivery lapses or it is given back.
+    -- A message in flight may still be acknowledged. It expires when its delivery times out or is nacked.
     if redis.call("ZSCORE", queue.inflight, id) then
       redis.call("ZREM", queue.expiring, id)
     elseif string.sub(id, 1, 1) == batch_field then
@@ -99,7 +99,7 @@ local function end_expired(queue)
       discard(queue, id, "expired")
     end
   end
-  local dead_too_long = over(queue.dead, now_ms - (queue.config.dead_retention_ms or dead_retention_ms_default))
+  local dead_too_long = due_members(queue.dead, now_ms - (queue.config.dead_retention_ms or dead_retention_ms_default))
   for _, id in ipairs(dead_too_long) do
     redis.call("ZREM", queue.dead, id)
     end_message(queue, id, "removed", "")
@@ -108,10 +108,10 @@ local function end_expired(queue)
   for _, id in ipairs(kept_too_long) do
     end_message(queue, id, "removed", "")
   end
-  local forgotten = over(queue.seen, now_ms)
+  local forgotten = due_members(queue.seen, now_ms)
   if #forgotten > 0 then
     redis.call("ZREM", queue.seen, unpack(forgotten))
-    forget_key_logs(queue, forgotten)
+    delete_key_logs(queue, forgotten)
   end
   return #ended + #dead_too_long + #kept_too_long + #forgotten
 end
@@ -144,7 +144,7 @@ local function next_due(queue)
   if woken then
     at = math.min(at, -tonumber(woken))
   end
-  -- When the last consumer has left, nothing else may remind the owner to forget the queue.
+  -- When the last consumer has left, nothing else may make the owner delete the queue.
   local wait_ends_ms = redis.call("PTTL", queue.waiting_consumers)
   if wait_ends_ms >= 0 then
     at = math.min(at, now_ms + wait_ends_ms + 1, rate_permits_at(queue))
@@ -164,7 +164,7 @@ local function clear_head(queue)
   end
   for _ = 1, batch_max do
     local id = redis.call("LINDEX", queue.ready, 0)
-    if not id or not is_passed_over(queue, id) then
+    if not id or not consume_tombstone(queue, id) then
       return false
     end
     redis.call("LPOP", queue.ready)
@@ -173,8 +173,8 @@ local function clear_head(queue)
 end
 
 -- Called when nothing is due. A queue that still has anything stays listed (see list_queue). A queue without settings and
--- without contents is forgotten.
-local function forget_if_gone(queue)
+-- without contents is deleted.
+local function delete_if_empty(queue)
   local first = next(queue.config)
   local is_set = first and (first ~= "has_jobs" or next(queue.config, first))
   if is_set or redis.call("EXISTS", queue.messages, queue.seen, queue.ready) > 0 then
@@ -198,10 +198,10 @@ local function process_due(queue)
   wake_consumers(queue)
   local at = has_more and now_ms or next_due(queue)
   if at == math.huge then
-    forget_if_gone(queue)
+    delete_if_empty(queue)
     return moved, nil
   end
-  expect(queue, math.max(at, now_ms), nil)
+  set_due_time(queue, math.max(at, now_ms), nil)
   return moved, at
 end
 

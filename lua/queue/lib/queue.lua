@@ -1,7 +1,7 @@
 -- A queue of messages, either of a topic or of one of its subscriptions. Functions take it as a table with its keys by name,
 -- its settings (`config`) and the time (`now_ms`).
 --
--- Most topics are a plain list of messages. To parse all keys of a topic costs Redis as much as to publish a message. So
+-- Most topics are a plain list of messages. Parsing all keys of a topic costs Redis as much as publishing a message. So
 -- scripts that are called often take only a few keys, which they name first, and ask for the others when they need them.
 -- Replies:
 --   SUBSCRIPTION_UNKNOWN: there is no subscription with this name
@@ -102,8 +102,8 @@ end
 
 -- How many messages a queue has, not counting dead letters.
 local function queue_length(queue)
-  local under_way = redis.call("ZCARD", queue.delayed) + redis.call("ZCARD", queue.inflight)
-  return ready_count(queue) + under_way + redis.call("ZCARD", queue.ordering_queue)
+  local delayed_or_in_flight = redis.call("ZCARD", queue.delayed) + redis.call("ZCARD", queue.inflight)
+  return ready_count(queue) + delayed_or_in_flight + redis.call("ZCARD", queue.ordering_queue)
 end
 
 -- How many messages could be delivered now if there were no rate.

@@ -80,15 +80,15 @@ local function use_rate(queue, count)
   end
 end
 
--- Delays a message with a claim (see queue.claim), so that it keeps its turn and returns to the head. Those of one key return
--- together, the last one first, and so stand in their order again.
+-- Delays a message with a claim (see queue.claim), so that it keeps its key slot and returns to the head. Those of one key return
+-- together, the last one first, which restores their order.
 local function hold_back(queue, id, key, until_ms)
   local last = tonumber(redis.call("HGET", queue.flow, key_held_field .. key) or 0)
   local due_at = (last > queue.now_ms and last or math.min(until_ms, queue.now_ms + held_ms_max)) - 1 / 4096
   redis.call("HSET", queue.flow, key_held_field .. key, due_at)
   redis.call("HSET", queue.messages, reason_field .. id, with_claim("", math.ceil(due_at)))
   redis.call("ZADD", queue.delayed, due_at, id)
-  expect_by(queue, math.ceil(due_at))
+  wake_owner_by(queue, math.ceil(due_at))
 end
 
 -- Holds a message back if the rate of its ordering key permits no delivery now. Otherwise counts its delivery.
@@ -100,14 +100,14 @@ local function is_held_back(queue, id, key)
     return true
   end
   log_deliveries(queue, field, 1)
-  local forgotten_at = queue.now_ms + (queue.config.per_ms or per_ms_default) + 1
-  redis.call("ZADD", queue.seen, forgotten_at, field)
-  expect_by(queue, forgotten_at)
+  local expires_at = queue.now_ms + (queue.config.per_ms or per_ms_default) + 1
+  redis.call("ZADD", queue.seen, expires_at, field)
+  wake_owner_by(queue, expires_at)
   return false
 end
 
 -- Takes members that have left `seen`.
-local function forget_key_logs(queue, members)
+local function delete_key_logs(queue, members)
   for _, member in ipairs(members) do
     if string.sub(member, 1, 1) == key_log_field then
       redis.call("HDEL", queue.flow, member, key_held_field .. string.sub(member, 2))

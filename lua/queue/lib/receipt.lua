@@ -1,12 +1,12 @@
 -- Which receipts are valid: that of a message's latest delivery, until the visibility timeout of that delivery ends. A stale
--- receipt cannot acknowledge, extend or give back a message. `check_receipt` is the only place with this rule.
+-- receipt cannot acknowledge, extend or nack a message. `check_receipt` is the only place with this rule.
 --
 -- A receipt is generation.attempt.time.id. It names the attempt, its time and the generation. After a loss of data, attempts
--- may be counted from the start again, and the clock may be that of another machine. The generation then tells a new delivery
--- from one that Redis forgot. `delivery` is attempt.time. Delivery and generation are empty when the caller names only the
+-- may be counted from the start again, and the clock may be that of another machine. The generation then distinguishes a new
+-- delivery from one that Redis lost. `delivery` is attempt.time. Delivery and generation are empty when the caller names only the
 -- message.
 -- Replies:
---   RECEIPT_EXPIRED: the visibility timeout passed, or the delivery was given back
+--   RECEIPT_EXPIRED: the visibility timeout passed, or the delivery was nacked
 --   RECEIPT_SUPERSEDED: the message was delivered again since, or Redis lost data
 --   ALREADY_ACKED: there is no such message, or it is finished
 --- @use queue/lib/record
@@ -34,8 +34,8 @@ local function check_receipt(queue, id, latest, visible_at, delivery, generation
     -- A receipt of the current generation is later than every loss of data, so attempt and time are enough to check it.
     local is_latest, has_its_time = is_delivery(latest, delivery, generation ~= current_generation and generation)
     if not is_latest then
-      -- A nack that does not count lowers the attempt and keeps the time. So the same time means that the message was given
-      -- back and has not been delivered again.
+      -- A nack that does not count lowers the attempt and keeps the time. So the same time means that the message was
+      -- nacked and has not been delivered again.
       return has_its_time and RECEIPT_EXPIRED or RECEIPT_SUPERSEDED
     end
   end

@@ -153,8 +153,8 @@ local function with_attempt(delivered, attempt)
   return attempt .. string.match(delivered, "^%d+(.*)$")
 end
 
--- The record of a delivery that is taken back: it does not count, and its place is later by these microseconds.
-local function taken_back(delivered, later_us)
+-- The record of a delivery that is undone: it does not count, and its place is later by these microseconds.
+local function undone_delivery(delivered, later_us)
   local attempt, noted, us, rest = string.match(delivered, "^(%d+)(%Z*%z%d+%.)(%d+)(%.%d+.*)$")
   return (attempt - 1) .. noted .. (us + later_us) .. rest
 end
@@ -188,14 +188,14 @@ end
 
 -- The functions below are about members of `ordering_queue`.
 
-local function place_in_line(key, number, id)
+local function ordering_member(key, number, id)
   return key .. "\0" .. string.format("%016.0f", number) .. id
 end
 
-local function id_in_line(place)
+local function ordering_member_id(place)
   return string.match(place, "^%Z+%z%d%d%d%d%d%d%d%d%d%d%d%d%d%d%d%d(.*)$")
 end
 
-local function key_in_line(place)
+local function ordering_member_key(place)
   return string.match(place, "^%Z+")
 end

@@ -9,7 +9,7 @@
 -- A publish may drop at most this many messages in addition to one for each that it stores, and may skip at most this many
 -- removed ones. It also stops at the read budget. Later publishes drop the rest; until then the queue is longer than its
 -- max_length.
-local beyond_max = 100
+local extra_drops_max = 100
 
 -- Stores messages without attributes or delay. One command for many is cheaper than one for each. `list` has id, delay_ms and
 -- data of a message at `first`, `first + step`, and so on. Returns false, and stores nothing, if one of the ids exists.
@@ -77,7 +77,7 @@ local function admit(queue, count, id_of, present, leaving)
   end
   local length = queue_length(queue)
   local room = config.max_length - length + (leaving or 0)
-  -- Ids are looked up only if the queue may become too long: to look up an id costs as much as to store it.
+  -- Ids are looked up only if the queue may become too long: looking up an id costs as much as storing it.
   local new = count > room and count_new(queue, count, id_of, present) or 0
   local excess = new > 0 and math.max(new - room, 0) or 0
   if excess > 0 and (config.overflow ~= "drop_oldest" or ready_count(queue) < excess) then
@@ -86,14 +86,14 @@ local function admit(queue, count, id_of, present, leaving)
     end
     return { TOPIC_FULL, length }
   end
-  return nil, math.min(excess, new + beyond_max)
+  return nil, math.min(excess, new + extra_drops_max)
 end
 
 -- Takes the message with the lowest priority that would be delivered next; returns false for an id that is to be skipped.
 local function pop_lowest(queue)
   local id = redis.call("LPOP", queue.ready)
   if id then
-    return not is_passed_over(queue, id) and id
+    return not consume_tombstone(queue, id) and id
   end
   local last = redis.call("ZRANGE", queue.urgent, -1, -1, "WITHSCORES")[2]
   local from = math.floor(last / band_width) * band_width
@@ -103,13 +103,13 @@ local function pop_lowest(queue)
 end
 
 local function drop_oldest(queue, excess)
-  local dropped, passed = 0, 0
+  local dropped, skipped = 0, 0
   -- Records are read only for their ordering keys.
   local has_keys = excess > 0 and redis.call("EXISTS", queue.keys_in_flight) == 1
-  while dropped < excess and passed < beyond_max and has_read_budget(queue) do
+  while dropped < excess and skipped < extra_drops_max and has_read_budget(queue) do
     local id = pop_lowest(queue)
     if not id then
-      passed = passed + 1
+      skipped = skipped + 1
     else
       local _, _, key = attributes_of(has_keys and read_record(queue, id) or "")
       end_message(queue, id, "removed", key)
@@ -121,7 +121,7 @@ local function drop_oldest(queue, excess)
   end
   if dropped < excess then
     -- The owner of the partition skips the rest.
-    expect_by(queue, queue.now_ms)
+    wake_owner_by(queue, queue.now_ms)
   end
 end
 
@@ -134,7 +134,7 @@ local function delay(queue, id, delay_ms, at)
     return false
   end
   redis.call("ZADD", queue.delayed, due_at + at / 4096, id)
-  expect_by(queue, due_at)
+  wake_owner_by(queue, due_at)
   return true
 end
 
@@ -145,7 +145,7 @@ local function record_with(queue, options, data)
     ttl_ms = retention_ms
   end
   local expires_at = ttl_ms > 0 and now_ms + ttl_ms or 0
-  -- To format a number costs as much as a call to Redis, so it is done once for all messages.
+  -- Formatting a number costs as much as a call to Redis, so it is done once for all messages.
   queue.now_digits = queue.now_digits or now_ms .. ""
   return new_record(queue.now_digits, options.priority, expires_at, options.key, options.headers, data), expires_at
 end
@@ -165,18 +165,19 @@ local function store(queue, id, delay_ms, data, options, at, is_held)
   end
   if dedup_ms then
     redis.call("ZADD", queue.seen, now_ms + dedup_ms, id)
-    expect_by(queue, now_ms + dedup_ms)
+    wake_owner_by(queue, now_ms + dedup_ms)
   end
   if expires_at > 0 then
     redis.call("ZADD", queue.expiring, expires_at + at / 4096, id)
-    expect_by(queue, expires_at)
+    wake_owner_by(queue, expires_at)
   end
   if options.keep_ms or options.batch then
     mark_jobs(queue)
     redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack({ keep_ms = options.keep_ms, batch = options.batch }))
   end
   local is_delayed = not is_held and delay_ms ~= "0" and delay(queue, id, delay_ms, at)
-  local length = not (is_held or is_delayed) and take_turn(queue, id, options.key) and make_ready(queue, id, options.priority)
+  local length = not (is_held or is_delayed) and acquire_key_slot(queue, id, options.key)
+    and make_ready(queue, id, options.priority)
   if queue.reserves and not (length and length <= backlog_min) then -- rare
     reserve_memory(queue.messages, id)
   end

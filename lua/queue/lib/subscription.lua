@@ -3,13 +3,13 @@
 --- @use limits, queue/lib/due
 
 -- Call this when a consumer asks for messages or ends a delivery.
-local function note_use(queue)
+local function record_use(queue)
   if queue.config.idle_ms then
     redis.call("HSET", queue.flow, "used_ms", queue.now_ms)
   end
 end
 
--- Whether the owner is to call queue.expire_subscription now, and when it is to look again; math.huge for a queue that stays.
+-- Whether the owner should call queue.expire_subscription now, and when it should check again; math.huge for a queue that stays.
 local function idle_state(queue)
   local config, now_ms = queue.config, queue.now_ms
   if not config.idle_ms then
@@ -37,6 +37,6 @@ local function leave_topic(topic, name, settings, own, now_ms)
   end
   config.subscriptions = #names > 0 and names or nil
   redis.call("SET", topic.settings, cmsgpack.pack(config))
-  -- The owner of the partition forgets the topic if nothing of it is left.
-  expect_by(topic, now_ms)
+  -- The owner of the partition deletes the topic if nothing of it is left.
+  wake_owner_by(topic, now_ms)
 end

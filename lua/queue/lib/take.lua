@@ -1,6 +1,6 @@
 -- Delivers ready messages: `take_plainly` those of a queue without settings, `take` those of any queue.
 --
--- `asked` is the result of new_request. Both functions add the deliveries to `reply`. If an outcome is kept for repeats, they
+-- `request` is the result of new_request. Both functions add the deliveries to `reply`. If an outcome is kept for retries, they
 -- add the id and delivery of each message to `outcome`. Both return the number of deliveries.
 --- @use lib/clock, lib/memory, limits, queue/lib/delivery, queue/lib/due, queue/lib/ending, queue/lib/message
 --- @use queue/lib/poison_messages, queue/lib/queue, queue/lib/rate, queue/lib/read_budget, queue/lib/receipt, queue/lib/record
@@ -20,7 +20,7 @@ local function new_request(max, visibility_ms, overrides, consumer, generation)
   }
 end
 
--- The outcome that is kept for repeats of a request that got one message.
+-- The outcome that is kept for retries of a request that got one message.
 local function outcome_of_one(id, delivery)
   return { OK, id, delivery }
 end
@@ -39,13 +39,13 @@ local function read_messages(messages, fields)
   })
 end
 
--- Delivers from a queue that is only a list, while nothing is due in it. To create all functions that `take` needs would cost
+-- Delivers from a queue that is only a list, while nothing is due in it. Creating all functions that `take` needs would cost
 -- more than this. `queue` has only messages, ready and inflight.
-local function take_plainly(queue, asked, reply, outcome)
-  local left, bytes, taken, deliveries, ends = math.min(asked.max, consume_batch_max), 0, 0, {}, {}
-  local generation, ends_at = asked.generation, asked.ends_at
+local function take_plainly(queue, request, reply, outcome)
+  local left, bytes, taken, deliveries, ends = math.min(request.max, consume_batch_max), 0, 0, {}, {}
+  local generation, ends_at = request.generation, request.ends_at
   -- All first deliveries of a call have the same record.
-  local first_delivered, first_delivery = begin_delivery(nil, asked.now_ms, asked.us, asked.consumer, generation)
+  local first_delivered, first_delivery = begin_delivery(nil, request.now_ms, request.us, request.consumer, generation)
   local first_receipt = receipt_of(generation, first_delivery, "")
   while left > 0 and bytes <= script_read_bytes_max do
     local ids = redis.call("LPOP", queue.ready, math.min(left, 25))
@@ -71,12 +71,12 @@ local function take_plainly(queue, asked, reply, outcome)
         local delivered, delivery, attempt, receipt = first_delivered, first_delivery, 1, first_receipt
         local before = found[2 * at]
         if before then
-          delivered, delivery, attempt = begin_delivery(before, asked.now_ms, asked.us, asked.consumer, generation)
+          delivered, delivery, attempt = begin_delivery(before, request.now_ms, request.us, request.consumer, generation)
           receipt = receipt_of(generation, delivery, "")
         end
         deliveries[#deliveries + 1] = fields[2 * at]
         deliveries[#deliveries + 1] = delivered
-        -- Fractions of a millisecond keep the order of messages of a batch when they lapse together.
+        -- Fractions of a millisecond keep the order of messages of a batch when they time out together.
         ends[#ends + 1] = ends_at + taken / 2048
         ends[#ends + 1] = id
         local to = #reply
@@ -114,7 +114,7 @@ end
 
 -- The next ids, with their scores if they have any, and how many ids of removed messages were skipped.
 local function next_ids(queue, count)
-  local ids, scores, passed = {}, {}, 0
+  local ids, scores, skipped = {}, {}, 0
   if queue.packed_settings then
     local popped = redis.call("ZPOPMIN", queue.urgent, count)
     for at = 1, #popped, 2 do
@@ -125,14 +125,14 @@ local function next_ids(queue, count)
   if #ids < count then
     local has_removed = queue.packed_settings and redis.call("EXISTS", queue.removed) == 1
     for _, id in ipairs(redis.call("LPOP", queue.ready, count - #ids) or {}) do
-      if has_removed and is_passed_over(queue, id) then
-        passed = passed + 1
+      if has_removed and consume_tombstone(queue, id) then
+        skipped = skipped + 1
       else
         ids[#ids + 1] = id
       end
     end
   end
-  return ids, scores, passed
+  return ids, scores, skipped
 end
 
 local function put_back(queue, ids, scores, from)
@@ -156,12 +156,12 @@ end
 
 -- Delivers from any queue. `consumer_id`: the calling consumer if it waits, else empty. `due_at`: the queue's value in `due`.
 -- With `asked.consumers`, each delivery goes to the next of these.
-local function take(queue, asked, consumer_id, due_at, reply, outcome)
-  local now_ms, config, ends_at = queue.now_ms, queue.config, asked.ends_at
-  if not asked.overrides and config.visibility_ms then
+local function take(queue, request, consumer_id, due_at, reply, outcome)
+  local now_ms, config, ends_at = queue.now_ms, queue.config, request.ends_at
+  if not request.overrides and config.visibility_ms then
     ends_at = now_ms + config.visibility_ms
   end
-  local left, passed, taken = share_of(queue, consumer_id, asked.max), 0, 0
+  local left, skipped, taken = share_of(queue, consumer_id, request.max), 0, 0
   -- Whatever this call has read before, there is budget for one message.
   queue.bytes_read = math.min(queue.bytes_read or 0, script_read_bytes_max)
   if left == 0 then
@@ -170,10 +170,10 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
   end
   -- The rate of a key, and the end of a job, can make the queue due earlier than `due_at`.
   local may_be_earlier = config.key_rate
-  while left > 0 and has_read_budget(queue) and passed < 1000 do
-    local ids, scores, removed_passed = next_ids(queue, math.min(left, 25))
-    passed = passed + removed_passed
-    if #ids == 0 and removed_passed == 0 then
+  while left > 0 and has_read_budget(queue) and skipped < 1000 do
+    local ids, scores, removed_skipped = next_ids(queue, math.min(left, 25))
+    skipped = skipped + removed_skipped
+    if #ids == 0 and removed_skipped == 0 then
       break
     end
     local found = #ids > 0 and read_messages(queue.messages, fields_of(ids)) or {}
@@ -201,24 +201,25 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
         break
       elseif not record then
         -- An id without a record is left over from a partial loss of data.
-        passed = passed + 1
+        skipped = skipped + 1
       elseif is_lost or has_expired then -- rare
         end_message(queue, id, is_lost and "removed" or "expired", key)
-        passed, may_be_earlier = passed + 1, true
+        skipped, may_be_earlier = skipped + 1, true
       elseif is_held then
-        passed = passed + 4
+        skipped = skipped + 4
       else
-        -- Deliveries to several consumers get places of their own, because each may be given back alone.
-        local consumer, later_us = asked.consumers and asked.consumers[taken + 1] or asked.consumer, asked.consumers and taken
+        -- Deliveries to several consumers get places of their own, because each may be requeued separately.
+        local consumer = request.consumers and request.consumers[taken + 1] or request.consumer
+        local later_us = request.consumers and taken
         local delivered, delivery, attempt =
-          begin_delivery(before, asked.now_ms, asked.us, consumer, asked.generation, priority, expires_at, key, later_us)
+          begin_delivery(before, request.now_ms, request.us, consumer, request.generation, priority, expires_at, key, later_us)
         record = payload and record .. payload or record
         deliveries[#deliveries + 1] = delivery_field .. id
         deliveries[#deliveries + 1] = delivered
-        -- Fractions of a millisecond keep the order of messages of a batch when they lapse together.
+        -- Fractions of a millisecond keep the order of messages of a batch when they time out together.
         ends[#ends + 1] = ends_at + taken / 2048
         ends[#ends + 1] = id
-        describe(reply, id, delivery, attempt, record, asked.generation, handle_alone)
+        describe(reply, id, delivery, attempt, record, request.generation, handle_alone)
         if outcome then
           outcome[#outcome + 1] = id
           outcome[#outcome + 1] = delivery
@@ -231,19 +232,19 @@ local function take(queue, asked, consumer_id, due_at, reply, outcome)
       redis.call("ZADD", queue.inflight, unpack(ends))
     end
   end
-  note_use(queue)
+  record_use(queue)
   if may_be_earlier then
     due_at = redis.call("ZSCORE", queue.due, queue.ready)
   end
   if taken > 0 then
-    expect(queue, ends_at, due_at)
-  elseif passed > 0 then
-    expect(queue, now_ms, due_at)
+    set_due_time(queue, ends_at, due_at)
+  elseif skipped > 0 then
+    set_due_time(queue, now_ms, due_at)
   end
   if taken > 0 and (config.rate or config.rate_per_s) then -- rare
     use_rate(queue, taken)
     if config.rate and redis.call("EXISTS", queue.waiting_consumers) == 1 then
-      expect_rate(queue)
+      wake_owner_for_rate(queue)
     end
   end
   return taken

@@ -1,9 +1,9 @@
 -- Consumers that wait for a message, in the sorted set `waiting_consumers`. Each is `session:number`, with the session of its
--- node. Its score is its place in the wait queue. For a woken consumer, the score is the negative of the time until which a
+-- node. Its score is its position in the wait queue. For a woken consumer, the score is the negative of the time until which a
 -- message is kept for it. A wake-up only says that there is a message: the node takes it with queue.consume. If it does not do
 -- so in time, the next consumer is woken.
 --- @use queue/lib/due, queue/lib/queue
-local wake_ms, woken_max, passed_max = 1000, 1000, 1000
+local wake_ms, woken_max, skipped_max = 1000, 1000, 1000
 local wait_ms_max = 120000 -- no consumer waits longer than this
 
 -- How many messages are kept for woken consumers.
@@ -21,10 +21,10 @@ local function may_take_head(waiting_consumers, urgent, removed, consumer_id, no
 end
 
 -- While the delivery rate is used up, only the passing of time can wake waiting consumers.
-local function expect_rate(queue)
+local function wake_owner_for_rate(queue)
   local at = rate_permits_at(queue)
   if at < math.huge then
-    expect_by(queue, at)
+    wake_owner_by(queue, at)
   end
 end
 
@@ -34,8 +34,8 @@ local function wake_consumers(queue)
     return
   end
   local now_ms = queue.now_ms
-  local free, woken, passed = deliverable(queue) - kept_for_woken(queue), 0, 0
-  while woken < math.min(free, woken_max) and passed < passed_max do
+  local free, woken, skipped = deliverable(queue) - kept_for_woken(queue), 0, 0
+  while woken < math.min(free, woken_max) and skipped < skipped_max do
     local first = redis.call("ZRANGEBYSCORE", queue.waiting_consumers, 1, "+inf", "LIMIT", 0, 1)[1]
     if not first then
       break
@@ -43,7 +43,7 @@ local function wake_consumers(queue)
     local session = string.match(first, "^%x+")
     if tonumber(redis.call("ZSCORE", queue.sessions, session) or 0) <= now_ms then
       redis.call("ZREM", queue.waiting_consumers, first)
-      passed = passed + 1
+      skipped = skipped + 1
     else
       redis.call("ZADD", queue.waiting_consumers, -(now_ms + wake_ms), first)
       redis.pcall("PUBLISH", wake_channel_of(queue.due) .. ":" .. session, first)
@@ -51,14 +51,14 @@ local function wake_consumers(queue)
     end
   end
   if woken > 0 then
-    expect_by(queue, now_ms + wake_ms)
+    wake_owner_by(queue, now_ms + wake_ms)
   else
-    expect_rate(queue)
+    wake_owner_for_rate(queue)
   end
 end
 
 -- Call this after a consumer has asked for messages. If it got any, it leaves the wait queue. If it got none, it keeps its
--- place for session_ms, or gets the first place if it was woken in vain. `consumer_id` is empty for a consumer that does not
+-- position for session_ms, or moves to the front if it was woken for nothing. `consumer_id` is empty for a consumer that does not
 -- wait.
 local function settle_consumer(queue, consumer_id, session_ms, has_taken)
   if consumer_id == "" then
@@ -82,5 +82,5 @@ local function settle_consumer(queue, consumer_id, session_ms, has_taken)
     redis.call("ZADD", queue.waiting_consumers, (last or 1000000000000) + 1, consumer_id)
   end
   redis.call("PEXPIRE", queue.waiting_consumers, wait_ms_max)
-  expect_by(queue, math.min(queue.now_ms + wait_ms_max, rate_permits_at(queue)))
+  wake_owner_by(queue, math.min(queue.now_ms + wait_ms_max, rate_permits_at(queue)))
 end

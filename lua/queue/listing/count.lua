@@ -1,5 +1,5 @@
 --- queue.count: count the messages in each state for several topics.
--- Promises: changes nothing. Lapsed deliveries and messages whose delay is over count as ready.
+-- Promises: changes nothing. Timed-out deliveries and messages whose delay is over count as ready.
 -- KEYS: fence part+
 --   part: of each topic or subscription 10 keys: messages, ready, delayed, inflight, urgent, ordering_queue, removed,
 --     waiting_consumers, dead and settings
@@ -28,11 +28,11 @@ for at = FIRST.part, math.min(#KEYS, topics_max * parts + 1), parts do
   for _, count in ipairs(counts) do
     reply[#reply + 1] = count
   end
-  local longest_ms, looked = -1, 0
+  local longest_ms, examined = -1, 0
   if counts[3] > 0 then
-    longest_ms, looked = longest_delivery(queue, now_ms)
+    longest_ms, examined = longest_delivery(queue, now_ms)
   end
-  reply[#reply + 1], deliveries = longest_ms, deliveries + looked
+  reply[#reply + 1], deliveries = longest_ms, deliveries + examined
   reply[#reply + 1] = full and 1 or 0
   if bytes > bytes_max or deliveries >= deliveries_max then
     break

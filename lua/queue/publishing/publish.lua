@@ -28,15 +28,15 @@ if packed_settings ~= "" or KEYS.shared then
   end
 end
 if ARGV.fingerprint ~= "" then
-  local answer = find_outcome(KEYS.outcome, ARGV.fingerprint)
-  if answer then
-    return answer
+  local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
+  if early_reply then
+    return early_reply
   end
 end
 local now_ms = redis_now()
 
--- The fast path for the most common request: one message without attributes or delay, for a topic without settings. It stands
--- before the functions that the other cases need, because to create those costs more than the whole fast path.
+-- The fast path for the most common request: one message without attributes or delay, for a topic without settings. It comes
+-- before the functions that the other cases need, because creating those costs more than the whole fast path.
 local has_empty_settings = packed_settings == empty_settings
 local is_plain = ARGV.options == "" and (not packed_settings or packed_settings == "" or has_empty_settings)
 if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
@@ -47,7 +47,7 @@ if is_plain and ARGV.batch == "" and ARGV.delay_ms == "0" then
   if stored == 1 and redis.call("RPUSH", KEYS.ready, ARGV.id) > backlog_min and ARGV.reserves == "1" then
     reserve_memory(KEYS.messages, ARGV.id)
   end
-  -- A duplicate that may be a dead letter takes the slow path, which has the keys to tell.
+  -- A duplicate that may be a dead letter takes the slow path, which has the keys to check that.
   if stored == 1 or not may_be_dead(KEYS.messages, ARGV.id) then
     if has_empty_settings then
       wake_consumers(with_settings(KEYS.queue, packed_settings, now_ms + 0))

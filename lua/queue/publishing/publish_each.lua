@@ -1,5 +1,5 @@
 --- queue.publish_each: serve several requests that each publish one message to a topic.
--- Promises: the same as queue.publish for one request after the other. If one of them is a repeat, would be refused or would drop
+-- Promises: the same as queue.publish for one request after the other. If one of them is a retry, would be refused or would drop
 --   a message, none is served (see queue/lib/each_request).
 -- KEYS: fence queue outcome+
 -- ARGV:

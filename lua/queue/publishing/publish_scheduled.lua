@@ -1,4 +1,4 @@
---- queue.publish_scheduled: publish the messages of a due schedule, and set its next tick; a duty of the partition's owner.
+--- queue.publish_scheduled: publish the messages of a due schedule, and set its next tick; called by the partition owner.
 -- Promises: a tick is published once: only the next tick can be published, and the same step sets the one after it. Nothing is
 --   published before its time, by Redis time.
 -- KEYS: fence duty topic_settings shared due sessions timetable schedules schedule_names part+
@@ -47,7 +47,7 @@ if #options > 0 then
   wake_in_all(queues)
 end
 if next_at ~= "" then
-  plan(timetable, member, next_at)
+  set_next_tick(timetable, member, next_at)
 else
   redis.call("ZREM", timetable, member)
   redis.call("ZREM", schedule_names, member)

@@ -1,4 +1,4 @@
---- queue.due_schedules: list the due schedules of a partition, and say when the next is due; a duty of its owner.
+--- queue.due_schedules: list the due schedules of a partition, and say when the next is due; called by its owner.
 -- Promises: changes nothing except the recorded time of the owner's next check. The owner is woken if a schedule becomes due
 --   before that time.
 -- KEYS: fence duty timetable schedules

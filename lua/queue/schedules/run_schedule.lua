@@ -3,16 +3,16 @@
 -- KEYS: fence outcome? topic_settings shared due sessions part+
 -- ARGV:
 --   id: id of the message
---   data?: its payload, opaque bytes; empty = the caller found no such schedule, so only a repeat is answered
+--   data?: its payload, opaque bytes; empty = the caller found no such schedule, so only a retry can succeed
 --   options?: as in queue.publish
 -- Replies:
 --   OK id:text: the message is stored
 --   SCHEDULE_UNKNOWN: there is no such schedule
 -- Complexity: O(s log m) with s subscriptions, at most 500, and m messages of one
 --- @use lib/clock, lib/idempotency, queue/lib/fan_out, queue/lib/options
-local answer = find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 if ARGV.data == "" then
   return { SCHEDULE_UNKNOWN }

@@ -13,9 +13,9 @@
 --   SCHEDULES_FULL: the topic has the maximum number of schedules already
 -- Complexity: O(log s) with s schedules of the partition
 --- @use lib/clock, lib/idempotency, queue/lib/due
-local answer = find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local timetable, schedules, schedule_names = KEYS.timetable, KEYS.schedules, KEYS.schedule_names
 local member, times, next_at = ARGV.member, ARGV.times, ARGV.next_at
@@ -35,5 +35,5 @@ if next_at ~= "" and before and planned and planned ~= "inf" and string.match(be
 end
 redis.call("HSET", schedules, member, times .. "\n" .. ARGV.spec)
 redis.call("ZADD", schedule_names, 0, member)
-plan(timetable, member, next_at ~= "" and next_at or "+inf")
+set_next_tick(timetable, member, next_at ~= "" and next_at or "+inf")
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, next_at })

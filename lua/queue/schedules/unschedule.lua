@@ -7,9 +7,9 @@
 --   OK removed: 1, or 0 when there was no such schedule
 -- Complexity: O(log s) with s schedules of the partition
 --- @use lib/idempotency
-local answer = find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 redis.call("ZREM", KEYS.timetable, ARGV.member)
 redis.call("ZREM", KEYS.schedule_names, ARGV.member)

@@ -16,7 +16,7 @@ if not idle_state(queue) then
 end
 ignore_maxmemory(queue.due)
 if not queue.config.is_leaving and redis.call("EXISTS", queue.waiting_consumers, queue.inflight) > 0 then
-  note_use(queue)
+  record_use(queue)
   return { OK, 0 }
 end
 local topic = { settings = KEYS.topic_settings, ready = KEYS.topic_ready, due = queue.due }

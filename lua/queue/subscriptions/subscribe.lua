@@ -11,9 +11,9 @@
 --   SUBSCRIPTIONS_FULL limit: refused: the topic already has the maximum number of subscriptions
 -- Complexity: O(s) with s subscriptions, at most 500
 --- @use lib/clock, lib/idempotency, limits, queue/lib/due
-local answer = find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local packed = redis.call("GET", KEYS.topic_settings)
 local config = packed and packed ~= "" and cmsgpack.unpack(packed) or {}
@@ -42,7 +42,7 @@ config.subscriptions, config.paused_in, config.paused_out = nil, nil, nil
 config.subscription = true
 if ARGV.idle_ms ~= "" then
   config.idle_ms, config.subscribed_ms = tonumber(ARGV.idle_ms), now_ms
-  expect_by({ due = KEYS.due, ready = KEYS.ready }, now_ms + config.idle_ms)
+  wake_owner_by({ due = KEYS.due, ready = KEYS.ready }, now_ms + config.idle_ms)
 end
 redis.call("SET", KEYS.settings, cmsgpack.pack(config))
 -- Both are listed from now on (see list_queue).

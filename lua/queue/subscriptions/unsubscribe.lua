@@ -11,9 +11,9 @@
 --   SUBSCRIPTION_UNKNOWN: there is no subscription with this name
 -- Complexity: O(s + log f) with s subscriptions, at most 500, and f in flight
 --- @use lib/clock, lib/idempotency, lib/memory, queue/lib/subscription
-local answer = find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local packed = redis.call("GET", KEYS.settings)
 if not packed then

@@ -8,7 +8,7 @@ from simpul_server.api.names import NOT_REPEATED, RequestIdentity, identity_of
 
 
 class CallIdentities:
-    """Identities for the calls that one request makes. A repeated request finds the outcome of each call."""
+    """Identities for the calls that one request makes. A retried request finds the outcome of each call."""
 
     def __init__(self, operation: str, request: msgspec.Struct, request_id: str | None) -> None:
         self._operation = operation

@@ -25,7 +25,7 @@ from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
 
-_OF_LAYOUT_4 = Script("queue.cancel")
+_JOB_SCRIPT = Script("queue.cancel")
 _PUBLISH_EACH = Script("queue.publish_each", needs_memory=True, rank=Rank.BEGINNING, is_sent_at_once=True)
 _CONSUME_EACH = Script("queue.consume_each", rank=Rank.BEGINNING, is_sent_at_once=True)
 _ACK_EACH = Script("queue.ack_each", rank=Rank.ENDING, is_sent_at_once=True)
@@ -40,7 +40,7 @@ class QueueContext:
         rates: Rates,
         owner_of: Callable[[Partition], str | None],
     ) -> None:
-        """`owner_of` returns the name of the node that does a partition's duties."""
+        """`owner_of` returns the name of a partition's owner."""
         self.scripts = scripts
         self.partitions = keys.partitions
         self.topics = Topics(scripts, keys)
@@ -53,33 +53,33 @@ class QueueContext:
         self.waiting_consumers = waiting_consumers
         self.rates = rates
         self.owner_of = owner_of
-        self.cron_turns = SharedTurns(1)
-        """Lets one request per turn of the event loop search for cron ticks, because the ticks of a rare expression are
+        self.cron_throttle = SharedTurns(1)
+        """Lets one request per event-loop iteration search for cron ticks, because the ticks of a rare expression are
         slow to find."""
         # 80 random bits per process and a counter keep the ids of two processes apart.
         self._id_prefix = b32encode(system_calls.random_bytes(10)).decode().lower()
         self._id_numbers = count(1)
 
     @property
-    def has_layout_4(self) -> bool:
-        """Whether the active scripts know jobs. During an upgrade they may be those of release 0.2.0."""
-        return self.scripts.has(_OF_LAYOUT_4)
+    def supports_jobs(self) -> bool:
+        """Whether the active scripts support jobs. During an upgrade they may be those of release 0.2.0."""
+        return self.scripts.has(_JOB_SCRIPT)
 
-    def require_layout_4(self, field: str) -> None:
+    def require_job_support(self, field: str) -> None:
         """Refuse a field that the scripts of release 0.2.0 would ignore or misread. Raises ScriptAbsent, or the reason
         why the cluster has no scripts yet."""
-        self.scripts.require(_OF_LAYOUT_4, field)
+        self.scripts.require(_JOB_SCRIPT, field)
 
     def require_fields_of(self, messages: Sequence[OutgoingMessage]) -> None:
         """The same for the fields of messages."""
         for field in ("keep_finished_ms", "deliver_at_ms"):
             if any(isinstance(getattr(message, field), int) for message in messages):
-                self.require_layout_4(field)
+                self.require_job_support(field)
 
     async def call(
         self, script: Script, request: Any, identity: RequestIdentity | None = None, /, **arguments: Any
     ) -> Reply:
-        """Call a script on the topic or subscription that a request names. Raises the refusals of the script.
+        """Call a script on the topic or subscription that a request names. Raises the errors that the script returns.
 
         Each further call of a request needs an `identity` of its own.
         """

@@ -69,7 +69,9 @@ KeepFinishedMs = Annotated[
         "Without it, the topic's setting applies.",
     ),
 ]
-Headers = Annotated[dict[str, str], Meta(max_length=HEADERS_MAX, description="Texts for the consumer, by name.")]
+Headers = Annotated[
+    dict[str, str], Meta(max_length=HEADERS_MAX, description="Headers for the consumer: strings by name.")
+]
 ConsumeMax = Annotated[int, Meta(ge=1, le=CONSUME_BATCH_MAX, description="Largest number of messages.")]
 WaitMs = Annotated[int, Meta(ge=0, le=CONSUME_WAIT_MS_MAX, description="Milliseconds to wait if there is no message.")]
 Ids = Annotated[list[Name], Meta(max_length=QUEUE_MOVE_MAX)]
@@ -90,14 +92,14 @@ ANSWER_TEXTS = {
     "id": "Id of the message.",
     "name": "Name of the schedule in its topic.",
     "purged": "Number of messages that were removed.",
-    "headers": "Texts for the consumer besides the payload, by name.",
+    "headers": "Headers for the consumer: strings by name, next to the payload.",
     "key": REQUEST_TEXTS["key"],
 }
-"""Meaning of a field in every request or answer that has it, unless the field has its own description."""
+"""Meaning of a field in every request or response that has it, unless the field has its own description."""
 
 
 def checked_ids(ids: list[str] | None) -> list[str]:
     """The ids without duplicates, because a message that is named twice would be moved twice. Raises FieldInvalid."""
-    for position, one in enumerate(ids or ()):
-        encode_name(f"ids[{position}]", one)
+    for position, message_id in enumerate(ids or ()):
+        encode_name(f"ids[{position}]", message_id)
     return list(dict.fromkeys(ids or ()))

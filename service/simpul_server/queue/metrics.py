@@ -1,4 +1,4 @@
-"""Prometheus metrics of topics and consumers. Each topic is shown by the node that does the duties of its partition."""
+"""Prometheus metrics of topics and consumers. Each topic is shown by the owner of its partition."""
 
 import asyncio
 import heapq
@@ -27,8 +27,8 @@ class TopicMetrics:
         self._found: list[Counted] | None = None
 
     async def refresh(self) -> None:
-        """Count the topics before the text is made. If Redis does not answer, no topics are shown instead of old
-        numbers."""
+        """Count the topics before the metrics are rendered. If Redis does not respond, no topics are shown instead of
+        old numbers."""
         if not self._series_max:
             return
         found = None
@@ -43,7 +43,7 @@ class TopicMetrics:
     def collect(self) -> Iterator[Metric]:
         found = self._found or []
         # If there is room for some topics only, show those with the most messages.
-        shown = heapq.nlargest(self._series_max, found, key=lambda one: one.depth + one.dead)
+        shown = heapq.nlargest(self._series_max, found, key=lambda counted: counted.depth + counted.dead)
         labels = ["topic", "subscription"]
         depth = GaugeMetricFamily("simpul_topic_messages", "Messages in a topic, without dead letters.", labels=labels)
         age = GaugeMetricFamily(
@@ -55,12 +55,12 @@ class TopicMetrics:
             "How long the longest running delivery has lasted.",
             labels=labels,
         )
-        for one in shown:
-            topic, _, subscription = one.name.decode().partition("\1")
-            depth.add_metric([topic, subscription], one.depth)
-            age.add_metric([topic, subscription], max(one.oldest_age_ms, 0) / 1000)
-            dead.add_metric([topic, subscription], one.dead)
-            longest.add_metric([topic, subscription], max(one.longest_delivery_ms, 0) / 1000)
+        for counted in shown:
+            topic, _, subscription = counted.name.decode().partition("\1")
+            depth.add_metric([topic, subscription], counted.depth)
+            age.add_metric([topic, subscription], max(counted.oldest_age_ms, 0) / 1000)
+            dead.add_metric([topic, subscription], counted.dead)
+            longest.add_metric([topic, subscription], max(counted.longest_delivery_ms, 0) / 1000)
         yield from (depth, age, dead, longest)
         yield from gauges(
             ("simpul_topics_counted", "1 if the topics of this node could be counted.", int(self._found is not None)),

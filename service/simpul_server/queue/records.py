@@ -9,7 +9,7 @@ from simpul_server.queue.publishing.message import Message
 
 _ATTRIBUTES = re.compile(rb"(\d+)\t(\d) (\d+) (\d+) (\d+) ")
 _TAB = ord("\t")
-"""To search bytes for a number is faster than for other bytes."""
+"""Searching bytes for an integer is faster than for a bytes object."""
 _DELIVERED = re.compile(rb"(\d+)\.(\d+)(?: |\t\d \d+ (\d+) )?([^\0]*)(?:\0[\d.]+)?(?:\0(.*))?", re.DOTALL)
 
 
@@ -38,7 +38,7 @@ def expiry_of(record: bytes) -> int | None:
     return (int(found[3]) or None) if found else None
 
 
-class Last(NamedTuple):
+class LastDelivery(NamedTuple):
     """The last delivery of a message."""
 
     attempts: int
@@ -54,12 +54,12 @@ class Last(NamedTuple):
         return int(self.time[:13]) if self.time else None  # deliveries of layout 2 have no hundredths
 
 
-def last_delivery(delivered: bytes) -> Last:
+def last_delivery(delivered: bytes) -> LastDelivery:
     found = _DELIVERED.fullmatch(delivered)
     if not found:
-        return Last(0, "", "", "")
+        return LastDelivery(0, "", "", "")
     consumer, error = found[4][int(found[3] or 0) :], found[5] or b""
-    return Last(int(found[1]), consumer.decode(), error.decode(), found[2].decode())
+    return LastDelivery(int(found[1]), consumer.decode(), error.decode(), found[2].decode())
 
 
 FinishedState = Literal["done", "cancelled", "expired", "dead"]

@@ -9,10 +9,10 @@ from simpul_server.store.scripts.script_reply import Reply
 
 DELIVERY_ERRORS = (ReceiptExpired, ReceiptSuperseded, AlreadyAcked, SubscriptionUnknown)
 """Refusals of operations on one delivery."""
-_OF_A_TOPIC = ("topic_paused", "topic_keys_wanted", "topic_subscribed", "topic_unknown")
+_TOPIC_CODES = ("topic_paused", "topic_keys_wanted", "topic_subscribed", "topic_unknown")
 _WHY_IN_USE = {
-    "key_concurrency": "key_concurrency would change the order of messages that are under way",
-    "max_length": "max_length is below the number of messages there are",
+    "key_concurrency": "key_concurrency would change the order of messages that are already queued",
+    "max_length": "max_length is below the current number of messages",
     "inflight": "messages are in flight; force deletes them, too",
     "subscriptions": "it has subscriptions; remove them with /queue/unsubscribe first",
     "leaving": "a subscription of this name is being removed; finish that with /queue/unsubscribe",
@@ -21,22 +21,22 @@ _WHY_IN_USE = {
 
 def refusal(reply: Reply, topic: str, message_id: str = "", request_id: str | None = None) -> SimpulError:
     code = reply.code
-    more: dict[str, Any] = {"topic": topic}
+    details: dict[str, Any] = {"topic": topic}
     if code == "request_id_reused":
-        more = {"request_id": request_id}
+        details = {"request_id": request_id}
     elif code == "topic_full":
-        more["length"] = reply.length
+        details["length"] = reply.length
     elif code == "topic_in_use":
-        more["reason"] = _WHY_IN_USE[reply.why]
+        details["reason"] = _WHY_IN_USE[reply.why]
     elif code in ("batch_too_large", "subscriptions_full"):
-        more["limit"] = reply.limit
+        details["limit"] = reply.limit
     elif code == "schedules_full":
-        more["limit"] = SCHEDULES_MAX
+        details["limit"] = SCHEDULES_MAX
     elif code == "extension_too_long":
-        more |= {"id": message_id, "most_ms": reply.most_ms}
-    elif code not in _OF_A_TOPIC:
+        details |= {"id": message_id, "most_ms": reply.most_ms}
+    elif code not in _TOPIC_CODES:
         return receipt_refusal(code, topic, message_id)
-    return BY_CODE[code](**more)
+    return BY_CODE[code](**details)
 
 
 def receipt_refusal(code: str, topic: str, message_id: str) -> SimpulError:

@@ -1,6 +1,6 @@
 """Batches requests for one topic that arrive together into one script call.
 
-A call costs the node and Redis several times as much as one more request in it. A request for a quiet topic makes its
+A call costs the node and Redis several times as much as one more request in it. A request for an idle topic makes its
 own call at once. Those that follow in the same event-loop iteration share one, which is sent when it is full or an
 iteration has added nothing. So no request waits for a timer or for another call. Each keeps its own response and
 request id (lua/queue/lib/each_request.lua).
@@ -61,7 +61,7 @@ class RequestBatcher:
     ) -> Any:
         """The request's item of the reply. None means that nothing was done, and the request must make its own call.
 
-        `item` has the repeated arguments of the script, and `common` the others. Raises what the store raises.
+        `item` has the repeated arguments of the script, and `common` the others. Raises store errors.
         """
         open_calls = self._open
         batch_key = (topic, *common.values()) if common else topic
@@ -110,7 +110,8 @@ class RequestBatcher:
                 response.set_result(item)
 
     async def _served(self, call: _Call) -> list[Any]:
-        """The items for the first requests. A request that stayed alone gets none, and makes its topic quiet again."""
+        """The items for the first requests. A request that stayed alone gets none, and marks its topic as idle
+        again."""
         call.topic.is_busy = len(call.responses) > 1
         if not call.topic.is_busy:
             return []

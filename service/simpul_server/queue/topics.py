@@ -38,7 +38,7 @@ class Topic:
         self.is_special = subscription is not None
         """Whether scripts need keys that most topics do not use."""
         self.is_busy = False
-        """Whether its latest requests came together: see `request_batcher`."""
+        """Whether its latest requests arrived together: see `request_batcher`."""
         self.ready = self.partition.ready + name
         self.queue_keys: tuple[bytes, ...] = tuple(getattr(self.partition, kind) + name for kind in QUEUE_KEYS)
 
@@ -87,7 +87,7 @@ class Topics:
     async def call_with_all(
         self, script: Script, topic: Topic, request: RequestIdentity = NOT_REPEATED, /, **arguments: Any
     ) -> Reply:
-        """Call a script with all keys of the topic. Raises SubscriptionUnknown, and what the store raises."""
+        """Call a script with all keys of the topic. Raises SubscriptionUnknown, and store errors."""
         reply: Reply = await self._scripts.call(script, topic, request, **arguments)
         if reply.code == "subscription_unknown":
             raise SubscriptionUnknown(topic=topic.name, subscription=topic.subscription)

@@ -116,7 +116,7 @@ async def test_a_delayed_message_costs_one_call_too(node: DirectNode) -> None:
 async def test_only_what_was_stored_counts_as_published(node: DirectNode) -> None:
     await publish(node, "a", "a")
     await node.ask("/queue/publish", topic="t", messages=[{"id": "a", "data": 1}, {"id": "b", "data": 1}])
-    await node.queues.rates.tell(1.0)
+    await node.queues.rates.report(1.0)
     (listed,) = (await node.ask("/queues"))["topics"]
     assert listed["published_per_s"] == 2
 
@@ -136,7 +136,7 @@ async def test_an_ack_counts_each_message_and_takes_as_many_as_it_is_told(node: 
     }
     told = await node.ask("/queue/ack", topic="t", receipts=[three["receipt"], NEVER])
     assert (told["ack"], told["acked"], [one["code"] for one in told["refused"]]) == (False, 1, ["already_acked"])
-    await node.queues.rates.tell(1.0)
+    await node.queues.rates.report(1.0)
     (listed,) = (await node.ask("/queues"))["topics"]
     assert listed["acknowledged_per_s"] == 3
 

@@ -55,8 +55,8 @@ class SettingsRequest(msgspec.Struct, forbid_unknown_fields=True):
     dead_letter_topic: Name | UnsetType | None = UNSET
     """Topic to which dead letters move automatically. Without it, they stay."""
     retention_ms: RetentionMs | UnsetType | None = UNSET
-    """Longest life of a message, in milliseconds. A message can have a shorter `ttl_ms`. A change applies to messages
-    that are published afterwards."""
+    """Maximum lifetime of a message, in milliseconds. A message can have a shorter `ttl_ms`. A change applies to
+    messages that are published afterwards."""
     dead_retention_ms: RetentionMs | UnsetType | None = UNSET
     """Milliseconds for which a dead letter is kept."""
     dedup_ms: Annotated[int, Meta(ge=1, le=DEDUP_MS_MAX)] | UnsetType | None = UNSET

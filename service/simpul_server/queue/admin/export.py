@@ -47,12 +47,12 @@ class ExportedMessage(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=
     priority: Priority = 0
     key: Name | None = None
     headers: dict[str, str] | None = None
-    """Texts beside the payload, by name."""
+    """Headers: strings by name, next to the payload."""
     expires_ms: MomentMs | None = None
     """When it is removed and no longer delivered."""
     until_ms: Annotated[float, Meta(ge=1, le=_TIME_MS_MAX)] | None = None
-    """When a `delayed` one is due, when a `dead` one died, or until when a `finished` one is kept. Fractions order
-    messages that are due together."""
+    """When a `delayed` message is due, when a `dead` one was dead-lettered, or until when a `finished` one is kept.
+    Fractions order messages that are due together."""
     keep_finished_ms: KeepFinishedMs | None = None
     attempts: Annotated[int, Meta(ge=0, le=10**9)] = 0
     """Number of deliveries so far."""
@@ -67,17 +67,17 @@ class ExportedMessage(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=
     traceback: Annotated[str, Meta(max_length=TRACEBACK_CHARS_MAX)] = ""
     """End of the traceback with which it became a dead letter."""
     progress: msgspec.Raw | UnsetType = UNSET
-    """What its consumer reported last."""
+    """Last progress that its consumer reported."""
     ended: FinishedState | None = None
-    """How a `finished` one ended."""
+    """How a `finished` message ended."""
     finished_ms: MomentMs | None = None
-    """When a `finished` one ended."""
+    """When a `finished` message ended."""
     result: msgspec.Raw | UnsetType = UNSET
-    """Result of a `finished` one."""
+    """Result of a `finished` message."""
     result_dropped: bool = False
     """Whether its result was not stored, because Redis was nearly full."""
     cancelling: bool = False
-    """Whether it is in flight although its cancel was asked for. It is imported as a dead letter."""
+    """Whether it is in flight although its cancellation was requested. It is imported as a dead letter."""
     in_batch: bool = False
     """Whether it is a member of a batch. It is imported without the batch."""
     follows_batch: bool = False
@@ -133,8 +133,8 @@ async def export(queues: QueueContext, request: ExportRequest) -> ExportedPage:
 
     While deliveries are paused, no message that stays in the topic is missed. One whose state changes may come twice.
     """
-    topic, at = queues.topics.get(request.topic, request.subscription), _cursor_in(request.cursor)
-    page = await _page_at(queues, topic, at)
+    topic, cursor = queues.topics.get(request.topic, request.subscription), _cursor_in(request.cursor)
+    page = await _page_at(queues, topic, cursor)
     if topic.subscription is not None and not request.cursor:
         settings = (await queues.scripts.call(INSPECT, topic)).settings
         if not is_subscription(settings):
@@ -143,13 +143,13 @@ async def export(queues: QueueContext, request: ExportRequest) -> ExportedPage:
     return page
 
 
-async def _page_at(queues: QueueContext, topic: Topic, at: _Cursor) -> ExportedPage:
-    """Empty parts are passed over."""
-    for part in _PARTS[_PARTS.index(at.part) :]:
-        at = at if part == at.part else _Cursor(part)
-        place = str(int(at.place)) if part == "ready" else repr(at.place)
-        page = await queues.scripts.call(EXPORT, topic, part=part, member=at.member, place=place)
-        messages = [_exported(part, one) for one in page.messages]
+async def _page_at(queues: QueueContext, topic: Topic, cursor: _Cursor) -> ExportedPage:
+    """Empty parts are skipped."""
+    for part in _PARTS[_PARTS.index(cursor.part) :]:
+        cursor = cursor if part == cursor.part else _Cursor(part)
+        place = str(int(cursor.place)) if part == "ready" else repr(cursor.place)
+        page = await queues.scripts.call(EXPORT, topic, part=part, member=cursor.member, place=place)
+        messages = [_exported(part, stored) for stored in page.messages]
         if page.more:
             return ExportedPage(messages, _Cursor(part, page.member, float(page.place)).encode())
         if messages and part != _PARTS[-1]:
@@ -164,34 +164,34 @@ def _cursor_in(text: str) -> _Cursor:
         raise FieldInvalid(field="cursor", reason="is not the `cursor` of a previous page") from None
 
 
-def _exported(part: Part, one: Record) -> ExportedMessage:
-    message, last = message_of(one.record), last_delivery(one.delivered)
-    job = _decode_job(one.job) if one.job else _Job()
+def _exported(part: Part, stored: Record) -> ExportedMessage:
+    message, last = message_of(stored.record), last_delivery(stored.delivered)
+    job = _decode_job(stored.job) if stored.job else _Job()
     # A message that is held back by a rate, or claimed for a move, returns to the head of the ready ones.
-    state: MessageState = "ready" if part == "urgent" or (part == "delayed" and one.has_turn) else part
+    state: MessageState = "ready" if part == "urgent" or (part == "delayed" and stored.has_turn) else part
     return ExportedMessage(
-        id=one.id,
+        id=stored.id,
         state=state,
         published_ms=round(message.ts * 1000),
         data=message.data,
         priority=message.priority,
         key=message.key,
         headers=None if message.headers is None else msgspec.json.decode(message.headers),
-        expires_ms=one.expires_at or None,
-        until_ms=float(one.score) if state in ("delayed", "dead", "finished") else None,
+        expires_ms=stored.expires_at or None,
+        until_ms=float(stored.score) if state in ("delayed", "dead", "finished") else None,
         keep_finished_ms=job.keep_ms,
         attempts=last.attempts,
         delivered_ms=last.at_ms,
         consumer=last.consumer,
         error=last.error,
-        reason=one.reason if state in ("dead", "finished") else "",
-        traceback=one.traceback,
-        progress=msgspec.Raw(one.progress) if one.progress else UNSET,
+        reason=stored.reason if state in ("dead", "finished") else "",
+        traceback=stored.traceback,
+        progress=msgspec.Raw(stored.progress) if stored.progress else UNSET,
         ended=job.state,
         finished_ms=job.finished_ms,
-        result=UNSET if one.result in (b"", RESULT_DROPPED) else msgspec.Raw(one.result),
-        result_dropped=one.result == RESULT_DROPPED,
+        result=UNSET if stored.result in (b"", RESULT_DROPPED) else msgspec.Raw(stored.result),
+        result_dropped=stored.result == RESULT_DROPPED,
         cancelling=job.is_cancelled,
         in_batch=job.batch is not None and state not in ("dead", "finished"),
-        follows_batch=bool(one.follows_batch),
+        follows_batch=bool(stored.follows_batch),
     )

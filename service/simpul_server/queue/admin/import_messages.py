@@ -36,7 +36,7 @@ IMPORT = Script("queue.import", needs_memory=True, rank=Rank.BEGINNING)
 MESSAGES_MAX = 100
 _HEADERS_BYTES_MAX = 20 * HEADERS_BYTES_MAX
 """Dead letters of other topics have their error and traceback in their headers."""
-_STORED, _PRESENT, _TAKEN, _OVER = 1, 0, -1, -2
+_STORED, _PRESENT, _TAKEN, _EXPIRED = 1, 0, -1, -2
 _CANCELLED = "cancelled while it was exported"
 _WITHOUT_BATCH = "its batch was not imported: redrive it when the members have ended"
 
@@ -56,14 +56,14 @@ class ImportRequest(msgspec.Struct, forbid_unknown_fields=True):
 
 
 class ImportedPage(msgspec.Struct):
-    """What became of the messages."""
+    """Outcome of the import."""
 
     stored: int
     """Number of messages that were stored."""
     present: int
     """Number of messages that were there already, with the same id and time of publication."""
     expired: int
-    """Number of messages that were not stored because their life is over."""
+    """Number of messages that were not stored because they have expired."""
     taken: list[str]
     """Ids of messages that were not stored because other messages have these ids."""
 
@@ -81,16 +81,16 @@ class ImportedPage(msgspec.Struct):
     ),
 )
 async def import_messages(queues: QueueContext, request: ImportRequest, caller: Caller) -> ImportedPage:
-    """Store exported messages in one queue, each in its state and with its past. Those in flight become ready.
+    """Store exported messages in one queue, each with its state and delivery history. Those in flight become ready.
 
-    A pause, `max_length` and `dedup_ms` keep none out.
+    A pause, `max_length` and `dedup_ms` do not apply.
     """
     messages, turn = [], Turn()
-    for position, one in enumerate(request.messages):
-        messages.append(_as_stored(f"messages[{position}].", one))
+    for position, message in enumerate(request.messages):
+        messages.append(_as_stored(f"messages[{position}].", message))
         # Whoever redrives such a letter publishes it there.
-        if one.headers and "dead-topic" in one.headers:
-            caller.access.require("queue:publish", one.headers["dead-topic"])
+        if message.headers and "dead-topic" in message.headers:
+            caller.access.require("queue:publish", message.headers["dead-topic"])
         if turn.is_over:
             await turn.pass_on()
     stored = list((await queues.call(IMPORT, request, messages=msgspec.msgpack.encode(messages))).stored)
@@ -99,68 +99,70 @@ async def import_messages(queues: QueueContext, request: ImportRequest, caller: 
         while rest := messages[len(stored) :]:  # the script stopped at its read budget
             reply = await queues.call(IMPORT, request, identities.next(), messages=msgspec.msgpack.encode(rest))
             stored += reply.stored
-    taken = [one.id for one, outcome in zip(request.messages, stored, strict=True) if outcome == _TAKEN]
-    return ImportedPage(stored.count(_STORED), stored.count(_PRESENT), stored.count(_OVER), taken)
+    taken = [message.id for message, outcome in zip(request.messages, stored, strict=True) if outcome == _TAKEN]
+    return ImportedPage(stored.count(_STORED), stored.count(_PRESENT), stored.count(_EXPIRED), taken)
 
 
-def _as_stored(at: str, one: ExportedMessage) -> dict[str, Any]:
-    """The message as the script takes it. `at` is put before the field name in a refusal."""
-    _check(at, one)
-    state = "ready" if one.state in ("waiting", "inflight") else one.state
-    at_ms, reason = one.until_ms, one.reason or "imported"
-    if one.cancelling or one.follows_batch:
-        state, at_ms, reason = "dead", int(wall_s() * 1000), _CANCELLED if one.cancelling else _WITHOUT_BATCH
-    job: dict[str, Any] = {} if one.keep_finished_ms is None else {"keep_ms": one.keep_finished_ms}
+def _as_stored(prefix: str, message: ExportedMessage) -> dict[str, Any]:
+    """The message as the script takes it. `prefix` is put before the field name in an error."""
+    _check(prefix, message)
+    state = "ready" if message.state in ("waiting", "inflight") else message.state
+    at_ms, reason = message.until_ms, message.reason or "imported"
+    if message.cancelling or message.follows_batch:
+        state, at_ms, reason = "dead", int(wall_s() * 1000), _CANCELLED if message.cancelling else _WITHOUT_BATCH
+    job: dict[str, Any] = {} if message.keep_finished_ms is None else {"keep_ms": message.keep_finished_ms}
     result = None
     if state == "finished":
-        job |= {"state": one.ended, "finished_ms": one.finished_ms}
-        result = RESULT_DROPPED.decode() if one.result_dropped else _text_of(at + "result", one.result) or ""
-    has_died = state == "dead" or (state == "finished" and one.ended == "dead")
+        job |= {"state": message.ended, "finished_ms": message.finished_ms}
+        result = (
+            RESULT_DROPPED.decode() if message.result_dropped else _text_of(prefix + "result", message.result) or ""
+        )
+    has_died = state == "dead" or (state == "finished" and message.ended == "dead")
     fields = {
-        "id": one.id,
-        "data": _text_of(at + "data", one.data),
+        "id": message.id,
+        "data": _text_of(prefix + "data", message.data),
         "state": state,
-        "published_ms": one.published_ms,
-        "priority": one.priority,
-        "expires_at": one.expires_ms or 0,
-        "key": one.key or "",
-        "headers": _headers_of(at, one.headers) if one.headers else "",
+        "published_ms": message.published_ms,
+        "priority": message.priority,
+        "expires_at": message.expires_ms or 0,
+        "key": message.key or "",
+        "headers": _headers_of(prefix, message.headers) if message.headers else "",
         "at_ms": at_ms if at_ms is None or state == "delayed" else int(at_ms),
-        "attempts": one.attempts,
-        "consumer": one.consumer,
-        "delivered_ms": one.delivered_ms or (one.published_ms if one.attempts or one.error else None),
-        "error": one.error.replace("\0", "") or None,
+        "attempts": message.attempts,
+        "consumer": message.consumer,
+        "delivered_ms": message.delivered_ms or (message.published_ms if message.attempts or message.error else None),
+        "error": message.error.replace("\0", "") or None,
         "reason": reason if has_died else None,
-        "traceback": one.traceback if has_died and one.traceback else None,
+        "traceback": message.traceback if has_died and message.traceback else None,
         "job": job or None,
         "result": result,
-        "progress": _text_of(at + "progress", one.progress, PROGRESS_BYTES_MAX),
+        "progress": _text_of(prefix + "progress", message.progress, PROGRESS_BYTES_MAX),
     }
     return {name: value for name, value in fields.items() if value is not None}
 
 
-def _check(at: str, one: ExportedMessage) -> None:
-    names = {"id": one.id, "key": one.key, "consumer": one.consumer, "reason": one.reason}
+def _check(prefix: str, message: ExportedMessage) -> None:
+    names = {"id": message.id, "key": message.key, "consumer": message.consumer, "reason": message.reason}
     for field, name in names.items():
         if name:
-            encode_name(at + field, name)
+            encode_name(prefix + field, name)
     needed = {"delayed": ("until_ms",), "dead": ("until_ms",), "finished": ("until_ms", "ended", "finished_ms")}
-    for field in needed.get(one.state, ()):
-        if getattr(one, field) is None:
-            raise FieldMissing(field=at + field)
+    for field in needed.get(message.state, ()):
+        if getattr(message, field) is None:
+            raise FieldMissing(field=prefix + field)
 
 
 def _text_of(field: str, raw: msgspec.Raw | msgspec.UnsetType, *limit_bytes: int) -> str | None:
     return check_payload(field, raw, *limit_bytes).decode() if isinstance(raw, msgspec.Raw) else None
 
 
-def _headers_of(at: str, headers: dict[str, str]) -> str:
+def _headers_of(prefix: str, headers: dict[str, str]) -> str:
     """Unlike a publish, an import keeps the headers of dead letters. A redrive reads names in them."""
     for name in HEADERS_OF_DEAD_LETTERS.intersection(headers, ("dead-topic", "dead-subscription", "dead-id")):
-        encode_name(f"{at}headers.{name}", headers[name])
+        encode_name(f"{prefix}headers.{name}", headers[name])
     if not headers.get("dead-attempts", "0").isdecimal():
-        raise FieldInvalid(field=f"{at}headers.dead-attempts", reason="is no number")
+        raise FieldInvalid(field=f"{prefix}headers.dead-attempts", reason="is not a number")
     encoded = msgspec.json.encode(headers)
     if len(encoded) > _HEADERS_BYTES_MAX:
-        raise PayloadTooLarge(field=f"{at}headers", size_bytes=len(encoded), limit_bytes=_HEADERS_BYTES_MAX)
+        raise PayloadTooLarge(field=f"{prefix}headers", size_bytes=len(encoded), limit_bytes=_HEADERS_BYTES_MAX)
     return encoded.decode()

@@ -68,7 +68,7 @@ class TopicState(msgspec.Struct):
     partition: int
     """Number of the partition that holds the topic."""
     owner: str | None
-    """Name of the node that does the partition's duties."""
+    """Name of the node that owns the partition."""
     dead: int
     """Dead letters."""
     waiting: int
@@ -90,8 +90,8 @@ class TopicState(msgspec.Struct):
     exists: bool = True
     """False if the topic has no messages and no settings. The name may be wrong."""
     longest_delivery_ms: int | None = None
-    """How long the longest running delivery has lasted, extensions included, in milliseconds; null if there is none. Of
-    more than 20, it is looked for among those whose time is up next."""
+    """How long the longest running delivery has lasted, extensions included, in milliseconds; null if there is none. If
+    there are more than 20, only the 20 whose visibility timeout ends next are considered."""
 
 
 @read(
@@ -126,14 +126,16 @@ async def inspect(queues: QueueContext, request: InspectTopicRequest) -> TopicSt
 async def state_of(queues: QueueContext, topic_name: str, subscription: str | None = None) -> TopicState:
     """State of a topic or of a subscription. Raises SubscriptionUnknown."""
     topic = queues.topics.get(topic_name, subscription)
-    state, settings = await _look(queues, topic)
+    state, settings = await _read_state(queues, topic)
     if subscription is not None and not is_subscription(settings):
         raise SubscriptionUnknown(topic=topic_name, subscription=subscription)
     names = subscriptions_in(settings)
-    found = await asyncio.gather(*(_look(queues, queues.topics.get(topic_name, name)) for name in names))
+    found = await asyncio.gather(*(_read_state(queues, queues.topics.get(topic_name, name)) for name in names))
     state.subscriptions = {
-        name: SubscriptionCounts(one.ready, one.delayed, one.inflight, one.waiting, one.dead, one.consumers)
-        for name, (one, _) in zip(names, found, strict=True)
+        name: SubscriptionCounts(
+            counts.ready, counts.delayed, counts.inflight, counts.waiting, counts.dead, counts.consumers
+        )
+        for name, (counts, _) in zip(names, found, strict=True)
     }
     return state
 
@@ -144,12 +146,12 @@ async def check_known(queues: QueueContext, topic: Topic) -> None:
     Raises SubscriptionUnknown.
     """
     if topic.subscription is not None:
-        _, settings = await _look(queues, topic)
+        _, settings = await _read_state(queues, topic)
         if not settings:
             raise SubscriptionUnknown(topic=topic.name, subscription=topic.subscription)
 
 
-async def _look(queues: QueueContext, topic: Topic) -> tuple[TopicState, bytes]:
+async def _read_state(queues: QueueContext, topic: Topic) -> tuple[TopicState, bytes]:
     """State of the topic, and its settings as stored."""
     reply = await queues.scripts.call(INSPECT, topic)
     counts = (reply.ready, reply.delayed, reply.inflight, reply.waiting, reply.dead)
@@ -170,7 +172,10 @@ async def _look(queues: QueueContext, topic: Topic) -> tuple[TopicState, bytes]:
         dropped=reply.dropped,
         settings=unpack(reply.settings),
         subscription=topic.subscription,
-        errors=[TopicError(one, at_ms, last_delivery(by.encode()).consumer, text) for one, at_ms, by, text in errors],
+        errors=[
+            TopicError(message_id, at_ms, last_delivery(delivery.encode()).consumer, text)
+            for message_id, at_ms, delivery, text in errors
+        ],
         exists=any((*counts, reply.expired, reply.dropped, reply.settings, reply.errors)),
     )
     return state, reply.settings

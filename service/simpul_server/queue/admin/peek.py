@@ -1,4 +1,4 @@
-"""Look at messages without taking them."""
+"""Show messages without consuming them."""
 
 from typing import Annotated, Any, Literal
 
@@ -62,7 +62,7 @@ class StoredMessage(msgspec.Struct, omit_defaults=True):
     traceback: str = ""
     """End of the traceback with which it became a dead letter."""
     cancelling: bool = False
-    """Whether it is in flight although its cancel was asked for."""
+    """Whether it is in flight although its cancellation was requested."""
     finished_ms: int | None = None
     """Time of its end, if it is kept, in milliseconds since 1970 by the clock of Redis."""
     batch: str | None = None
@@ -88,7 +88,7 @@ class PeekedPage(msgspec.Struct):
     next: int | None
     """Value of `offset` for the next page; null on the last page."""
     now_ms: int
-    """Time of the answer, in milliseconds since 1970 by the clock of Redis."""
+    """Time of the response, in milliseconds since 1970 by the clock of Redis."""
 
 
 _DEAD = Peeked(
@@ -114,11 +114,11 @@ async def peek(queues: QueueContext, request: PeekRequest) -> PeekedPage:
     """Show the messages in one state, page by page."""
     topic = queues.topics.get(request.topic, request.subscription)
     if request.state == "finished":
-        queues.require_layout_4("finished")
+        queues.require_job_support("finished")
     reply = await queues.scripts.call(PEEK, topic, state=request.state, offset=request.offset, limit=request.max)
     if not reply.messages:
         await check_known(queues, topic)
-    messages = [Peeked(**stored_fields(one.id, one)) for one in reply.messages]
+    messages = [Peeked(**stored_fields(stored.id, stored)) for stored in reply.messages]
     return PeekedPage(messages, reply.next if reply.next >= 0 else None, reply.now_ms)
 
 

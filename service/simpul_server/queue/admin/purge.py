@@ -1,4 +1,4 @@
-"""Remove messages for good."""
+"""Remove messages permanently."""
 
 from typing import Literal
 
@@ -54,7 +54,7 @@ class Purged(msgspec.Struct):
     examples=(Example({"topic": "t", "state": "dead"}, Purged(purged=1, more=False)),),
 )
 async def purge(queues: QueueContext, request: PurgeRequest) -> Purged:
-    """Remove messages for good."""
+    """Remove messages permanently."""
     if isinstance(request.group, str):
         return await _purge_group(queues, request, request.group)
     if (request.state is None) == (request.ids is None):
@@ -62,9 +62,9 @@ async def purge(queues: QueueContext, request: PurgeRequest) -> Purged:
             raise FieldMissing(field="state")
         raise FieldInvalid(field="ids", reason="cannot be combined with state")
     if request.state == "finished":
-        queues.require_layout_4("finished")
+        queues.require_job_support("finished")
     reply = await queues.call(PURGE, request, items=checked_ids(request.ids), state=request.state or b"")
-    return Purged(reply.removed, reply.more == 1, [one.decode() for one in reply.inflight or ()] or UNSET)
+    return Purged(reply.removed, reply.more == 1, [message_id.decode() for message_id in reply.inflight or ()] or UNSET)
 
 
 async def _purge_group(queues: QueueContext, request: PurgeRequest, group: str) -> Purged:

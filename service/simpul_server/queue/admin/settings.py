@@ -17,7 +17,7 @@ from simpul_server.store.scripts.script_call import Script
 CONFIGURE = Script("queue.configure")
 DEFAULT = ""
 """Value that resets a setting to its default."""
-_NEWER = ("rate", "key_rate", "per_ms", "keep_finished_ms")
+_NEED_JOB_SUPPORT = ("rate", "key_rate", "per_ms", "keep_finished_ms")
 """Settings that are refused while the scripts of 0.2.0 are active."""
 
 OverflowPolicy = Literal["reject", "drop_oldest"]
@@ -69,7 +69,7 @@ class _Kept(TopicSettings):
 
 _pack = msgspec.msgpack.Encoder().encode
 _settings_of = msgspec.msgpack.Decoder(TopicSettings).decode
-_kept_of = msgspec.msgpack.Decoder(_Kept).decode
+_decode_stored = msgspec.msgpack.Decoder(_Kept).decode
 _EMPTY = (b"", b"\x90")
 """Packed forms of no settings. The Lua packer writes an empty table as an empty list."""
 
@@ -80,18 +80,18 @@ def unpack(packed: bytes) -> TopicSettings:
 
 def is_subscription(packed: bytes) -> bool:
     """Whether these are the settings of a subscription that exists."""
-    return packed not in _EMPTY and _kept_of(packed).subscription
+    return packed not in _EMPTY and _decode_stored(packed).subscription
 
 
 def subscriptions_in(packed: bytes) -> list[str]:
     """Names of the topic's subscriptions."""
-    return [] if packed in _EMPTY else _kept_of(packed).subscriptions
+    return [] if packed in _EMPTY else _decode_stored(packed).subscriptions
 
 
 async def change(queues: QueueContext, request: Any, changes: dict[str, Any]) -> Configured:
     """Change settings of the topic that a request names. Raises TopicInUse, RequestIdReused, SubscriptionUnknown."""
-    for name in _NEWER:
+    for name in _NEED_JOB_SUPPORT:
         if changes.get(name):
-            queues.require_layout_4(name)
+            queues.require_job_support(name)
     reply = await queues.call(CONFIGURE, request, changes=_pack(changes))
     return Configured(request.topic, unpack(reply.settings))

@@ -48,7 +48,7 @@ class Buried(msgspec.Struct):
     ),
 )
 async def bury(queues: QueueContext, request: BuryRequest) -> Buried:
-    """Give a delivery up: its message becomes a dead letter, unless its cancel was asked for."""
+    """Give up on a delivery: its message becomes a dead letter, unless its cancellation was requested."""
     reason = encode_name("reason", request.reason)
     await call_with_failure(queues, request, request.error, request.traceback, delay_ms=0, reason=reason)
     return Buried()

@@ -1,4 +1,4 @@
-"""Group dead letters by their error. No index is kept: the letters are read page by page when somebody asks."""
+"""Group dead letters by their error. No index is kept: the letters are read page by page on each request."""
 
 from collections.abc import AsyncGenerator
 from contextlib import aclosing
@@ -98,19 +98,19 @@ async def dead_groups(queues: QueueContext, request: DeadGroupsRequest) -> DeadG
     return DeadGroups(largest, page.next - sum(group.count for group in largest), page.total, page.next)
 
 
-async def ids_in_group(queues: QueueContext, topic: Topic, group: str, most: int) -> list[str]:
+async def ids_in_group(queues: QueueContext, topic: Topic, group: str, limit: int) -> list[str]:
     """Ids of the oldest dead letters of a group. Raises SubscriptionUnknown.
 
     For an empty group it returns an id that no message has. To a script no ids would mean all, and it must still be
-    called, because it has the first outcome of a repeated request.
+    called, because it has the first outcome of a retried request.
     """
     ids: list[str] = []
     async with aclosing(_pages(queues, topic)) as pages:
         async for page in pages:
-            ids += (one for part in page.groups if part.group == group for one in part.ids.split("\0"))
-            if len(ids) >= most:
+            ids += (message_id for part in page.groups if part.group == group for message_id in part.ids.split("\0"))
+            if len(ids) >= limit:
                 break
-    return list(dict.fromkeys(ids))[:most] or [_NO_SUCH_ID]
+    return list(dict.fromkeys(ids))[:limit] or [_NO_SUCH_ID]
 
 
 async def _pages(queues: QueueContext, topic: Topic) -> AsyncGenerator[Reply, None]:

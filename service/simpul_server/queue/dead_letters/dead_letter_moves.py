@@ -1,6 +1,6 @@
 """Moves of dead letters to another topic.
 
-A move skips deduplication by message id. Instead, an id is made for each moved message, by which a repeat of this move
+A move skips deduplication by message id. Instead, an id is made for each moved message, by which a retry of this move
 is recognised. The headers of the message say where it came from.
 
 A move has three steps: claim the message here, store it there, remove it here. If the node dies in between, the message
@@ -31,7 +31,7 @@ from simpul_server.limits import COPIED_AT_ONCE_MAX, NAME_BYTES_MAX
 from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.publishing.fan_out import FanOut
 from simpul_server.queue.publishing.message import Message
-from simpul_server.queue.publishing.outgoing import HEADERS_OF_DEAD_LETTERS, WHY_IT_DIED, PublishOptions
+from simpul_server.queue.publishing.outgoing import DEAD_LETTER_CAUSE_HEADERS, HEADERS_OF_DEAD_LETTERS, PublishOptions
 from simpul_server.queue.records import last_delivery, message_of
 from simpul_server.queue.refusals import refusal
 from simpul_server.queue.topics import Topic, Topics
@@ -49,11 +49,11 @@ MOVE_TO_ANOTHER_SERVER = MOVE_IN._replace(needs_memory=True)
 
 CLAIM_MS = 5_000
 """How long dead letters stay claimed after the node that moves them died or lost Redis."""
-_CLAIM_MS_ELSEWHERE = 4_500
+_REMOTE_CLAIM_MS = 4_500
 """How much of `CLAIM_MS` counts by the clock of another server, which may run faster or slower."""
 _SEARCH_S = 2.0
-"""How long a redrive looks for other letters behind refused ones. The claims on refused letters must last longer."""
-_TAKES_NONE = (ScopeMissing, TopicFull, TopicPaused, SubscriptionUnknown)
+"""How long a redrive searches for other letters behind refused ones. The claims on refused letters must last longer."""
+_DESTINATION_ERRORS = (ScopeMissing, TopicFull, TopicPaused, SubscriptionUnknown)
 """Refusals that concern one destination only. Other topics may still accept messages."""
 _OTHERS_MAY_BE_READY = 2
 _pack = msgspec.msgpack.Encoder().encode
@@ -68,7 +68,7 @@ class _Letter(NamedTuple):
     id: str
     message: Message
     headers: dict[str, str]
-    why: dict[str, str]
+    cause_headers: dict[str, str]
     last_delivered: str
     is_ready: bool
 
@@ -84,10 +84,10 @@ class _Move(NamedTuple):
 class _Claim(NamedTuple):
     until: int
     """End of the claim, by the clock of the server that has the letters."""
-    asked_at_s: float
+    requested_at_s: float
     """Time of the request, by the clock of this node."""
     claimed: int
-    """Number of letters that this request claimed. A repeated request gets the same number, even if the letters are
+    """Number of letters that this request claimed. A retried request gets the same number, even if the letters are
     gone."""
     unexamined: int
     """Number of the given ids that the script did not reach."""
@@ -122,7 +122,7 @@ class DeadLetterMoves:
         Raises what a publish raises.
         """
         claim = await self._claim(source, NOT_REPEATED, "dead", COPIED_AT_ONCE_MAX, [])
-        moves = [_Move(letter, "", _explained(source, letter)) for letter in claim.letters]
+        moves = [_Move(letter, "", _dead_letter_headers(source, letter)) for letter in claim.letters]
         refused = await self._move(source, claim, self._topics.get(to), moves)
         if refused is not None:
             if promises_no_change(refused.error):
@@ -133,7 +133,7 @@ class DeadLetterMoves:
         self,
         source: Topic,
         to: str | None,
-        most: int,
+        limit: int,
         ids: list[str],
         identities: CallIdentities,
         *,
@@ -143,7 +143,7 @@ class DeadLetterMoves:
         """Move dead letters to another topic, or back to the topic where each came from.
 
         A letter stays if the destination refuses it or if `access` does not allow publishing there. `redriven` is the
-        number of letters that the request has already redriven in place; they count towards `most`.
+        number of letters that the request has already redriven in place; they count towards `limit`.
 
         Raises the refusal when nothing was redriven, and OutcomeUnknown when it is unknown what was redriven.
         """
@@ -153,21 +153,21 @@ class DeadLetterMoves:
         # Refused letters stay claimed until the end, so that the next call claims the letters behind them. The last
         # claim is ended first, because returned letters go to the head.
         with Changes(are_made=redriven > 0) as changes:
-            async with AsyncExitStack() as at_the_end:
+            async with AsyncExitStack() as cleanup:
                 while has_more:
-                    asked = ids[:COPIED_AT_ONCE_MAX]
-                    at_most = min(most - redriven, COPIED_AT_ONCE_MAX)
-                    claim = await self._claim(source, identities.next(), which, at_most, asked)
-                    ids = ids[max(len(asked) - claim.unexamined, 0) :]
+                    batch_ids = ids[:COPIED_AT_ONCE_MAX]
+                    batch_limit = min(limit - redriven, COPIED_AT_ONCE_MAX)
+                    claim = await self._claim(source, identities.next(), which, batch_limit, batch_ids)
+                    ids = ids[max(len(batch_ids) - claim.unexamined, 0) :]
                     staying = await self._move_each(source, claim, to, errors, access)
                     if staying:
-                        at_the_end.push_async_callback(self._release, source, claim, staying)
+                        cleanup.push_async_callback(self._release, source, claim, staying)
                     if len(staying) < len(claim.letters):
                         changes.note()
                     redriven += claim.claimed - len(staying)
                     refused += sum(letter.is_ready for letter in staying)
-                    has_more = bool(ids) if asked else claim.has_more and claim.claimed > 0
-                    if redriven >= most or (errors and (to is not None or _should_stop_searching(errors, until_s))):
+                    has_more = bool(ids) if batch_ids else claim.has_more and claim.claimed > 0
+                    if redriven >= limit or (errors and (to is not None or _should_stop_searching(errors, until_s))):
                         break
         for error in sorted(errors.values(), key=promises_no_change):
             if not redriven or not promises_no_change(error):
@@ -183,7 +183,7 @@ class DeadLetterMoves:
         for destination, moves in self._destinations(source, claim.letters, to).items():
             error, left = errors.get(destination), moves
             if error is None:
-                refused = _not_allowed(access, destination, moves) or await self._move(
+                refused = _check_access(access, destination, moves) or await self._move(
                     source, claim, destination, moves
                 )
                 if refused is None:
@@ -209,38 +209,44 @@ class DeadLetterMoves:
             headers = {name: value for name, value in origin.items() if name not in HEADERS_OF_DEAD_LETTERS}
             home = self._topics.get(came_from[0] or source.name, came_from[1])
             return home, _Move(letter, origin.get("dead-id", letter.id), headers)
-        headers = {name: value for name, value in _explained(source, letter).items() if name not in WHY_IT_DIED}
+        headers = {
+            name: value
+            for name, value in _dead_letter_headers(source, letter).items()
+            if name not in DEAD_LETTER_CAUSE_HEADERS
+        }
         return self._topics.get(to), _Move(letter, "", headers)
 
-    async def _claim(self, source: Topic, identity: RequestIdentity, which: Which, most: int, ids: list[str]) -> _Claim:
-        asked_at_s = steady_s()
+    async def _claim(
+        self, source: Topic, identity: RequestIdentity, which: Which, limit: int, ids: list[str]
+    ) -> _Claim:
+        requested_at_s = steady_s()
         reply = await self._topics.call_with_all(
-            CLAIM, source, identity, items=ids, claim_ms=CLAIM_MS, which=which, max=most
+            CLAIM, source, identity, items=ids, claim_ms=CLAIM_MS, which=which, max=limit
         )
         if not reply.is_ok:
             raise refusal(reply, source.name, request_id=identity.key_suffix.decode())
         letters = [_letter(claimed) for claimed in reply.letters]
         may_be_ready = reply.more == _OTHERS_MAY_BE_READY
         return _Claim(
-            reply.claimed_until, asked_at_s, reply.count, reply.unexamined, reply.more > 0, may_be_ready, letters
+            reply.claimed_until, requested_at_s, reply.count, reply.unexamined, reply.more > 0, may_be_ready, letters
         )
 
     async def _move(self, source: Topic, claim: _Claim, to: Topic, moves: list[_Move]) -> _Refused | None:
         """Store the letters in the other topic and remove them here. If there is no room for all, move the first
         ones."""
-        at_once = len(moves)
+        batch_size = len(moves)
         while moves:
-            some = moves[:at_once]
+            batch = moves[:batch_size]
             try:
-                await self._store(source, claim, to, some)
+                await self._store(source, claim, to, batch)
                 with Changes(are_made=True):
-                    await self._end_claim(source, claim, [move.letter for move in some], has_moved=1)
+                    await self._end_claim(source, claim, [move.letter for move in batch], has_moved=1)
             except SimpulError as error:
-                if not isinstance(error, TopicFull | BatchTooLarge) or len(some) == 1:
+                if not isinstance(error, TopicFull | BatchTooLarge) or len(batch) == 1:
                     return _Refused(error, moves)
-                at_once = len(some) // 2  # the topic accepts all of them or none
+                batch_size = len(batch) // 2  # the topic accepts all of them or none
             else:
-                moves = moves[at_once:]
+                moves = moves[batch_size:]
         return None
 
     async def _release(self, source: Topic, claim: _Claim, letters: list[_Letter]) -> None:
@@ -256,10 +262,10 @@ class DeadLetterMoves:
         options, items = _pack([_options(move) for move in moves]), list[Any]()
         for move in moves:
             items += (_id_of_move(source, move.letter), move.name, bytes(move.letter.message.data))
-        is_near = self._scripts.are_on_one_server(source.partition, to.partition)
-        script = MOVE_IN if is_near else MOVE_TO_ANOTHER_SERVER
+        is_same_server = self._scripts.are_on_one_server(source.partition, to.partition)
+        script = MOVE_IN if is_same_server else MOVE_TO_ANOTHER_SERVER
         # On another server, the first call only asks for the time there.
-        until = claim.until if is_near else 0
+        until = claim.until if is_same_server else 0
 
         async def send() -> Reply:
             reply: Reply = await self._scripts.call(
@@ -274,9 +280,9 @@ class DeadLetterMoves:
             return reply
 
         reply = await self._fan_out.until_known(to, send)
-        if reply.code == "claim_expired" and not is_near:
-            passed_ms = round((steady_s() - claim.asked_at_s) * 1000)
-            until = reply.now_ms + _CLAIM_MS_ELSEWHERE - passed_ms
+        if reply.code == "claim_expired" and not is_same_server:
+            elapsed_ms = round((steady_s() - claim.requested_at_s) * 1000)
+            until = reply.now_ms + _REMOTE_CLAIM_MS - elapsed_ms
             reply = await self._fan_out.until_known(to, send)
         if reply.code == "claim_expired":
             raise ClaimExpired(topic=source.name, limit_ms=CLAIM_MS)
@@ -286,7 +292,7 @@ class DeadLetterMoves:
             raise refusal(reply, to.name)
 
 
-def _not_allowed(access: Access, to: Topic, moves: list[_Move]) -> _Refused | None:
+def _check_access(access: Access, to: Topic, moves: list[_Move]) -> _Refused | None:
     try:
         access.require("queue:publish", to.name)
     except ScopeMissing as error:
@@ -295,30 +301,30 @@ def _not_allowed(access: Access, to: Topic, moves: list[_Move]) -> _Refused | No
 
 
 def _should_stop_searching(errors: dict[Topic, SimpulError], until_s: float) -> bool:
-    """Whether to stop looking for letters to other topics: the time is up, or an error concerns more than one
+    """Whether to stop searching for letters to other topics: the time is up, or an error concerns more than one
     destination."""
-    return steady_s() > until_s or not all(isinstance(error, _TAKES_NONE) for error in errors.values())
+    return steady_s() > until_s or not all(isinstance(error, _DESTINATION_ERRORS) for error in errors.values())
 
 
 def _letter(claimed: Record) -> _Letter:
     message, last = message_of(claimed.record), last_delivery(claimed.delivered)
     headers = _headers_of(message.headers) if message.headers is not None else {}
-    why = {"dead-reason": claimed.reason, "dead-attempts": str(last.attempts), "dead-consumer": last.consumer}
+    cause_headers = {"dead-reason": claimed.reason, "dead-attempts": str(last.attempts), "dead-consumer": last.consumer}
     if last.error:
-        why["dead-error"] = last.error
+        cause_headers["dead-error"] = last.error
     if claimed.traceback:
-        why["dead-traceback"] = claimed.traceback
-    return _Letter(claimed.id, message, headers, why, last.time, claimed.reason == "redrive")
+        cause_headers["dead-traceback"] = claimed.traceback
+    return _Letter(claimed.id, message, headers, cause_headers, last.time, claimed.reason == "redrive")
 
 
-def _explained(source: Topic, letter: _Letter) -> dict[str, str]:
+def _dead_letter_headers(source: Topic, letter: _Letter) -> dict[str, str]:
     """Headers of the letter, with the topic in which it first died, the reason, and the consumer that had it."""
     if "dead-reason" in letter.headers:
         return letter.headers
     origin = {"dead-topic": source.name, "dead-id": letter.id}
     if source.subscription is not None:
         origin["dead-subscription"] = source.subscription
-    return {**letter.headers, **origin, **letter.why}
+    return {**letter.headers, **origin, **letter.cause_headers}
 
 
 def _options(move: _Move) -> PublishOptions:
@@ -331,7 +337,7 @@ def _id_of_move(source: Topic, letter: _Letter) -> str:
     """Id for this move: the same when the move is repeated, and different for every other message. If a message is
     redriven and dies again, that is another move, because it was delivered since."""
     published_ms = round(letter.message.ts * 1000)
-    what = "\0".join((source.name, source.subscription or "", letter.id, str(published_ms), letter.last_delivered))
-    mark = "~" + blake2b(what.encode(), digest_size=6).hexdigest()
-    first = letter.headers.get("dead-id", letter.id).encode()[: NAME_BYTES_MAX - len(mark)]
-    return first.decode(errors="ignore") + mark
+    identity = "\0".join((source.name, source.subscription or "", letter.id, str(published_ms), letter.last_delivered))
+    suffix = "~" + blake2b(identity.encode(), digest_size=6).hexdigest()
+    first = letter.headers.get("dead-id", letter.id).encode()[: NAME_BYTES_MAX - len(suffix)]
+    return first.decode(errors="ignore") + suffix

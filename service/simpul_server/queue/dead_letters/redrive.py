@@ -63,31 +63,31 @@ class Redriven(msgspec.Struct):
     examples=(Example({"topic": "t", "max": 10}, Redriven(redriven=1, left=0)),),
 )
 async def redrive(queues: QueueContext, request: RedriveRequest, caller: Caller) -> Redriven:
-    """Give dead letters another chance, in this topic or in another.
+    """Requeue dead letters, in this topic or in another.
 
     If nothing was redriven, raises what a publish to the destination raises.
     """
     ids, made_ready = checked_ids(request.ids), 0
-    most = request.max if request.ids is None else len(request.ids)
+    limit = request.max if request.ids is None else len(request.ids)
     if isinstance(request.group, str):
         if request.ids is not None:
             raise FieldInvalid(field="ids", reason="cannot be combined with group")
-        ids = await ids_in_group(queues, queues.topics.get(request.topic, request.subscription), request.group, most)
+        ids = await ids_in_group(queues, queues.topics.get(request.topic, request.subscription), request.group, limit)
     identities = CallIdentities("queue.redrive", request, request.request_id)
     revive = partial(make_ready, queues, request, identities, ids, request.max, state="dead")
     if request.to == request.topic and request.subscription is None:
-        if not most:
+        if not limit:
             return Redriven(0, (await state_of(queues, request.topic)).dead)
         revived = await revive()
         return Redriven(revived.kicked, revived.left)
     if request.to is not None:
         encode_name("to", request.to)
-    elif most:
+    elif limit:
         made_ready = (await revive(leaves_sent=1)).kicked
     moved = await queues.moves.redrive(
         queues.topics.get(request.topic, request.subscription),
         request.to,
-        most,
+        limit,
         ids,
         identities,
         access=caller.access,

@@ -30,9 +30,9 @@ from simpul_server.queue.call_identities import CallIdentities
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.delivery import receipt_format
 from simpul_server.queue.delivery.consume import (
+    ConsumeCall,
     ConsumeRequest,
     Deliveries,
-    Taking,
     deliveries_of,
     requeue_if_response_lost,
 )
@@ -128,42 +128,42 @@ async def ack(queues: QueueContext, request: AckRequest, caller: Caller = PRESEN
 
     If a single delivery is refused, `then` takes no messages.
     """
-    named = _named_deliveries(request)
+    receipts = _receipts_of(request)
     then = _next_request(request)
     if then is not None:
-        return await _ack_and_take(queues, request, named, Taking(queues, then), caller)
+        return await _ack_and_consume(queues, request, receipts, ConsumeCall(queues, then), caller)
     topic = queues.topics.get(request.topic, request.subscription)
-    if not named:
+    if not receipts:
         return BatchAcked(ack=True, acked=0, refused=[])
     code = None
-    if len(named) == 1 and request.result is UNSET and not isinstance(request.results, list):
-        code = await queues.acks.serve(topic, _identity(queues, topic, request), named[0])
-    codes = (await _acknowledge(queues, request, topic, named, {}))[0].codes if code is None else [code]
-    return _counted(queues, topic, _acked(request, named, codes))
+    if len(receipts) == 1 and request.result is UNSET and not isinstance(request.results, list):
+        code = await queues.acks.serve(topic, _identity(queues, topic, request), receipts[0])
+    codes = (await _acknowledge(queues, request, topic, receipts, {}))[0].codes if code is None else [code]
+    return _count_acks(queues, topic, _response_for(request, receipts, codes))
 
 
-async def _ack_and_take(
+async def _ack_and_consume(
     queues: QueueContext,
     request: AckRequest,
-    named: list[ReceiptParts],
-    taking: Taking,
+    receipts: list[ReceiptParts],
+    consume_call: ConsumeCall,
     caller: Caller,
 ) -> Acked | BatchAcked:
-    """Acknowledge and take in one step. If a wait is needed, it follows as a request of its own, so a repeat finds both
+    """Acknowledge and take in one step. If a wait is needed, it follows as a request of its own, so a retry finds both
     outcomes."""
-    arguments = taking.arguments(if_acked=b"" if request.receipts is not None else 1)
+    arguments = consume_call.arguments(if_acked=b"" if request.receipts is not None else 1)
     # An outcome without a change is needed only before a wait. It is left out even then if Redis is nearly full,
     # because acknowledgements are never refused for lack of memory.
-    if request.request_id and (not request.wait_ms or queues.scripts.is_nearly_full(taking.topic.partition)):
+    if request.request_id and (not request.wait_ms or queues.scripts.is_nearly_full(consume_call.topic.partition)):
         arguments["keeps_only_changes"] = 1 if queues.scripts.accepts(ACK_CONSUME, "keeps_only_changes") else b""
-    reply, identity = await _acknowledge(queues, request, taking.topic, named, arguments)
-    done = _counted(queues, taking.topic, _acked(request, named, reply.codes))
-    found = requeue_if_response_lost(queues, caller, taking.topic, identity, deliveries_of(reply.messages))
+    reply, identity = await _acknowledge(queues, request, consume_call.topic, receipts, arguments)
+    done = _count_acks(queues, consume_call.topic, _response_for(request, receipts, reply.codes))
+    found = requeue_if_response_lost(queues, caller, consume_call.topic, identity, deliveries_of(reply.messages))
     if not found and request.wait_ms:
         try:
-            found = await taking.wait(caller)
+            found = await consume_call.wait(caller)
         except SimpulError as error:
-            # The acknowledgement is done. If the wait failed without a change, "no next message" is a true answer.
+            # The acknowledgement is done. If the wait failed without a change, "no next message" is a correct response.
             if not promises_no_change(error):
                 raise
     done.next = Deliveries(found)
@@ -174,7 +174,7 @@ async def _acknowledge(
     queues: QueueContext,
     request: AckRequest,
     topic: Topic,
-    named: list[ReceiptParts],
+    receipts: list[ReceiptParts],
     arguments: dict[str, Any],
 ) -> tuple[Any, RequestIdentity]:
     """Acknowledge, and take with these `arguments`. Returns the reply with a code for each delivery, and the
@@ -186,18 +186,22 @@ async def _acknowledge(
     script, identity = ACK_CONSUME if request.then else ACK, _identity(queues, topic, request)
     results = [] if request.result is UNSET and not isinstance(request.results, list) else await _results_of(request)
     call = partial(_call_with_results, queues, results) if results else queues.topics.call
-    reply: Any = await call(script, topic, identity, items=[*chain(*named)], **arguments)
+    reply: Any = await call(script, topic, identity, items=[*chain(*receipts)], **arguments)
     if not reply.is_ok:
         raise refusal(reply, request.topic, "", request.request_id)
-    if len(reply.codes) == len(named):
+    if len(reply.codes) == len(receipts):
         return reply, identity
-    codes, at_once, identities = reply.codes, len(reply.codes), CallIdentities("queue.ack", request, request.request_id)
+    codes, batch_size, identities = (
+        reply.codes,
+        len(reply.codes),
+        CallIdentities("queue.ack", request, request.request_id),
+    )
     with Changes(are_made=True):
-        while len(codes) < len(named):
-            part = slice(len(codes), len(codes) + at_once)
+        while len(codes) < len(receipts):
+            part = slice(len(codes), len(codes) + batch_size)
             identity = queues.memory.drain_identity(topic.partition, identities.next())
-            called, more = (script, arguments) if part.stop >= len(named) else (ACK, {})
-            items = [*chain(*named[part])]
+            called, more = (script, arguments) if part.stop >= len(receipts) else (ACK, {})
+            items = [*chain(*receipts[part])]
             reply = await _call_with_results(queues, results[part], called, topic, identity, items=items, **more)
             if not reply.is_ok:
                 raise refusal(reply, request.topic, "", request.request_id)
@@ -217,7 +221,7 @@ async def _call_with_results(
     """Results count towards the limit of memory. Above it the large ones are dropped, because refusing the ack would
     keep consumers from emptying the topics."""
     call = partial(queues.topics.call, **arguments)
-    if not any(results) or not queues.has_layout_4:  # older scripts keep no message
+    if not any(results) or not queues.supports_jobs:  # older scripts keep no message
         return await call(script, topic, identity)
     try:
         return await call(script._replace(needs_memory=True), topic, identity, results=pack_texts(results))
@@ -256,12 +260,12 @@ def _identity(queues: QueueContext, topic: Topic, request: AckRequest) -> Reques
     return queues.memory.drain_identity(topic.partition, identity_of("queue.ack", request, request.request_id))
 
 
-def _counted(queues: QueueContext, topic: Topic, done: Acked | BatchAcked) -> Acked | BatchAcked:
+def _count_acks(queues: QueueContext, topic: Topic, done: Acked | BatchAcked) -> Acked | BatchAcked:
     queues.rates.acknowledged(topic, done.acked if isinstance(done, BatchAcked) else 1)
     return done
 
 
-def _named_deliveries(request: AckRequest) -> list[ReceiptParts]:
+def _receipts_of(request: AckRequest) -> list[ReceiptParts]:
     if (request.id, request.receipt, request.receipts).count(None) != 2:  # exactly one must be given
         given = [field for field in ("id", "receipt", "receipts") if getattr(request, field) is not None]
         if not given:
@@ -296,15 +300,15 @@ def _next_request(request: AckRequest) -> ConsumeRequest | None:
     )
 
 
-def _acked(request: AckRequest, named: list[ReceiptParts], codes: list[str]) -> Acked | BatchAcked:
-    """The answer for these result codes. Raises the refusal if a single delivery was named and refused."""
+def _response_for(request: AckRequest, receipts: list[ReceiptParts], codes: list[str]) -> Acked | BatchAcked:
+    """The response for these result codes. Raises the refusal if a single delivery was named and refused."""
     if request.receipts is None:
         if codes[0] != OK:
-            raise receipt_refusal(codes[0], request.topic, named[0].id)
+            raise receipt_refusal(codes[0], request.topic, receipts[0].id)
         return Acked()
     refused = [
         RefusedReceipt(receipt, code, receipt_refusal(code, request.topic, parts.id).detail)
-        for receipt, parts, code in zip(request.receipts, named, codes, strict=True)
+        for receipt, parts, code in zip(request.receipts, receipts, codes, strict=True)
         if code != OK
     ]
-    return BatchAcked(ack=not refused, acked=len(named) - len(refused), refused=refused)
+    return BatchAcked(ack=not refused, acked=len(receipts) - len(refused), refused=refused)

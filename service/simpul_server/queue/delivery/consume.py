@@ -32,7 +32,7 @@ from simpul_server.store.scripts.script_reply import Record, Reply
 
 CONSUME = Script("queue.consume", rank=Rank.BEGINNING)
 WITHDRAW = Script("queue.withdraw")
-_USUAL_VISIBILITY: dict[str, Any] = {"visibility_ms": VISIBILITY_MS_DEFAULT, "overrides": b""}
+_DEFAULT_VISIBILITY: dict[str, Any] = {"visibility_ms": VISIBILITY_MS_DEFAULT, "overrides": b""}
 
 
 class ConsumeRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -43,7 +43,7 @@ class ConsumeRequest(msgspec.Struct, forbid_unknown_fields=True):
     consumer: Name = CONSUMER_DEFAULT
     """Name of the consumer. A dead letter names its last consumer."""
     max: ConsumeMax = 1
-    """Largest number of messages to take. Above 1, the answer is a list."""
+    """Largest number of messages to take. Above 1, the response is a list."""
     visibility_ms: VisibilityMs | UnsetType = UNSET
     """Milliseconds for which the messages are hidden from others. Without it, the topic's setting applies."""
     wait_ms: WaitMs = 0
@@ -55,14 +55,14 @@ class Delivery(msgspec.Struct, omit_defaults=True):
 
     id: str
     receipt: str
-    """Identifies this delivery. Send it back unchanged to acknowledge, extend or give back the message."""
+    """Identifies this delivery. Send it back unchanged to acknowledge, extend or nack the message."""
     attempt: int
     """Number of deliveries of this message so far, including this one."""
     message: Message
     """The published message."""
     handle_alone: bool = False
-    """Sent as true if earlier deliveries ended without an answer and this is the last one. The message may end the
-    process that handles it, so handle no other message meanwhile."""
+    """Sent as true if earlier deliveries ended without an ack or nack and this is the last one. The message may
+    crash the process that handles it, so handle no other message meanwhile."""
 
 
 class Deliveries(msgspec.Struct):
@@ -98,7 +98,7 @@ async def consume(
 
     If the caller has disconnected, nothing is taken.
     """
-    taking = Taking(queues, request)
+    taking = ConsumeCall(queues, request)
     served = None
     if request.max == 1:
         served = await queues.consumes.serve(taking.topic, taking.identity, (taking.consumer,), taking.visibility)
@@ -112,7 +112,7 @@ async def consume(
     return found[0] if found else NoMessage()
 
 
-class Taking:
+class ConsumeCall:
     """One consume request, with the arguments for its script."""
 
     __slots__ = ("_queues", "_request", "consumer", "identity", "topic", "visibility")
@@ -121,13 +121,13 @@ class Taking:
         self._queues = queues
         self._request = request
         self.topic = queues.topics.get(request.topic, request.subscription)
-        # `wait_ms` is left out of the identity. A caller that stops waiting can so repeat the request with a shorter
+        # `wait_ms` is left out of the identity. A caller that stops waiting can then retry the request with a shorter
         # wait and get the messages that were delivered to it.
-        asked = msgspec.structs.replace(request, wait_ms=0) if request.request_id and request.wait_ms else request
-        identity = identity_of("queue.consume", asked, request.request_id)
+        identifying = msgspec.structs.replace(request, wait_ms=0) if request.request_id and request.wait_ms else request
+        identity = identity_of("queue.consume", identifying, request.request_id)
         self.identity = queues.memory.drain_identity(self.topic.partition, identity)
         self.consumer = encode_name("consumer", request.consumer)
-        self.visibility = _USUAL_VISIBILITY
+        self.visibility = _DEFAULT_VISIBILITY
         if request.visibility_ms is not UNSET:
             self.visibility = {"visibility_ms": request.visibility_ms, "overrides": 1}
 
@@ -149,7 +149,7 @@ class Taking:
         return requeue_if_response_lost(self._queues, caller, self.topic, self.identity, found)
 
     async def _wait(self, caller: Caller) -> list[Record]:
-        """A caller that leaves ends only the sleep. A call goes on, so that its deliveries can be taken back."""
+        """A disconnect interrupts only the wait. A script call completes, so that its deliveries can be requeued."""
         waiting = self._queues.waiting_consumers
         ends_at = asyncio.get_running_loop().time() + self._request.wait_ms / 1000
         waiter = waiting.park(self.topic)

@@ -27,12 +27,12 @@ class ExtendRequest(msgspec.Struct, forbid_unknown_fields=True):
 
     receipt: Receipt
     visibility_ms: VisibilityMs
-    """Shortest time for which the message stays hidden, in milliseconds from now. To give it back sooner, use
+    """Shortest time for which the message stays hidden, in milliseconds from now. To requeue it sooner, use
     /queue/nack."""
     topic: Name = TOPIC_DEFAULT
     subscription: Name | None = None
     progress: msgspec.Raw | UnsetType = UNSET
-    """How far the job is: any JSON. It replaces the last one, and /queue/find shows it."""
+    """Progress of the job: any JSON. It replaces the last one, and /queue/find shows it."""
     request_id: RequestId | None = None
 
 
@@ -42,10 +42,10 @@ class Extended(msgspec.Struct, kw_only=True):
     extended: Literal[True] = True
     """Always true. A refusal has `false`."""
     visibility_ms: int
-    """Milliseconds for which the message stays hidden, from now on: the time asked for, or the time that was left if
+    """Milliseconds for which the message stays hidden, from now on: the requested time, or the time that was left if
     that is longer."""
     cancelling: Literal[True] | UnsetType = UNSET
-    """Given if a cancel of the message was asked for. Stop the work, then give the delivery back."""
+    """Given if cancellation of the message was requested. Stop the work, then nack the delivery."""
 
 
 @operation(

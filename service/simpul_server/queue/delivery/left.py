@@ -18,7 +18,7 @@ LEFT = Script("queue.left")
 
 
 class LeftRequest(msgspec.Struct, forbid_unknown_fields=True):
-    """Which delivery to look at."""
+    """Which delivery to inspect."""
 
     receipt: Receipt
     topic: Name = TOPIC_DEFAULT
@@ -31,7 +31,7 @@ class DeliveryLeft(msgspec.Struct, kw_only=True):
     left_ms: int
     """Milliseconds until the message is delivered again."""
     extendable_ms: int
-    """The largest `visibility_ms` that an extension takes now."""
+    """The largest `visibility_ms` that an extension accepts now."""
 
 
 @operation(

@@ -1,4 +1,4 @@
-"""Give a delivery back."""
+"""Reject a delivery (nack), which requeues its message."""
 
 from functools import partial
 from typing import Annotated, Any, Literal
@@ -41,7 +41,7 @@ Traceback = Annotated[
 
 
 class NackRequest(msgspec.Struct, forbid_unknown_fields=True):
-    """Which delivery to give back."""
+    """Which delivery to reject."""
 
     receipt: Receipt
     """Receipt of the delivery."""
@@ -60,13 +60,13 @@ class NackRequest(msgspec.Struct, forbid_unknown_fields=True):
 
 
 class Nacked(msgspec.Struct):
-    """The delivery is given back."""
+    """The delivery is rejected."""
 
     nack: Literal[True] = True
     """Always true. A refusal has `false`."""
     state: str | UnsetType = UNSET
-    """Given only if the message is not simply ready again: `dead` after its last delivery, `expired` after its life,
-    `delayed` by a back-off, `cancelled` if its cancel was asked for."""
+    """Given only if the message is not simply ready again: `dead` after its last delivery, `expired` after its TTL,
+    `delayed` by a back-off, `cancelled` if its cancellation was requested."""
     delay_ms: int | UnsetType = UNSET
     """Back-off delay in milliseconds."""
 
@@ -80,7 +80,7 @@ class Nacked(msgspec.Struct):
     examples=(Example({"topic": "t", "receipt": "1.1.1763890000123.order-17", "delay_ms": 1000}, Nacked()),),
 )
 async def nack(queues: QueueContext, request: NackRequest) -> Nacked:
-    """Give a delivery back, to be delivered again now or after `delay_ms`."""
+    """Reject a delivery, so that its message is delivered again now or after `delay_ms`."""
     is_counted = request.count_attempt is not False
     given: dict[str, Any] = {"delay_ms": request.default_delay_ms}
     if isinstance(request.delay_ms, int):
@@ -106,7 +106,7 @@ async def call_with_failure(
     the traceback is dropped, because a nack is never refused. Raises DELIVERY_ERRORS."""
     call, error_bytes = partial(queues.call_on_delivery, **arguments), _encoded(error)
     # Older scripts keep no traceback, and must still release the delivery.
-    traceback_bytes = _encoded(traceback[-TRACEBACK_CHARS_MAX:]) if traceback and queues.has_layout_4 else b""
+    traceback_bytes = _encoded(traceback[-TRACEBACK_CHARS_MAX:]) if traceback and queues.supports_jobs else b""
     if not traceback_bytes and len(error_bytes) <= TINY_TEXT_BYTES_MAX:
         return await call(NACK, request, error=error_bytes)
     try:

@@ -1,4 +1,4 @@
-"""Give back deliveries that the consumer has not begun to work on."""
+"""Requeue deliveries that the consumer has not started to process."""
 
 from typing import Annotated
 
@@ -20,7 +20,7 @@ UNDELIVER = Script("queue.undeliver")
 
 
 class UndeliverRequest(msgspec.Struct, forbid_unknown_fields=True):
-    """Which deliveries to give back."""
+    """Which deliveries to requeue."""
 
     receipts: Annotated[list[Receipt], Meta(max_length=CONSUME_BATCH_MAX)]
     """Receipts of the deliveries, in the order of delivery."""
@@ -32,7 +32,7 @@ class Undelivered(msgspec.Struct):
     """The messages are as if these deliveries had never happened."""
 
     undelivered: int
-    """Number of deliveries that were given back. Deliveries that had already ended are not counted."""
+    """Number of deliveries that were requeued. Deliveries that had already ended are not counted."""
 
 
 @operation(
@@ -43,10 +43,10 @@ class Undelivered(msgspec.Struct):
     examples=(Example({"topic": "t", "receipts": ["1.1.1763890000123.order-17"]}, Undelivered(1)),),
 )
 async def undeliver(queues: QueueContext, request: UndeliverRequest) -> Undelivered:
-    """Give back messages that you have not begun. Each is ready again in its old place, and the delivery does not count
-    as an attempt."""
-    named = receipt_format.parse_all("receipts", request.receipts)
-    if not named:
+    """Requeue messages that you have not started. Each is ready again at its old position, and the delivery does not
+    count as an attempt."""
+    receipts = receipt_format.parse_all("receipts", request.receipts)
+    if not receipts:
         return Undelivered(0)
-    reply = await queues.call(UNDELIVER, request, items=[part for parts in named for part in parts])
+    reply = await queues.call(UNDELIVER, request, items=[part for parts in receipts for part in parts])
     return Undelivered(reply.undelivered)

@@ -1,10 +1,10 @@
 """Consumers that wait on this node for a message.
 
-Each has a place in the wait queue of its topic in Redis, which all nodes share. A script that makes a message ready
+Each has a position in the wait queue of its topic in Redis, which all nodes share. A script that makes a message ready
 wakes the first consumer in the queue by publishing to the session of its node. The consumer then takes the message.
 Nothing is polled.
 
-A place is valid as long as the session of its node. One call per partition keeps the session alive.
+A position is valid as long as the session of its node. One call per partition keeps the session alive.
 """
 
 import asyncio
@@ -29,10 +29,10 @@ log = logging.getLogger("simpul.queue")
 RENEW_SESSION = Script("queue.renew_session")
 
 SESSION_MS = 10_000
-"""Time after which the session of a silent node ends, and its consumers lose their places."""
+"""Time after which the session of an unresponsive node expires, and its consumers lose their positions."""
 RENEWED_EVERY_S = 3.0
-WOKEN_PER_TURN = 32
-"""Number of consumers that check for messages in one turn of the event loop, when all have to check."""
+WOKEN_PER_ITERATION = 32
+"""Number of consumers that check for messages in one event-loop iteration, when all have to check."""
 
 
 class WaitingConsumer:
@@ -57,8 +57,8 @@ class WaitingConsumers(background.Daemon, work="renewing the sessions of consume
         """Channel on which this node learns of messages for its consumers."""
         self._parked: dict[bytes, WaitingConsumer] = {}
         self._numbers = count(1)
-        self._turns = SharedTurns(WOKEN_PER_TURN)
-        self.job_notices = JobNotices(keys, self._turns, parked_max)
+        self._throttle = SharedTurns(WOKEN_PER_ITERATION)
+        self.job_notices = JobNotices(keys, self._throttle, parked_max)
         """Requests that wait for jobs. They are woken and ended together with the consumers."""
         self.take_backs = TakeBacks()
         self.withdrawals = Withdrawals(self._parked.__contains__)
@@ -92,11 +92,11 @@ class WaitingConsumers(background.Daemon, work="renewing the sessions of consume
             consumer.woken.set()
 
     def wake_all(self, partition: Partition | None = None) -> None:
-        """Make all consumers check for messages. Needed after a gap in which wake-ups or places in the queue were
+        """Make all consumers check for messages. Needed after a gap in which wake-ups or queue positions were
         lost."""
         for consumer in self._parked.values():
             if partition is None or consumer.topic.partition is partition:
-                self._turns.call(consumer.woken.set)
+                self._throttle.call(consumer.woken.set)
         if partition is None:
             self.job_notices.wake_all()
 

@@ -55,7 +55,7 @@ class BatchRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Closes the batch. This message waits in the same topic until every member has ended. It then has the headers
     `batch`, `batch-total` and `batch-failed`."""
     open_ms: Annotated[int, Meta(ge=1_000, le=BATCH_OPEN_MS_MAX)] = BATCH_OPEN_MS_DEFAULT
-    """Milliseconds after which the batch is forgotten unless another request adds to it or closes it. Its members stay,
+    """Milliseconds after which the batch expires unless another request adds to it or closes it. Its members stay,
     as ordinary messages."""
     request_id: RequestId | None = None
 
@@ -91,10 +91,10 @@ class BatchPublished(msgspec.Struct):
 async def batch(queues: QueueContext, request: BatchRequest) -> BatchPublished:
     """Publish members of a batch, and with `then` one more message that is delivered when all of them have ended.
 
-    Either all of a request is done or nothing.
+    The request is atomic.
     """
     topic = queues.topics.get(request.topic)
-    # Never made of the request id: members may outlive their batch, and must not count in a later one.
+    # Never derived from the request id: members may outlive their batch, and must not count in a later one.
     name = request.batch or f"b-{system_calls.random_bytes(10).hex()}"
     encode_name("batch", name)
     check_ids(request.messages)
@@ -114,7 +114,7 @@ async def batch(queues: QueueContext, request: BatchRequest) -> BatchPublished:
     if not reply.is_ok:
         raise _refusal(reply, request)
     then_id = ids.pop() if request.then else None
-    duplicates = [one for one, stored in zip(ids, reply.stored, strict=True) if not stored]
+    duplicates = [message_id for message_id, stored in zip(ids, reply.stored, strict=True) if not stored]
     queues.rates.published(topic, len(messages) - len(duplicates))
     return BatchPublished(reply.name, ids, duplicates, reply.total, then_id)
 

@@ -27,14 +27,14 @@ class CancelRequest(msgspec.Struct, forbid_unknown_fields=True):
 
 
 class Cancelled(msgspec.Struct):
-    """What became of the message."""
+    """Outcome of the cancellation."""
 
     cancelled: bool
     """Whether the message is cancelled: no delivery of it begins any more. `false` if it had ended in another way."""
     state: Literal["cancelled", "cancelling", "done", "expired", "dead"]
-    """`cancelling`: it is in flight, and its consumer is told. It ends as `cancelled` when the delivery is given back
-    or lapses, and as `done` if it is still acknowledged. `dead`: it is a dead letter that has moved, or is moving, to
-    another topic."""
+    """`cancelling`: it is in flight, and its consumer is notified. It ends as `cancelled` when the delivery is nacked
+    or times out, and as `done` if it is still acknowledged. `dead`: it is a dead letter that has moved, or is moving,
+    to another topic."""
 
 
 @operation(

@@ -1,4 +1,4 @@
-"""Find one message: why it waits, how far it is, or how it ended."""
+"""Find one message: why it waits, its progress, or how it ended."""
 
 from functools import partial
 from typing import Annotated, Literal
@@ -36,12 +36,12 @@ class FindRequest(msgspec.Struct, forbid_unknown_fields=True):
     topic: Name = TOPIC_DEFAULT
     subscription: Name | None = None
     wait_ms: Annotated[int, Meta(ge=0, le=CONSUME_WAIT_MS_MAX)] = 0
-    """Milliseconds to wait until the message is `done`, `cancelled`, `expired` or `dead`. After that the answer has the
-    current state. The message must be one that is kept after its end."""
+    """Milliseconds to wait until the message is `done`, `cancelled`, `expired` or `dead`. After that the response has
+    the current state. The message must be one that is kept after its end."""
 
 
 class Found(StoredMessage, kw_only=True):
-    """A message and its place in the topic."""
+    """A message and its position in the topic."""
 
     state: Literal["ready", "delayed", "inflight", "waiting", "dead", "done", "cancelled", "expired"]
     """State of the message. `waiting`: another message of its ordering key, or its batch, comes first. The last
@@ -51,13 +51,13 @@ class Found(StoredMessage, kw_only=True):
     flight, or the members of its batch that have not ended. For a `ready` message: those of the topic. null in other
     states, and where counting would need a search."""
     now_ms: int
-    """Time of the answer, in milliseconds since 1970 by the clock of Redis."""
+    """Time of the response, in milliseconds since 1970 by the clock of Redis."""
     result: msgspec.Raw | UnsetType = UNSET
     """Result with which it was acknowledged, byte for byte."""
     result_dropped: bool = False
     """Whether its result was not stored because Redis was nearly full."""
     progress: msgspec.Raw | UnsetType = UNSET
-    """What its consumer reported last with /queue/extend."""
+    """Last progress that its consumer reported with /queue/extend."""
 
 
 _WAITING = Found(
@@ -77,16 +77,16 @@ _WAITING = Found(
     examples=(Example({"topic": "t", "id": "order-18"}, _WAITING),),
 )
 async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRESENT) -> Found:
-    """Find a message with its place, progress or result, or wait for its end."""
+    """Find a message with its position, progress or result, or wait for its end."""
     topic = queues.topics.get(request.topic, request.subscription)
-    look = partial(_look, queues, topic, request)
+    read = partial(_read, queues, topic, request)
     if request.wait_ms:
-        queues.require_layout_4("wait_ms")
+        queues.require_job_support("wait_ms")
         subjects = [ended(topic, encode_name("id", request.id))]
         notices = queues.waiting_consumers.job_notices
-        reply = await caller.wait(notices.until(subjects, look, lambda one: one.state in _ENDED, request.wait_ms))
+        reply = await caller.wait(notices.until(subjects, read, lambda found: found.state in _ENDED, request.wait_ms))
     else:
-        reply = await look()
+        reply = await read()
     fields = stored_fields(request.id, reply)
     is_dropped = reply.result == RESULT_DROPPED
     return Found(
@@ -99,7 +99,7 @@ async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRES
     )
 
 
-async def _look(queues: QueueContext, topic: Topic, request: FindRequest) -> Reply:
+async def _read(queues: QueueContext, topic: Topic, request: FindRequest) -> Reply:
     reply: Reply = await queues.scripts.call(FIND, topic, id=encode_name("id", request.id))
     if not reply.is_ok:
         await check_known(queues, topic)

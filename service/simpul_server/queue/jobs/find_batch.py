@@ -1,4 +1,4 @@
-"""Show how far a batch is."""
+"""Show the progress of a batch."""
 
 from typing import Literal
 

@@ -1,4 +1,4 @@
-"""List a worker, and tell it which of its messages are being cancelled."""
+"""Register a worker, and report which of its messages are being cancelled."""
 
 from functools import partial
 from typing import Annotated
@@ -39,7 +39,7 @@ class MessageName(msgspec.Struct):
 
 
 class KnownMessage(msgspec.Struct, forbid_unknown_fields=True):
-    """A message of whose cancel the worker knows."""
+    """A message whose cancellation the worker already knows about."""
 
     topic: Name
     id: Name
@@ -63,24 +63,24 @@ class HeartbeatRequest(msgspec.Struct, forbid_unknown_fields=True):
     wait_ms: Annotated[int, Meta(ge=0, le=CONSUME_WAIT_MS_MAX)] = 0
     """Milliseconds to wait until a message of this consumer is being cancelled that is not in `known`."""
     known: Annotated[list[KnownMessage], Meta(max_length=HEARTBEAT_TOPICS_MAX * CONSUME_BATCH_MAX)] = []
-    """`cancelling` of the last answer."""
+    """`cancelling` of the last response."""
     leaving: bool = False
     """Takes the worker off the list."""
     request_id: RequestId | None = None
-    """Not needed: a repeat has the same effect."""
+    """Not needed: a retry has the same effect."""
 
 
 class Heard(msgspec.Struct):
     """What the worker should stop."""
 
     cancelling: list[MessageName]
-    """Messages in flight with this consumer whose cancel was asked for. Stop each, then give its delivery back."""
+    """Messages in flight with this consumer whose cancellation was requested. Stop each, then nack its delivery."""
     listed: bool = True
     """Whether the worker is listed. It is not after `leaving`, or while Redis has no room for it."""
 
 
 class About(msgspec.Struct, array_like=True):
-    """What a worker says of itself, as it is stored."""
+    """The metadata that a worker reports, in its stored form."""
 
     host: str | None
     pid: int | None
@@ -102,32 +102,39 @@ async def heartbeat(queues: QueueContext, request: HeartbeatRequest, caller: Cal
         if name is not None:
             encode_name(field, name)
     topics = [queues.topics.get(name, request.subscription) for name in dict.fromkeys(request.topics)]
-    look, known = partial(_cancelling, queues, topics, consumer), {(one.topic, one.id) for one in request.known}
+    check, known = (
+        partial(_cancelling, queues, topics, consumer),
+        {(message.topic, message.id) for message in request.known},
+    )
 
-    def has_news(seen: list[MessageName]) -> bool:
-        return any((one.topic, one.id) not in known for one in seen)
+    def has_new_cancellations(cancelling: list[MessageName]) -> bool:
+        return any((message.topic, message.id) not in known for message in cancelling)
 
-    found = await look()
-    is_listed = all(await all_at_once(_list(queues, topic, consumer, request) for topic in topics))
-    if request.wait_ms and not request.leaving and not has_news(found):
+    found = await check()
+    is_listed = all(await all_at_once(_register(queues, topic, consumer, request) for topic in topics))
+    if request.wait_ms and not request.leaving and not has_new_cancellations(found):
         notices = [cancelled(topic, consumer) for topic in topics]
         until = queues.waiting_consumers.job_notices.until
-        found = await caller.wait(until(notices, look, has_news, request.wait_ms), "heartbeats")
+        found = await caller.wait(until(notices, check, has_new_cancellations, request.wait_ms), "heartbeats")
     return Heard(found, is_listed)
 
 
-async def _list(queues: QueueContext, topic: Topic, consumer: bytes, request: HeartbeatRequest) -> bool:
+async def _register(queues: QueueContext, topic: Topic, consumer: bytes, request: HeartbeatRequest) -> bool:
     script, listed_ms = (LEAVE, 0) if request.leaving else (HEARTBEAT, request.wait_ms + WORKER_LISTED_MS)
     about = msgspec.json.encode(About(request.host, request.pid, request.concurrency))
     member = topic.name_in_keys + b"\0" + consumer
     try:
         reply = await queues.scripts.call(script, topic, member=member, about=about, listed_ms=listed_ms)
     except StoreNearlyFull:
-        return False  # the worker must still learn of cancels
+        return False  # the worker must still learn of cancellations
     return bool(reply.is_listed)
 
 
 async def _cancelling(queues: QueueContext, topics: list[Topic], consumer: bytes) -> list[MessageName]:
     calls = (queues.topics.call_with_all(CANCELLING, topic, consumer=consumer) for topic in topics)
     replies = await few_at_a_time(calls, HEARTBEAT_TOPICS_MAX)
-    return [MessageName(topic.name, one) for topic, reply in zip(topics, replies, strict=True) for one in reply.ids]
+    return [
+        MessageName(topic.name, message_id)
+        for topic, reply in zip(topics, replies, strict=True)
+        for message_id in reply.ids
+    ]

@@ -70,7 +70,7 @@ class ListedWorker(msgspec.Struct):
     seen_ms: int
     """Time at which its last heartbeat began."""
     running: list[RunningMessage]
-    """Its deliveries, oldest first. They are looked for among 1000 of each topic."""
+    """Its deliveries, oldest first. At most 1000 deliveries of each topic are searched."""
 
 
 class WorkerList(msgspec.Struct):
@@ -81,7 +81,7 @@ class WorkerList(msgspec.Struct):
     next: str | None
     """Value of `after` for the next page; null on the last page."""
     now_ms: int
-    """Time of the answer, in milliseconds since 1970 by the clock of Redis."""
+    """Time of the response, in milliseconds since 1970 by the clock of Redis."""
 
 
 _EXAMPLE = ListedWorker(
@@ -106,26 +106,26 @@ _EXAMPLE = ListedWorker(
 async def list_workers(queues: QueueContext, request: ListWorkersRequest, caller: Caller) -> WorkerList:
     """Workers that send heartbeats, with their topics and the messages that they are running."""
     partitions = [queues.topics.get(request.topic).partition] if request.topic else queues.partitions
-    read_all = await few_at_a_time((_pages(queues, one) for one in partitions), _PARTITIONS_AT_ONCE)
+    read_all = await few_at_a_time((_pages(queues, partition) for partition in partitions), _PARTITIONS_AT_ONCE)
     by_name, turn = defaultdict[str, dict[str, Record]](dict), Turn()
     for pages in read_all:
         for page in pages:
-            for one in page.workers:
-                queue, _, name = one.member.partition("\0")
+            for entry in page.workers:
+                queue, _, name = entry.member.partition("\0")
                 topic = queue.partition("\1")[0]
                 if name > request.after and request.topic in ("", topic) and caller.access.allows("queue:read", topic):
-                    by_name[name][queue] = one
+                    by_name[name][queue] = entry
             if turn.is_over:
                 await turn.pass_on()
     names = heapq.nsmallest(request.limit, by_name)
     workers: dict[tuple[str, str | None], ListedWorker] = {}
     topics = {queue: queues.topics.stored_as(queue) for name in names for queue in by_name[name]}
     for name in names:
-        for queue, one in sorted(by_name[name].items()):
-            _add(workers, name, topics[queue], one)
+        for queue, entry in sorted(by_name[name].items()):
+            _add(workers, name, topics[queue], entry)
     await few_at_a_time((_add_running(queues, workers, topic) for topic in topics.values()), _QUEUES_AT_ONCE)
     for worker in workers.values():
-        worker.running.sort(key=lambda one: (one.since_ms, one.topic, one.id))
+        worker.running.sort(key=lambda running: (running.since_ms, running.topic, running.id))
     return WorkerList([*workers.values()], names[-1] if len(by_name) > len(names) else None, read_all[0][0].now_ms)
 
 
@@ -145,7 +145,7 @@ def _add(workers: dict[tuple[str, str | None], ListedWorker], name: str, topic: 
 
 
 async def _add_running(queues: QueueContext, workers: dict[tuple[str, str | None], ListedWorker], topic: Topic) -> None:
-    for one in (await queues.scripts.call(RUNNING, topic)).deliveries:
-        worker = workers.get((one.consumer, topic.subscription))
+    for delivery in (await queues.scripts.call(RUNNING, topic)).deliveries:
+        worker = workers.get((delivery.consumer, topic.subscription))
         if worker is not None and topic.name in worker.topics:
-            worker.running.append(RunningMessage(topic.name, one.id, one.attempt, one.since_ms))
+            worker.running.append(RunningMessage(topic.name, delivery.id, delivery.attempt, delivery.since_ms))

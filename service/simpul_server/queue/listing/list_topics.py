@@ -65,7 +65,7 @@ class ListedTopic(msgspec.Struct):
     delayed: int
     """Messages whose delay is not over."""
     inflight: int
-    """Messages that were delivered and are hidden until they are acknowledged or their time is up."""
+    """Messages that were delivered and are hidden until they are acknowledged or their visibility timeout ends."""
     waiting: int
     """Messages that wait for another message of their ordering key."""
     dead: int
@@ -80,8 +80,8 @@ class ListedTopic(msgspec.Struct):
     acknowledged_per_s: float
     """Messages acknowledged per second, over about the last ten seconds."""
     longest_delivery_ms: int | None = None
-    """How long the longest running delivery has lasted, extensions included, in milliseconds; null if there is none. Of
-    more than 20, it is looked for among those whose time is up next."""
+    """How long the longest running delivery has lasted, extensions included, in milliseconds; null if there is none. If
+    there are more than 20, only the 20 whose visibility timeout ends next are considered."""
     is_full: bool = False
     """Whether a publish is refused (`topic_full`), because there are `max_length` messages."""
 
@@ -107,7 +107,7 @@ class TopicDay(msgspec.Struct):
     """The last 24 hours of a topic, as far as this node has seen them."""
 
     moments: list[TopicMoment]
-    """One for each minute, and last the present one. A node records the 200 topics with the most messages and dead
+    """One sample for each minute, then the current one. A node records the 200 topics with the most messages and dead
     letters, from its first request about queues until it stops."""
 
 
@@ -123,13 +123,13 @@ class PageEnd(msgspec.Struct, array_like=True, frozen=True):
 
     @classmethod
     def decode(cls, text: str, sort: TopicOrder) -> PageEnd:
-        """The place in a cursor. Raises FieldInvalid."""
+        """The position in a cursor. Raises FieldInvalid."""
         try:
             place = msgspec.msgpack.decode(urlsafe_b64decode(text + "=" * (-len(text) % 4)), type=cls)
         except ValueError:
             raise FieldInvalid(field="cursor", reason="is not the `cursor` of a previous page") from None
         if place.sort != sort:
-            raise FieldInvalid(field="cursor", reason=f"is of a list that is sorted by {place.sort}")
+            raise FieldInvalid(field="cursor", reason=f"belongs to a list that is sorted by {place.sort}")
         return place
 
 
@@ -160,53 +160,56 @@ class TopicListing:
         The message counts are current. If there are many topics, their selection and order come from the last
         summaries.
 
-        Raises FieldInvalid, and what the store raises: if a Redis is unreachable, a list without its topics would look
+        Raises FieldInvalid, and store errors: if a Redis is unreachable, a list without its topics would look
         complete.
         """
-        begins = encode_name("prefix", prefix) if prefix else b""
+        prefix_bytes = encode_name("prefix", prefix) if prefix else b""
         after = PageEnd.decode(cursor, sort) if cursor else None
         lists = await self._in_order(sort)
         behind: Any = () if after is None else (after.rank, after.name, _BEHIND_ALL)
-        meant, turn = [], Turn()
+        candidates, turn = [], Turn()
         for ranked in lists:
             matching = (
-                one
-                for one in islice(ranked, bisect(ranked, behind), None)
-                if one[1].startswith(begins) and one[1].startswith(visible)
+                entry
+                for entry in islice(ranked, bisect(ranked, behind), None)
+                if entry[1].startswith(prefix_bytes) and entry[1].startswith(visible)
             )
-            meant.append(list(islice(matching, limit + 1)))
+            candidates.append(list(islice(matching, limit + 1)))
             if turn.is_over:
                 await turn.pass_on()
-        chosen = list(islice(heapq.merge(*meant), limit + 1))
+        chosen = list(islice(heapq.merge(*candidates), limit + 1))
         names: dict[Partition, list[Name]] = {}
         for _, name, number in chosen[:limit]:
             names.setdefault(self._keys.partitions[number], []).append(name)
         counted, rates = await asyncio.gather(
             count(self._scripts, names, at_once_max=PARTITIONS),
-            self._rates.read([one.ready + name for one, some in names.items() for name in some]),
+            self._rates.read(
+                [partition.ready + name for partition, partition_names in names.items() for name in partition_names]
+            ),
         )
-        topics = sorted(chain.from_iterable(counted), key=lambda one: (_rank(sort, summary_of(one)), one.name))
+        topics = sorted(chain.from_iterable(counted), key=lambda topic: (_rank(sort, summary_of(topic)), topic.name))
         last = chosen[limit - 1] if len(chosen) > limit else None
-        return TopicList([_listed(one, rates) for one in topics], last and PageEnd(sort, last[0], last[1]).encode())
+        return TopicList([_listed(topic, rates) for topic in topics], last and PageEnd(sort, last[0], last[1]).encode())
 
     async def totals(self) -> tuple[int, int]:
-        """Number of messages and number of dead letters in all topics. The largest get a moment in their history.
+        """Number of messages and number of dead letters in all topics. Also records a history sample for the largest
+        topics.
 
-        Raises what the store raises.
+        Raises store errors.
         """
         depth, dead, largest, turn = 0, 0, list[tuple[Summary, Partition]](), Turn()
-        for partition, some in zip(self._keys.partitions, await self._summaries.get(), strict=True):
-            depth += sum(one.depth for one in some)
-            dead += sum(one.dead for one in some)
-            found = chain(largest, ((one, partition) for one in some))
-            largest = heapq.nlargest(TOPICS_KEPT, found, key=lambda one: one[0].depth + one[0].dead)
+        for partition, summaries in zip(self._keys.partitions, await self._summaries.get(), strict=True):
+            depth += sum(summary.depth for summary in summaries)
+            dead += sum(summary.dead for summary in summaries)
+            found = chain(largest, ((summary, partition) for summary in summaries))
+            largest = heapq.nlargest(TOPICS_KEPT, found, key=lambda pair: pair[0].depth + pair[0].dead)
             if turn.is_over:
                 await turn.pass_on()
         self._history.keep(int(wall_s() * 1000), await self._with_rates(largest))
         return depth, dead
 
     async def day_of(self, topic_name: str, subscription: str | None) -> TopicDay:
-        """Raises FieldInvalid, and what the store raises."""
+        """Raises FieldInvalid, and store errors."""
         topic = Topic(self._keys, topic_name, subscription)
         name = topic.name_in_keys
         (counted,) = await count(self._scripts, {topic.partition: [name]})
@@ -215,11 +218,11 @@ class TopicListing:
         return TopicDay([*self._history.of(name), TopicMoment(int(wall_s() * 1000), *now[name])])
 
     async def _with_rates(self, topics: list[tuple[Summary, Partition]]) -> dict[Name, Values]:
-        rates = await self._rates.read([partition.ready + one.name for one, partition in topics])
+        rates = await self._rates.read([partition.ready + summary.name for summary, partition in topics])
         values = {}
-        for one, partition in topics:
-            published, acknowledged = rates[partition.ready + one.name]
-            values[one.name] = one.depth, one.dead, round(published, 1), round(acknowledged, 1)
+        for summary, partition in topics:
+            published, acknowledged = rates[partition.ready + summary.name]
+            values[summary.name] = summary.depth, summary.dead, round(published, 1), round(acknowledged, 1)
         return values
 
     async def _in_order(self, sort: TopicOrder) -> list[list[Ranked]]:
@@ -229,29 +232,29 @@ class TopicListing:
         summaries = await self._summaries.get()
         found = self._ranked.get(sort)
         if found is None or found[0] is not summaries:
-            ranked = await _sorted_in_pieces(enumerate(summaries), lambda one: (_rank(sort, one), one.name))
+            ranked = await _sorted_in_chunks(enumerate(summaries), lambda summary: (_rank(sort, summary), summary.name))
             found = self._ranked[sort] = summaries, ranked
         return found[1]
 
     async def _all_names(self) -> list[list[Ranked]]:
-        told = await self._told()
-        if told is None:
+        stored = await self._stored_summaries()
+        if stored is None:
             names = await names_in(self._scripts, self._keys.partitions)
-            numbered = ((one.number, some) for one, some in names.items())
-            return await _sorted_in_pieces(numbered, lambda name: (0, name))
-        return await _sorted_in_pieces(enumerate(told), lambda one: (0, one.name))
+            numbered = ((partition.number, partition_names) for partition, partition_names in names.items())
+            return await _sorted_in_chunks(numbered, lambda name: (0, name))
+        return await _sorted_in_chunks(enumerate(stored), lambda summary: (0, summary.name))
 
     async def _all_summaries(self) -> list[list[Summary]]:
-        told = await self._told()
-        if told is None:
+        stored = await self._stored_summaries()
+        if stored is None:
             counted = await count(self._scripts, await names_in(self._scripts, self._keys.partitions))
-            return [[summary_of(one) for one in some] for some in counted]
-        return told
+            return [[summary_of(topic) for topic in topics] for topics in counted]
+        return stored
 
-    async def _told(self) -> list[list[Summary]] | None:
+    async def _stored_summaries(self) -> list[list[Summary]] | None:
         """Summaries that the partitions' owners counted. None if there are few topics: then they are counted anew."""
-        told = await topic_summaries.read(self._scripts, self._keys.partitions)
-        return told if told is not None and sum(map(len, told)) >= cached_list.KEPT_FROM else None
+        stored = await topic_summaries.read(self._scripts, self._keys.partitions)
+        return stored if stored is not None and sum(map(len, stored)) >= cached_list.KEPT_FROM else None
 
 
 @read(
@@ -277,45 +280,45 @@ async def topic_history(listing: TopicListing, request: TopicHistoryRequest) -> 
     return await listing.day_of(request.topic, request.subscription or None)
 
 
-async def _sorted_in_pieces(
+async def _sorted_in_chunks(
     partitions: Iterable[tuple[int, Sequence[Value]]], ranked: Callable[[Value], tuple[int, Name]]
 ) -> list[list[Ranked]]:
-    """Sort each partition in pieces, because one partition may have all topics, and sorting a hundred thousand at once
+    """Sort each partition in chunks, because one partition may have all topics, and sorting a hundred thousand at once
     blocks the event loop too long."""
-    made, turn = [], Turn()
-    for number, some in partitions:
-        for start in range(0, len(some), SORTED_AT_ONCE):
-            made.append(sorted((*ranked(one), number) for one in some[start : start + SORTED_AT_ONCE]))
+    chunks, turn = [], Turn()
+    for number, values in partitions:
+        for start in range(0, len(values), SORTED_AT_ONCE):
+            chunks.append(sorted((*ranked(value), number) for value in values[start : start + SORTED_AT_ONCE]))
             if turn.is_over:
                 await turn.pass_on()
-    return made
+    return chunks
 
 
-def _rank(sort: TopicOrder, one: Summary) -> int:
+def _rank(sort: TopicOrder, summary: Summary) -> int:
     if sort == "depth":
-        return -one.depth
+        return -summary.depth
     if sort == "dead":
-        return -one.dead
+        return -summary.dead
     if sort == "running":
-        return one.running_since_ms
-    return one.next_published_ms if sort == "oldest" else 0
+        return summary.running_since_ms
+    return summary.next_published_ms if sort == "oldest" else 0
 
 
-def _listed(one: Counted, rates: dict[bytes, Rate]) -> ListedTopic:
-    topic, _, subscription = one.name.decode().partition("\1")
-    published, acknowledged = rates[one.partition.ready + one.name]
+def _listed(counted: Counted, rates: dict[bytes, Rate]) -> ListedTopic:
+    topic, _, subscription = counted.name.decode().partition("\1")
+    published, acknowledged = rates[counted.partition.ready + counted.name]
     return ListedTopic(
         topic=topic,
         subscription=subscription or None,
-        ready=one.ready,
-        delayed=one.delayed,
-        inflight=one.inflight,
-        waiting=one.waiting,
-        dead=one.dead,
-        oldest_age_ms=one.oldest_age_ms if one.oldest_age_ms >= 0 else None,
-        longest_delivery_ms=one.longest_delivery_ms if one.longest_delivery_ms >= 0 else None,
-        consumers=one.consumers,
-        is_full=one.is_full,
+        ready=counted.ready,
+        delayed=counted.delayed,
+        inflight=counted.inflight,
+        waiting=counted.waiting,
+        dead=counted.dead,
+        oldest_age_ms=counted.oldest_age_ms if counted.oldest_age_ms >= 0 else None,
+        longest_delivery_ms=counted.longest_delivery_ms if counted.longest_delivery_ms >= 0 else None,
+        consumers=counted.consumers,
+        is_full=counted.is_full,
         published_per_s=round(published, 1),
         acknowledged_per_s=round(acknowledged, 1),
     )

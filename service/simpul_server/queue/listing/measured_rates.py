@@ -21,10 +21,10 @@ from simpul_server.store.scripts.scripts import Scripts
 
 log = logging.getLogger("simpul.queue")
 
-TELL_EVERY_S = 10.0
+REPORT_INTERVAL_S = 10.0
 KEEP_MS = 25_000
 """The rates of a node expire if it reports nothing for this long."""
-TOLD_MAX = 1_000
+REPORTED_MAX = 1_000
 """Largest number of topics that a node reports, the busiest first. The number is limited because each page of topics
 reads all rates."""
 
@@ -46,7 +46,7 @@ class Rates(background.Daemon, work="rates of topics"):
         self._members = members
         self._published: defaultdict[bytes, int] = defaultdict(int)
         self._acknowledged: defaultdict[bytes, int] = defaultdict(int)
-        self._has_told = False
+        self._has_reported = False
 
     def published(self, topic: Topic, messages: int) -> None:
         self._published[topic.ready] += messages
@@ -55,7 +55,7 @@ class Rates(background.Daemon, work="rates of topics"):
         self._acknowledged[topic.ready] += messages
 
     async def read(self, topics: Iterable[bytes]) -> dict[bytes, Rate]:
-        """Rates of these topics, by the key of their ready messages. Raises what the store raises."""
+        """Rates of these topics, by the key of their ready messages. Raises store errors."""
         keys = [self._partition.rates + name.encode() for name in self._members()]
         replies = await asyncio.gather(
             *(
@@ -65,29 +65,33 @@ class Rates(background.Daemon, work="rates of topics"):
         )
         nodes = [_decode(packed) for reply in replies for packed in reply.reports if packed]
         found = {topic: [node[topic] for node in nodes if topic in node] for topic in topics}
-        return {topic: (sum(one[0] for one in rates), sum(one[1] for one in rates)) for topic, rates in found.items()}
+        return {
+            topic: (sum(rate[0] for rate in rates), sum(rate[1] for rate in rates)) for topic, rates in found.items()
+        }
 
     async def _run(self) -> None:
         loop = asyncio.get_running_loop()
         since = loop.time()
         while True:
-            await asyncio.sleep(background.until_beat_s(TELL_EVERY_S))
+            await asyncio.sleep(background.until_beat_s(REPORT_INTERVAL_S))
             now = loop.time()
             try:
-                await self.tell(now - since)
+                await self.report(now - since)
             except SimpulError as error:
-                log.debug("rates of topics not told: %s", error.detail)
+                log.debug("rates of topics not reported: %s", error.detail)
             since = now
 
-    async def tell(self, within_s: float) -> None:
-        """Report the rates of the messages counted in the last `within_s` seconds. Raises what the store raises."""
+    async def report(self, within_s: float) -> None:
+        """Report the rates of the messages counted in the last `within_s` seconds. Raises store errors."""
         published, acknowledged = self._published, self._acknowledged
         self._published, self._acknowledged = defaultdict(int), defaultdict(int)
         topics: Iterable[bytes] = {**published, **acknowledged}
-        if not topics and not self._has_told:
+        if not topics and not self._has_reported:
             return
-        topics = heapq.nlargest(TOLD_MAX, topics, key=lambda one: published.get(one, 0) + acknowledged.get(one, 0))
-        rates = {one: (published.get(one, 0) / within_s, acknowledged.get(one, 0) / within_s) for one in topics}
+        topics = heapq.nlargest(
+            REPORTED_MAX, topics, key=lambda topic: published.get(topic, 0) + acknowledged.get(topic, 0)
+        )
+        rates = {topic: (published.get(topic, 0) / within_s, acknowledged.get(topic, 0) / within_s) for topic in topics}
         packed = msgspec.msgpack.encode(rates)
         await self._scripts.call(SAVE_REPORT, self._partition, keys=(self._own_key,), report=packed, keep_ms=KEEP_MS)
-        self._has_told = bool(rates)
+        self._has_reported = bool(rates)

@@ -1,4 +1,4 @@
-"""Counts of the topics in the partitions whose duties this node does.
+"""Counts of the topics in the partitions that this node owns.
 
 If there are many topics, they are counted every 20 seconds, for /metrics and for the topic lists of all nodes. Counting
 thousands of topics keeps Redis busy, so it is done in the background, and once for the whole cluster.
@@ -39,27 +39,27 @@ class OwnTopics(background.Daemon, work="counts of topics"):
         self._counted_at = 0.0
 
     async def counted(self) -> list[Counted]:
-        """Counts of the topics: the last background count if there are many topics, otherwise a new one. Raises what
-        the store raises."""
+        """Counts of the topics: the last background count if there are many topics, otherwise a new one. Raises
+        store errors."""
         age_s = asyncio.get_running_loop().time() - self._counted_at
         owned = self._owned()
         if len(self._counted) >= cached_list.KEPT_FROM and age_s < COUNTED_S:
-            return [one for one in self._counted if one.partition in owned]
+            return [topic for topic in self._counted if topic.partition in owned]
         return list(chain.from_iterable(await count(self._scripts, await names_in(self._scripts, owned))))
 
     async def count(self) -> float:
-        """Count all topics, share the result with the other nodes, and return the seconds it took. Raises what the
-        store raises."""
+        """Count all topics, share the result with the other nodes, and return the seconds it took. Raises store
+        errors."""
         names = await names_in(self._scripts, self._owned())
         loop = asyncio.get_running_loop()
         began = loop.time()
         counted = await count(self._scripts, names)
         self._counted, self._counted_at = list(chain.from_iterable(counted)), loop.time()
-        await topic_summaries.tell(self._scripts, dict(zip(names, counted, strict=True)))
+        await topic_summaries.save(self._scripts, dict(zip(names, counted, strict=True)))
         return loop.time() - began
 
     async def count_if_many(self) -> float:
-        """Call `count` only if there may be many topics. Otherwise Redis gets a single question, so an idle cluster
+        """Call `count` only if there may be many topics. Otherwise Redis gets a single query, so an idle cluster
         stays idle."""
         return await self.count() if await how_many(self._primaries) >= KEYS_FROM else 0.0
 

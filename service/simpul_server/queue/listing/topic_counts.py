@@ -50,8 +50,8 @@ class Counted(NamedTuple):
 
 
 async def names_in(scripts: Scripts, partitions: Iterable[Partition]) -> dict[Partition, list[Name]]:
-    """Names of all topics in these partitions. Raises what the store raises."""
-    return dict(await few_at_a_time((_names_in(scripts, one) for one in partitions), LISTS_AT_ONCE_MAX))
+    """Names of all topics in these partitions. Raises store errors."""
+    return dict(await few_at_a_time((_names_in(scripts, partition) for partition in partitions), LISTS_AT_ONCE_MAX))
 
 
 async def _names_in(scripts: Scripts, partition: Partition) -> tuple[Partition, list[Name]]:
@@ -66,25 +66,25 @@ async def _names_in(scripts: Scripts, partition: Partition) -> tuple[Partition, 
 async def count(
     scripts: Scripts, names: dict[Partition, list[Name]], *, at_once_max: int = COUNTS_AT_ONCE_MAX
 ) -> list[list[Counted]]:
-    """Counts of the existing topics among `names`, one list per partition. Raises what the store raises."""
-    return await few_at_a_time((_count_in(scripts, *one) for one in names.items()), at_once_max)
+    """Counts of the existing topics among `names`, one list per partition. Raises store errors."""
+    return await few_at_a_time((_count_in(scripts, *item) for item in names.items()), at_once_max)
 
 
-async def _count_in(scripts: Scripts, one: Partition, names: list[Name]) -> list[Counted]:
+async def _count_in(scripts: Scripts, partition: Partition, names: list[Name]) -> list[Counted]:
     kinds = (
-        *(one.messages, one.ready, one.delayed, one.inflight, one.urgent),
-        *(one.ordering_queue, one.removed, one.waiting_consumers, one.dead, one.settings),
+        *(partition.messages, partition.ready, partition.delayed, partition.inflight, partition.urgent),
+        *(partition.ordering_queue, partition.removed, partition.waiting_consumers, partition.dead, partition.settings),
     )
     found, done = list[Counted](), 0
     while done < len(names):
-        asked = names[done : done + COUNTED_MAX]
-        reply = await scripts.call(COUNT, one, keys=[kind + name for name in asked for kind in kinds])
+        batch = names[done : done + COUNTED_MAX]
+        reply = await scripts.call(COUNT, partition, keys=[kind + name for name in batch for kind in kinds])
         # If messages are large, Redis counts only the first topics of a call.
         done += len(reply.topics)
         found += [
             Counted(
                 name,
-                one,
+                partition,
                 reply.now_ms,
                 ready=topic.ready,
                 delayed=topic.delayed,
@@ -96,7 +96,7 @@ async def _count_in(scripts: Scripts, one: Partition, names: list[Name]) -> list
                 longest_delivery_ms=topic.longest_delivery_ms if topic.inflight else -1,
                 is_full=bool(topic.is_full),
             )
-            for name, topic in zip(asked, reply.topics, strict=False)
+            for name, topic in zip(batch, reply.topics, strict=False)
             if topic.ready != _GONE
         ]
     return found

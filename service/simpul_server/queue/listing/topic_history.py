@@ -12,7 +12,7 @@ from simpul_server.queue.listing.topic_counts import Name
 
 MOMENTS_KEPT = 24 * 60
 TOPICS_KEPT = 200
-"""Number of topics that one moment has. With them, a day takes about 12 MB."""
+"""Number of topics in one sample. With them, a day takes about 12 MB."""
 
 Values = tuple[int, int, float, float]
 """The fields of a TopicMoment after its time."""
@@ -39,7 +39,7 @@ class TopicHistory:
         self._moments: deque[tuple[int, tuple[Name, ...], array[float]]] = deque(maxlen=MOMENTS_KEPT)
 
     def keep(self, at_ms: int, topics: Mapping[Name, Values]) -> None:
-        # Moments share the objects of their names, which may be long.
+        # Samples share the objects of their names, which may be long.
         known = {name: name for name in self._moments[-1][1]} if self._moments else {}
         names = tuple(known.get(name, name) for name in topics)
         self._moments.append((at_ms, names, array("d", (value for values in topics.values() for value in values))))

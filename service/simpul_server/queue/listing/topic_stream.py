@@ -18,11 +18,11 @@ from simpul_server.runtime.loop_turns import SharedTurns
 
 log = logging.getLogger("simpul.queue")
 
-LOOK_EVERY_S = 1.0
-LOOKS_PER_S_MAX = 500
+POLL_INTERVAL_S = 1.0
+POLLS_PER_S_MAX = 500
 """Limit for this node. With more topics, each is read less often."""
-STREAMS_PER_TURN = 32
-"""Number of streams that check for changes in one turn of the event loop."""
+STREAMS_PER_ITERATION = 32
+"""Number of streams that check for changes in one event-loop iteration."""
 
 
 class WatchedTopic:
@@ -35,23 +35,23 @@ class WatchedTopic:
         self._queues = queues
         self._name = name
         self._state: TopicState | None = None
-        self._last_look: asyncio.Task[None] | None = None
-        self._next_look_at = 0.0
+        self._last_refresh: asyncio.Task[None] | None = None
+        self._next_refresh_at = 0.0
 
-    def look(self, every_s: float) -> asyncio.Task[None]:
+    def refresh(self, every_s: float) -> asyncio.Task[None]:
         """The task that reads the state: the last one, or a new one if `every_s` has passed."""
         now = asyncio.get_running_loop().time()
-        if self._last_look is None or (self._last_look.done() and now >= self._next_look_at):
-            self._next_look_at = now + every_s
-            self._last_look = asyncio.create_task(self._look(), name="look at a topic")
+        if self._last_refresh is None or (self._last_refresh.done() and now >= self._next_refresh_at):
+            self._next_refresh_at = now + every_s
+            self._last_refresh = asyncio.create_task(self._read_state(), name="refresh a watched topic")
             # Retrieve the exception here, in case no client waits any more.
-            self._last_look.add_done_callback(lambda task: task.cancelled() or task.exception())
-        return self._last_look
+            self._last_refresh.add_done_callback(lambda task: task.cancelled() or task.exception())
+        return self._last_refresh
 
-    async def _look(self) -> None:
+    async def _read_state(self) -> None:
         state = await state_of(self._queues, self._name)
         self.event = as_text("state", state)
-        # These times pass even when nothing happens, so they do not count as a change.
+        # These durations grow even when nothing happens, so they do not count as a change.
         state = replace(state, oldest_age_ms=None, longest_delivery_ms=None)
         if state != self._state:
             self._state, self.changes = state, self.changes + 1
@@ -62,7 +62,7 @@ class WatchedTopics:
 
     def __init__(self, queues: QueueContext, streams: EventStreams) -> None:
         self.streams = streams
-        self.turns = SharedTurns(STREAMS_PER_TURN)
+        self.throttle = SharedTurns(STREAMS_PER_ITERATION)
         self._queues = queues
         self._topics: dict[str, WatchedTopic] = {}
 
@@ -81,24 +81,24 @@ class WatchedTopics:
                 if not topic.watchers:
                     del self._topics[name]
 
-    async def look(self, topics: Sequence[WatchedTopic]) -> None:
+    async def refresh(self, topics: Sequence[WatchedTopic]) -> None:
         """Refresh the states that are older than a second, or older than the longer interval that many topics need.
-        Raises what the store raises."""
-        every_s = max(LOOK_EVERY_S, len(self._topics) / LOOKS_PER_S_MAX)
-        looks = [topic.look(every_s) for topic in topics]
-        if under_way := [one for one in looks if not one.done()]:
-            await asyncio.wait(under_way)
-        for one in looks:
-            one.result()
+        Raises store errors."""
+        every_s = max(POLL_INTERVAL_S, len(self._topics) / POLLS_PER_S_MAX)
+        tasks = [topic.refresh(every_s) for topic in topics]
+        if pending := [task for task in tasks if not task.done()]:
+            await asyncio.wait(pending)
+        for task in tasks:
+            task.result()
 
 
 async def topic_states(watched: WatchedTopics, names: Sequence[str], _: str) -> AsyncGenerator[bytes, None]:
-    """States of the topics as events for the client. Raises FieldInvalid and what the store raises, but only before the
+    """States of the topics as events for the client. Raises FieldInvalid and store errors, but only before the
     first event."""
     loop = asyncio.get_running_loop()
     sent: dict[WatchedTopic, int] = {}
     with watched.watched(names) as topics:
-        await watched.look(topics)
+        await watched.refresh(topics)
         quiet_since = loop.time()
         while True:
             changed = [topic for topic in topics if topic.changes != sent.get(topic)]
@@ -106,10 +106,10 @@ async def topic_states(watched: WatchedTopics, names: Sequence[str], _: str) -> 
                 sent |= {topic: topic.changes for topic in changed}
                 quiet_since = loop.time()
                 yield b"".join(topic.event for topic in changed)
-            if await watched.streams.close_within(LOOK_EVERY_S):
+            if await watched.streams.close_within(POLL_INTERVAL_S):
                 return
-            await watched.turns.next()
+            await watched.throttle.next()
             try:
-                await watched.look(topics)
+                await watched.refresh(topics)
             except SimpulError as error:
                 log.debug("a watcher of topics waits for Redis: %s", error.detail)

@@ -35,29 +35,34 @@ class Summary(msgspec.Struct, array_like=True, frozen=True, gc=False):
     """Time when the longest running delivery began, in milliseconds since 1970; INTEGER_MAX if there is none."""
 
 
-def summary_of(one: Counted) -> Summary:
-    is_any_ready = one.oldest_age_ms >= 0
-    next_published_ms = one.at_ms - one.oldest_age_ms if is_any_ready else INTEGER_MAX
-    running_since_ms = one.at_ms - one.longest_delivery_ms if one.longest_delivery_ms >= 0 else INTEGER_MAX
-    return Summary(one.name, one.depth, next_published_ms, one.dead, running_since_ms)
+def summary_of(topic: Counted) -> Summary:
+    is_any_ready = topic.oldest_age_ms >= 0
+    next_published_ms = topic.at_ms - topic.oldest_age_ms if is_any_ready else INTEGER_MAX
+    running_since_ms = topic.at_ms - topic.longest_delivery_ms if topic.longest_delivery_ms >= 0 else INTEGER_MAX
+    return Summary(topic.name, topic.depth, next_published_ms, topic.dead, running_since_ms)
 
 
 _decode = msgspec.msgpack.Decoder(list[Summary]).decode
 
 
-async def tell(scripts: Scripts, counted: Mapping[Partition, Sequence[Counted]]) -> None:
-    """Replace the summaries of some partitions. Raises what the store raises."""
-    packed = {one: msgspec.msgpack.encode([summary_of(topic) for topic in topics]) for one, topics in counted.items()}
+async def save(scripts: Scripts, counted: Mapping[Partition, Sequence[Counted]]) -> None:
+    """Replace the summaries of some partitions. Raises store errors."""
+    packed = {
+        partition: msgspec.msgpack.encode([summary_of(topic) for topic in topics])
+        for partition, topics in counted.items()
+    }
     calls = (
-        scripts.call(SAVE_REPORT, one, keys=(one.summary,), report=text, keep_ms=KEEP_MS)
-        for one, text in packed.items()
+        scripts.call(SAVE_REPORT, partition, keys=(partition.summary,), report=text, keep_ms=KEEP_MS)
+        for partition, text in packed.items()
     )
     await asyncio.gather(*calls)
 
 
 async def read(scripts: Scripts, partitions: Sequence[Partition]) -> list[list[Summary]] | None:
-    """Summaries of each partition; None if any partition has none. Raises what the store raises."""
+    """Summaries of each partition; None if any partition has none. Raises store errors."""
     # All calls run at once, because each takes Redis only some microseconds.
-    replies = await asyncio.gather(*(scripts.call(REPORTS, one, keys=(one.summary,)) for one in partitions))
-    told = [packed for reply in replies for packed in reply.reports]
-    return [_decode(packed) for packed in told] if all(told) else None
+    replies = await asyncio.gather(
+        *(scripts.call(REPORTS, partition, keys=(partition.summary,)) for partition in partitions)
+    )
+    stored = [packed for reply in replies for packed in reply.reports]
+    return [_decode(packed) for packed in stored] if all(stored) else None

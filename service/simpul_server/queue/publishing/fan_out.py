@@ -13,7 +13,7 @@ from simpul_server.store.scripts.scripts import Scripts
 PUBLISH = Script("queue.publish", needs_memory=True, rank=Rank.BEGINNING)
 FAN_OUT = Script("queue.fan_out", needs_memory=True, rank=Rank.BEGINNING)
 
-_SENT_AT_MOST = 4
+_ATTEMPTS_MAX = 4
 """Number of attempts when the subscriptions change during a publish. After this many the publish gives up, and nothing
 is stored. The second attempt succeeds as long as one of the subscriptions that the first has found is left."""
 
@@ -26,15 +26,15 @@ class FanOut:
     async def publish(
         self, topic: Topic, request: RequestIdentity, arguments: dict[str, Any], *, is_delayed: bool
     ) -> Reply:
-        """Publish messages. `arguments` come from outgoing.py. Raises what the store raises."""
-        # A delayed message may be due before the owner of the partition next looks at the topic. To schedule that, the
+        """Publish messages. `arguments` come from outgoing.py. Raises store errors."""
+        # A delayed message may be due before the owner of the partition next checks the topic. To schedule that, the
         # script needs all keys.
         call = self._topics.call_with_all if is_delayed else self._topics.call
-        is_repeat = False
+        is_retry = False
 
         def send() -> Awaitable[Reply]:
-            nonlocal is_repeat
-            is_fresh, is_repeat = is_repeat and self._scripts.accepts(FAN_OUT, "is_fresh"), True
+            nonlocal is_retry
+            is_fresh, is_retry = is_retry and self._scripts.accepts(FAN_OUT, "is_fresh"), True
             if not topic.subscriptions:
                 return call(PUBLISH, topic, request, **arguments)
             keys = self.queue_keys(topic)
@@ -45,10 +45,10 @@ class FanOut:
     async def until_known(self, topic: Topic, send: Callable[[], Awaitable[Reply]]) -> Reply:
         """Call `send` until the subscriptions that this node knows are the current ones, and return its last reply.
 
-        `send` publishes to the known queues of the topic. If the reply names other subscriptions, they are noted and
+        `send` publishes to the known queues of the topic. If the reply names other subscriptions, they are recorded and
         `send` is called again.
         """
-        for _ in range(_SENT_AT_MOST):
+        for _ in range(_ATTEMPTS_MAX):
             reply = await send()
             if reply.code != "topic_subscribed":
                 break

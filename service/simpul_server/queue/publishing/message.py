@@ -21,7 +21,7 @@ class OutgoingMessage(msgspec.Struct, forbid_unknown_fields=True):
     key: Name | None = None
     """Ordering key. Messages with the same key are delivered one at a time, in order."""
     headers: Headers | None = None
-    """Texts for the consumer besides the payload, by name."""
+    """Headers for the consumer: strings by name, next to the payload."""
     keep_finished_ms: KeepFinishedMs | UnsetType | None = UNSET
     deliver_at_ms: DeliverAtMs | UnsetType | None = UNSET
 
@@ -38,4 +38,4 @@ class Message(msgspec.Struct, omit_defaults=True):
     key: str | None = None
     """Ordering key."""
     headers: msgspec.Raw | None = None
-    """Texts beside the payload, by name."""
+    """Headers: strings by name, next to the payload."""

@@ -13,8 +13,8 @@ from simpul_server.limits import HEADERS_BYTES_MAX
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.runtime.loop_turns import Turn
 
-WHY_IT_DIED = ("dead-reason", "dead-attempts", "dead-consumer", "dead-error", "dead-traceback")
-HEADERS_OF_DEAD_LETTERS = frozenset(("dead-topic", "dead-subscription", "dead-id", *WHY_IT_DIED))
+DEAD_LETTER_CAUSE_HEADERS = ("dead-reason", "dead-attempts", "dead-consumer", "dead-error", "dead-traceback")
+HEADERS_OF_DEAD_LETTERS = frozenset(("dead-topic", "dead-subscription", "dead-id", *DEAD_LETTER_CAUSE_HEADERS))
 """Headers of a dead letter that another topic sent here. Clients cannot publish them, because a redrive relies on them
 and scripts recognise such a letter by `dead-reason`."""
 _encode = msgspec.json.Encoder().encode
@@ -48,21 +48,21 @@ async def batch_arguments(messages: list[OutgoingMessage], ids: list[str]) -> di
     options: list[PublishOptions | None] = []
     turn = Turn()
     for position, message in enumerate(messages):
-        at = f"messages[{position}]."
-        delay = b"%d" % delay_of(at, message) if message.delay_ms or message.deliver_at_ms else b"0"
-        batch += (ids[position].encode(), delay, check_payload(at + "data", message.data))
-        options.append(options_of(at, message))
+        prefix = f"messages[{position}]."
+        delay = b"%d" % delay_of(prefix, message) if message.delay_ms or message.deliver_at_ms else b"0"
+        batch += (ids[position].encode(), delay, check_payload(prefix + "data", message.data))
+        options.append(options_of(prefix, message))
         if turn.is_over:
             await turn.pass_on()
     return {"batch": pack_texts(batch), "options": _pack(options) if any(options) else b""}
 
 
-def delay_of(at: str, message: OutgoingMessage) -> int:
+def delay_of(prefix: str, message: OutgoingMessage) -> int:
     """`delay_ms` for scripts, which take `deliver_at_ms` as a negative delay. Raises FieldInvalid."""
     if not message.deliver_at_ms:
         return message.delay_ms or 0
     if message.delay_ms:
-        raise FieldInvalid(field=f"{at}deliver_at_ms", reason="cannot be combined with delay_ms")
+        raise FieldInvalid(field=f"{prefix}deliver_at_ms", reason="cannot be combined with delay_ms")
     return -message.deliver_at_ms
 
 
@@ -75,19 +75,19 @@ def pack_texts(values: Sequence[bytes]) -> bytes:
     return b"".join(parts)
 
 
-def options_of(at: str, message: OutgoingMessage) -> PublishOptions | None:
+def options_of(prefix: str, message: OutgoingMessage) -> PublishOptions | None:
     """Options of a message; None if it has none.
 
     Headers of a dead letter are left out: a client that publishes a dead letter again copies all its headers.
 
-    `at` is put before the field name in a refusal. Raises FieldInvalid, PayloadTooLarge.
+    `prefix` is put before the field name in an error. Raises FieldInvalid, PayloadTooLarge.
     """
     keep_ms = None if message.keep_finished_ms is UNSET else message.keep_finished_ms
     if keep_ms is None and not (message.priority or message.ttl_ms or message.key is not None or message.headers):
         return None
     key = message.key or ""
     if message.key is not None:
-        encode_name(f"{at}key", key)
+        encode_name(f"{prefix}key", key)
     headers = ""
     own = message.headers
     if own and not HEADERS_OF_DEAD_LETTERS.isdisjoint(own):
@@ -95,6 +95,6 @@ def options_of(at: str, message: OutgoingMessage) -> PublishOptions | None:
     if own:
         encoded = _encode(own)
         if len(encoded) > HEADERS_BYTES_MAX:
-            raise PayloadTooLarge(field=f"{at}headers", size_bytes=len(encoded), limit_bytes=HEADERS_BYTES_MAX)
+            raise PayloadTooLarge(field=f"{prefix}headers", size_bytes=len(encoded), limit_bytes=HEADERS_BYTES_MAX)
         headers = encoded.decode()
     return PublishOptions(message.priority or 0, message.ttl_ms or 0, key, headers, keep_ms)

@@ -176,7 +176,7 @@ def _has_single_message_fields(request: PublishRequest) -> bool:
 
 
 def check_ids(messages: list[OutgoingMessage]) -> None:
-    """Raises FieldInvalid for an id that is no name, or that two messages have."""
+    """Raises FieldInvalid for an id that is not a valid name, or that two messages have."""
     places: dict[str, int] = {}
     for position, message in enumerate(messages):
         if message.id is None:

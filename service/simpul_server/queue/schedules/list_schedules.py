@@ -72,7 +72,7 @@ async def list_schedules(queues: QueueContext, request: ListSchedulesRequest) ->
     topic, after, limit = request.topic or TOPIC_DEFAULT, request.after, request.limit
     partition = queues.topics.get(topic).partition
     reply = await queues.scripts.call(SCHEDULES, partition, topic=topic, after=after, limit=limit)
-    shown = [listed(one.name, one.next_at, one.spec) for one in reply.schedules]
+    shown = [listed(stored.name, stored.next_at, stored.spec) for stored in reply.schedules]
     return SchedulePage(topic, shown, shown[-1].name if len(shown) == limit else None)
 
 

@@ -54,13 +54,22 @@ class NextSchedules(msgspec.Struct):
 async def next_schedules(queues: QueueContext, request: NextSchedulesRequest, caller: Caller) -> NextSchedules:
     """List the schedules of all topics, the next one first."""
     limit, partitions = request.limit, queues.partitions
-    replies = await asyncio.gather(*(queues.scripts.call(NEXT_SCHEDULES, one, limit=limit) for one in partitions))
+    replies = await asyncio.gather(
+        *(queues.scripts.call(NEXT_SCHEDULES, partition, limit=limit) for partition in partitions)
+    )
     found = []
     for reply in replies:
-        for one in reply.schedules:
-            topic, _, name = one.member.decode().partition("\0")
+        for stored in reply.schedules:
+            topic, _, name = stored.member.decode().partition("\0")
             if caller.access.allows("queue:read", topic):
                 with suppress(ValueError):  # a newer release wrote it, and the nodes of that release show it
-                    found.append(PlannedSchedule(topic, listed(name, one.next_at, one.spec)))
-    found.sort(key=lambda one: (one.schedule.next_ms is None, one.schedule.next_ms, one.topic, one.schedule.name))
+                    found.append(PlannedSchedule(topic, listed(name, stored.next_at, stored.spec)))
+    found.sort(
+        key=lambda planned: (
+            planned.schedule.next_ms is None,
+            planned.schedule.next_ms,
+            planned.topic,
+            planned.schedule.name,
+        )
+    )
     return NextSchedules(found[:limit], len(found) > limit or any(len(reply.schedules) == limit for reply in replies))

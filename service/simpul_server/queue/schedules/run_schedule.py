@@ -51,10 +51,10 @@ async def run_schedule(queues: QueueContext, request: RunScheduleRequest) -> Sch
     identity = identity_of(RUN_SCHEDULE.name, request, request.request_id)
     listed = await queues.scripts.call(SCHEDULES, topic.partition, topic=topic.name, after="", limit=SCHEDULES_MAX)
     data, options = b"", b""
-    for one in listed.schedules:
-        if one.name == request.name:
-            _, spec = parse(one.spec)
-            data, options = spec.data.encode(), msgspec.msgpack.encode([options_of(spec, one.name, listed.now_ms)])
+    for stored in listed.schedules:
+        if stored.name == request.name:
+            _, spec = parse(stored.spec)
+            data, options = spec.data.encode(), msgspec.msgpack.encode([options_of(spec, stored.name, listed.now_ms)])
     (message_id,) = queues.ids_of([OutgoingMessage(msgspec.Raw(data))], request.request_id)
 
     async def send() -> Reply:

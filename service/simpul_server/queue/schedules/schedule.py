@@ -36,7 +36,7 @@ from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.publishing.outgoing import PublishOptions, options_of
 from simpul_server.queue.schedules.list_schedules import SCHEDULES
 from simpul_server.queue.schedules.schedule_spec import Spec, member_of
-from simpul_server.queue.schedules.schedule_times import Times, zone_meant, zone_spelt
+from simpul_server.queue.schedules.schedule_times import Times, canonical_zone, closest_zone
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 
@@ -75,7 +75,7 @@ class ScheduleRequest(msgspec.Struct, forbid_unknown_fields=True):
     ttl_ms: TtlMs | None = None
     key: Name | None = None
     headers: ScheduleHeaders | None = None
-    """Texts for the consumer beside the payload, by name. The schedule adds two headers of its own."""
+    """Headers for the consumer: strings by name. The schedule adds two headers of its own."""
     request_id: RequestId | None = None
 
 
@@ -111,12 +111,12 @@ async def schedule(queues: QueueContext, request: ScheduleRequest) -> Scheduled:
     partition = queues.topics.get(request.topic).partition
     member = member_of(request.topic, request.name)
     if request.cron is not None:
-        await queues.cron_turns.next()
+        await queues.cron_throttle.next()
     times, spec = _times(request), _spec(request)
     # Redis decides by its own clock whether a tick is due, so the first tick is computed from that clock.
     clock = await queues.scripts.call(SCHEDULES, partition, topic="", after="", limit=1)
     if request.cron is not None:
-        await queues.cron_turns.next()
+        await queues.cron_throttle.next()
     first = times.after(clock.now_ms)
     if first is None and not times.ends_at_ms:
         raise FieldInvalid(field="cron", reason=f"names only times that the clocks of {times.time_zone} skip")
@@ -149,14 +149,14 @@ def _times(request: ScheduleRequest) -> Times:
     cron = normalised(request.cron or "")
     if not cron and request.every_ms is None:
         raise FieldInvalid(field="cron", reason="is empty")
-    zone = zone_spelt(request.time_zone)
+    zone = canonical_zone(request.time_zone)
     times = Times(cron, request.every_ms or 0, zone, request.starts_at_ms, request.ends_at_ms)
     try:
         times.check()
     except CronSimError as error:
         raise FieldInvalid(field="cron", reason=f"cannot be read: {error}") from None
     except KeyError:
-        reason = f"is not a name in the IANA time zone database, such as {zone_meant(zone) or 'Europe/Berlin'}"
+        reason = f"is not a name in the IANA time zone database, such as {closest_zone(zone) or 'Europe/Berlin'}"
         raise FieldInvalid(field="time_zone", reason=reason) from None
     return times
 

@@ -26,9 +26,9 @@ _spec_of = msgspec.json.Decoder(Spec).decode
 _encode = msgspec.json.Encoder().encode
 
 
-def parse(kept: bytes) -> tuple[Times, Spec]:
+def parse(stored: bytes) -> tuple[Times, Spec]:
     """Times and message of a stored schedule. Raises ValueError if another release wrote it in a different format."""
-    times, _, spec = kept.partition(b"\n")
+    times, _, spec = stored.partition(b"\n")
     return _times_of(times), _spec_of(spec)
 
 

@@ -50,7 +50,7 @@ class Times(msgspec.Struct, frozen=True, omit_defaults=True):
             if len(self.cron.split()) != 5:
                 raise CronSimError("an expression has five fields: minute, hour, day of month, month, day of week")
             CronSim(self.cron, _EPOCH)
-            if not _names_a_day(" ".join(self.cron.split()[2:])):
+            if not _matches_any_date(" ".join(self.cron.split()[2:])):
                 raise CronSimError("no date ever matches it")
 
     def after(self, at_ms: int) -> int | None:
@@ -80,42 +80,42 @@ class Times(msgspec.Struct, frozen=True, omit_defaults=True):
     def _nearest(self, at_ms: int, *, is_before: bool) -> int | None:
         """The first tick of the cron expression after this time, or the last one at or before it.
 
-        CronSim gets no time zone, because with one it runs in circles where a clock is changed at an odd minute. It
-        lists what a clock on the wall shows, and `_ticks_at` finds when the clock shows that.
+        CronSim gets no time zone, because with one it loops forever where a clock is changed at an odd minute. It
+        lists wall-clock times, and `_ticks_at` converts them to instants.
         """
         zone = zone_of(self.time_zone)
         local = (_EPOCH + at_ms * _MS).astimezone(zone)
-        shown = local.replace(tzinfo=None, microsecond=0)
+        wall_time = local.replace(tzinfo=None, microsecond=0)
         # Where the clock is put back, the next tick may show an earlier time, and the last one a later time.
         other_pass = (_ms(local.replace(fold=0 if is_before else 1)) - at_ms) * _MS
-        start = shown - other_pass + (_SECOND if is_before else timedelta())
+        start = wall_time - other_pass + (_SECOND if is_before else timedelta())
         found: list[int] = []
         for match in islice(CronSim(self.cron, start, reverse=is_before), _MINUTES_MAX):
             found += [tick for tick in self._ticks_at(match, zone) if (tick <= at_ms) == is_before]
-            if found and (match <= shown) == is_before:
+            if found and (match <= wall_time) == is_before:
                 break
         return max(found, default=None) if is_before else min(found, default=None)
 
-    def _ticks_at(self, shown: datetime, zone: ZoneInfo) -> list[int]:
-        """The ticks for a time on the wall that matches, by the rules of Debian's cron.
+    def _ticks_at(self, wall_time: datetime, zone: ZoneInfo) -> list[int]:
+        """The ticks for a matching wall-clock time, by the rules of Debian's cron.
 
         An expression whose minute or hour begins with `*` ticks whenever the clock shows the time: never, once or
-        twice. Any other ticks once: at the first pass, or when the clock jumps over the time.
+        twice. Any other ticks once: at the first occurrence, or when the clock jumps over the time.
         """
         if any(field.startswith("*") for field in self.cron.split()[:2]):
-            return _passes(shown, zone)
-        later = (_passes(shown + minutes * _MINUTE, zone) for minutes in range(_MINUTES_MAX))
+            return _occurrences(wall_time, zone)
+        later = (_occurrences(wall_time + minutes * _MINUTE, zone) for minutes in range(_MINUTES_MAX))
         return next(filter(None, later), [])[:1]
 
 
-def _passes(shown: datetime, zone: ZoneInfo) -> list[int]:
+def _occurrences(wall_time: datetime, zone: ZoneInfo) -> list[int]:
     """When the clocks of a zone show this time. For a time that they skip, `fold` gives the reverse order (PEP 495)."""
-    first, second = (_ms(shown.replace(tzinfo=zone, fold=fold)) for fold in (0, 1))
+    first, second = (_ms(wall_time.replace(tzinfo=zone, fold=fold)) for fold in (0, 1))
     return sorted({first, second}) if first <= second else []
 
 
 @lru_cache(maxsize=1_000)
-def _names_a_day(days: str) -> bool:
+def _matches_any_date(days: str) -> bool:
     """Whether day, month and day of week of an expression ever match together. For example, the second Monday is never
     the 1st or the 31st (`*/30 * 1#2`). The result is cached, because cronsim searches 50 years to find that out."""
     return next(CronSim(f"0 0 {days}", _EPOCH), None) is not None
@@ -143,13 +143,13 @@ def zone_names() -> frozenset[str]:
     return frozenset(files("tzdata").joinpath("zones").read_text().split())
 
 
-def zone_spelt(name: str) -> str:
+def canonical_zone(name: str) -> str:
     """The name as the database spells it: `UTC` for `utc`, `America/New_York` for `america/new york`. An unknown name
     stays as it is."""
     return name if name in zone_names() else _zones_by_stem().get(_zone_stem(name), name)
 
 
-def zone_meant(name: str) -> str | None:
+def closest_zone(name: str) -> str | None:
     """The zone of the place that is most like this unknown name, or None.
 
     Abbreviations and offsets are not compared: CEST is one letter and seven hours away from EST.
@@ -157,8 +157,8 @@ def zone_meant(name: str) -> str | None:
     if re.fullmatch(r"(?i)[a-z]{1,3}t|.*\d.*", name):
         return None
     # By the city alone, because the part before it is often left out, and similar in many names.
-    places = (one for one in sorted(zone_names()) if not (one.startswith("Etc/") or one.isupper()))
-    by_city = {one.rpartition("/")[2]: one for one in places}
+    places = (zone for zone in sorted(zone_names()) if not (zone.startswith("Etc/") or zone.isupper()))
+    by_city = {zone.rpartition("/")[2]: zone for zone in places}
     city = nearest(name.rpartition("/")[2], by_city, likeness=0.8)
     return by_city[city] if city else None
 

@@ -19,7 +19,7 @@ UNSUBSCRIBE = Script("queue.unsubscribe")
 EXPIRE = Script("queue.expire_subscription")
 _PURGE_CALLS_MAX = 1_000
 _PURGE_CALLS_OF_OWNER = 10
-"""The owner has other topics to see to. It comes back for the rest."""
+"""The owner has other topics to process. It removes the rest later."""
 
 
 class UnsubscribeRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -57,7 +57,7 @@ async def unsubscribe(queues: QueueContext, request: UnsubscribeRequest) -> Unsu
 
 
 async def expire(topics: Topics, topic: Topic) -> None:
-    """Remove a temporary subscription, unless it is in use. Raises what the store raises."""
+    """Remove a temporary subscription, unless it is in use. Raises store errors."""
     with suppress(SubscriptionUnknown):
         if (await topics.call_with_all(EXPIRE, topic, subscription=topic.subscription)).has_ended:
             await _empty(topics, topic, _PURGE_CALLS_OF_OWNER)
@@ -71,7 +71,7 @@ async def _empty(topics: Topics, topic: Topic, calls_max: int) -> Unsubscribed:
         except SubscriptionUnknown:
             return Unsubscribed(True, purged)  # another call has removed the rest
         if reply.code == "topic_in_use":
-            return Unsubscribed(True, purged)  # a repeated request: the subscription was created again since
+            return Unsubscribed(True, purged)  # a retried request: the subscription was created again since
         purged += reply.removed
         if not reply.more:
             return Unsubscribed(True, purged)

@@ -109,7 +109,7 @@ def test_rates_are_those_of_the_last_seconds(loop_node: LoopNode, prefix: str) -
 
 def tell(node: LoopNode, within_s: float) -> None:
     """As the node does by itself every ten seconds."""
-    asyncio.run_coroutine_threadsafe(node.context.rates.tell(within_s), node.loop).result()
+    asyncio.run_coroutine_threadsafe(node.context.rates.report(within_s), node.loop).result()
 
 
 def count_as_owner(node: LoopNode) -> None:

@@ -42,7 +42,7 @@ def test_a_stream_begins_with_the_state_of_each_topic_and_tells_every_change(
 def test_redis_is_asked_no_more_often_for_many_clients_than_for_one(
     loop_node: LoopNode, name: NewName, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(topic_stream, "LOOK_EVERY_S", 3_600)
+    monkeypatch.setattr(topic_stream, "POLL_INTERVAL_S", 3_600)
     topic, before = name(), looks(loop_node)
     with ExitStack() as stack:
         for _ in range(20):
@@ -56,7 +56,7 @@ def test_redis_is_asked_no_more_often_for_many_clients_than_for_one(
 def test_a_quiet_stream_is_kept_by_comments(
     loop_node: LoopNode, name: NewName, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(topic_stream, "LOOK_EVERY_S", 0.01)
+    monkeypatch.setattr(topic_stream, "POLL_INTERVAL_S", 0.01)
     monkeypatch.setattr(topic_stream, "QUIET_S", 0.02)
     with watching(loop_node.url, topic=name()) as stream:
         stream.next()

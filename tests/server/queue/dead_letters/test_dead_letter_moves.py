@@ -184,7 +184,7 @@ async def test_nothing_is_moved_after_its_claim_has_ended(
     await bury(node, "a")
     with monkeypatch.context() as patched:
         patched.setattr(dead_letter_moves, "CLAIM_MS", -1)
-        patched.setattr(dead_letter_moves, "_CLAIM_MS_ELSEWHERE", -1)
+        patched.setattr(dead_letter_moves, "_REMOTE_CLAIM_MS", -1)
         with pytest.raises(Exception, match="claim_expired"):
             await send(node)
     assert (await found(node, GRAVE), await found(node, "t", "dead")) == ([], ["a"])

@@ -7,7 +7,7 @@ import pytest
 
 from simpul_server.keys import Keys, Partition
 from simpul_server.queue.listing.list_topics import TopicListing
-from simpul_server.queue.listing.measured_rates import TOLD_MAX, Rates
+from simpul_server.queue.listing.measured_rates import REPORTED_MAX, Rates
 from simpul_server.queue.listing.topic_counts import TOPICS as TOPICS_SCRIPT
 from simpul_server.queue.listing.topic_summaries import REPORTS
 from simpul_server.queue.topics import Topics
@@ -62,12 +62,12 @@ def test_a_node_tells_the_rates_of_its_busiest_topics_only() -> None:
     store = _Store()
     rates = Rates(cast("Scripts", store), KEYS, "n1", tuple)
     topics = Topics(cast("Scripts", store), KEYS)
-    for number in range(2 * TOLD_MAX):
+    for number in range(2 * REPORTED_MAX):
         rates.published(topics.get("x" * 400 + str(number)), 1)
     rates.published(topics.get("busy"), 2)
-    asyncio.run(rates.tell(1.0))
+    asyncio.run(rates.report(1.0))
     assert b"busy" in store.told
-    assert len(store.told) < TOLD_MAX * 500
+    assert len(store.told) < REPORTED_MAX * 500
 
 
 def test_a_node_knows_a_limited_number_of_topics(monkeypatch: pytest.MonkeyPatch) -> None:

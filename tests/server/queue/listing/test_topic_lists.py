@@ -253,17 +253,17 @@ async def test_metrics_use_the_counts_of_the_background(
 async def test_a_node_tells_its_rates_while_there_are_some_and_once_more(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(rates, "TELL_EVERY_S", 0.01)
+    monkeypatch.setattr(rates, "REPORT_INTERVAL_S", 0.01)
     own_rates = node.queues.rates
-    await own_rates.tell(1.0)
+    await own_rates.report(1.0)
     assert node.scripts.calls == []
     await publish(node, "t", 4)
-    await own_rates.tell(2.0)
+    await own_rates.report(2.0)
     (told,) = (await node.ask("/queues"))["topics"]
     assert told["published_per_s"] == 2
     node.scripts.calls.clear()
-    await own_rates.tell(1.0)
-    await own_rates.tell(1.0)
+    await own_rates.report(1.0)
+    await own_rates.report(1.0)
     assert node.scripts.calls == ["queue.save_report"]
     own_rates.start()
     await publish(node, "t", 4)

@@ -98,7 +98,7 @@ class Watcher:
 
 @pytest.fixture
 def watched(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> WatchedTopics:
-    monkeypatch.setattr(topic_stream, "LOOK_EVERY_S", 0.001)
+    monkeypatch.setattr(topic_stream, "POLL_INTERVAL_S", 0.001)
     return WatchedTopics(node.queues, EventStreams(10))
 
 
@@ -166,7 +166,7 @@ async def test_a_quiet_stream_shows_that_it_is_open(
 async def test_all_who_watch_a_topic_share_one_look(
     node: DirectNode, watched: WatchedTopics, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(topic_stream, "LOOK_EVERY_S", 60.0)
+    monkeypatch.setattr(topic_stream, "POLL_INTERVAL_S", 60.0)
     first, second = Watcher(watched, ["a"]), Watcher(watched, ["a"])
     assert list(await asyncio.gather(first.next(), second.next())) == [[("a", 0)]] * 2
     assert await Watcher(watched, ["a"]).next() == [("a", 0)]

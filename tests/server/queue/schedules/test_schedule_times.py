@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from simpul.queue.cron import normalised
 
 from simpul_server.limits import COPIED_AT_ONCE_MAX, MISSED_AFTER_MS
-from simpul_server.queue.schedules.schedule_times import Times, Turn, turn, zone_names, zone_of, zone_spelt
+from simpul_server.queue.schedules.schedule_times import Times, Turn, canonical_zone, turn, zone_names, zone_of
 
 BERLIN = "Europe/Berlin"
 HOUR_MS = 3_600_000
@@ -201,7 +201,7 @@ def test_an_expression_is_stored_in_a_form_that_every_release_reads(written: str
 
 
 def test_the_name_of_a_zone_may_have_any_case() -> None:
-    assert [zone_spelt(name) for name in ("utc", "america/new york ")] == ["UTC", "America/New_York"]
+    assert [canonical_zone(name) for name in ("utc", "america/new york ")] == ["UTC", "America/New_York"]
 
 
 def test_what_comes_every_half_hour_comes_so_through_both() -> None:
