@@ -2,6 +2,7 @@
 import { execFile } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:http";
+import { createRequire } from "node:module";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
@@ -21,6 +22,14 @@ export async function until(condition) {
 /** Blocks the event loop without using the CPU. */
 export function block(ms) {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+}
+
+/** Changes a constant of the client for one test, so that the test does not take as long as the real timeout. */
+export function shorten(t, file, name, value) {
+  const module = createRequire(import.meta.url)(`./node_modules/simpul/dist/${file}.js`);
+  const before = module[name];
+  module[name] = value;
+  t.after(() => (module[name] = before));
 }
 
 export function range(length) {

@@ -6,7 +6,7 @@ import { test } from "node:test";
 
 import { currentJob, Reject, Simpul } from "simpul";
 
-import { block, gate, mockNode, range, recordingLog, until } from "./helpers.mjs";
+import { block, gate, mockNode, range, recordingLog, shorten, until } from "./helpers.mjs";
 
 const KEEP = { keepMs: 600_000 };
 const EMPTY = { ready: 0, delayed: 0, inflight: 0, waiting: 0, dead: 0 };
@@ -167,6 +167,35 @@ test("jobs that block the event loop for longer than their visibility in total e
     runs,
     range(8).map((data) => [data, 1]),
   );
+});
+
+test("after a job that blocked, the next one starts when the ack is confirmed", async (t) => {
+  const topic = client(t).sp.topic("acks-between-starts");
+  await topic.publishMany(range(3).map((data) => ({ data })));
+  const events = [];
+  const worker = topic.worker(() => (events.push("start"), block(150)), { concurrency: 3 });
+  worker.on("completed", () => events.push("ack"));
+  await until(() => events.length === 6);
+  assert.deepEqual(events, ["start", "ack", "start", "ack", "start", "ack"]);
+});
+
+test("an ack that timed out only because the event loop was blocked is sent again", async (t) => {
+  shorten(t, "queue/settler", "TIMEOUT_MS", 1500);
+  const deliveries = [[200, { id: "a", receipt: "r", attempt: 1, message: { data: 1 } }]];
+  let acks = 0;
+  const { address } = await mockNode(t, ({ path, body }) => {
+    if (path === "/queue/ack" && ++acks === 1) block(2200);
+    else if (path === "/queue/consume" && deliveries.length > 0) return deliveries.pop();
+    else if (!body.wait_ms) return [200, { refused: [] }];
+    return new Promise(() => {});
+  });
+  const { sp, log } = client(t, { urls: address });
+  let isCompleted = false;
+  sp.topic("t")
+    .worker(() => {})
+    .on("completed", () => (isCompleted = true));
+  await until(() => isCompleted || log.warnings.some((line) => line.includes("delivered again")));
+  assert.equal(isCompleted, true);
 });
 
 test("a listener that throws affects neither the worker nor other listeners", async (t) => {

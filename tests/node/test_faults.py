@@ -265,6 +265,7 @@ SCENARIOS = (
     concurrent_publishes_share_requests_and_keep_their_order,
     prefetched_jobs_are_requeued_behind_a_long_one_and_not_charged_an_attempt,
     a_last_attempt_that_waits_for_a_long_job_does_not_lapse,
+    an_unknown_task_is_retried_within_max_deliveries,
     a_value_is_computed_if_it_is_too_large_or_no_node_responds,
     a_request_outlasts_a_redis_that_is_away_and_is_executed_once,
     a_node_that_hangs_costs_no_lock_and_no_wait_for_one,

@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import https from "node:https";
-import { createRequire } from "node:module";
 import { createServer } from "node:net";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -10,20 +9,11 @@ import { inspect } from "node:util";
 
 import { Simpul } from "simpul";
 
-import { block, gate, listen, mockNode, output, range, recordingLog, until } from "./helpers.mjs";
+import { block, gate, listen, mockNode, output, range, recordingLog, shorten, until } from "./helpers.mjs";
 
-const require = createRequire(import.meta.url);
 const log = recordingLog();
 const NEVER = new Promise(() => {});
 const GRANT = { resource: "a", owner: "me", token: 1, ttl_ms: 60_000, waited_ms: 0 };
-
-/** Changes a constant of the client for one test, so that the test does not take as long as the real timeout. */
-function shorten(t, file, name, value) {
-  const module = require(`./node_modules/simpul/dist/transport/${file}.js`);
-  const before = module[name];
-  module[name] = value;
-  t.after(() => (module[name] = before));
-}
 
 test("no object of the client shows the key or a password", async (t) => {
   const { address } = await mockNode(t, ({ body }) =>
@@ -109,7 +99,7 @@ test("a slow upload or download is not inactivity, but timeoutMs still ends it",
 });
 
 test("an idle connection is closed", async (t) => {
-  shorten(t, "pool", "IDLE_MS_MAX", 90);
+  shorten(t, "transport/pool", "IDLE_MS_MAX", 90);
   const { address, requests } = await mockNode(t, () => [200, {}]);
   await new Simpul(address).cache.get("a");
   await until(() => requests[0].socket.destroyed);

@@ -3,11 +3,15 @@
 import { setMaxListeners } from "node:events";
 
 import type { Answer, Path, Request } from "../api";
-import { SimpulError } from "../errors";
+import { now } from "../clock";
+import { asSimpulError, SimpulError } from "../errors";
 import { toJson, withMembers } from "../json";
 import type { Logger } from "../log";
 import type { SendOptions, Timed, Transport } from "../transport/transport";
 import type { Source } from "./source";
+
+/** A request that fails this long after its timeout was held up by a blocked event loop, and not by the nodes. */
+const BLOCKED_MS = 500;
 
 type Fields<P extends Path> = Omit<Request<P>, keyof Source>;
 
@@ -30,16 +34,31 @@ export class Channel {
 
   postTimed<P extends Path>(path: P, fields: Fields<P>, options?: SendOptions): Promise<Timed<Answer<P>>> {
     const request = { ...this.source, ...fields } as Request<P>;
-    return this.transport.postTimed(path, request, { signal: this.signal, ...options });
+    return this.send(options, (options) => this.transport.postTimed(path, request, options));
   }
 
   /** `members` are already encoded, as in `"a":1,"b":2`. */
   postMembers<P extends Path>(path: P, members: string, options?: SendOptions): Promise<Answer<P>> {
     const json = withMembers(toJson(this.source, this.log, "A topic"), members);
-    return this.transport.postJson(path, json, { signal: this.signal, ...options });
+    return this.send(options, (options) => this.transport.postJson(path, json, options));
   }
 
   abort(): void {
     this.aborted.abort(new SimpulError("worker_stopped", "No node responded before the worker stopped.", ""));
+  }
+
+  /** The worker's own functions may block for longer than a timeout. That must not cost an ack or an extension. */
+  private async send<Result>(
+    given: SendOptions = {},
+    post: (options: SendOptions) => Promise<Result>,
+  ): Promise<Result> {
+    for (;;) {
+      const deadline = now() + (given.timeoutMs ?? Infinity);
+      try {
+        return await post({ signal: this.signal, ...given });
+      } catch (error) {
+        if (asSimpulError(error).code !== "no_answer" || now() < deadline + BLOCKED_MS) throw error;
+      }
+    }
   }
 }

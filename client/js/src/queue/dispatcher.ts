@@ -21,6 +21,8 @@ import { type Emit, Settler } from "./settler";
 const TICK_MS = 200;
 /** Prefetched messages that have waited this long for a slot are requeued, so that other workers can take them. */
 const PREFETCH_WAIT_MS_MAX = 1_000;
+/** If two starts are this far apart, the first function may have blocked the event loop. */
+const BLOCKED_MS = 100;
 /** Fetching pauses while this many finished deliveries are not settled yet. */
 const UNSETTLED_MAX = 2_000;
 
@@ -147,16 +149,19 @@ export class Dispatcher {
 
   /**
    * A function may block the event loop. So each starts in an iteration of its own, and only after the extensions
-   * that are due have been confirmed.
+   * that are due have been confirmed. If the last one blocked, the same holds for acks.
    */
   private async startLoop(): Promise<void> {
+    let lastStartAt = Infinity;
     while (!this.isStopping) {
       if (!this.canStart) {
         await this.changed.wait();
         continue;
       }
       await nextIteration();
+      if (now() - lastStartAt >= BLOCKED_MS) await waitAtMost(this.leases.timeoutMs, this.settler.flush());
       if (this.leases.isDue) await waitAtMost(this.leases.timeoutMs, this.maintain());
+      lastStartAt = now();
       if (!this.isStopping && this.canStart) this.start(this.buffer.shift()!);
     }
     await this.settler.requeue(this.buffer.splice(0));

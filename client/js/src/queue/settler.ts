@@ -16,7 +16,7 @@ const RESULT_BYTES_MAX = 1024 * 1024;
 /** How long an ack waits for others while prefetched messages keep the worker busy. */
 const GATHER_MS = 20;
 /** Kubernetes kills a program 30 s after its SIGTERM. */
-const TIMEOUT_MS = 25_000;
+export const TIMEOUT_MS = 25_000;
 
 /** The events of a worker. Each is emitted after the cluster has confirmed the outcome. */
 export interface WorkerEvents {
@@ -38,7 +38,7 @@ interface Ack {
 /** @internal No method rejects, and each ends the lease of its deliveries. */
 export class Settler {
   private readonly acks: Ack[] = [];
-  private isAcking = false;
+  private sending: Promise<void> | undefined;
   private isUrgent = false;
   private readonly becameUrgent = new Condition();
 
@@ -85,22 +85,31 @@ export class Settler {
     for (let start = 0; start < deliveries.length; start += BATCH_MAX) {
       const batch = deliveries.slice(start, start + BATCH_MAX);
       const receipts = batch.map(({ message }) => message.receipt);
-      await this.channel.post("/queue/undeliver", { receipts }).catch((error) => this.warnOfRedelivery(batch, error));
+      await this.channel
+        .post("/queue/undeliver", { receipts }, { timeoutMs: TIMEOUT_MS })
+        .catch((error) => this.warnOfRedelivery(batch, error));
       batch.forEach((delivery) => this.leases.delete(delivery));
     }
   }
 
+  /** Sends the pending acks now, and resolves when there are none left. */
+  async flush(): Promise<void> {
+    if (this.acks.length > 0) this.stopGathering();
+    await this.sending;
+  }
+
   private enqueue(ack: Ack, mayWait: boolean): void {
     this.acks.push(ack);
-    if (!mayWait || this.acks.length >= BATCH_MAX) {
-      this.isUrgent = true;
-      this.becameUrgent.notify();
-    }
-    if (!this.isAcking) void this.sendAcks();
+    if (!mayWait || this.acks.length >= BATCH_MAX) this.stopGathering();
+    this.sending ??= this.sendAcks();
+  }
+
+  private stopGathering(): void {
+    this.isUrgent = true;
+    this.becameUrgent.notify();
   }
 
   private async sendAcks(): Promise<void> {
-    this.isAcking = true;
     while (this.acks.length > 0) {
       await (this.isUrgent ? nextIteration() : waitAtMost(GATHER_MS, this.becameUrgent.wait()));
       let bytes = 0;
@@ -109,7 +118,7 @@ export class Settler {
       this.isUrgent = this.acks.length > 0;
       await this.acknowledge(batch);
     }
-    this.isAcking = false;
+    this.sending = undefined;
   }
 
   private async acknowledge(batch: Ack[]): Promise<void> {

@@ -1,4 +1,4 @@
-/** One HTTP/1.1 connection to a node. It carries one request at a time, and never keeps the process alive. */
+/** One HTTP/1.1 connection to a node. It carries one request at a time, and does not keep the process alive. */
 
 import net from "node:net";
 import tls from "node:tls";
@@ -63,8 +63,9 @@ export class SocketConnection implements Connection {
     const options = { host, port: Number(url.port || (isSecure ? 443 : 80)), onread };
     const servername = net.isIP(host) ? undefined : host;
     this.#socket = isSecure ? tls.connect({ ...options, ca, servername }) : net.connect(options);
-    this.#socket.setNoDelay().setKeepAlive(true, 1_000).unref();
+    this.#socket.setNoDelay().setKeepAlive(true, 1_000);
     this.#socket.once(isSecure ? "secureConnect" : "connect", () => {
+      this.#socket.unref(); // only now, because a host with several addresses gets a new handle for each
       this.#isConnected = true;
       this.#flush();
     });

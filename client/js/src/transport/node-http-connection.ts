@@ -11,7 +11,7 @@ import type { Connection, Endpoint, ResponseListener } from "./connection";
 /** Whether `request` was replaced. That may have happened before this module was loaded, so its source is examined. */
 export function isIntercepted({ url }: Endpoint): boolean {
   const { request } = url.protocol === "https:" ? https : http;
-  return !Function.prototype.toString.call(request).includes("ClientRequest");
+  return !/^function request\(.*ClientRequest/s.test(Function.prototype.toString.call(request));
 }
 
 export class NodeHttpConnection implements Connection {
