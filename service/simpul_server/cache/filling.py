@@ -29,6 +29,7 @@ from simpul_server.errors import SimpulError
 from simpul_server.keys import Partition
 from simpul_server.runtime import system_calls
 from simpul_server.runtime.clock import steady_s
+from simpul_server.runtime.keyed_waiters import KeyedWaiters
 from simpul_server.runtime.loop_turns import SharedTurns
 from simpul_server.runtime.wakeup import Wakeup
 from simpul_server.store.scripts.script_reply import Reply
@@ -78,29 +79,15 @@ class WaitingReaders:
             self.number -= 1
 
 
-class _Parked:
-    """Readers that wait on this node for one key."""
-
-    __slots__ = ("lease_end", "number", "waiting")
-
-    def __init__(self) -> None:
-        self.number = 0
-        self.waiting: dict[Wakeup, None] = {}
-        self.lease_end: asyncio.TimerHandle | None = None
-        """Timer that wakes the readers if the filler does not come back."""
-
-    def stop_timer(self) -> None:
-        if self.lease_end is not None:
-            self.lease_end.cancel()
-
-
 class Filler:
     def __init__(self, reader: Reader, near: NearCache, key_names: KeyNames, waiting: WaitingReaders) -> None:
         self._reader = reader
         self._near = near
         self._key_names = key_names
         self.waiting = waiting
-        self._parked: dict[bytes, _Parked] = {}
+        self._parked: KeyedWaiters[Wakeup] = KeyedWaiters()
+        self._lease_timers: dict[bytes, asyncio.TimerHandle] = {}
+        """For each key, the timer that wakes its readers if the filler never stores a value."""
         self._reads: ReadCoalescer[tuple[bytes, int, int], tuple[Reply, Entry | None]] = ReadCoalescer()
         self._turns = SharedTurns(WOKEN_PER_TURN)
         self.watches = Watches(self._turns)
@@ -116,16 +103,13 @@ class Filler:
     def heard(self, key: bytes) -> None:
         """Wake the readers of a key that was written or removed, or whose lease to fill has ended."""
         self.watches.heard(key)
-        parked = self._parked.get(key)
-        if parked is not None:
-            waiting, parked.waiting = parked.waiting, {}
-            for woken in waiting:
-                self._turns.call(woken.set)
+        for woken in self._parked.pop(key):
+            self._turns.call(woken.set)
 
     def ask_again(self) -> None:
         """Wake all waiting readers, because messages may have been missed."""
         self.watches.ask_again()
-        for key in list(self._parked):
+        for key in self._parked.awaited_keys():
             self.heard(key)
 
     def close(self) -> None:
@@ -142,33 +126,30 @@ class Filler:
         loop = asyncio.get_running_loop()
         fill_ms, wait_ms = request.fill_ms or 0, request.wait_ms
         ends_at = loop.time() + (fill_ms if wait_ms is None else wait_ms) / 1000
-        parked = self._parked.setdefault(key, _Parked())
-        parked.number += 1
         try:
             while True:
-                # Created before the request, so that a message that arrives while Redis answers is not missed.
                 woken = Wakeup()
-                parked.waiting[woken] = None
-                try:
+                with self._parked.registered(woken, (key,)):
                     answer, left_ms = await self._ask(partition, key, request)
                     if left_ms is None or loop.time() >= ends_at or self.is_closing or not self.waiting.has_room():
                         return answer
-                    parked.stop_timer()
-                    parked.lease_end = loop.call_later(left_ms / 1000 + LEASE_END_S, self.heard, key)
+                    self._cancel_lease_timer(key)
+                    self._lease_timers[key] = loop.call_later(left_ms / 1000 + LEASE_END_S, self.heard, key)
                     with self.waiting.one_more():
                         await caller.wait(woken.wait(ends_at))
-                finally:
-                    parked.waiting.pop(woken, None)
                 if request.consistency == "local":
                     # Another reader that was woken may have the value already.
                     copy = self._near.get(key, partition.number, request.min_version)
                     if copy is not None:
                         return answer_of(copy, "local")
         finally:
-            parked.number -= 1
-            if not parked.number:
-                parked.stop_timer()
-                del self._parked[key]
+            # Readers that were already woken need no timer: they set a new one if they wait again.
+            if not self._parked.get(key):
+                self._cancel_lease_timer(key)
+
+    def _cancel_lease_timer(self, key: bytes) -> None:
+        if timer := self._lease_timers.pop(key, None):
+            timer.cancel()
 
     async def _ask(
         self, partition: Partition, key: bytes, request: ReadOptions

@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 
+from simpul_server.runtime.keyed_waiters import KeyedWaiters
 from simpul_server.runtime.loop_turns import SharedTurns
 from simpul_server.runtime.wakeup import Wakeup
 
@@ -24,30 +25,23 @@ class Watch:
 
 class Watches:
     def __init__(self, turns: SharedTurns) -> None:
-        self._by_key: dict[bytes, set[Watch]] = {}
+        self._by_key: KeyedWaiters[Watch] = KeyedWaiters()
         self._turns = turns
 
     @contextmanager
     def watch(self, keys: Collection[bytes]) -> Iterator[Watch]:
         """Enter this before the keys are read, so that no write is missed."""
-        own = Watch()
-        for key in keys:
-            self._by_key.setdefault(key, set()).add(own)
-        try:
-            yield own
-        finally:
-            for key in keys:
-                self._by_key[key].remove(own)
-                if not self._by_key[key]:
-                    del self._by_key[key]
+        watch = Watch()
+        with self._by_key.registered(watch, keys):
+            yield watch
 
     def heard(self, key: bytes) -> None:
-        for watch in self._by_key.get(key, ()):
+        for watch in self._by_key.get(key):
             if not watch.written:
                 self._turns.call(watch.woken.set)
             watch.written.add(key)
 
     def ask_again(self) -> None:
         """Make all requests read all their keys, because messages may have been missed."""
-        for key in self._by_key:
+        for key in self._by_key.awaited_keys():
             self.heard(key)

@@ -229,15 +229,15 @@ async def test_one_reader_makes_a_value_and_the_others_wait_for_it(hearing: Dire
     await settled()
     leaving.cancel()
     await settled()
-    (parked,) = filler._parked.values()
-    assert (filler.parked, len(parked.waiting)) == (3, 3)
+    (key,) = filler._parked.awaited_keys()
+    assert (filler.parked, len(filler._parked.get(key))) == (3, 3)
     await put(hearing, "k", "made", fill_token=first["fill_token"])
     hearing.scripts.calls.clear()
     hearing.subscriber.deliver()
     found = await asyncio.gather(*waiting)
     assert [(one["value"], "stale" in one) for one in found] == [("made", False)] * 3
     assert hearing.scripts.calls == ["cache.get_or_lease"], "the others get the copy of the first"
-    assert (filler.parked, filler._parked, filler.granted, filler.refills_avoided) == (0, {}, 1, 5)
+    assert (filler.parked, filler._parked.awaited_keys(), filler.granted, filler.refills_avoided) == (0, [], 1, 5)
     assert timers(filler.heard) == 0
 
 

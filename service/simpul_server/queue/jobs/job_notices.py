@@ -11,6 +11,7 @@ from typing import TypeVar
 from simpul_server.error_registry import ConsumersFull
 from simpul_server.keys import Keys
 from simpul_server.queue.topics import Topic
+from simpul_server.runtime.keyed_waiters import KeyedWaiters
 from simpul_server.runtime.loop_turns import SharedTurns
 from simpul_server.runtime.wakeup import Wakeup
 
@@ -37,7 +38,7 @@ class JobNotices:
         self._throttle = throttle
         self._waiting_max = waiting_max
         self._waiting: dict[Wakeup, None] = {}
-        self._by_notice: dict[bytes, dict[Wakeup, None]] = {}
+        self._by_notice: KeyedWaiters[Wakeup] = KeyedWaiters()
         self.is_closed = False
         """Set when the node stops. Waits then end at their next check."""
 
@@ -52,28 +53,22 @@ class JobNotices:
         result. Raises ConsumersFull, and what `check` raises."""
         if len(self._waiting) >= self._waiting_max:
             raise ConsumersFull(limit=self._waiting_max)
-        loop, woken, wanted = asyncio.get_running_loop(), Wakeup(), dict.fromkeys(notices)
+        loop, woken = asyncio.get_running_loop(), Wakeup()
         ends_at = loop.time() + wait_ms / 1000
-        # Register before the first check, so that no notice is lost between a check and the wait.
         self._waiting[woken] = None
-        for notice in wanted:
-            self._by_notice.setdefault(notice, {})[woken] = None
         try:
-            while True:
-                is_last = self.is_closed or loop.time() >= ends_at
-                state = await check()
-                if is_last or is_done(state):
-                    return state
-                await woken.wait(min(ends_at, loop.time() + POLL_INTERVAL_S))
+            with self._by_notice.registered(woken, notices):
+                while True:
+                    is_last = self.is_closed or loop.time() >= ends_at
+                    state = await check()
+                    if is_last or is_done(state):
+                        return state
+                    await woken.wait(min(ends_at, loop.time() + POLL_INTERVAL_S))
         finally:
             del self._waiting[woken]
-            for notice in wanted:
-                del self._by_notice[notice][woken]
-                if not self._by_notice[notice]:
-                    del self._by_notice[notice]
 
     def heard(self, notice: bytes) -> None:
-        for woken in self._by_notice.get(notice, ()):
+        for woken in self._by_notice.get(notice):
             self._throttle.call(woken.set)
 
     def wake_all(self) -> None:

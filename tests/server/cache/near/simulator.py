@@ -300,8 +300,9 @@ class Life:
             self._end_tasks()
         assert not self.tasks, f"{len(self.tasks)} readers have no answer"
         assert not self.caches.filler.parked
-        assert not self.caches.filler._parked, "what was kept for readers that waited"
-        assert not self.caches.filler._calls._pending, "what was kept for readers that shared an answer"
+        assert not self.caches.filler._parked.awaited_keys(), "what was kept for readers that waited"
+        assert not self.caches.filler._lease_timers, "timers of readers that waited"
+        assert not self.caches.filler._reads._pending, "what was kept for readers that shared an answer"
         assert not self.near._fills, "what was kept for reads in progress"
         near = self.near
         assert near.hits + near.misses + near.lapsed == self.looked_for
