@@ -5689,7 +5689,7 @@ paths:
   /cache/expire:
     post:
       operationId: expireValue
-      summary: 'Give a value another lifetime: a shorter one, a longer one, or one without an end.'
+      summary: 'Set a new lifetime for a value: shorter, longer or unlimited.'
       description: 'Every `strong` read that begins later sees it. Every `local` read that begins more than `SIMPUL_NEAR_STALE_MS`
         (1 s) later sees it. After `/cache/mput`, `results` says what became of each value. This holds while Redis keeps its
         data.
@@ -12425,7 +12425,7 @@ components:
       additionalProperties: false
     ExpireRequest:
       type: object
-      description: Which value, and when it ends.
+      description: Which value, and when it expires.
       properties:
         key:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
@@ -12475,25 +12475,25 @@ components:
           minimum: 1
           maximum: 9007199254740991
           format: int64
-          description: Version of a write that must be seen, from the answer to the put.
+          description: Version of a write that must be seen, from the response to the put.
         stale_ms:
           type: integer
           minimum: 1
           maximum: 31536000000
           format: int64
-          description: Accepts a value that ended at most this many milliseconds ago.
+          description: Accepts a value that expired at most this many milliseconds ago.
         fill_ms:
           type: integer
           minimum: 50
           maximum: 60000
           format: int64
-          description: Requests a lease of this many milliseconds to make the value, if there is none.
+          description: Requests a lease of this many milliseconds to compute the value, if there is none.
         wait_ms:
           type: integer
           minimum: 0
           maximum: 60000
           format: int64
-          description: 'Milliseconds to wait while another caller makes the value. Without it: `fill_ms`.'
+          description: 'Milliseconds to wait while another caller computes the value. Without it: `fill_ms`.'
       required:
       - key
       additionalProperties: false
@@ -12564,7 +12564,7 @@ components:
           type: string
           maxLength: 512
           minLength: 1
-          description: Makes a repeat safe. Has no effect with a `tag` or a `prefix`.
+          description: Makes a retry safe. Has no effect with a `tag` or a `prefix`.
         if_version:
           type: integer
           minimum: 1
@@ -12575,7 +12575,7 @@ components:
           type: string
           maxLength: 64
           minLength: 1
-          description: Gives back this lease to fill `key`, so that another caller can get one. A value that the key has stays.
+          description: Releases this fill lease of `key`, so that another caller can get one. A value that the key has stays.
         tag:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string
@@ -12711,7 +12711,7 @@ components:
           type: string
           maxLength: 64
           minLength: 1
-          description: Stores only if this is the key's latest lease to fill, and the key was not written or removed since.
+          description: Stores only if this is the key's latest fill lease, and the key was not written or removed since.
         negative_ttl_ms:
           type: integer
           minimum: 1
@@ -14853,10 +14853,10 @@ components:
           description: '`local` if the copy of this node was used, `redis` if Redis was asked.'
         stale:
           type: boolean
-          description: The value has ended, but `stale_ms` accepts it.
+          description: The value has expired, but `stale_ms` accepts it.
         fill_token:
           type: string
-          description: 'Token to fill: you are asked to make the next value. Store it with this token.'
+          description: 'Fill token: you should compute the next value. Store it with this token.'
       required:
       - value
       - found
@@ -14876,11 +14876,11 @@ components:
           description: It is known that there is no value, because of `negative_ttl_ms`.
         fill_token:
           type: string
-          description: 'Token to fill: you are asked to make the value. Store it with this token.'
+          description: 'Fill token: you should compute the value. Store it with this token.'
         filling_ms:
           type: integer
           format: int64
-          description: Milliseconds for which another caller may still be making the value.
+          description: Milliseconds for which another caller may still be computing the value.
       required:
       - value
       - found
@@ -15015,7 +15015,7 @@ components:
           - integer
           - 'null'
           format: int64
-          description: Remaining lifetime in milliseconds; null if it has no end.
+          description: Remaining lifetime in milliseconds; null if it does not expire.
       required:
       - version
       - left_ms
@@ -15027,7 +15027,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/ChangedValue'
-          description: Empty if the time is over or the node stops. Values beyond 32 MiB are left for the next request.
+          description: Empty if the wait timed out or the node stops. Values beyond 32 MiB are left for the next request.
       required:
       - changed
     ChangedValue:

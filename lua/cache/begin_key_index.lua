@@ -1,6 +1,6 @@
---- cache.begin_key_index: start to keep an ordered index of the names of a partition's cache keys.
--- Promises: from now on, every script that writes a new key adds its name to the index. The version counter jumps: this tells
---   the scripts that there is an index. Near caches take the jump for lost messages and check their copies.
+--- cache.begin_key_index: start maintaining an ordered index of the names of a partition's cache keys.
+-- Promises: from now on, every script that writes a new key adds its name to the index. The version counter jumps: this
+--   signals to the scripts that there is an index. Near caches treat the jump as lost messages and check their copies.
 -- KEYS: fence names versions
 -- ARGV:
 --   build: id of this build of the index. The caller's search for existing keys begins after this call

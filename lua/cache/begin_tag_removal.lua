@@ -8,7 +8,7 @@
 --   OK count names:bytes[]: how many keys have the tag, and some of their names
 --   FENCE_MISSING: the version counter was lost
 -- Complexity: O(max + log n) with n keys that have the tag
--- Retry: safe: a repeat does the same
+-- Retry: safe: a retry does the same
 --- @use cache/lib/entry, lib/counter_loss, lib/fence, limits
 local found = redis.call("MGET", KEYS.fence, KEYS.versions)
 local refusal = refuse_fence(found[1], ARGV.fence) or is_counter_lost(found[2], ARGV.fence) and { FENCE_MISSING }

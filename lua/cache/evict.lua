@@ -10,7 +10,7 @@
 -- Replies:
 --   OK evicted unlisted: how many values were evicted, and how many members left the eviction index
 -- Complexity: O(n t log m) with n keys, at most 1000, of m members, and t tags each
--- Retry: safe: a repeat finds the keys removed
+-- Retry: safe: a retry finds the keys removed
 --- @use cache/lib/entry, cache/lib/evictable, cache/lib/key_index, lib/clock, lib/counter_loss, lib/fence
 local found = redis.call("MGET", KEYS.fence, KEYS.versions)
 local refusal = refuse_fence(found[1], ARGV.fence) or is_counter_lost(found[2], ARGV.fence) and { FENCE_MISSING }

@@ -1,4 +1,4 @@
---- cache.expire: give a value another lifetime, or none, and notify all near caches.
+--- cache.expire: set a new lifetime for a value, or none, and notify all near caches.
 -- Promises: the same as a put of the value that the key has. The version is new, because a copy keeps the lifetime of its
 --   version. An evictable value stays evictable if it still expires.
 -- KEYS: fence versions entry names outcome? tag+
@@ -11,9 +11,9 @@
 -- Complexity: O(t log n) with t tags, at most 16, of n keys each; the value is written again
 --- @use cache/lib/entry, cache/lib/key_index, lib/clock, lib/counter_loss, lib/fence, lib/idempotency
 local found = redis.call("MGET", KEYS.fence, KEYS.versions, KEYS.entry)
-local answer = refuse_fence(found[1], ARGV.fence) or find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local early_reply = refuse_fence(found[1], ARGV.fence) or find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local entry, counted, ttl_ms = KEYS.entry, found[2], tonumber(ARGV.ttl_ms)
 local value = fresh_value(found[3], redis_now_ms())

@@ -1,4 +1,4 @@
---- cache.find_stale: tell which copies of a partition's values are out of date, and return the version counter.
+--- cache.find_stale: report which copies of a partition's values are out of date, and return the version counter.
 -- Promises: changes nothing. The reply describes one moment; `counter` is the version of the last write before it.
 -- KEYS: fence versions entry+
 -- ARGV:

@@ -13,9 +13,9 @@
 -- Complexity: O(t log n) with t tags, at most 16, of n keys each
 --- @use cache/lib/add_to_integer, cache/lib/entry, cache/lib/key_index, lib/clock, lib/counter_loss, lib/fence, lib/idempotency
 local found = redis.call("MGET", KEYS.fence, KEYS.versions, KEYS.entry)
-local answer = refuse_fence(found[1], ARGV.fence) or find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local early_reply = refuse_fence(found[1], ARGV.fence) or find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local entry, counted, now_ms = KEYS.entry, found[2], redis_now_ms()
 if ARGV.must_exist == "1" and not fresh_value(found[3], now_ms) then

@@ -12,11 +12,11 @@
 -- Complexity: O(n) with n keys, at most 1000; a value whose lease ends is written again
 --- @use cache/lib/entry, lib/counter_loss, lib/fence, lib/idempotency
 local found = redis.call("MGET", KEYS.fence, KEYS.versions)
-local answer = refuse_fence(found[1], ARGV.fence)
+local early_reply = refuse_fence(found[1], ARGV.fence)
   or find_outcome(KEYS.outcome, ARGV.fingerprint)
   or is_counter_lost(found[2], ARGV.fence) and { FENCE_MISSING }
-if answer then
-  return answer
+if early_reply then
+  return early_reply
 end
 if ARGV.if_version ~= "" then
   local version = entry_version(read_head(KEYS[FIRST.entry]))

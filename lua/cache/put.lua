@@ -18,15 +18,15 @@ if installed ~= ARGV.fence then
   return refuse_fence(installed, ARGV.fence)
 end
 if ARGV.fingerprint ~= "" then
-  local answer = find_outcome(KEYS.outcome, ARGV.fingerprint)
-  if answer then
-    return answer
+  local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
+  if early_reply then
+    return early_reply
   end
 end
 if ARGV.if_version ~= "" then
-  local against = version_against(KEYS.entry, ARGV.if_version)
-  if against then
-    return { VERSION_MISMATCH, against }
+  local mismatch = version_against(KEYS.entry, ARGV.if_version)
+  if mismatch then
+    return { VERSION_MISMATCH, mismatch }
   end
 end
 if not counted or counted - string.match(ARGV.fence, "^%d+") * counts_per_generation < 0 then

@@ -17,9 +17,9 @@ if installed ~= ARGV.fence then
   return refuse_fence(installed, ARGV.fence)
 end
 if ARGV.fingerprint ~= "" then
-  local answer = find_outcome(KEYS.outcome, ARGV.fingerprint)
-  if answer then
-    return answer
+  local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
+  if early_reply then
+    return early_reply
   end
 end
 if is_counter_lost(counted, ARGV.fence) then
@@ -29,10 +29,10 @@ local reply, is_skipped, now_ms = { OK }, ARGV.skip == "1", ARGV.evictable == "1
 local marks = now_ms and "~0.0..0.0" .. evictable_mark .. " " or " "
 for at = FIRST.entry, #KEYS do
   local entry, value_at = KEYS[at], FIRST.value + 3 * (at - FIRST.entry)
-  local against = version_against(entry, ARGV[value_at + 2])
-  if against then
+  local mismatch = version_against(entry, ARGV[value_at + 2])
+  if mismatch then
     reply[#reply + 1] = 0
-    reply[#reply + 1] = tonumber(against)
+    reply[#reply + 1] = tonumber(mismatch)
   elseif is_skipped then
     remove_entry(entry, KEYS.versions, ARGV.channel)
     reply[#reply + 1] = 1

@@ -23,14 +23,14 @@ local installed, counted = redis.call("GET", KEYS.fence), redis.call("GET", KEYS
 if installed ~= ARGV.fence then
   return refuse_fence(installed, ARGV.fence)
 end
-local answer = find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local entry, value, fill_token, delta_ms, granted_version = KEYS.entry, ARGV.value, ARGV.fill_token, 0, nil
-local against = version_against(entry, ARGV.if_version)
-if against then
-  return { VERSION_MISMATCH, against }
+local mismatch = version_against(entry, ARGV.if_version)
+if mismatch then
+  return { VERSION_MISMATCH, mismatch }
 end
 if fill_token ~= "" then
   local _, _, token = parse_marks(read_head(entry))
@@ -45,7 +45,7 @@ if is_counter_lost(counted, ARGV.fence) then
 end
 for at = FIRST.tag, granted_version and #KEYS or 0 do
   local removed = redis.call("ZSCORE", KEYS[at], tag_removed)
-  -- A tag may be forgotten after the time of the longest lease.
+  -- A tag may expire after the time of the longest lease.
   if delta_ms > fill_ms_max or (removed and removed - granted_version > 0) then
     end_lease(entry, fill_token, KEYS.versions, ARGV.channel)
     return { FILL_SUPERSEDED }

@@ -4,7 +4,7 @@
 -- Replies:
 --   OK: recorded
 -- Complexity: O(n log m) with n entries, at most 1000, of m members
--- Retry: safe: a repeat records a later time
+-- Retry: safe: a retry records a later time
 --- @use cache/lib/evictable, lib/clock
 local index, now_ms = KEYS.evictable, redis_now_ms()
 -- When its memory is full, Redis refuses ZADD only as the first write of a script.

@@ -7,7 +7,7 @@
 -- Replies:
 --   OK removed: how many values were removed
 -- Complexity: O(n log m) with n keys, at most 1000, of m that have the tag
--- Retry: safe: a repeat finds the values removed
+-- Retry: safe: a retry finds the values removed
 --- @use cache/lib/entry, lib/counter_loss, lib/fence
 local found = redis.call("MGET", KEYS.fence, KEYS.versions)
 local refusal = refuse_fence(found[1], ARGV.fence) or is_counter_lost(found[2], ARGV.fence) and { FENCE_MISSING }

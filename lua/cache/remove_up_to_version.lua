@@ -8,7 +8,7 @@
 --   OK removed: how many values were removed
 --   FENCE_MISSING: the version counter was lost
 -- Complexity: O(n log m) with n keys, at most 1000, of m names
--- Retry: safe: a repeat finds the values removed
+-- Retry: safe: a retry finds the values removed
 --- @use cache/lib/entry, cache/lib/key_index, lib/counter_loss, lib/fence
 local installed, counted = redis.call("GET", KEYS.fence), redis.call("GET", KEYS.versions)
 if installed ~= ARGV.fence then

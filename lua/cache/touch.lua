@@ -9,9 +9,9 @@
 --   KEY_ABSENT: there is no value, or it has expired
 -- Complexity: O(t log n) with t tags, at most 16, of n keys each; a value with a stale period is written again
 --- @use cache/lib/entry, lib/clock, lib/idempotency
-local answer = find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local early_reply = find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local entry = KEYS.entry
 local fresh_until, left_ms = 0, redis.call("PTTL", entry)

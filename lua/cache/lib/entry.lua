@@ -1,4 +1,4 @@
--- The stored form of a cache value: `version value`. If there is more to record, marks stand between the two:
+-- The stored form of a cache value: `version value`. If there is more to record, marks come between the two:
 --   version~fresh_until.delta_ms.token.lease_until.absent[.e] value
 -- fresh_until: Redis time in ms at which the value becomes stale, 0 = it stays fresh until it expires
 -- delta_ms: how long it took to compute the value

@@ -3,8 +3,8 @@
 -- values do.
 -- A member is a key without the partition's prefix: `cache:<name>` or `outcome:<request id>`. It may outlive its key, or the
 -- key's `evictable` mark; cache.evict checks both.
--- A score is the time of the last use in ms, times size_classes, plus the square root of the size in bytes. So a node can tell
--- how many keys to evict without reading them, and scores stay below 2^53.
+-- A score is the time of the last use in ms, times size_classes, plus the square root of the size in bytes. So a node can
+-- compute how many keys to evict without reading them, and scores stay below 2^53.
 local size_classes = 2048
 
 -- About what Redis needs to manage a key, its expiry and its member of the index.

@@ -3,7 +3,7 @@
 --- @use lib/counter_loss
 
 -- cache.begin_key_index raises the version counter by this number, which is half the range of a generation. Every write reads
--- the counter anyway, so it can tell from it whether to keep the name of the key.
+-- the counter anyway, so it can derive from it whether to keep the name of the key.
 local names_mark = 34359738368
 
 local function are_names_kept(counted)

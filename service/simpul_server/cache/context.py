@@ -44,7 +44,7 @@ class CacheContext:
         self.evictor = Evictor(scripts, key_names.primaries, near)
         self._subscriptions = subscriptions
         self.anti_entropy = AntiEntropy(scripts, keys, near, subscribe=self.subscribe, unsubscribe=self.unsubscribe)
-        self.reader = Reader(scripts, near, self.anti_entropy.look)
+        self.reader = Reader(scripts, near, self.anti_entropy.request_check)
         self.filler = Filler(self.reader, near, key_names, waiting)
 
     async def call_on_tagged(self, script: Script, request: Any, /, **arguments: Any) -> Reply:
@@ -61,7 +61,7 @@ class CacheContext:
         return reply
 
     def wrote(self, partition: Partition, entry_key: bytes, version: int | None) -> None:
-        """Process the answer to a write of this node. The version is None if the answer does not contain it.
+        """Process the reply to a write of this node. The version is None if the reply does not contain it.
 
         Readers on this node see the write from now on, and not only when its message arrives.
         """
@@ -89,33 +89,33 @@ class CacheContext:
     # -- invalidations
 
     def subscribe(self) -> None:
-        """Hear of writes. Until Redis has confirmed this, no copy is served."""
-        self._subscriptions.hear(self.keys.invalidate_channel, self._listener(), self._changed)
+        """Subscribe to invalidations. Until Redis has confirmed this, no copy is served."""
+        self._subscriptions.hear(self.keys.invalidate_channel, self._listener(), self._on_subscription_change)
 
     def unsubscribe(self) -> None:
         self._subscriptions.hear_no_more(self.keys.invalidate_channel)
 
-    def _changed(self, is_subscribed: bool) -> None:
+    def _on_subscription_change(self, is_subscribed: bool) -> None:
         if is_subscribed:
             self.anti_entropy.begin()
-            self.filler.ask_again()
+            self.filler.wake_all()
         else:
             self.near.turn_off()
 
     def begin_anew(self) -> None:
-        """Forget all copies, because a new generation has begun. A value that readers wait for may be lost with the
-        lease to make it, so they ask again."""
-        self.near.begin_anew()
-        self.filler.ask_again()
+        """Drop all copies, because a new generation has begun. A value that readers wait for may be lost with the
+        fill lease, so they read it again."""
+        self.near.begin_generation()
+        self.filler.wake_all()
 
     def _listener(self) -> Callable[[bytes], None]:
         """A handler for the messages of scripts that write or remove values: `<version> <redis key>`."""
         near, filler = self.near, self.filler
-        first = len(self.keys.partitions[0].cache.partition(b"{p")[0]) + len(b"{p")
+        partition_at = len(self.keys.partitions[0].cache.partition(b"{p")[0]) + len(b"{p")
 
-        def heard(message: bytes) -> None:
+        def on_message(message: bytes) -> None:
             version, _, entry_key = message.partition(b" ")
-            near.heard(entry_key, int(entry_key[first : first + 2]), int(version))
-            filler.heard(entry_key)
+            near.on_invalidation(entry_key, int(entry_key[partition_at : partition_at + 2]), int(version))
+            filler.on_invalidation(entry_key)
 
-        return heard
+        return on_message

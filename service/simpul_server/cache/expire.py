@@ -1,4 +1,4 @@
-"""Give a value another lifetime."""
+"""Set a new lifetime for a value."""
 
 import msgspec
 from msgspec import UNSET, UnsetType
@@ -16,7 +16,7 @@ EXPIRE = Script("cache.expire", needs_memory=True)
 
 
 class ExpireRequest(msgspec.Struct, forbid_unknown_fields=True):
-    """Which value, and when it ends."""
+    """Which value, and when it expires."""
 
     key: Name
     ttl_ms: Lifetime | None = None
@@ -41,7 +41,7 @@ class ExpirySet(msgspec.Struct):
     examples=(Example({"key": "k", "ttl_ms": 60_000}, ExpirySet(68_719_476_737)),),
 )
 async def expire(caches: CacheContext, request: ExpireRequest) -> ExpirySet:
-    """Give a value another lifetime: a shorter one, a longer one, or one without an end."""
+    """Set a new lifetime for a value: shorter, longer or unlimited."""
     reply = await caches.call_on_tagged(EXPIRE, request, ttl_ms=request.ttl_ms or FOR_EVER_MS)
     if reply.code == "key_absent":
         raise KeyAbsent(key=request.key)

@@ -20,7 +20,7 @@ Consistency = Literal["local", "strong"]
 """`local` accepts the copy of a node, `strong` asks Redis."""
 
 FOR_EVER_MS = 0
-"""Value that scripts take for a lifetime without an end."""
+"""Value that scripts take for an unlimited lifetime."""
 
 REQUEST_TEXTS = {
     "key": "Key of the value.",
@@ -33,10 +33,10 @@ ANSWER_TEXTS = {
     "source": "`local` if the copy of this node was used, `redis` if Redis was asked.",
     "absent": "True if it is known that there is no value, because of `negative_ttl_ms`.",
 }
-"""Meaning of a field in every request or answer that has it, unless the field has its own description."""
+"""Meaning of a field in every request or response that has it, unless the field has its own description."""
 
 
 def tag_keys(partition: Partition, tags: list[str] | UnsetType) -> tuple[bytes, ...]:
     """The Redis keys of these tags, without duplicates. Raises FieldInvalid."""
-    named = (partition.tag + encode_name(f"tags[{place}]", tag) for place, tag in enumerate(tags or ()))
+    named = (partition.tag + encode_name(f"tags[{position}]", tag) for position, tag in enumerate(tags or ()))
     return tuple(dict.fromkeys(named))

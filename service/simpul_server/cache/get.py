@@ -12,10 +12,10 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.fields import Consistency
-from simpul_server.cache.value import FoundValue, MissingValue, answer_of
+from simpul_server.cache.value import FoundValue, MissingValue, response_of
 from simpul_server.limits import CACHE_TTL_MS_MAX, FILL_MS_MAX, FILL_MS_MIN, INTEGER_MAX
 
-Seen = Annotated[int, Meta(ge=1, le=INTEGER_MAX, description="Version of a write that must be seen.")]
+MinVersion = Annotated[int, Meta(ge=1, le=INTEGER_MAX, description="Version of a write that must be seen.")]
 
 
 class GetRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -24,14 +24,14 @@ class GetRequest(msgspec.Struct, forbid_unknown_fields=True):
     key: Name
     consistency: Consistency = "local"
     """`local` accepts the copy of this node. `strong` asks Redis."""
-    min_version: Seen | None = None
-    """Version of a write that must be seen, from the answer to the put."""
+    min_version: MinVersion | None = None
+    """Version of a write that must be seen, from the response to the put."""
     stale_ms: Annotated[int, Meta(ge=1, le=CACHE_TTL_MS_MAX)] | None = None
-    """Accepts a value that ended at most this many milliseconds ago."""
+    """Accepts a value that expired at most this many milliseconds ago."""
     fill_ms: Annotated[int, Meta(ge=FILL_MS_MIN, le=FILL_MS_MAX)] | None = None
-    """Requests a lease of this many milliseconds to make the value, if there is none."""
+    """Requests a lease of this many milliseconds to compute the value, if there is none."""
     wait_ms: Annotated[int, Meta(ge=0, le=FILL_MS_MAX)] | None = None
-    """Milliseconds to wait while another caller makes the value. Without it: `fill_ms`."""
+    """Milliseconds to wait while another caller computes the value. Without it: `fill_ms`."""
 
 
 _VERSION = 68_719_476_737
@@ -64,8 +64,8 @@ async def get(caches: CacheContext, request: GetRequest, caller: Caller = PRESEN
         if entry is not None:
             if entry.value and request.fill_ms is None:
                 return FoundValue(msgspec.Raw(entry.value), True, entry.version, "local")
-            return await caches.filler.refreshed(partition, entry_key, request, answer_of(entry, "local"), entry)
+            return await caches.filler.refreshed(partition, entry_key, request, response_of(entry, "local"), entry)
     if request.fill_ms is not None or request.stale_ms is not None:
         return await caches.filler.get(partition, entry_key, request, caller)
     (found,) = await caches.reader.read(partition, (entry_key,), is_strong=request.consistency == "strong")
-    return MissingValue() if found is None else answer_of(found, "redis")
+    return MissingValue() if found is None else response_of(found, "redis")

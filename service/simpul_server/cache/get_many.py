@@ -66,30 +66,30 @@ async def get_many(caches: CacheContext, request: GetManyRequest) -> GetManyDone
     All values of one partition are read at the same moment.
     """
     entries = await read_entries(caches, request)
-    if (size_bytes := sum(len(one.value) for one in entries if one.found)) > MGET_BYTES_MAX:
-        reason = f"their values have {size_bytes} bytes, and one answer may have {MGET_BYTES_MAX}; ask for fewer"
+    if (size_bytes := sum(len(entry.value) for entry in entries if entry.found)) > MGET_BYTES_MAX:
+        reason = f"the values have {size_bytes} bytes, and a response may have {MGET_BYTES_MAX}; request fewer keys"
         raise FieldInvalid(field="keys", reason=reason)
     return GetManyDone(entries)
 
 
 async def read_entries(caches: CacheContext, request: GetManyRequest) -> list[CacheEntry]:
     found: list[CacheEntry | None] = [None] * len(request.keys)
-    asked: dict[Partition, list[tuple[int, bytes]]] = {}
-    for place, key in enumerate(encode_names("keys", request.keys)):
+    to_read: dict[Partition, list[tuple[int, bytes]]] = {}
+    for position, key in enumerate(encode_names("keys", request.keys)):
         partition = caches.keys.partition_of(key)
         entry_key = partition.cache + key
         entry = caches.near.get(entry_key, partition.number) if request.consistency == "local" else None
         if entry is not None:
-            found[place] = _shown(entry, "local")
+            found[position] = _to_cache_entry(entry, "local")
         else:
-            asked.setdefault(partition, []).append((place, entry_key))
-    if len(asked) == 1:  # a single call needs no task
-        await _read_into(caches, found, *asked.popitem(), request)
-    elif asked:
+            to_read.setdefault(partition, []).append((position, entry_key))
+    if len(to_read) == 1:  # a single call needs no task
+        await _read_into(caches, found, *to_read.popitem(), request)
+    elif to_read:
         await asyncio.gather(
-            *(_read_into(caches, found, partition, wanted, request) for partition, wanted in asked.items())
+            *(_read_into(caches, found, partition, wanted, request) for partition, wanted in to_read.items())
         )
-    return [one or CacheEntry(_NULL, False) for one in found]
+    return [entry or CacheEntry(_NULL, False) for entry in found]
 
 
 async def _read_into(
@@ -102,12 +102,12 @@ async def _read_into(
     entries = await caches.reader.read(
         partition, [entry_key for _, entry_key in wanted], is_strong=request.consistency == "strong"
     )
-    for (place, _), entry in zip(wanted, entries, strict=True):
+    for (position, _), entry in zip(wanted, entries, strict=True):
         if entry is not None:
-            found[place] = _shown(entry, "redis")
+            found[position] = _to_cache_entry(entry, "redis")
 
 
-def _shown(entry: Entry, source: ValueSource) -> CacheEntry:
+def _to_cache_entry(entry: Entry, source: ValueSource) -> CacheEntry:
     if not entry.value:
         return CacheEntry(_NULL, False, UNSET, UNSET, True)
     return CacheEntry(msgspec.Raw(entry.value), True, entry.version, source)

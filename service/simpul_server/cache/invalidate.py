@@ -40,11 +40,11 @@ class InvalidateRequest(msgspec.Struct, forbid_unknown_fields=True):
     keys: Annotated[list[Name], Meta(max_length=INVALIDATE_BATCH_MAX)] | None = None
     """Removes the values of these keys."""
     request_id: RequestId | None = None
-    """Makes a repeat safe. Has no effect with a `tag` or a `prefix`."""
+    """Makes a retry safe. Has no effect with a `tag` or a `prefix`."""
     if_version: Annotated[int, Meta(ge=1, le=INTEGER_MAX)] | UnsetType = UNSET
     """Removes the value of `key` only if it has this version."""
     fill_token: FillToken | UnsetType = UNSET
-    """Gives back this lease to fill `key`, so that another caller can get one. A value that the key has stays."""
+    """Releases this fill lease of `key`, so that another caller can get one. A value that the key has stays."""
     tag: Name | UnsetType = UNSET
     """Removes every value that was stored with this tag."""
     prefix: Prefix | UnsetType = UNSET
@@ -94,13 +94,13 @@ async def invalidate(caches: CacheContext, request: InvalidateRequest) -> Invali
         raise FieldInvalid(field=named[1], reason=f"cannot be combined with {named[0]}")
     for condition in ("if_version", "fill_token"):
         if getattr(request, condition) is not UNSET and request.key is None:
-            raise FieldInvalid(field=condition, reason=f"goes with key, not with {named[0]}")
+            raise FieldInvalid(field=condition, reason=f"can be used with key, not with {named[0]}")
     if request.prefix is not UNSET:
         removal = PrefixRemoval(caches, _checked_prefix(request.prefix, takes_all=request.all is True))
         has_more = await removal.run()
         return Invalidated(invalidated=removal.removed, more=True if has_more else UNSET)
     if request.all is not UNSET:
-        raise FieldInvalid(field="all", reason=f"goes with prefix, not with {named[0]}")
+        raise FieldInvalid(field="all", reason=f"can be used with prefix, not with {named[0]}")
     if request.tag is not UNSET:
         return await _invalidate_tagged(caches, encode_name("tag", request.tag))
     return await _invalidate_keys(caches, request)
@@ -166,7 +166,7 @@ def _checked_prefix(prefix: str, *, takes_all: bool) -> bytes:
     encoded = encode_name("prefix", prefix) if prefix else b""
     if len(encoded) < PREFIX_BYTES_MIN and not takes_all:
         reason = (
-            f"has {len(encoded)} bytes: one of less than {PREFIX_BYTES_MIN} may mean nearly every key, "
+            f"has {len(encoded)} bytes: a prefix of less than {PREFIX_BYTES_MIN} may match nearly every key, "
             "and needs all: true"
         )
         raise FieldInvalid(field="prefix", reason=reason)

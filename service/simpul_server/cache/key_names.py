@@ -1,11 +1,11 @@
-"""Names of keys, which partitions keep in order after the first removal by prefix.
+"""The ordered index of key names, which partitions maintain after the first removal by prefix.
 
 Until then, no write pays for them. `cache.begin_key_index` makes the version counter jump into the upper half of its
 generation. Writers read this counter anyway. When they see the jump, they also store the name of each new key.
 
 Keys that existed before are found by one SCAN of Redis. It begins after the jump, so no key is missed.
 
-When a value expires, its name stays. So for every name that it may have added, the node checks two names and forgets
+When a value expires, its name stays. So for every name that it may have added, the node checks two names and removes
 those without a value.
 """
 
@@ -34,7 +34,7 @@ REMOVE_UP_TO_VERSION = Script("cache.remove_up_to_version")
 
 SWEPT_AFTER = 128
 """Number of writes to a partition through this node, after which twice as many names are checked."""
-NAMES_LOOKED_AT_MAX = 500
+NAMES_CHECKED_MAX = 500
 SCANNED_PER_PAGE = 1000
 _NONE = -1
 
@@ -58,12 +58,12 @@ class KeyNames(background.Daemon, work="cache names"):
     # -- what writers need to know
 
     def are_kept(self, number: int) -> bool:
-        """Whether names are kept in the partition, as far as this node knows. If this is wrong, the answer to the write
+        """Whether names are kept in the partition, as far as this node knows. If this is wrong, the reply to the write
         corrects it."""
         return bool(self._are_kept[number])
 
     def wrote(self, number: int, version: int | None) -> None:
-        """Note a write that may have added a name. Its version shows whether names are kept. If the version is not
+        """Record a write that may have added a name. Its version shows whether names are kept. If the version is not
         known, the sweep finds out."""
         if version is not None:
             self._are_kept[number] = bool(version & NAMES_MARK)
@@ -76,15 +76,15 @@ class KeyNames(background.Daemon, work="cache names"):
 
     # -- adding the names of all keys
 
-    async def make_whole(self, within_s: float) -> None:
+    async def build_index(self, within_s: float) -> None:
         """Make partitions keep the names of all keys, and wait for that up to the given time. The work continues even
         if nobody waits for it.
 
-        Raises what the store raises, and StoreUnsettled if primaries changed meanwhile.
+        Raises store errors, and StoreUnsettled if primaries changed meanwhile.
         """
         if self._build is None or self._build.done():
-            self._build = asyncio.create_task(self._make_whole(), name="cache names of all keys")
-            self._build.add_done_callback(_noted)
+            self._build = asyncio.create_task(self._build_index(), name="building the cache key index")
+            self._build.add_done_callback(_log_failure)
         await asyncio.wait((self._build,), timeout=within_s)
         if self._build.done():
             self._build.result()
@@ -95,7 +95,7 @@ class KeyNames(background.Daemon, work="cache names"):
         return scanned(self.primaries, self._pattern(prefix))
 
     async def page(self, prefix: bytes, cursor: Cursor | None) -> tuple[list[bytes], Cursor]:
-        """One page of the names with this prefix, and where the next one begins. Raises what the store raises."""
+        """One page of the names with this prefix, and where the next one begins. Raises store errors."""
         cursor = cursor or Cursor.first(self.primaries)
         keys, cursor = await cursor.scan_next(self.primaries, self._pattern(prefix), SCANNED_PER_PAGE)
         return [key[len(self._keys.partitions[0].cache) :] for key in keys], cursor
@@ -103,7 +103,7 @@ class KeyNames(background.Daemon, work="cache names"):
     def _pattern(self, prefix: bytes) -> bytes:
         return self._keys.cache_pattern.removesuffix(b"*") + literal_pattern(prefix) + b"*"
 
-    async def _make_whole(self) -> None:
+    async def _build_index(self) -> None:
         build = system_calls.token()
         partitions = self._keys.partitions
         replies = await asyncio.gather(*(self._begin(partition, build) for partition in partitions))
@@ -130,7 +130,7 @@ class KeyNames(background.Daemon, work="cache names"):
     async def _add(self, partition: Partition, entries: list[bytes], build: str, *, is_last: bool = False) -> None:
         reply = await self._scripts.call(INDEX_KEYS, partition, keys=entries, build=build, is_last=int(is_last))
         if not reply.is_known:
-            raise StoreUnsettled(reason="Redis lost data while its keys were looked at")
+            raise StoreUnsettled(reason="Redis lost data while its keys were being scanned")
 
     # -- names of expired keys
 
@@ -148,11 +148,11 @@ class KeyNames(background.Daemon, work="cache names"):
                     log.debug("names of partition %d not swept: %s", number, error.detail)
 
     async def sweep(self, partition: Partition) -> None:
-        """Check the next names in order, and forget those whose keys are gone. Raises what the store raises."""
+        """Check the next names in order, and remove those whose keys are gone. Raises store errors."""
         number = partition.number
-        most = min(2 * self._writes[number], NAMES_LOOKED_AT_MAX)
-        self._writes[number] -= most // 2
-        page = await self._scripts.call(KEYS_WITH_PREFIX, partition, after=self._swept_to[number], max=most)
+        limit = min(2 * self._writes[number], NAMES_CHECKED_MAX)
+        self._writes[number] -= limit // 2
+        page = await self._scripts.call(KEYS_WITH_PREFIX, partition, after=self._swept_to[number], max=limit)
         names = page.names
         self._swept_to[number] = names[-1] if names else b""
         if names:
@@ -160,6 +160,6 @@ class KeyNames(background.Daemon, work="cache names"):
             await self._scripts.call(REMOVE_UP_TO_VERSION, partition, keys=entries, up_to=_NONE)
 
 
-def _noted(build: asyncio.Task[None]) -> None:
+def _log_failure(build: asyncio.Task[None]) -> None:
     if not build.cancelled() and build.exception() is not None:
-        log.debug("names of all keys not found: %s", build.exception())
+        log.debug("building the key index failed: %s", build.exception())

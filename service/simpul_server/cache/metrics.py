@@ -13,7 +13,7 @@ def cache_metrics(caches: CacheContext, auditor: Auditor) -> Iterator[Metric]:
     near, filler = caches.near, caches.filler
     yield histograms(
         "simpul_near_cache_lag_seconds",
-        "Time from the answer to a write of this node until its invalidation arrives. One write in 16 is measured.",
+        "Time from the reply to a write of this node until its invalidation arrives. One write in 16 is measured.",
         "channel",
         {"invalidate": near.lag},
     )
@@ -29,10 +29,10 @@ def cache_metrics(caches: CacheContext, auditor: Auditor) -> Iterator[Metric]:
     yield from gauges(
         ("simpul_near_cache_entries", "Entries in the near cache.", len(near)),
         ("simpul_near_cache_bytes", "Bytes of keys and values in the near cache.", near.bytes),
-        ("simpul_cache_fill_waiters", "Reads that wait until another caller has made the value.", filler.parked),
+        ("simpul_cache_fill_waiters", "Reads that wait until another caller has computed the value.", filler.parked),
     )
     yield from counters(
-        ("simpul_near_cache_hits", "Reads answered by the near cache.", near.hits),
+        ("simpul_near_cache_hits", "Reads served by the near cache.", near.hits),
         ("simpul_near_cache_misses", "Reads that asked Redis.", near.misses),
         ("simpul_near_cache_evictions", "Entries removed because the near cache was full.", near.evictions),
         ("simpul_near_cache_invalidations", "Invalidations received.", near.invalidations),
@@ -42,10 +42,10 @@ def cache_metrics(caches: CacheContext, auditor: Auditor) -> Iterator[Metric]:
             "Evictable values that were not stored, because Redis had no room.",
             caches.evictor.skipped_writes,
         ),
-        ("simpul_cache_fills", "Leases to make a value that were granted.", filler.granted),
+        ("simpul_cache_fills", "Fill leases that were granted.", filler.granted),
         (
             "simpul_cache_refills_avoided",
-            "Reads that did not have to make a value, because another caller made it.",
+            "Reads that did not have to compute a value, because another caller computed it.",
             filler.refills_avoided,
         ),
         ("simpul_near_cache_lapsed", "Reads that had to compare their copy with Redis first.", near.lapsed),

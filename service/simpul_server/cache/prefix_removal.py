@@ -1,4 +1,4 @@
-"""Remove all values whose keys begin with a prefix, with the names of keys that partitions keep in order."""
+"""Remove all values whose keys begin with a prefix, using the partitions' indexes of key names."""
 
 import asyncio
 from enum import Enum
@@ -10,12 +10,12 @@ from simpul_server.keys import Partition
 from simpul_server.limits import INTEGER_MAX, PREFIX_REMOVED_MAX
 from simpul_server.store.scripts.multi_call_requests import Changes, all_at_once
 
-AT_A_TIME = 100
+BATCH_SIZE = 100
 """Number of values that one call removes. It is limited because Redis does nothing else meanwhile."""
 PARTITIONS_AT_ONCE = 8
 """Number of partitions that are processed at a time. It is limited because other requests of this node wait behind
 these calls."""
-MAKE_WHOLE_WITHIN_S = 5.0
+BUILD_INDEX_TIMEOUT_S = 5.0
 """How long the first removal by prefix waits while all keys are examined."""
 
 
@@ -38,12 +38,12 @@ class PrefixRemoval:
         self.removed = 0
 
     async def run(self) -> bool:
-        """Remove the values. Returns whether there may be more. Raises what the store raises."""
+        """Remove the values. Returns whether there may be more. Raises store errors."""
         with self._changes:
             ends = await self._remove_everywhere()
             if _End.UNKNOWN in ends:
                 try:
-                    await self._caches.key_names.make_whole(MAKE_WHOLE_WITHIN_S)
+                    await self._caches.key_names.build_index(BUILD_INDEX_TIMEOUT_S)
                 except StoreOutOfMemory:
                     return await self._remove_without_names()
                 ends = await self._remove_everywhere()
@@ -52,9 +52,10 @@ class PrefixRemoval:
     async def _remove_without_names(self) -> bool:
         """Remove the values without storing names, because names take memory when there is none left. Each such request
         examines all keys."""
-        partitions = {one.cache: one for one in self._partitions}
+        partitions = {partition.cache: partition for partition in self._partitions}
         replies = await all_at_once(
-            self._caches.scripts.call(KEYS_WITH_PREFIX, one, prefix=self._prefix, max=1) for one in partitions.values()
+            self._caches.scripts.call(KEYS_WITH_PREFIX, partition, prefix=self._prefix, max=1)
+            for partition in partitions.values()
         )
         until = {cache: reply.counter for cache, reply in zip(partitions, replies, strict=True)}
         before_name = len(self._partitions[0].cache)
@@ -63,23 +64,23 @@ class PrefixRemoval:
             for entry in entries:
                 found.setdefault(entry[:before_name], []).append(entry[before_name:])
             for cache, names in found.items():
-                for start in range(0, len(names), AT_A_TIME):
-                    await self._remove(partitions[cache], names[start : start + AT_A_TIME], until[cache])
+                for start in range(0, len(names), BATCH_SIZE):
+                    await self._remove(partitions[cache], names[start : start + BATCH_SIZE], until[cache])
             self._values_left -= len(entries)
             if self._values_left <= 0:
                 return True
         return False
 
     async def _remove_everywhere(self) -> set[_End]:
-        turns = asyncio.Semaphore(PARTITIONS_AT_ONCE)
-        return set(await all_at_once(self._remove_in(one, turns) for one in self._partitions))
+        semaphore = asyncio.Semaphore(PARTITIONS_AT_ONCE)
+        return set(await all_at_once(self._remove_in(partition, semaphore) for partition in self._partitions))
 
-    async def _remove_in(self, partition: Partition, turns: asyncio.Semaphore) -> _End:
+    async def _remove_in(self, partition: Partition, semaphore: asyncio.Semaphore) -> _End:
         after, until = b"", None
         while self._values_left > 0:
-            async with turns:
+            async with semaphore:
                 page = await self._caches.scripts.call(
-                    KEYS_WITH_PREFIX, partition, prefix=self._prefix, after=after, max=AT_A_TIME
+                    KEYS_WITH_PREFIX, partition, prefix=self._prefix, after=after, max=BATCH_SIZE
                 )
                 if not page.is_whole:
                     return _End.UNKNOWN

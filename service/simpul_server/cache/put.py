@@ -50,7 +50,7 @@ class PutRequest(msgspec.Struct, forbid_unknown_fields=True):
     stale_ms: Lifetime | UnsetType = UNSET
     """Milliseconds after `ttl_ms` for which the value is kept for readers that accept old values."""
     fill_token: FillToken | UnsetType = UNSET
-    """Stores only if this is the key's latest lease to fill, and the key was not written or removed since."""
+    """Stores only if this is the key's latest fill lease, and the key was not written or removed since."""
     negative_ttl_ms: Lifetime | UnsetType = UNSET
     """Instead of a value: milliseconds for which it is known that there is none."""
     evictable: bool | UnsetType = UNSET
@@ -88,7 +88,7 @@ async def put(caches: CacheContext, request: PutRequest) -> PutDone:
     partition = caches.keys.partition_of(key)
     place = Place(partition, key)
     is_evictable = request.evictable is True
-    # A client repeats its request without `evictable` if a node of 0.4.0 refuses the field.
+    # A client retries its request without `evictable` if a node of 0.4.0 refuses the field.
     identified = request if request.evictable is UNSET else msgspec.structs.replace(request, evictable=UNSET)
     identity = identity_of("cache.put", identified, request.request_id)
     given: dict[str, Any] = {

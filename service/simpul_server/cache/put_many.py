@@ -68,7 +68,7 @@ class PutManyDone(msgspec.Struct):
 
 
 class _Item(NamedTuple):
-    place: int
+    position: int
     """Position in the request."""
     entry_key: bytes
     value: bytes
@@ -102,7 +102,7 @@ async def put_many(caches: CacheContext, request: PutManyRequest) -> PutManyDone
     """
     by_partition = await _checked(caches, request)
     is_evictable = request.evictable is True
-    # A client repeats its request without `evictable` if a node of 0.4.0 refuses the field.
+    # A client retries its request without `evictable` if a node of 0.4.0 refuses the field.
     identity = identity_of("cache.mput", msgspec.structs.replace(request, evictable=UNSET), request.request_id)
 
     async def store(partition: Partition, items: list[_Item]) -> Reply:
@@ -128,7 +128,7 @@ async def put_many(caches: CacheContext, request: PutManyRequest) -> PutManyDone
             if result.is_stored:
                 wrote(partition, item.entry_key, result.version)
             is_skipped = result.is_stored and not result.version
-            results[item.place] = PutResult(bool(result.is_stored), result.version, True if is_skipped else UNSET)
+            results[item.position] = PutResult(bool(result.is_stored), result.version, True if is_skipped else UNSET)
     return PutManyDone(all(result.ok for result in results), results)
 
 
@@ -136,17 +136,19 @@ async def _checked(caches: CacheContext, request: PutManyRequest) -> dict[Partit
     by_partition: dict[Partition, list[_Item]] = {}
     seen: set[bytes] = set()
     turn = Turn()
-    for place, item in enumerate(request.items):
-        key = encode_name(f"items[{place}].key", item.key)
+    for position, item in enumerate(request.items):
+        key = encode_name(f"items[{position}].key", item.key)
         if key in seen:
-            raise FieldInvalid(field=f"items[{place}].key", reason="is there twice")
+            raise FieldInvalid(field=f"items[{position}].key", reason="is a duplicate")
         seen.add(key)
-        value = check_payload(f"items[{place}].value", item.value)
+        value = check_payload(f"items[{position}].value", item.value)
         if request.evictable is True and item.ttl_ms is None:
-            raise FieldInvalid(field="evictable", reason=f"needs a ttl_ms for each value, and items[{place}] has none")
+            raise FieldInvalid(
+                field="evictable", reason=f"needs a ttl_ms for each value, and items[{position}] has none"
+            )
         partition = caches.keys.partition_of(key)
         arguments = (value, item.ttl_ms or FOR_EVER_MS, b"" if item.if_version is None else item.if_version)
-        by_partition.setdefault(partition, []).append(_Item(place, partition.cache + key, *arguments))
+        by_partition.setdefault(partition, []).append(_Item(position, partition.cache + key, *arguments))
         if turn.is_over:
             await turn.pass_on()
     return by_partition

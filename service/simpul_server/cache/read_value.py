@@ -38,8 +38,8 @@ class ReadValueRequest(msgspec.Struct, forbid_unknown_fields=True):
 )
 async def read_value(caches: CacheContext, request: ReadValueRequest) -> Versioned:
     """Read the value of a key, as it was stored."""
-    asked = GetRequest(request.key, consistency=request.consistency, min_version=request.min_version or None)
-    found = await get(caches, asked)
+    get_request = GetRequest(request.key, consistency=request.consistency, min_version=request.min_version or None)
+    found = await get(caches, get_request)
     if isinstance(found, MissingValue):
         raise KeyAbsent(key=request.key)
     return Versioned(bytes(found.value), found.version)

@@ -33,7 +33,7 @@ class Touched(msgspec.Struct):
     version: int
     """Version of the value, which is unchanged."""
     left_ms: int | None
-    """Remaining lifetime in milliseconds; null if it has no end."""
+    """Remaining lifetime in milliseconds; null if it does not expire."""
 
 
 @operation(

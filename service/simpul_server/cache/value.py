@@ -1,4 +1,4 @@
-"""Answers to readers: a value, or the fact that there is none."""
+"""Responses to readers: a value, or the fact that there is none."""
 
 from typing import Literal
 
@@ -20,9 +20,9 @@ class FoundValue(msgspec.Struct):
     version: int
     source: ValueSource
     stale: Literal[True] | UnsetType = UNSET
-    """The value has ended, but `stale_ms` accepts it."""
+    """The value has expired, but `stale_ms` accepts it."""
     fill_token: str | UnsetType = UNSET
-    """Token to fill: you are asked to make the next value. Store it with this token."""
+    """Fill token: you should compute the next value. Store it with this token."""
 
 
 class MissingValue(msgspec.Struct):
@@ -35,13 +35,13 @@ class MissingValue(msgspec.Struct):
     absent: Literal[True] | UnsetType = UNSET
     """It is known that there is no value, because of `negative_ttl_ms`."""
     fill_token: str | UnsetType = UNSET
-    """Token to fill: you are asked to make the value. Store it with this token."""
+    """Fill token: you should compute the value. Store it with this token."""
     filling_ms: int | UnsetType = UNSET
-    """Milliseconds for which another caller may still be making the value."""
+    """Milliseconds for which another caller may still be computing the value."""
 
 
-def answer_of(entry: Entry, source: ValueSource, *, is_stale: bool = False) -> FoundValue | MissingValue:
-    """The answer for an entry: its value, or the fact that there is none."""
+def response_of(entry: Entry, source: ValueSource, *, is_stale: bool = False) -> FoundValue | MissingValue:
+    """The response for an entry: its value, or the fact that there is none."""
     if not entry.value:
         return MissingValue(absent=True)
     found = FoundValue(msgspec.Raw(entry.value), True, entry.version, source)

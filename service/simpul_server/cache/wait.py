@@ -42,7 +42,7 @@ class ChangedValues(msgspec.Struct):
     """The values that have changed."""
 
     changed: list[ChangedValue]
-    """Empty if the time is over or the node stops. Values beyond 32 MiB are left for the next request."""
+    """Empty if the wait timed out or the node stops. Values beyond 32 MiB are left for the next request."""
 
 
 @operation(
@@ -65,12 +65,12 @@ async def wait(caches: CacheContext, request: WaitForValuesRequest, caller: Call
     loop, readers = asyncio.get_running_loop(), caches.filler
     ends_at = loop.time() + request.wait_ms / 1000
     with readers.watches.watch(names) as watch:
-        caches.anti_entropy.listen()
+        caches.anti_entropy.keep_subscribed()
         changed = await _changed(caches, known)
         while not changed and not readers.is_closing and (left_s := ends_at - loop.time()) > 0:
             if not readers.waiting.has_room():
-                raise ReadersFull(limit=readers.waiting.most)
-            with readers.waiting.one_more():
+                raise ReadersFull(limit=readers.waiting.limit)
+            with readers.waiting.track():
                 written = await caller.wait(watch.next_written(left_s))
             changed = await _changed(caches, {names[key]: known[names[key]] for key in sorted(written)})
     return ChangedValues(changed)

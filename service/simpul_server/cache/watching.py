@@ -16,17 +16,17 @@ class Watch:
         self.woken = Wakeup()
         self.written: set[bytes] = set()
 
-    async def next_written(self, most_s: float) -> set[bytes]:
-        """The keys that may have changed since the last call. Waits up to `most_s` for the first."""
-        await self.woken.wait(asyncio.get_running_loop().time() + most_s)
+    async def next_written(self, timeout_s: float) -> set[bytes]:
+        """The keys that may have changed since the last call. Waits up to `timeout_s` for the first."""
+        await self.woken.wait(asyncio.get_running_loop().time() + timeout_s)
         written, self.written = self.written, set()
         return written
 
 
 class Watches:
-    def __init__(self, turns: SharedTurns) -> None:
+    def __init__(self, throttle: SharedTurns) -> None:
         self._by_key: KeyedWaiters[Watch] = KeyedWaiters()
-        self._turns = turns
+        self._throttle = throttle
 
     @contextmanager
     def watch(self, keys: Collection[bytes]) -> Iterator[Watch]:
@@ -35,13 +35,13 @@ class Watches:
         with self._by_key.registered(watch, keys):
             yield watch
 
-    def heard(self, key: bytes) -> None:
+    def on_invalidation(self, key: bytes) -> None:
         for watch in self._by_key.get(key):
             if not watch.written:
-                self._turns.call(watch.woken.set)
+                self._throttle.call(watch.woken.set)
             watch.written.add(key)
 
-    def ask_again(self) -> None:
+    def wake_all(self) -> None:
         """Make all requests read all their keys, because messages may have been missed."""
         for key in self._by_key.awaited_keys():
-            self.heard(key)
+            self.on_invalidation(key)

@@ -238,7 +238,7 @@ async def test_one_reader_makes_a_value_and_the_others_wait_for_it(hearing: Dire
     assert [(one["value"], "stale" in one) for one in found] == [("made", False)] * 3
     assert hearing.scripts.calls == ["cache.get_or_lease"], "the others get the copy of the first"
     assert (filler.parked, filler._parked.awaited_keys(), filler.granted, filler.refills_avoided) == (0, [], 1, 5)
-    assert timers(filler.heard) == 0
+    assert timers(filler.on_invalidation) == 0
 
 
 def timers(of: Callable[[bytes], None]) -> int:

@@ -123,7 +123,7 @@ async def kept(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> AsyncIterat
     node.caches.anti_entropy.start()
     await source(node, "k")
     await soon(lambda: node.near.freshness.is_on, "the subscription")
-    await soon(lambda: not node.near.freshness.is_doubted(node.keys.partition_of(b"k").number), "the comparison")
+    await soon(lambda: not node.near.freshness.is_suspect(node.keys.partition_of(b"k").number), "the comparison")
     yield node
     await node.caches.anti_entropy.stop()
 
@@ -136,7 +136,7 @@ async def test_a_node_hears_of_writes_only_while_somebody_reads(
     kept: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     near, keeper = kept.near, kept.caches.anti_entropy
-    await soon(lambda: keeper._rests, "a round in which nobody read")
+    await soon(lambda: keeper._is_idle, "a round in which nobody read")
     await asyncio.sleep(1.3 * PAUSE_S)
     assert near.freshness.is_on, "somebody may read again soon"
     monkeypatch.setattr(anti_entropy, "SUBSCRIBED_S", 0.01)
@@ -163,10 +163,10 @@ async def test_a_copy_in_use_is_renewed_before_its_time_is_up(kept: DirectNode) 
 
 
 async def test_copies_are_compared_as_soon_as_messages_come_again(kept: DirectNode) -> None:
-    await soon(lambda: kept.caches.anti_entropy._rests, "a round in which nobody read")
+    await soon(lambda: kept.caches.anti_entropy._is_idle, "a round in which nobody read")
     await source(kept, "k")
-    kept.caches._changed(False)
-    kept.caches._changed(True)
+    kept.caches._on_subscription_change(False)
+    kept.caches._on_subscription_change(True)
     await soon(lambda: kept.near.servable(kept.keys.partition_of(b"k").cache + b"k"), "the comparison")
 
 

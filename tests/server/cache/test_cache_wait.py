@@ -31,7 +31,7 @@ async def test_a_known_version_is_no_change_and_a_removal_is_one(node):
     assert await answers == [{"changed": [{"key": "k", "value": None, "version": 0}]}]
 
 
-@pytest.mark.parametrize(("event", "changes"), [("ask_again", 1), ("close", 0)])
+@pytest.mark.parametrize(("event", "changes"), [("wake_all", 1), ("close", 0)])
 async def test_a_gap_in_the_messages_and_the_end_of_the_node_wake_a_reader(node, event, changes):
     answers = await waiting(node, keys=["k"])
     if changes:
@@ -42,6 +42,6 @@ async def test_a_gap_in_the_messages_and_the_end_of_the_node_wake_a_reader(node,
 
 
 async def test_too_many_readers_and_too_few_versions_are_refused(node):
-    node.caches.filler.waiting.most = 0
+    node.caches.filler.waiting.limit = 0
     assert (await node.refusal("/cache/wait", keys=["k"], wait_ms=1_000)).code == "readers_full"
     assert (await node.refusal("/cache/wait", keys=["a", "b"], versions=[0])).fields["field"] == "versions"

@@ -40,7 +40,7 @@ async def test_all_values_with_the_prefix_go(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch, has_memory: bool
 ) -> None:
     """Also if there is no memory for the names of keys."""
-    monkeypatch.setattr(prefix_removal, "AT_A_TIME", 2)
+    monkeypatch.setattr(prefix_removal, "BATCH_SIZE", 2)
     await put(node, *MANY, "pp", "q:1", *(f"{{p:}}{number}" for number in range(5)))
     if not has_memory:
         node.scripts.before["cache.begin_key_index"] = out_of_memory
@@ -55,7 +55,7 @@ async def test_one_request_removes_a_limited_number(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch, has_memory: bool
 ) -> None:
     monkeypatch.setattr(prefix_removal, "PREFIX_REMOVED_MAX", 5)
-    monkeypatch.setattr(prefix_removal, "AT_A_TIME", 5)
+    monkeypatch.setattr(prefix_removal, "BATCH_SIZE", 5)
     await put(node, *(f"{{p:}}{number}" for number in range(12)))
     if not has_memory:
         monkeypatch.setattr("simpul_server.store.all_keys.SCAN_COUNT", 1)
@@ -73,7 +73,7 @@ async def test_one_request_removes_a_limited_number(
 async def test_who_has_removed_as_much_as_one_request_may_does_not_know_whether_there_is_more(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch, has_memory: bool
 ) -> None:
-    for limit in ("PREFIX_REMOVED_MAX", "AT_A_TIME"):
+    for limit in ("PREFIX_REMOVED_MAX", "BATCH_SIZE"):
         monkeypatch.setattr(prefix_removal, limit, 3)
     await put(node, *(f"{{p:}}{number}" for number in range(3)))
     if not has_memory:
@@ -118,7 +118,7 @@ async def test_a_removal_that_fails_in_the_middle_is_no_refusal(
         if node.scripts.calls.count("cache.remove_up_to_version") == failing_call:
             raise StoreLoading()
 
-    monkeypatch.setattr(prefix_removal, "AT_A_TIME", 1)
+    monkeypatch.setattr(prefix_removal, "BATCH_SIZE", 1)
     await put(node, "{p:}1", "{p:}2")
     await remove(node, "none")
     node.scripts.calls.clear()
@@ -129,7 +129,7 @@ async def test_a_removal_that_fails_in_the_middle_is_no_refusal(
 async def test_who_cannot_wait_for_the_names_of_all_keys_asks_again(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(prefix_removal, "MAKE_WHOLE_WITHIN_S", 0.0)
+    monkeypatch.setattr(prefix_removal, "BUILD_INDEX_TIMEOUT_S", 0.0)
     await put(node, *MANY)
     assert await remove(node) == (0, True)
     await eventually(lambda: node.caches.key_names._build and node.caches.key_names._build.done(), "the names")
@@ -152,17 +152,17 @@ async def test_names_that_redis_lost_meanwhile_are_no_complete_list(node: Direct
 
 async def test_names_are_made_once_for_all_who_wait(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
     await put(node, *MANY)
-    await asyncio.gather(*(node.caches.key_names.make_whole(9.0) for _ in range(3)))
+    await asyncio.gather(*(node.caches.key_names.build_index(9.0) for _ in range(3)))
     assert node.scripts.calls.count("cache.begin_key_index") == len(node.keys.partitions)
     monkeypatch.setattr(key_names, "scanned", None)
-    await node.caches.key_names.make_whole(9.0)  # they are there, and no key is looked at
+    await node.caches.key_names.build_index(9.0)  # they are there, and no key is looked at
 
 
 async def test_a_search_that_nobody_waits_for_fails_silently(node: DirectNode) -> None:
     told: list[Any] = []
     asyncio.get_running_loop().set_exception_handler(lambda _, context: told.append(context))
     node.scripts.before["cache.begin_key_index"] = _loading
-    await node.caches.key_names.make_whole(0.0)
+    await node.caches.key_names.build_index(0.0)
     await asyncio.sleep(0.01)
     node.caches.key_names._build = None
     gc.collect()
@@ -172,7 +172,7 @@ async def test_a_search_that_nobody_waits_for_fails_silently(node: DirectNode) -
 async def test_a_node_that_stops_ends_its_search_for_names(node: DirectNode) -> None:
     names = node.caches.key_names
     names.start()
-    await names.make_whole(0.0)
+    await names.build_index(0.0)
     await names.stop()
     assert names._build
     assert names._task

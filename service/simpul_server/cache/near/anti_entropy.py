@@ -1,8 +1,8 @@
 """Keeps the copies in the near cache valid. It subscribes to invalidations, asks Redis for the version counters of
-partitions, and compares doubted copies.
+partitions, and compares suspect copies.
 
-Partitions that nobody reads are left out. If nobody reads the near cache, it costs nothing at all: its copies lapse,
-the subscription ends, and the next read checks them again.
+Partitions that nobody reads are left out. If nobody reads the near cache, it costs nothing at all: its copies are no
+longer served, the subscription ends, and the next read checks them again.
 """
 
 import asyncio
@@ -47,21 +47,21 @@ class AntiEntropy(background.Daemon, work="near cache keeper"):
         self._subscribe = subscribe
         self._unsubscribe = unsubscribe
         self._wanted = asyncio.Event()
-        self._rests = True
+        self._is_idle = True
         self.repairs = 0
 
-    def look(self, number: int) -> None:
-        """Ask for a round soon, because no copy of this partition could answer a reader."""
-        if self._rests or self._near.freshness.is_doubted(number):
+    def request_check(self, number: int) -> None:
+        """Request a round soon, because no copy of this partition could be served."""
+        if self._is_idle or self._near.freshness.is_suspect(number):
             self._wanted.set()
 
-    def listen(self) -> None:
-        """Hear of writes for the next SUBSCRIBED_S at least, because a reader waits for one."""
-        if self._rests:
+    def keep_subscribed(self) -> None:
+        """Stay subscribed for the next SUBSCRIBED_S at least, because a reader waits for one."""
+        if self._is_idle:
             self._wanted.set()
 
     def begin(self) -> None:
-        """Start over: invalidations are heard from now on. Copies that were read lately are compared at once."""
+        """Start over: invalidations are received from now on. Copies that were read recently are compared at once."""
         self._near.turn_on()
         self._wanted.set()
 
@@ -76,12 +76,12 @@ class AntiEntropy(background.Daemon, work="near cache keeper"):
         pause_s = self._near.freshness.bound_s / ROUNDS
         while True:
             self._wanted.clear()
-            self._rests = not await self.round()
+            self._is_idle = not await self.round()
             try:
-                async with asyncio.timeout(SUBSCRIBED_S if self._rests else pause_s):
+                async with asyncio.timeout(SUBSCRIBED_S if self._is_idle else pause_s):
                     await self._wanted.wait()
             except TimeoutError:
-                if self._rests:
+                if self._is_idle:
                     return
 
     async def round(self) -> bool:
@@ -92,29 +92,29 @@ class AntiEntropy(background.Daemon, work="near cache keeper"):
             return False
         freshness.overdue(now)
         in_use = any(freshness.used)
-        await asyncio.gather(*(self._see_to(self._partitions[number]) for number in freshness.to_renew(now)))
+        await asyncio.gather(*(self._revalidate(self._partitions[number]) for number in freshness.to_renew(now)))
         return in_use
 
-    async def _see_to(self, partition: Partition) -> None:
+    async def _revalidate(self, partition: Partition) -> None:
         try:
-            await self.compare(partition, COMPARED_MAX if self._near.freshness.is_doubted(partition.number) else 0)
+            await self.compare(partition, COMPARED_MAX if self._near.freshness.is_suspect(partition.number) else 0)
         except SimpulError as error:
-            # The copies lapse. The next reader asks for a round again.
+            # The copies stop being served. The next reader requests another round.
             log.debug("partition %d not compared: %s", partition.number, error.detail)
 
-    async def compare(self, partition: Partition, most: int) -> None:
-        """Ask Redis for the partition's counter, and for doubted copies also which of them are current."""
+    async def compare(self, partition: Partition, limit: int) -> None:
+        """Ask Redis for the partition's counter, and for suspect copies also which of them are current."""
         near, number = self._near, partition.number
-        asked = near.ask(number)
-        copies = near.copies(number, most)
-        counter, is_current = await self._ask(partition, copies)
-        if not near.freshness.is_doubted(number):
-            near.answered(number, counter, asked)
+        stamp = near.stamp_request(number)
+        copies = near.copies(number, limit)
+        counter, is_current = await self._find_stale(partition, copies)
+        if not near.freshness.is_suspect(number):
+            near.on_reply(number, counter, stamp)
             return
         self.repairs += 1
         current = {key: version for (key, version), same in zip(copies.items(), is_current, strict=True) if same}
-        near.compared(number, counter, asked, current)
+        near.compared(number, counter, stamp, current)
 
-    async def _ask(self, partition: Partition, copies: dict[bytes, int]) -> tuple[int, Sequence[int]]:
+    async def _find_stale(self, partition: Partition, copies: dict[bytes, int]) -> tuple[int, Sequence[int]]:
         reply = await self._scripts.call(FIND_STALE, partition, keys=[*copies], items=[*copies.values()])
         return reply.counter, reply.is_current

@@ -3,11 +3,11 @@ they could still be served.
 
 The audit shares only the clock with `freshness`. It does not use its findings to renew or repair copies, so it does not
 influence what it measures. Only a copy that breaks the bound is dropped. The audit asks only for versions, with the
-script that also compares doubted copies.
+script that also compares suspect copies.
 
-Redis does not record when a copy was overwritten. The audit only knows that it happened before the answer that says so.
-From that answer on, it follows the copy until it is gone. The time for which the copy could still be served is
-therefore the least time for which it was stale. If it can be served for longer than the bound after that answer, the
+Redis does not record when a copy was overwritten. The audit only knows that it happened before the reply that reports
+it. From that reply on, it follows the copy until it is gone. The time for which the copy could still be served is
+therefore the least time for which it was stale. If it can be served for longer than the bound after that reply, the
 bound is broken, whatever the reason. Redis is asked once more first, because it may have gone back to that version.
 """
 
@@ -36,8 +36,8 @@ from simpul_server.store.scripts.scripts import Scripts
 log = logging.getLogger("simpul.cache")
 
 EVERY_S = 1.0
-FIRST_LOOK_S = 0.001
-LATER = 1.25
+FIRST_CHECK_S = 0.001
+BACKOFF_FACTOR = 1.25
 """Factor by which each pause between two checks of an overwritten copy grows. The measured time is therefore accurate
 to a quarter."""
 
@@ -76,7 +76,7 @@ class _Stale(NamedTuple):
     is_broken: bool
 
 
-class _Look(NamedTuple):
+class _SampleResult(NamedTuple):
     sampled: int
     stale: Sequence[_Stale]
 
@@ -90,7 +90,7 @@ class Auditor(background.Daemon, work="near cache audit"):
         self._partitions = keys.partitions
         self._near = near
         self._per_s = per_s
-        self._turn = asyncio.Lock()
+        self._lock = asyncio.Lock()
         self.sampled = 0
         self.stale = 0
         self.broken = 0
@@ -106,94 +106,94 @@ class Auditor(background.Daemon, work="near cache audit"):
             try:
                 await self.step()
             except SimpulError as error:
-                log.debug("no audit: %s", error.detail)
+                log.debug("near cache audit failed: %s", error.detail)
 
     async def step(self) -> None:
-        """Check a few copies of one partition in use, if there is one. Raises what the store raises."""
+        """Check a few copies of one partition in use, if there is one. Raises store errors."""
         good_until, now = self._near.freshness.good_until, steady_s()
         weights = [size * (good > now) for size, good in zip(self._near.sizes(), good_until, strict=True)]
         if any(weights):
             (partition,) = system_calls.rng.choices(self._partitions, weights)
-            await self._look(partition, self._per_s)
+            await self._check_sample(partition, self._per_s)
 
-    async def audit(self, most: int) -> CacheAudit:
-        """Check up to `most` copies, drawn from all partitions. Only one audit runs at a time.
+    async def audit(self, limit: int) -> CacheAudit:
+        """Check up to `limit` copies, drawn from all partitions. Only one audit runs at a time.
 
-        It takes one round trip, or up to the bound if something is stale. Raises what the store raises.
+        It takes one round trip, or up to the bound if something is stale. Raises store errors.
         """
-        async with self._turn:
+        async with self._lock:
             sizes = self._near.sizes()
             held = sum(sizes)
-            drawn = system_calls.rng.sample(range(len(sizes)), min(most, held), counts=sizes) if held else []
-            looks = await asyncio.gather(
-                *(self._look(self._partitions[number], share) for number, share in Counter(drawn).items())
+            drawn = system_calls.rng.sample(range(len(sizes)), min(limit, held), counts=sizes) if held else []
+            results = await asyncio.gather(
+                *(self._check_sample(self._partitions[number], share) for number, share in Counter(drawn).items())
             )
-        stale = [one for look in looks for one in look.stale]
+        stale = [copy for result in results for copy in result.stale]
         return CacheAudit(
             entries=held,
-            sampled=sum(look.sampled for look in looks),
+            sampled=sum(result.sampled for result in results),
             stale=len(stale),
-            oldest_stale_ms=round(1000 * max((one.for_s for one in stale), default=0.0)),
-            broken=sum(one.is_broken for one in stale),
+            oldest_stale_ms=round(1000 * max((copy.for_s for copy in stale), default=0.0)),
+            broken=sum(copy.is_broken for copy in stale),
             bound_ms=round(1000 * self._near.freshness.bound_s),
         )
 
-    async def _look(self, partition: Partition, most: int) -> _Look:
-        copies = self._draw(partition.number, most)
+    async def _check_sample(self, partition: Partition, limit: int) -> _SampleResult:
+        copies = self._draw(partition.number, limit)
         if not copies:
-            return _Look(0, ())
-        current = await self._ask(partition, copies)
-        answered_at = steady_s()
+            return _SampleResult(0, ())
+        current = await self._are_current(partition, copies)
+        replied_at = steady_s()
         overwritten = [entry for entry, same in zip(copies.items(), current, strict=True) if not same]
-        stale = await asyncio.gather(*(self._follow(partition, key, entry, answered_at) for key, entry in overwritten))
+        stale = await asyncio.gather(*(self._follow(partition, key, entry, replied_at) for key, entry in overwritten))
         self.sampled += len(copies)
         self.stale += len(stale)
-        for one in stale:
-            self.ages.observe(one.for_s)
-            self.broken += one.is_broken
-        return _Look(len(copies), stale)
+        for copy in stale:
+            self.ages.observe(copy.for_s)
+            self.broken += copy.is_broken
+        return _SampleResult(len(copies), stale)
 
-    def _draw(self, number: int, most: int) -> dict[bytes, Entry]:
+    def _draw(self, number: int, limit: int) -> dict[bytes, Entry]:
         """Copies of the partition drawn at random, without those that may not be served now."""
         keys, copies = self._near.keys_of(number), {}
-        places = sorted(system_calls.rng.sample(range(len(keys)), min(most, len(keys))))
+        positions = sorted(system_calls.rng.sample(range(len(keys)), min(limit, len(keys))))
         walk, at = iter(keys), 0
-        for place in places:
-            key = next(islice(walk, place - at, None))
-            at = place + 1
+        for position in positions:
+            key = next(islice(walk, position - at, None))
+            at = position + 1
             entry = self._near.servable(key)
             if entry is not None:
                 copies[key] = entry
         return copies
 
-    async def _ask(self, partition: Partition, copies: dict[bytes, Entry]) -> Sequence[int]:
+    async def _are_current(self, partition: Partition, copies: dict[bytes, Entry]) -> Sequence[int]:
         """For each copy, 1 if it is the latest version, otherwise 0."""
         known = [entry.version for entry in copies.values()]
         reply = await self._scripts.call(FIND_STALE, partition, keys=[*copies], items=known)
         is_current: Sequence[int] = reply.is_current
         return is_current
 
-    async def _follow(self, partition: Partition, key: bytes, copy: Entry, answered_at: float) -> _Stale:
+    async def _follow(self, partition: Partition, key: bytes, copy: Entry, replied_at: float) -> _Stale:
         """Follow an overwritten copy until it is gone, or until the bound has passed since Redis reported it."""
         near, bound_s = self._near, self._near.freshness.bound_s
-        served_s, pause_s = 0.0, FIRST_LOOK_S
+        served_s, pause_s = 0.0, FIRST_CHECK_S
         while True:
-            held, passed_s = near.held(key), steady_s() - answered_at
+            held, elapsed_s = near.held(key), steady_s() - replied_at
             if held is None or held.version != copy.version:
                 return _Stale(served_s, is_broken=False)
             if near.servable(key) is not None:
-                served_s = passed_s
-            if passed_s > bound_s:
+                served_s = elapsed_s
+            if elapsed_s > bound_s:
                 break
-            # A copy that has lapsed is checked again too, because it must not become valid again.
-            await asyncio.sleep(min(pause_s, bound_s - passed_s + FIRST_LOOK_S))
-            pause_s *= LATER
-        if served_s <= bound_s or (await self._ask(partition, {key: copy}))[0]:
+            # A copy that may no longer be served is checked again too, because it must not become valid again.
+            await asyncio.sleep(min(pause_s, bound_s - elapsed_s + FIRST_CHECK_S))
+            pause_s *= BACKOFF_FACTOR
+        if served_s <= bound_s or (await self._are_current(partition, {key: copy}))[0]:
             return _Stale(min(served_s, bound_s), is_broken=False)
         near.drop_stale(key, copy.version)
         log.warning(
-            "a copy of version %d in partition %d could be served %.0f ms after Redis said that it was overwritten, "
-            "%.0f ms are the most: it is dropped now",
+            "a copy of version %d in partition %d could be served %.0f ms after Redis reported it as overwritten; "
+            "the bound is %.0f ms, so the copy was dropped",
             copy.version,
             partition.number,
             1000 * served_s,

@@ -1,18 +1,19 @@
-"""Tracks which writes of each partition this node has heard of, and until when it may therefore serve its copies.
+"""Tracks which writes of each partition this node has been notified of, and until when it may therefore serve its
+copies.
 
 Every write in a partition takes the next version from one counter and publishes it. Versions are therefore a sequence
-without gaps. A lost message shows in the next message, or in the counter itself, which is part of every answer from
+without gaps. A lost message shows in the next message, or in the counter itself, which is part of every reply from
 Redis.
 
-    heard up to 7 ── message 8 ──> heard up to 8          copies of the key written are dropped
-                  ── message 10 ─> 9 was lost             the copies are doubted: compared before one is served again
-                  ── answer, counter 7 ─> all is heard    copies may be served for `bound_s` from when it was asked
-                  ── answer, counter 9 ─> 8, 9 expected   if they do not come in time, they were lost
-                  ── message 7 ─> a repeat                what is held is compared
+    seen up to 7  ── message 8 ──> seen up to 8           copies of the key written are dropped
+                  ── message 10 ─> 9 was lost             the copies are suspect: compared before one is served again
+                  ── reply, counter 7 ──> all were seen   copies may be served for `bound_s` from the request
+                  ── reply, counter 9 ──> 8, 9 expected   if they do not come in time, they were lost
+                  ── message 7 ─> a duplicate             the copies are compared
 
-For every copy that is not doubted, no write of its key has a version above the copy's and up to `seen`. So an answer
-with a counter up to `seen` proves that no copy was overwritten before the request for that answer. Copies are served
-for `bound_s` from that moment and no longer, whatever is lost, delayed or repeated. The whole argument is in
+For every copy that is not suspect, no write of its key has a version above the copy's and up to `seen`. So a reply
+with a counter up to `seen` proves that no copy was overwritten before the request for that reply. Copies are served
+for `bound_s` from that moment and no longer, whatever is lost, delayed or duplicated. The whole argument is in
 docs/internals.md#the-near-cache.
 """
 
@@ -22,12 +23,12 @@ from typing import NamedTuple
 from simpul_server.keys import PARTITIONS
 
 GRACE = 0.25
-"""Part of the bound within which messages must arrive after an answer has shown that they exist."""
+"""Part of the bound within which messages must arrive after a reply has shown that they exist."""
 RENEW = 0.6
 """A partition in use is renewed when less than this part of the bound is left."""
 
 
-class Asked(NamedTuple):
+class RequestStamp(NamedTuple):
     """A request to Redis, recorded before it is sent."""
 
     at: float
@@ -35,11 +36,11 @@ class Asked(NamedTuple):
 
 
 class Verdict(Enum):
-    """What to do with the values in an answer from Redis."""
+    """What to do with the values in a reply from Redis."""
 
-    KEEP = "what was read with it may be kept"
-    LET_GO = "it answers its reader, and is not kept"
-    EMPTY = "the counter has gone back: everything held of the partition must go"
+    KEEP = "the values in the reply may be cached"
+    DISCARD = "the values are returned to the reader, but not cached"
+    EMPTY = "the counter has gone back: all copies of the partition must be dropped"
 
 
 class Freshness:
@@ -53,11 +54,11 @@ class Freshness:
         self.used = bytearray(PARTITIONS)
         """For each partition, whether a copy was wanted since the last call of `to_renew`."""
         self._seen = [0] * PARTITIONS
-        """For each partition, the version up to which every message was heard or made up for; 0 if unknown."""
+        """For each partition, the version up to which every message was received or compensated for; 0 if unknown."""
         self._lost_to = [0] * PARTITIONS
         """For each partition, a limit for the counter. A value that was read when the counter was lower may miss a
         write whose message was lost."""
-        self._doubted = bytearray(PARTITIONS)
+        self._suspect = bytearray(PARTITIONS)
         self._expected: dict[int, tuple[int, float]] = {}
         self._up_since: float | None = None
         self.gaps = 0
@@ -65,48 +66,48 @@ class Freshness:
         self.repeats = 0
 
     def begin(self, now: float) -> None:
-        """Start listening: every message from now on should be heard. Copies from before are doubted."""
+        """Start listening: every message from now on should be received. Copies from before are suspect."""
         self.end()
         self._up_since = now
 
     def end(self) -> None:
-        """Stop listening: messages are no longer heard, and all copies are doubted."""
+        """Stop listening: messages are no longer received, and all copies are suspect."""
         self._up_since = None
         for number in range(PARTITIONS):
-            self._forget(number)
-            self._doubted[number] = 1
+            self._reset(number)
+            self._suspect[number] = 1
 
     @property
     def is_on(self) -> bool:
-        """Whether messages are heard."""
+        """Whether messages are received."""
         return self._up_since is not None
 
-    def begin_anew(self, now: float) -> None:
-        """Begin a new generation: no copies are held any more, and answers to requests from before `now` do not
+    def begin_generation(self, now: float) -> None:
+        """Begin a new generation: no copies are held any more, and replies to requests from before `now` do not
         count."""
         for number in range(PARTITIONS):
-            self._forget(number)
-            self._doubted[number] = 0
+            self._reset(number)
+            self._suspect[number] = 0
         if self._up_since is not None:
             self._up_since = now
 
     def emptied(self, number: int) -> None:
-        """Note that no copies of the partition are held any more."""
-        self._doubted[number] = 0
+        """Record that no copies of the partition are held any more."""
+        self._suspect[number] = 0
 
-    def is_doubted(self, number: int) -> bool:
-        return bool(self._doubted[number])
+    def is_suspect(self, number: int) -> bool:
+        return bool(self._suspect[number])
 
     def covers(self, number: int, version: int) -> bool:
         """Whether every copy of the partition is at least as new as the write with this version."""
-        return self._seen[number] >= version and not self._doubted[number]
+        return self._seen[number] >= version and not self._suspect[number]
 
-    def ask(self, number: int, now: float) -> Asked:
-        return Asked(now, self._seen[number])
+    def stamp_request(self, number: int, now: float) -> RequestStamp:
+        return RequestStamp(now, self._seen[number])
 
     # -- messages
 
-    def heard(self, number: int, version: int) -> None:
+    def on_invalidation(self, number: int, version: int) -> None:
         """Process a message. The caller has already dropped its copy of the written key, if that copy is older."""
         seen = self._seen[number]
         if version == seen + 1:
@@ -117,89 +118,90 @@ class Freshness:
                 self._confirm(number, expected[1])
         elif version > seen:
             self._seen[number] = version
-            self._lose(number, version - 1, is_gap=seen > 0)
+            self._mark_lost(number, version - 1, is_gap=seen > 0)
         elif version > self._lost_to[number]:
-            # This version was heard before. A server whose counter went back would also send it again, so copies are
+            # This version was received before. A server whose counter went back would also send it again, so copies are
             # compared.
             self.repeats += 1
-            self._lose(number, seen)
+            self._mark_lost(number, seen)
 
-    def _lose(self, number: int, version: int, *, is_gap: bool = True) -> None:
+    def _mark_lost(self, number: int, version: int, *, is_gap: bool = True) -> None:
         self._lost_to[number] = max(self._lost_to[number], version)
         self._expected.pop(number, None)
         if is_gap:
             self.gaps += 1
-            self._doubted[number] = 1
+            self._suspect[number] = 1
             self.good_until[number] = 0.0
 
-    # -- answers
+    # -- replies
 
-    def answered(self, number: int, counter: int, asked: Asked) -> Verdict:
-        """Process an answer from Redis that contains the partition's counter."""
+    def on_reply(self, number: int, counter: int, stamp: RequestStamp) -> Verdict:
+        """Process a reply from Redis that contains the partition's counter."""
         if self._up_since is None:
-            # What is read now may be overwritten unheard. It is compared before it is served, like all older copies.
-            self._doubted[number] = 1
+            # What is read now may be overwritten without a notification. It is compared before it is served, like all
+            # older copies.
+            self._suspect[number] = 1
             return Verdict.KEEP
-        verdict = self._judge(number, counter, asked)
+        verdict = self._verdict_for(number, counter, stamp)
         if verdict is not Verdict.KEEP:
             return verdict
         if self._seen[number] == 0:
-            if self._doubted[number]:
-                return Verdict.LET_GO
+            if self._suspect[number]:
+                return Verdict.DISCARD
             self._begin_at(number, counter)
         if counter <= self._seen[number]:
-            self._confirm(number, asked.at)
+            self._confirm(number, stamp.at)
         elif number not in self._expected:
-            self._expected[number] = (counter, asked.at)
+            self._expected[number] = (counter, stamp.at)
         return Verdict.KEEP
 
-    def _judge(self, number: int, counter: int, asked: Asked) -> Verdict:
-        if self._up_since is None or asked.at < self._up_since:
-            return Verdict.LET_GO
-        if counter < asked.seen:
-            # The counter is lower than a version already heard of. Redis lost data, or another server answered.
+    def _verdict_for(self, number: int, counter: int, stamp: RequestStamp) -> Verdict:
+        if self._up_since is None or stamp.at < self._up_since:
+            return Verdict.DISCARD
+        if counter < stamp.seen:
+            # The counter is lower than a version already seen. Redis lost data, or another server replied.
             self.rollbacks += 1
-            self._forget(number)
-            self._doubted[number] = 0
+            self._reset(number)
+            self._suspect[number] = 0
             return Verdict.EMPTY
-        return Verdict.KEEP if counter >= self._lost_to[number] else Verdict.LET_GO
+        return Verdict.KEEP if counter >= self._lost_to[number] else Verdict.DISCARD
 
-    def _confirm(self, number: int, asked_at: float) -> None:
-        if not self._doubted[number]:
-            self.good_until[number] = max(self.good_until[number], asked_at + self.bound_s)
+    def _confirm(self, number: int, requested_at: float) -> None:
+        if not self._suspect[number]:
+            self.good_until[number] = max(self.good_until[number], requested_at + self.bound_s)
 
-    def compared(self, number: int, counter: int, asked: Asked) -> Verdict:
-        """Process an answer that also says which copies are out of date.
+    def compared(self, number: int, counter: int, stamp: RequestStamp) -> Verdict:
+        """Process a reply that also says which copies are out of date.
 
         If the verdict is KEEP, the caller keeps only the copies that are current. It also drops copies that were not
-        compared, because an unheard write up to `counter` may have changed them.
+        compared, because a missed write up to `counter` may have changed them.
         """
-        verdict = self._judge(number, counter, asked)
+        verdict = self._verdict_for(number, counter, stamp)
         if verdict is Verdict.KEEP:
             self._expected.pop(number, None)
-            self._doubted[number] = 0
+            self._suspect[number] = 0
             if counter > self._seen[number]:
                 self._begin_at(number, counter)
-            self._confirm(number, asked.at)
+            self._confirm(number, stamp.at)
         return verdict
 
     def _begin_at(self, number: int, counter: int) -> None:
-        """Continue from this counter without having heard the earlier messages."""
+        """Continue from this counter without having received the earlier messages."""
         self._seen[number] = counter
         self._lost_to[number] = max(self._lost_to[number], counter)
 
-    def _forget(self, number: int) -> None:
+    def _reset(self, number: int) -> None:
         self.good_until[number] = 0.0
         self._seen[number] = self._lost_to[number] = 0
         self._expected.pop(number, None)
 
-    # -- what is to be done
+    # -- pending work
 
     def overdue(self, now: float) -> list[int]:
-        """Partitions whose expected messages did not arrive in time. From now on they are doubted."""
-        late = [n for n, (_, asked_at) in self._expected.items() if now - asked_at > GRACE * self.bound_s]
+        """Partitions whose expected messages did not arrive in time. From now on they are suspect."""
+        late = [n for n, (_, requested_at) in self._expected.items() if now - requested_at > GRACE * self.bound_s]
         for number in late:
-            self._lose(number, self._expected[number][0])
+            self._mark_lost(number, self._expected[number][0])
         return late
 
     def to_renew(self, now: float) -> list[int]:

@@ -1,10 +1,10 @@
-"""This node's copies of values that it read lately. They are limited in number and in bytes, and the least recently
+"""This node's copies of values that it read recently. They are limited in number and in bytes, and the least recently
 used are evicted first.
 
 When a write replaces a value, the message that publishes the write drops the copy. `freshness` determines for each
 partition how long copies may be served if such messages are lost. Two races are handled here:
 
-* An answer read before a write may arrive after the message about that write. So each read is announced before Redis is
+* A reply read before a write may arrive after the message about that write. So each read is announced before Redis is
   asked. If a message about the key arrives meanwhile, older values are not kept.
 * Messages may be lost. Values that were read before a loss are not kept, and existing copies are compared before they
   are served.
@@ -14,13 +14,13 @@ from collections import OrderedDict
 from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
-from simpul_server.cache.near.freshness import Asked, Freshness, Verdict
+from simpul_server.cache.near.freshness import Freshness, RequestStamp, Verdict
 from simpul_server.keys import PARTITIONS
 from simpul_server.limits import INTEGER_MAX
 from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.histogram import LatencyHistogram
 
-ECHOES = 16
+LAG_SAMPLE_EVERY = 16
 """One out of this many of the node's own writes is timed until its message comes back."""
 
 
@@ -29,11 +29,11 @@ class Entry(NamedTuple):
     value: bytes
     """The value; empty if it is known that there is none."""
     expires_at: float
-    """Time when the value ends, in seconds of this machine's steady clock; infinity if it never ends."""
+    """Time when the value expires, in seconds of this machine's steady clock; infinity if it never expires."""
     number: int
     """Number of the partition."""
     delta_ms: int = 0
-    """Milliseconds that it took to make the value; 0 if unknown."""
+    """Milliseconds that it took to compute the value; 0 if unknown."""
     read_at: float = 0.0
     """Time when Redis was asked for the value. It was the latest value then."""
     is_evictable: bool = False
@@ -73,7 +73,7 @@ class NearCache:
         self.sent = 0
         self.not_found = 0
         self.lag = LatencyHistogram()
-        self._echo = (0, 0, 0.0)
+        self._lag_sample = (0, 0, 0.0)
 
     def __len__(self) -> int:
         return len(self._entries)
@@ -94,7 +94,7 @@ class NearCache:
             self.lapsed += 1
             return None
         if min_version is not None and entry.version < min_version and not self.freshness.covers(number, min_version):
-            # The write may have been to another key. Once this node has heard of it, it has also heard of all earlier
+            # The write may have been to another key. Once this node has seen it, it has also seen all earlier
             # writes to this key, so the copy is new enough.
             self.misses += 1
             return None
@@ -107,7 +107,7 @@ class NearCache:
     def _has_lapsed(self, entry: Entry, now: float) -> bool:
         """Whether the copy may no longer be served even by the time of its own read. A copy that was read within the
         bound is known to have been the latest then, even if messages about other keys are missing."""
-        return entry.read_at + self.freshness.bound_s <= now or self.freshness.is_doubted(entry.number)
+        return entry.read_at + self.freshness.bound_s <= now or self.freshness.is_suspect(entry.number)
 
     def servable(self, key: bytes) -> Entry | None:
         """What `get` would return now, but without side effects. The read is not counted, and does not keep the copy
@@ -128,7 +128,7 @@ class NearCache:
         return self._in_partition[number].keys()
 
     def is_used(self, number: int) -> bool:
-        """Whether copies of this partition are held and were wanted lately. A `strong` read wants none."""
+        """Whether copies of this partition are held and were requested recently. A `strong` read requests none."""
         return bool(self._used[number] and self._in_partition[number])
 
     def held(self, key: bytes) -> Entry | None:
@@ -137,9 +137,9 @@ class NearCache:
 
     # -- reads
 
-    def ask(self, number: int) -> Asked:
+    def stamp_request(self, number: int) -> RequestStamp:
         """Record a request about this partition. Call this before asking Redis."""
-        return self.freshness.ask(number, steady_s())
+        return self.freshness.stamp_request(number, steady_s())
 
     def begin_fill(self, key: bytes) -> Fill:
         """Announce a read of this key. Call this before asking Redis."""
@@ -150,18 +150,18 @@ class NearCache:
         return fill
 
     def end_fill(self, key: bytes, fill: Fill) -> int:
-        """End a read, with or without an answer. Returns the lowest version that may be kept."""
+        """End a read, with or without a reply. Returns the lowest version that may be kept."""
         fill.readers -= 1
         if fill.readers == 0 and self._fills.get(key) is fill:
             del self._fills[key]
         return fill.written
 
-    def answered(self, number: int, counter: int, asked: Asked) -> bool:
-        """Process the counter in an answer from Redis. Returns whether the state of the partition allows keeping the
-        values of that answer."""
+    def on_reply(self, number: int, counter: int, stamp: RequestStamp) -> bool:
+        """Process the counter in a reply from Redis. Returns whether the state of the partition allows keeping the
+        values of that reply."""
         if not self._in_partition[number]:
             self.freshness.emptied(number)
-        verdict = self.freshness.answered(number, counter, asked)
+        verdict = self.freshness.on_reply(number, counter, stamp)
         if verdict is Verdict.EMPTY:
             self._empty(number)
         return verdict is Verdict.KEEP
@@ -184,33 +184,33 @@ class NearCache:
             self._drop(oldest)
             self.evictions += 1
 
-    def confirm(self, key: bytes, copy: Entry, asked: Asked) -> None:
-        """Note that Redis confirmed the copy as the latest. If it was dropped meanwhile, it stays dropped."""
+    def confirm(self, key: bytes, copy: Entry, stamp: RequestStamp) -> None:
+        """Record that Redis confirmed the copy as the latest. If it was dropped meanwhile, it stays dropped."""
         held = self._entries.get(key)
         if held is None or held.version != copy.version:
             return
-        self._entries[key] = held._replace(read_at=asked.at)
+        self._entries[key] = held._replace(read_at=stamp.at)
         self._entries.move_to_end(key)
 
     # -- writes
 
-    def heard(self, key: bytes, number: int, version: int) -> None:
+    def on_invalidation(self, key: bytes, number: int, version: int) -> None:
         """Process the message of a script that wrote or removed the key."""
         self.invalidations += 1
         self.written(key, version)
-        self.freshness.heard(number, version)
-        if number == self._echo[0] and version >= self._echo[1] > 0:
-            self.lag.observe(steady_s() - self._echo[2])
-            self._echo = (0, 0, 0.0)
+        self.freshness.on_invalidation(number, version)
+        if number == self._lag_sample[0] and version >= self._lag_sample[1] > 0:
+            self.lag.observe(steady_s() - self._lag_sample[2])
+            self._lag_sample = (0, 0, 0.0)
 
     def wrote(self, key: bytes, number: int, version: int) -> None:
-        """Process the answer to a write of this node. Readers on this node see the write from now on."""
+        """Process the reply to a write of this node. Readers on this node see the write from now on."""
         self.written(key, version)
-        if version % ECHOES == 0 and not self.freshness.covers(number, version):
-            self._echo = (number, version, steady_s())
+        if version % LAG_SAMPLE_EVERY == 0 and not self.freshness.covers(number, version):
+            self._lag_sample = (number, version, steady_s())
 
     def written(self, key: bytes, version: int) -> None:
-        """Drop an older copy, because an answer or a message reported that the key was written or removed."""
+        """Drop an older copy, because a reply or a message reported that the key was written or removed."""
         fill = self._fills.get(key)
         if fill is not None:
             fill.written = max(fill.written, version)
@@ -221,34 +221,34 @@ class NearCache:
     # -- the subscription
 
     def turn_on(self) -> None:
-        """Start listening: every message from now on should be heard."""
+        """Start listening: every message from now on should be received."""
         self.freshness.begin(steady_s())
-        self._echo = (0, 0, 0.0)
+        self._lag_sample = (0, 0, 0.0)
 
     def turn_off(self) -> None:
         """Stop listening. Copies are kept, but compared before they are served again."""
         self.freshness.end()
 
-    def begin_anew(self) -> None:
-        """Forget everything, because a new generation has begun."""
+    def begin_generation(self) -> None:
+        """Drop everything, because a new generation has begun."""
         for number in range(PARTITIONS):
             self._empty(number)
         for fill in self._fills.values():
             fill.written = INTEGER_MAX
         self._fills.clear()
-        self.freshness.begin_anew(steady_s())
+        self.freshness.begin_generation(steady_s())
 
-    # -- doubted copies
+    # -- suspect copies
 
-    def copies(self, number: int, most: int) -> dict[bytes, int]:
+    def copies(self, number: int, limit: int) -> dict[bytes, int]:
         """Versions of some copies of the partition, by key. The most recently read come first."""
         keys = list(self._in_partition[number])
-        return {key: self._entries[key].version for key in keys[: -most - 1 : -1]}
+        return {key: self._entries[key].version for key in keys[: -limit - 1 : -1]}
 
-    def compared(self, number: int, counter: int, asked: Asked, current: Mapping[bytes, int]) -> None:
+    def compared(self, number: int, counter: int, stamp: RequestStamp, current: Mapping[bytes, int]) -> None:
         """Process a comparison with Redis: the partition's counter, and the copies that are current, with their
         versions."""
-        verdict = self.freshness.compared(number, counter, asked)
+        verdict = self.freshness.compared(number, counter, stamp)
         if verdict is Verdict.EMPTY:
             self._empty(number)
         elif verdict is Verdict.KEEP:

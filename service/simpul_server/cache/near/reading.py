@@ -18,7 +18,7 @@ GET_WITHIN_BUDGET = Script("cache.get_within_budget", rank=Rank.BEGINNING)
 GET_OR_LEASE = Script("cache.get_or_lease", rank=Rank.BEGINNING)
 
 UNSPLIT_KEYS_MAX = 8
-"""So many values are read with one command, whatever their size. More could stall Redis if they are large."""
+"""Up to this many values are read with one command, whatever their size. More could stall Redis if they are large."""
 SPLIT_CALLS_MAX = 50
 """Twice what the largest read needs. Beyond that, values change faster than they are read, and the rest is read at
 once."""
@@ -36,11 +36,11 @@ class Reader:
         self._request_check = request_check
 
     async def read(self, partition: Partition, keys: Sequence[bytes], *, is_strong: bool = False) -> list[Entry | None]:
-        """The latest values of keys in one partition, all from the same moment. Raises what the store raises."""
+        """The latest values of keys in one partition, all from the same moment. Raises store errors."""
         near, number = self._near, partition.number
         held = [near.held(key) for key in keys]
         fills = [near.begin_fill(key) for key in keys]
-        asked = near.ask(number)
+        stamp = near.stamp_request(number)
         may_keep = False
         try:
             known = [b"" if entry is None else entry.version for entry in held]
@@ -48,7 +48,7 @@ class Reader:
                 reply = await self._read_in_parts(partition, keys, known, is_strong=is_strong)
             else:
                 reply = await self._scripts.call(STRONG_GET if is_strong else GET, partition, keys=keys, items=known)
-            may_keep = near.answered(number, reply.counter, asked)
+            may_keep = near.on_reply(number, reply.counter, stamp)
         finally:
             # A list and not a generator, because every fill must be ended.
             written = [near.end_fill(key, fill) for key, fill in zip(keys, fills, strict=True)]
@@ -60,15 +60,15 @@ class Reader:
                 if stored == _UNCHANGED:
                     near.unchanged += 1
                     if may_keep:
-                        near.confirm(key, copy, asked)
+                        near.confirm(key, copy, stamp)
                     found.append(copy)
                     continue
                 near.drop_stale(key, copy.version)
             # Counted from before the request, so that the copy never outlives the original.
-            expires_at = asked.at + left_ms / 1000 if left_ms >= 0 else inf
+            expires_at = stamp.at + left_ms / 1000 if left_ms >= 0 else inf
             entry = self._counted(stored, expires_at, number)
             if entry is not None and may_keep and entry.version >= written[at]:
-                near.keep(key, entry._replace(read_at=asked.at))
+                near.keep(key, entry._replace(read_at=stamp.at))
             found.append(entry)
         for key, entry in zip(keys, found, strict=True):
             if entry is not None and entry.is_evictable:
@@ -100,21 +100,21 @@ class Reader:
     async def read_or_fill(
         self, partition: Partition, key: bytes, *, fill_ms: int, stale_ms: int = 0, is_early: bool = False
     ) -> tuple[Reply, Entry | None]:
-        """The reply of cache.get_or_lease, and the entry in it. A fresh entry is kept in the near cache. Raises what
-        the store raises."""
+        """The reply of cache.get_or_lease, and the entry in it. A fresh entry is kept in the near cache. Raises
+        store errors."""
         place = Place(partition, key.removeprefix(partition.cache))
         near, number = self._near, partition.number
         fill = near.begin_fill(key)
-        asked = near.ask(number)
+        stamp = near.stamp_request(number)
         may_keep = False
         try:
             reply = await self._scripts.call(
                 GET_OR_LEASE, place, fill_ms=fill_ms, stale_ms=stale_ms, nonce=system_calls.token(), early=int(is_early)
             )
-            may_keep = near.answered(number, reply.counter, asked)
+            may_keep = near.on_reply(number, reply.counter, stamp)
         finally:
             written = near.end_fill(key, fill)
-        # The reader may have to wait for the message that another caller has made the value.
+        # The reader may have to wait for the message that another caller has computed the value.
         self._request_check(number)
         stored, left_ms = reply.entry, reply.left_ms
         if stored == _NOTHING:
@@ -122,9 +122,9 @@ class Reader:
             return reply, None
         is_fresh = reply.state == "fresh" or (reply.state == "granted" and left_ms != 0)
         near.sent += 1
-        entry = parsed(stored, asked.at + left_ms / 1000 if left_ms >= 0 else inf, number)
+        entry = parsed(stored, stamp.at + left_ms / 1000 if left_ms >= 0 else inf, number)
         if is_fresh and may_keep and entry.version >= written:
-            near.keep(key, entry._replace(read_at=asked.at))
+            near.keep(key, entry._replace(read_at=stamp.at))
         if entry.is_evictable:
             near.evictable_reads[number][key] = None
         return reply, entry

@@ -108,7 +108,7 @@ class Node(NamedTuple):
     async def unsubscribed(self) -> None:
         """Wait until nobody has read for long enough."""
         with patch.object(anti_entropy, "SUBSCRIBED_S", BOUND_MS / 1000):
-            self.caches.anti_entropy.look(7)
+            self.caches.anti_entropy.request_check(7)
             await eventually(lambda: not self.subscriptions(), "the subscription to end")
 
     async def held(self, kind: str, number: int = 1) -> None:
@@ -219,7 +219,7 @@ async def a_subscription_on_its_way(node: Node) -> None:
     version = node.write(b"3")
     assert (await node.get()).version == version
     node.proxy.let_go(MESSAGES)
-    await eventually(lambda: not node.near.freshness.is_doubted(7), "the comparison")
+    await eventually(lambda: not node.near.freshness.is_suspect(7), "the comparison")
     assert node.near.held(_key()).version == version
 
 

@@ -447,7 +447,7 @@ class Life:
     def answer_from_before(self) -> None:
         """A server that was replaced answers once more. Only what this node has heard can show that it is too old."""
         waiting = [question for question in self.redis.questions if not question.answer]
-        older, seen = self.redis.older, self.near.freshness.ask(self.partition.number, 0.0).seen
+        older, seen = self.redis.older, self.near.freshness.stamp_request(self.partition.number, 0.0).seen
         if waiting and older is not None and older.counter < seen:
             self.redis.run(waiting[0], older)
             if self.chance.random() < 0.5:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from simpul_server.cache.near.freshness import GRACE, RENEW, Asked, Freshness, Verdict
+from simpul_server.cache.near.freshness import GRACE, RENEW, Freshness, RequestStamp, Verdict
 
 P = 3
 BOUND_S = 1.0
@@ -14,7 +14,7 @@ def begun(counter: int = FIRST, *, at: float = 10.0) -> Freshness:
     freshness = Freshness(BOUND_S)
     freshness.begin(at)
     freshness.emptied(P)
-    assert freshness.answered(P, counter, freshness.ask(P, at)) is Verdict.KEEP
+    assert freshness.on_reply(P, counter, freshness.stamp_request(P, at)) is Verdict.KEEP
     return freshness
 
 
@@ -25,83 +25,83 @@ def good_until(freshness: Freshness) -> float:
 def test_copies_are_good_for_the_bound_from_when_the_question_was_asked() -> None:
     freshness = begun(at=10.0)
     assert good_until(freshness) == 11.0
-    freshness.answered(P, FIRST, freshness.ask(P, 10.5))
+    freshness.on_reply(P, FIRST, freshness.stamp_request(P, 10.5))
     assert good_until(freshness) == 11.5
 
 
 def test_an_answer_to_an_older_question_takes_no_time_away() -> None:
     freshness = begun()
-    older, newer = freshness.ask(P, 10.2), freshness.ask(P, 10.4)
-    freshness.answered(P, FIRST, newer)
-    freshness.answered(P, FIRST, older)
+    older, newer = freshness.stamp_request(P, 10.2), freshness.stamp_request(P, 10.4)
+    freshness.on_reply(P, FIRST, newer)
+    freshness.on_reply(P, FIRST, older)
     assert good_until(freshness) == 11.4
 
 
 def test_a_message_alone_prolongs_nothing() -> None:
     freshness = begun()
-    freshness.heard(P, FIRST + 1)
+    freshness.on_invalidation(P, FIRST + 1)
     assert good_until(freshness) == 11.0
     assert freshness.covers(P, FIRST + 1)
 
 
 def test_a_jump_in_the_sequence_ends_local_hits_at_once() -> None:
     freshness = begun()
-    freshness.heard(P, FIRST + 2)
-    assert (good_until(freshness), freshness.gaps, freshness.is_doubted(P)) == (0.0, 1, True)
+    freshness.on_invalidation(P, FIRST + 2)
+    assert (good_until(freshness), freshness.gaps, freshness.is_suspect(P)) == (0.0, 1, True)
     assert not freshness.covers(P, FIRST + 2)
-    freshness.answered(P, FIRST + 2, freshness.ask(P, 10.1))
+    freshness.on_reply(P, FIRST + 2, freshness.stamp_request(P, 10.1))
     assert good_until(freshness) == 0.0, "until the copies have been compared"
-    freshness.heard(P, FIRST + 3)
+    freshness.on_invalidation(P, FIRST + 3)
     assert freshness.gaps == 1, "the sequence goes on from there"
 
 
 def test_after_a_comparison_doubted_copies_are_good_again() -> None:
     freshness = begun()
-    freshness.heard(P, FIRST + 2)
-    assert freshness.compared(P, FIRST + 2, freshness.ask(P, 10.1)) is Verdict.KEEP
-    assert (good_until(freshness), freshness.is_doubted(P)) == (11.1, False)
+    freshness.on_invalidation(P, FIRST + 2)
+    assert freshness.compared(P, FIRST + 2, freshness.stamp_request(P, 10.1)) is Verdict.KEEP
+    assert (good_until(freshness), freshness.is_suspect(P)) == (11.1, False)
 
 
 def test_a_comparison_from_before_the_lost_write_settles_nothing() -> None:
     freshness = begun()
-    asked = freshness.ask(P, 10.1)
-    freshness.heard(P, FIRST + 5)
-    assert freshness.compared(P, FIRST + 3, asked) is Verdict.LET_GO
-    assert freshness.is_doubted(P)
+    asked = freshness.stamp_request(P, 10.1)
+    freshness.on_invalidation(P, FIRST + 5)
+    assert freshness.compared(P, FIRST + 3, asked) is Verdict.DISCARD
+    assert freshness.is_suspect(P)
 
 
 def test_what_was_read_before_a_lost_write_is_not_kept() -> None:
     freshness = begun()
-    asked = freshness.ask(P, 10.1)
-    freshness.heard(P, FIRST + 5)
-    assert freshness.answered(P, FIRST + 3, asked) is Verdict.LET_GO
-    assert freshness.answered(P, FIRST + 4, asked) is Verdict.KEEP, "all that was lost was in it"
+    asked = freshness.stamp_request(P, 10.1)
+    freshness.on_invalidation(P, FIRST + 5)
+    assert freshness.on_reply(P, FIRST + 3, asked) is Verdict.DISCARD
+    assert freshness.on_reply(P, FIRST + 4, asked) is Verdict.KEEP, "all that was lost was in it"
 
 
 def test_after_a_comparison_an_older_answer_is_not_kept() -> None:
     """The write between the two may have been lost, and nobody will tell of it any more."""
     freshness = begun()
-    asked = freshness.ask(P, 10.1)
+    asked = freshness.stamp_request(P, 10.1)
     freshness.compared(P, FIRST + 2, asked)
-    assert freshness.answered(P, FIRST + 1, asked) is Verdict.LET_GO
+    assert freshness.on_reply(P, FIRST + 1, asked) is Verdict.DISCARD
 
 
 def test_a_counter_that_is_ahead_confirms_once_its_messages_have_come() -> None:
     freshness = begun()
-    freshness.answered(P, FIRST + 2, freshness.ask(P, 10.5))
+    freshness.on_reply(P, FIRST + 2, freshness.stamp_request(P, 10.5))
     assert good_until(freshness) == 11.0
-    freshness.heard(P, FIRST + 1)
+    freshness.on_invalidation(P, FIRST + 1)
     assert good_until(freshness) == 11.0
-    freshness.heard(P, FIRST + 2)
+    freshness.on_invalidation(P, FIRST + 2)
     assert good_until(freshness) == 11.5
 
 
 def test_messages_that_an_answer_told_of_and_that_do_not_come_were_lost() -> None:
     freshness = begun()
-    freshness.answered(P, FIRST + 2, freshness.ask(P, 10.5))
+    freshness.on_reply(P, FIRST + 2, freshness.stamp_request(P, 10.5))
     assert freshness.overdue(10.5 + GRACE * BOUND_S) == []
     assert freshness.overdue(10.6 + GRACE * BOUND_S) == [P]
-    assert freshness.is_doubted(P)
+    assert freshness.is_suspect(P)
     assert freshness.overdue(99.0) == [], "it is said once"
 
 
@@ -110,16 +110,16 @@ def test_messages_that_an_answer_told_of_and_that_do_not_come_were_lost() -> Non
 )
 def test_nobody_waits_for_messages_that_have_come_or_no_longer_matter(end: str) -> None:
     freshness = begun()
-    asked = freshness.ask(P, 10.5)
-    freshness.answered(P, FIRST + 1, asked)
+    asked = freshness.stamp_request(P, 10.5)
+    freshness.on_reply(P, FIRST + 1, asked)
     if end == "they come":
-        freshness.heard(P, FIRST + 1)
+        freshness.on_invalidation(P, FIRST + 1)
     elif end == "a comparison":
         freshness.compared(P, FIRST + 1, asked)
     elif end == "a rollback":
-        freshness.answered(P, FIRST - 1, asked)
+        freshness.on_reply(P, FIRST - 1, asked)
     elif end == "another generation":
-        freshness.begin_anew(10.6)
+        freshness.begin_generation(10.6)
     else:
         freshness.end()
     assert freshness.overdue(99.0) == []
@@ -127,81 +127,81 @@ def test_nobody_waits_for_messages_that_have_come_or_no_longer_matter(end: str) 
 
 def test_a_later_answer_does_not_give_late_messages_more_time() -> None:
     freshness = begun()
-    freshness.answered(P, FIRST + 2, freshness.ask(P, 10.5))
-    freshness.answered(P, FIRST + 3, freshness.ask(P, 10.7))
+    freshness.on_reply(P, FIRST + 2, freshness.stamp_request(P, 10.5))
+    freshness.on_reply(P, FIRST + 3, freshness.stamp_request(P, 10.7))
     assert freshness.overdue(10.8) == [P]
 
 
 def test_a_message_that_comes_twice_makes_copies_doubted() -> None:
     """A server that has lost writes and counts them again sends such messages, too."""
     freshness = begun()
-    freshness.heard(P, FIRST + 1)
-    freshness.heard(P, FIRST + 1)
-    assert (freshness.repeats, freshness.is_doubted(P)) == (1, True)
+    freshness.on_invalidation(P, FIRST + 1)
+    freshness.on_invalidation(P, FIRST + 1)
+    assert (freshness.repeats, freshness.is_suspect(P)) == (1, True)
 
 
 def test_a_message_that_was_made_up_for_may_still_come() -> None:
     freshness = begun()
-    freshness.compared(P, FIRST + 3, freshness.ask(P, 10.1))
+    freshness.compared(P, FIRST + 3, freshness.stamp_request(P, 10.1))
     for number in (1, 2, 3):
-        freshness.heard(P, FIRST + number)
-    assert (freshness.repeats, freshness.is_doubted(P)) == (0, False)
-    freshness.heard(P, FIRST + 4)
+        freshness.on_invalidation(P, FIRST + number)
+    assert (freshness.repeats, freshness.is_suspect(P)) == (0, False)
+    freshness.on_invalidation(P, FIRST + 4)
     assert freshness.covers(P, FIRST + 4)
 
 
 def test_a_counter_below_what_was_heard_empties_the_partition() -> None:
     freshness = begun(FIRST + 9)
-    assert freshness.answered(P, FIRST + 8, freshness.ask(P, 10.5)) is Verdict.EMPTY
+    assert freshness.on_reply(P, FIRST + 8, freshness.stamp_request(P, 10.5)) is Verdict.EMPTY
     assert (good_until(freshness), freshness.rollbacks) == (0.0, 1)
 
 
 def test_an_emptied_partition_has_no_doubted_copies() -> None:
     freshness = begun(FIRST + 9)
-    freshness.heard(P, FIRST + 11)
-    freshness.answered(P, FIRST + 8, freshness.ask(P, 10.5))
-    assert not freshness.is_doubted(P)
+    freshness.on_invalidation(P, FIRST + 11)
+    freshness.on_reply(P, FIRST + 8, freshness.stamp_request(P, 10.5))
+    assert not freshness.is_suspect(P)
     freshness.end()
-    freshness.begin_anew(10.6)
-    assert not freshness.is_doubted(P)
+    freshness.begin_generation(10.6)
+    assert not freshness.is_suspect(P)
 
 
 def test_a_message_heard_since_the_question_is_no_sign_of_a_rollback() -> None:
     freshness = begun(FIRST)
-    asked = freshness.ask(P, 10.1)
-    freshness.heard(P, FIRST + 1)
-    assert freshness.answered(P, FIRST, asked) is Verdict.KEEP
+    asked = freshness.stamp_request(P, 10.1)
+    freshness.on_invalidation(P, FIRST + 1)
+    assert freshness.on_reply(P, FIRST, asked) is Verdict.KEEP
 
 
 def test_when_the_subscription_ends_no_copy_is_good_any_more() -> None:
     freshness = begun()
     assert freshness.is_on
     freshness.end()
-    assert (freshness.is_on, good_until(freshness), freshness.is_doubted(P)) == (False, 0.0, True)
+    assert (freshness.is_on, good_until(freshness), freshness.is_suspect(P)) == (False, 0.0, True)
 
 
 def test_what_is_read_without_a_subscription_is_compared_before_it_is_served() -> None:
     freshness = begun()
     freshness.end()
     freshness.emptied(P)
-    assert freshness.answered(P, FIRST, freshness.ask(P, 10.5)) is Verdict.KEEP
-    assert (good_until(freshness), freshness.is_doubted(P)) == (0.0, True)
+    assert freshness.on_reply(P, FIRST, freshness.stamp_request(P, 10.5)) is Verdict.KEEP
+    assert (good_until(freshness), freshness.is_suspect(P)) == (0.0, True)
 
 
 def test_what_was_asked_before_the_subscription_is_not_kept() -> None:
     freshness = begun()
-    asked = freshness.ask(P, 10.5)
+    asked = freshness.stamp_request(P, 10.5)
     freshness.end()
     freshness.begin(10.6)
     freshness.emptied(P)
-    assert freshness.answered(P, FIRST, asked) is Verdict.LET_GO
+    assert freshness.on_reply(P, FIRST, asked) is Verdict.DISCARD
 
 
 def test_copies_from_before_the_subscription_was_down_are_compared_first() -> None:
     freshness = begun()
     freshness.begin(10.5)
-    asked = freshness.ask(P, 10.6)
-    assert freshness.answered(P, FIRST + 7, asked) is Verdict.LET_GO
+    asked = freshness.stamp_request(P, 10.6)
+    assert freshness.on_reply(P, FIRST + 7, asked) is Verdict.DISCARD
     assert freshness.compared(P, FIRST + 7, asked) is Verdict.KEEP
     assert good_until(freshness) == 11.6
 
@@ -210,19 +210,19 @@ def test_the_first_message_heard_is_no_gap_and_says_what_was_missed() -> None:
     freshness = Freshness(BOUND_S)
     freshness.begin(10.0)
     freshness.emptied(P)
-    freshness.heard(P, FIRST + 5)
+    freshness.on_invalidation(P, FIRST + 5)
     assert freshness.gaps == 0
-    assert freshness.answered(P, FIRST + 3, Asked(10.1, 0)) is Verdict.LET_GO
-    assert freshness.answered(P, FIRST + 5, Asked(10.1, 0)) is Verdict.KEEP
+    assert freshness.on_reply(P, FIRST + 3, RequestStamp(10.1, 0)) is Verdict.DISCARD
+    assert freshness.on_reply(P, FIRST + 5, RequestStamp(10.1, 0)) is Verdict.KEEP
 
 
 def test_another_generation_begins_with_nothing() -> None:
     freshness = begun()
-    asked = freshness.ask(P, 10.5)
-    freshness.begin_anew(10.6)
+    asked = freshness.stamp_request(P, 10.5)
+    freshness.begin_generation(10.6)
     assert good_until(freshness) == 0.0
-    assert freshness.answered(P, FIRST, asked) is Verdict.LET_GO
-    assert freshness.answered(P, 2 * FIRST, freshness.ask(P, 10.7)) is Verdict.KEEP
+    assert freshness.on_reply(P, FIRST, asked) is Verdict.DISCARD
+    assert freshness.on_reply(P, 2 * FIRST, freshness.stamp_request(P, 10.7)) is Verdict.KEEP
     assert good_until(freshness) == 11.7
 
 
@@ -239,6 +239,6 @@ def test_only_partitions_in_use_whose_time_runs_out_are_renewed() -> None:
 @pytest.mark.parametrize("number", [P - 1, P + 1])
 def test_partitions_do_not_touch_each_other(number: int) -> None:
     freshness = begun()
-    freshness.heard(number, FIRST + 9)
-    freshness.heard(number, FIRST + 20)
+    freshness.on_invalidation(number, FIRST + 9)
+    freshness.on_invalidation(number, FIRST + 20)
     assert good_until(freshness) == 11.0

@@ -6,7 +6,7 @@ from typing import NamedTuple
 import pytest
 
 from simpul_server.cache.near import near_cache
-from simpul_server.cache.near.freshness import Asked
+from simpul_server.cache.near.freshness import RequestStamp
 from simpul_server.cache.near.near_cache import Entry, Fill, NearCache
 
 P = 7
@@ -41,16 +41,16 @@ def opened(*, entries_max: int = 100, bytes_max: int = 10_000) -> NearCache:
 
 class Read(NamedTuple):
     fill: Fill
-    asked: Asked
+    asked: RequestStamp
 
 
 def begin(cache: NearCache, key: bytes) -> Read:
-    return Read(cache.begin_fill(key), cache.ask(P))
+    return Read(cache.begin_fill(key), cache.stamp_request(P))
 
 
 def end(cache: NearCache, key: bytes, read: Read, entry: Entry | None, *, counter: int = 1) -> None:
     """What simpul_server.cache.near.reading does with an answer."""
-    may_keep = cache.answered(P, counter, read.asked)
+    may_keep = cache.on_reply(P, counter, read.asked)
     written = cache.end_fill(key, read.fill)
     if entry is not None and may_keep and entry.version >= written:
         cache.keep(key, entry)
@@ -74,7 +74,7 @@ def test_a_copy_serves_who_must_see_a_write_only_if_that_write_was_heard_of() ->
     read(cache, b"k", 1)
     assert cache.get(b"k", P, 1)
     assert cache.get(b"k", P, 2) is None
-    cache.heard(b"another key", P, 2)
+    cache.on_invalidation(b"another key", P, 2)
     assert cache.get(b"k", P, 2)
 
 
@@ -158,7 +158,7 @@ def test_bytes_are_given_back_whatever_way_an_entry_goes(clock: Clock) -> None:
     clock.now += 2
     cache.get(b"ended", P)
     assert cache.bytes == len(b"replaced")
-    cache.begin_anew()
+    cache.begin_generation()
     assert cache.bytes == 0
 
 
@@ -235,7 +235,7 @@ def test_only_partitions_whose_copies_are_read_are_in_use() -> None:
 def test_a_write_drops_an_older_value() -> None:
     cache = opened()
     read(cache, b"k", 1)
-    cache.heard(b"k", P, 2)
+    cache.on_invalidation(b"k", P, 2)
     assert cache.get(b"k", P) is None
     assert cache.invalidations == 1
 
@@ -316,7 +316,7 @@ def test_what_was_just_read_is_served_though_messages_of_other_keys_are_on_their
     assert version_of(cache, b"k") is None, "the bound is over"
     end(cache, b"k", begin(cache, b"k"), Entry(2, b"new", inf, P, read_at=clock.now), counter=2)
     assert version_of(cache, b"k") == 2
-    cache.heard(b"x", P, 5)
+    cache.on_invalidation(b"x", P, 5)
     assert version_of(cache, b"k") is None, "a loss ends it at once"
 
 
@@ -330,7 +330,7 @@ def test_a_copy_that_redis_confirms_is_used_and_good_for_the_bound_again(clock: 
     asked = begin(cache, b"a").asked
     copy = cache.held(b"a")
     assert copy
-    cache.answered(P, 9, asked)  # others were written, and are not heard of yet
+    cache.on_reply(P, 9, asked)  # others were written, and are not heard of yet
     cache.confirm(b"a", copy, asked)
     assert version_of(cache, b"a") == 1
     assert version_of(cache, b"b") is None, "of which nothing was said"
@@ -356,7 +356,7 @@ def test_a_copy_dropped_while_redis_confirmed_it_stays_dropped() -> None:
     copy = cache.held(b"k")
     assert copy
     asked = begin(cache, b"k").asked
-    cache.heard(b"k", P, 2)
+    cache.on_invalidation(b"k", P, 2)
     cache.confirm(b"k", copy, asked)
     assert cache.held(b"k") is None
 
@@ -373,14 +373,14 @@ def test_a_copy_of_which_redis_has_another_value_goes() -> None:
 def test_when_the_counter_goes_back_all_copies_of_the_partition_go() -> None:
     cache = opened()
     read(cache, b"k", 1)
-    cache.heard(b"another key", P, 2)
+    cache.on_invalidation(b"another key", P, 2)
     end(cache, b"x", begin(cache, b"x"), Entry(1, b"v", inf, P), counter=1)
     assert len(cache) == 0
 
 
 def test_the_first_copy_after_a_loss_is_served_at_once() -> None:
     cache = opened()
-    cache.heard(b"k", P, 9)
+    cache.on_invalidation(b"k", P, 9)
     read(cache, b"k", 9)
     assert version_of(cache, b"k") is None, "the counter of this answer was too low"
     end(cache, b"k", begin(cache, b"k"), Entry(9, b"v", inf, P), counter=9)
@@ -435,35 +435,35 @@ def test_what_was_read_before_the_subscription_is_served_when_it_is_found_to_be_
     read(cache, b"latest", 2)
     cache.turn_on()
     assert (version_of(cache, b"old"), version_of(cache, b"latest")) == (None, None)
-    cache.compared(P, 3, cache.ask(P), {b"latest": 2})
+    cache.compared(P, 3, cache.stamp_request(P), {b"latest": 2})
     assert (version_of(cache, b"old"), version_of(cache, b"latest")) == (None, 2)
 
 
 def test_a_comparison_with_data_from_before_drops_even_what_it_calls_current() -> None:
     cache = opened()
     read(cache, b"k")
-    cache.heard(b"another key", P, 2)
-    cache.compared(P, 1, cache.ask(P), cache.copies(P, 10))
+    cache.on_invalidation(b"another key", P, 2)
+    cache.compared(P, 1, cache.stamp_request(P), cache.copies(P, 10))
     assert len(cache) == 0
 
 
 def test_the_time_until_the_message_about_an_own_write_comes_is_measured_once(clock: Clock) -> None:
     cache = opened()
-    cache.wrote(b"k", P, near_cache.ECHOES)
-    cache.heard(b"another key", P, near_cache.ECHOES - 1)
+    cache.wrote(b"k", P, near_cache.LAG_SAMPLE_EVERY)
+    cache.on_invalidation(b"another key", P, near_cache.LAG_SAMPLE_EVERY - 1)
     clock.now += 0.25
-    cache.heard(b"k", P, near_cache.ECHOES)
+    cache.on_invalidation(b"k", P, near_cache.LAG_SAMPLE_EVERY)
     clock.now += 0.25
-    cache.heard(b"another key", P, near_cache.ECHOES + 1)
+    cache.on_invalidation(b"another key", P, near_cache.LAG_SAMPLE_EVERY + 1)
     assert (sum(cache.lag.counts), cache.lag.sum_s) == (1, 0.25)
 
 
 def test_the_time_until_a_message_comes_is_not_measured_across_a_gap() -> None:
     cache = opened()
     cache.turn_off()
-    cache.wrote(b"k", P, near_cache.ECHOES)
+    cache.wrote(b"k", P, near_cache.LAG_SAMPLE_EVERY)
     cache.turn_on()
-    cache.heard(b"k", P, near_cache.ECHOES + 1)
+    cache.on_invalidation(b"k", P, near_cache.LAG_SAMPLE_EVERY + 1)
     assert not any(cache.lag.counts)
 
 
@@ -472,7 +472,7 @@ def test_a_read_begun_before_a_gap_in_hearing_is_not_kept_after_it(gap: str) -> 
     cache = opened()
     fill = begin(cache, b"k")
     if gap == "another generation":
-        cache.begin_anew()
+        cache.begin_generation()
     else:
         if gap == "down and up":
             cache.turn_off()
@@ -485,14 +485,14 @@ def test_a_read_of_an_earlier_generation_is_not_kept_and_keeps_no_later_one_out(
     cache = opened()
     cache.turn_off()
     earlier = begin(cache, b"k")
-    cache.begin_anew()
+    cache.begin_generation()
     end(cache, b"k", earlier, Entry(1, b"old", inf, P))
     assert cache.held(b"k") is None
     cache.turn_on()
     read(cache, b"k")
     earlier = begin(cache, b"k")
-    cache.begin_anew()
-    cache.heard(b"another key", P, 1 << 36)
+    cache.begin_generation()
+    cache.on_invalidation(b"another key", P, 1 << 36)
     end(cache, b"k", begin(cache, b"k"), Entry(1 << 36, b"new", inf, P), counter=1 << 36)
     end(cache, b"k", earlier, None)
     assert version_of(cache, b"k") == 1 << 36
