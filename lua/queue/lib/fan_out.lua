@@ -11,7 +11,7 @@ local function refuse_subscribed(config)
 end
 
 -- Returns the queues whose keys begin at `first`, 13 keys for each, as tables for other functions, and the topic's settings.
--- `shared` has the payloads of subscriptions. The third value tells whether these are the queues that get the topic's messages.
+-- `shared` has the payloads of subscriptions. The third value is whether these are the queues that get the topic's messages.
 -- The key of a subscription ends with its name, after a character that no name contains.
 local function queues_from(keys, first, topic_settings, due, sessions, shared, now_ms)
   local packed = redis.call("GET", topic_settings)

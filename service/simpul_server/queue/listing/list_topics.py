@@ -160,7 +160,7 @@ class TopicListing:
         The message counts are current. If there are many topics, their selection and order come from the last
         summaries.
 
-        Raises FieldInvalid, and store errors: if a Redis is unreachable, a list without its topics would look
+        Raises FieldInvalid and store errors: if a Redis is unreachable, a list without its topics would look
         complete.
         """
         prefix_bytes = encode_name("prefix", prefix) if prefix else b""
