@@ -8,7 +8,7 @@ name: simpul
 
 x-node: &node
   image: ${SIMPUL_IMAGE:-simpul:local}
-  # It is built here, by n1 for all three: services that build the same image at once get in each other's way.
+  # It is built here, by n1 for all three: services that build the same image at once conflict.
   pull_policy: never
   depends_on:
     redis:
@@ -29,7 +29,7 @@ x-settings: &settings
   # Nobody needs a key: the ports below can be reached from this machine only. For a network: docker/network.yml.
   SIMPUL_ACCESS: ${SIMPUL_ACCESS:-open}
   PEERS: http://n1:8001,http://n2:8002,http://n3:8003
-  # Who knows it can speak as a node. Unless it is set, the first node makes one and puts it into a volume of the nodes.
+  # Anyone who knows it can act as a node. If it is unset, the first node generates one and stores it in a shared volume.
   SIMPUL_CLUSTER_SECRET: ${SIMPUL_CLUSTER_SECRET:-}
   SIMPUL_CLUSTER_SECRET_FILE: /secret/cluster
 

@@ -16,7 +16,7 @@ x-settings: &settings
   SIMPUL_TLS_NODES_CA: /run/secrets/ca
 
 x-healthcheck: &healthcheck
-  # Over TLS, and whatever name is in the certificate: it asks this very container.
+  # Over TLS, without checking the certificate: it only probes this container.
   test: ["CMD", "python3", "-c", "import os, ssl, urllib.request; urllib.request.urlopen(f\"https://127.0.0.1:{os.environ['HTTP_PORT']}/readyz\", timeout=2, context=ssl._create_unverified_context())"]
 
 services:

@@ -29,7 +29,7 @@ tags:
 - name: Groups
   description: 'Several operations in one step: all of them, or none.'
 - name: Cluster
-  description: Decisions of the cluster, and how to change them.
+  description: The cluster state, and how to change it.
 - name: Access
   description: API keys with scopes, and tenants with quotas.
 - name: Node
@@ -7349,7 +7349,7 @@ paths:
   /cluster/adopt:
     post:
       operationId: adoptData
-      summary: Take over the data in Redis of another cluster that is gone for good.
+      summary: Take over the data in Redis of another cluster that is permanently lost.
       description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
         This holds while a majority of the nodes keeps its disk.
 
@@ -7586,8 +7586,7 @@ paths:
   /cluster/move-node:
     post:
       operationId: moveNode
-      summary: Look for a node at another address from now on. It keeps its folder, its vote and its locks. Stop it at its
-        earlier address first.
+      summary: Change the address of a node. It keeps its folder, its vote and its locks. Stop it at its old address first.
       description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
         This holds while a majority of the nodes keeps its disk.
 
@@ -7707,7 +7706,7 @@ paths:
   /cluster/promote-node:
     post:
       operationId: promoteNode
-      summary: Let a learner vote on decisions. A node that already votes stays as it is.
+      summary: Turn a learner into a voter. Has no effect on a voter.
       description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
         This holds while a majority of the nodes keeps its disk.
 
@@ -7826,7 +7825,7 @@ paths:
   /cluster/remove-node:
     post:
       operationId: removeNode
-      summary: Remove a node from the cluster, even if it is gone for good. If it still runs, stop it first.
+      summary: Remove a node from the cluster, even if it is permanently lost. If it still runs, stop it first.
       description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
         This holds while a majority of the nodes keeps its disk.
 
@@ -7945,7 +7944,7 @@ paths:
   /cluster/replace-disk:
     post:
       operationId: replaceDisk
-      summary: Declare the disk of a node lost for good, so that the node may return with an empty one.
+      summary: Declare the disk of a node permanently lost, so that the node may return with an empty one.
       description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
         This holds while a majority of the nodes keeps its disk.
 
@@ -8558,8 +8557,8 @@ paths:
   /cluster:
     get:
       operationId: getCluster
-      summary: Show the decisions of the cluster, as far as this node knows them. With `strong`, wait until it knows every
-        earlier decision.
+      summary: Show the cluster state, as far as this node knows it. With `strong`, wait until the node has applied every
+        change that was committed earlier.
       description: 'It was so at some moment between your request and the answer. It may have changed since.
 
 
@@ -8680,7 +8679,7 @@ paths:
       - name: consistency
         in: query
         required: false
-        description: '`strong`: the answer includes every earlier decision.'
+        description: '`strong`: the response includes every change that was committed earlier.'
         schema:
           type: string
           enum:
@@ -8692,7 +8691,7 @@ paths:
     get:
       operationId: getLastEmptying
       summary: Show when Redis was last emptied. If `generation` has risen, declare your subscriptions, schedules and settings
-        again. The node answers from its memory, so clients may ask often.
+        again. The node responds from memory, so clients may poll often.
       description: 'It was so at some moment between your request and the answer. It may have changed since.
 
 
@@ -10068,7 +10067,7 @@ paths:
   /health:
     get:
       operationId: getHealth
-      summary: Check that the node answers. This does not check Redis.
+      summary: Check that the node responds. This does not check Redis.
       description: 'It was so at some moment between your request and the answer. It may have changed since.
 
 
@@ -10496,7 +10495,7 @@ paths:
       - name: part
         in: query
         required: false
-        description: Part that must work. If it does not, the answer is 503.
+        description: Part that must work. If it does not, the response is 503.
         schema:
           type: string
           enum:
@@ -13136,8 +13135,8 @@ components:
         in_place_of:
           type: string
           maxLength: 2048
-          description: 'URL of a voter that is gone for good. It is removed as soon as the new node votes. It may be the same
-            URL. Default: `""`.'
+          description: 'URL of a voter that is permanently lost. It is removed as soon as the new node votes. It may be the
+            same URL. Default: `""`.'
       required:
       - url
       additionalProperties: false
@@ -13155,7 +13154,7 @@ components:
       additionalProperties: false
     ReplaceDiskRequest:
       type: object
-      description: Which disk is lost for good.
+      description: Which disk is permanently lost.
       properties:
         url:
           type: string
@@ -15182,7 +15181,7 @@ components:
       - cluster_id
     NodeChanged:
       type: object
-      description: The decision is made.
+      description: The change is committed.
       properties:
         ok:
           type: boolean
@@ -15226,7 +15225,7 @@ components:
       - value
     ScriptSetNamed:
       type: object
-      description: The decision about a script set was made.
+      description: The change to a script set is committed.
       properties:
         ok:
           type: boolean
@@ -16236,7 +16235,7 @@ components:
       - bound_ms
     ClusterState:
       type: object
-      description: Decisions of the cluster, as far as this node knows them.
+      description: The cluster state, as far as this node knows it.
       properties:
         wrong:
           type: array
@@ -16288,7 +16287,7 @@ components:
             anyOf:
             - $ref: '#/components/schemas/RedisView'
             - type: 'null'
-          description: Redis servers, by address; null for a server that does not answer.
+          description: Redis servers, by address; null for a server that does not respond.
         partitions:
           $ref: '#/components/schemas/PartitionsView'
           description: State of the partitions in Redis.
@@ -16366,7 +16365,7 @@ components:
           description: Number of the generation that began.
         is_certain:
           type: boolean
-          description: Whether data is gone for certain. False if Redis was restarted or replaced, and may have lost only
+          description: Whether data was definitely lost. False if Redis was restarted or replaced, and may have lost only
             its latest writes.
         detail:
           type: string
@@ -16447,7 +16446,7 @@ components:
           items:
             type: integer
             format: int64
-          description: Partitions whose duties the node does.
+          description: Partitions whose background tasks the node runs.
       required:
       - name
       - votes
@@ -16554,7 +16553,7 @@ components:
       - holds
     Emptied:
       type: object
-      description: The last time at which Redis, or a part of it, was found empty. A step back to older data does not count.
+      description: The last time at which Redis, or a part of it, was found empty. A rollback to older data does not count.
       properties:
         generation:
           type: integer
@@ -16591,15 +16590,15 @@ components:
           description: Name of the node.
         votes:
           type: boolean
-          description: 'Whether the node votes on decisions of the cluster. A learner does not: it only follows.'
+          description: 'Whether the node votes in Raft. A learner does not: it only follows.'
         leads:
           type: boolean
-          description: Whether the node is the leader, as far as the answering node knows.
+          description: Whether the node is the leader, as far as the responding node knows.
         is_heard:
           type:
           - boolean
           - 'null'
-          description: Whether the leader got a report from the node recently; null if no leader answers.
+          description: Whether the leader got a report from the node recently; null if no leader responds.
       required:
       - url
       - name
@@ -17093,7 +17092,7 @@ components:
       - refused
     Health:
       type: object
-      description: The node answers.
+      description: The node responds.
       properties:
         ok:
           type: boolean
@@ -17106,7 +17105,7 @@ components:
       - node
     Day:
       type: object
-      description: One value for each minute, the latest last. The history begins anew when the node is restarted.
+      description: One value for each minute, the latest last. The history is reset when the node restarts.
       properties:
         at_ms:
           type: array
@@ -17118,12 +17117,12 @@ components:
           type: array
           items:
             type: number
-          description: Requests that this node answered, per second.
+          description: Requests that this node handled, per second.
         errors_per_s:
           type: array
           items:
             type: number
-          description: Requests that this node answered with a status of 500 or above, per second.
+          description: Requests to which this node responded with a status of 500 or above, per second.
         lock_waiters:
           type: array
           items:
@@ -17137,7 +17136,7 @@ components:
             - integer
             - 'null'
             format: int64
-          description: Messages in all topics of the cluster, without dead letters; null if Redis did not answer.
+          description: Messages in all topics of the cluster, without dead letters; null if Redis did not respond.
         dead_letters:
           type: array
           items:
@@ -17145,7 +17144,7 @@ components:
             - integer
             - 'null'
             format: int64
-          description: Dead letters in all topics of the cluster; null if Redis did not answer.
+          description: Dead letters in all topics of the cluster; null if Redis did not respond.
       required:
       - at_ms
       - requests_per_s
@@ -17163,13 +17162,13 @@ components:
         status:
           type: integer
           format: int64
-          description: HTTP status of the refusal.
+          description: HTTP status of the error response.
         title:
           type: string
           description: A short title.
         detail:
           type: string
-          description: What happened. Names in braces stand for fields of the refusal.
+          description: What happened. Names in braces stand for fields of the error.
         action:
           type: string
           description: What to do.

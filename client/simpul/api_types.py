@@ -1,4 +1,4 @@
-"""What the client sends and what it is answered: the fields are those of docs/reference/api.md.
+"""The client's request and response types. The fields are those of docs/reference/api.md.
 
 A field that is None is not sent. Made from the operations of simpul_server/catalog.py by `make generate`; do not edit.
 """

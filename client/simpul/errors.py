@@ -1,4 +1,4 @@
-"""One class for each refusal that a node can answer.
+"""One class for each error that a node can return.
 
 Made from lua/errors.toml by `make generate`; do not edit.
 """

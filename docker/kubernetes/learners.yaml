@@ -69,7 +69,7 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 6
           lifecycle:
-            # New requests go on arriving until all machines know that this pod ends.
+            # New requests keep arriving until all machines know that this pod is terminating.
             preStop:
               exec:
                 command: [sleep, "5"]

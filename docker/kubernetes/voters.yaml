@@ -34,7 +34,7 @@ metadata:
 spec:
   replicas: 3
   serviceName: simpul-voters
-  # One after the other, the first would wait for ever to be ready: two must run.
+  # If they started in order, the first would never become ready: that needs two running.
   podManagementPolicy: Parallel
   selector:
     matchLabels:
@@ -107,7 +107,7 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 6
           lifecycle:
-            # New requests go on arriving until all machines know that this pod ends.
+            # New requests keep arriving until all machines know that this pod is terminating.
             preStop:
               exec:
                 command: [sleep, "5"]

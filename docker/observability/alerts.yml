@@ -1,4 +1,4 @@
-# Alerts for Prometheus. `page` leads to what it means, what to look at and what to do.
+# Alerts for Prometheus. `page` links to the runbook section.
 groups:
   - name: simpul
     rules:
@@ -7,27 +7,27 @@ groups:
         for: 1m
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.instance }} does not answer"
+          summary: "{{ $labels.instance }} does not respond"
           page: docs/operate/runbook.md#simpulnodedown
       - alert: SimpulRedisAway
         expr: simpul_store_up == 0
         for: 30s
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.instance }} has no Redis that it may use"
+          summary: "{{ $labels.instance }} has no usable Redis"
           page: docs/operate/runbook.md#simpulredisaway
       - alert: SimpulRedisEvictsLocks
         expr: max(simpul_store_risk{risk="evicts_any_key"}) > 0
         labels: { severity: page }
         annotations:
-          summary: "Redis may evict any key (maxmemory-policy allkeys-*): one holder of a lock is not promised"
+          summary: "Redis may evict any key (maxmemory-policy allkeys-*): mutual exclusion is not guaranteed"
           page: docs/operate/runbook.md#simpulredisevictslocks
       - alert: SimpulNoLeader
         expr: simpul_raft_has_leader == 0
         for: 15s
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.instance }} hears no leader, and grants no locks"
+          summary: "{{ $labels.instance }} has no leader and grants no locks"
           page: docs/operate/runbook.md#simpulnoleader
       - alert: SimpulLocksHeldBack
         expr: simpul_quarantine_left_seconds > 0
@@ -40,7 +40,7 @@ groups:
         expr: max(simpul_recent_data_losses) > 0
         labels: { severity: page }
         annotations:
-          summary: "Redis was emptied or set back within the last hour: messages are gone"
+          summary: "Redis was emptied or rolled back within the last hour: messages are gone"
           page: docs/operate/runbook.md#simpuldatalost
       - alert: SimpulRedisRestarted
         expr: max(simpul_recent_generations) - max(simpul_recent_data_losses) > 0
@@ -53,7 +53,7 @@ groups:
         for: 2m
         labels: { severity: page }
         annotations:
-          summary: "{{ $labels.instance }} fails more than one request in a hundred"
+          summary: "{{ $labels.instance }} fails more than 1% of requests"
           page: docs/operate/runbook.md#simpulrequestsfail
       - alert: SimpulTopicStuck
         expr: max by (topic, subscription) (simpul_topic_oldest_age_seconds) > 300
@@ -69,7 +69,7 @@ groups:
         annotations:
           summary: "Messages are refused, because a topic is full or a tenant exceeds its quota"
           page: docs/operate/runbook.md#simpultopicfull
-      # How long a job may take is yours to set. See the chapter for topics whose jobs take longer.
+      # Adjust the threshold to your jobs. See the runbook for topics whose jobs take longer.
       - alert: SimpulDeliveryLasts
         expr: max by (topic, subscription) (max_over_time(simpul_topic_longest_delivery_seconds[5m])) > 1800
         labels: { severity: page }
@@ -105,5 +105,5 @@ groups:
         expr: increase(simpul_near_cache_audit_broken_total[10m]) > 0
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $labels.instance }} served cached values for longer than it may"
+          summary: "{{ $labels.instance }} served stale cached values beyond the staleness bound"
           page: docs/operate/runbook.md#simpulnearcachestale

@@ -1,4 +1,4 @@
-# Tells Grafana where Prometheus is and where the dashboard lies. It is mounted into both provisioning folders.
+# Grafana's data source and dashboard provider. This file is mounted into both provisioning folders.
 apiVersion: 1
 datasources:
   - name: Prometheus

@@ -153,7 +153,7 @@ class NodeContext:
 
 
 @dataclass(frozen=True, slots=True)
-class _Ground:
+class _Core:
     """The parts that locks, queues and caches build on."""
 
     config: Config
@@ -170,23 +170,23 @@ def assemble(config: Config, open_disk: OpenDisk = Writer.open) -> NodeContext:
     """Creates all services of a node. Raises CertificateError, or RaftError if the stored state of this node cannot be
     used.
     """
-    ground = _ground(config, open_disk)
-    keys, scripts, authority, primaries = ground.keys, ground.scripts, ground.authority, ground.primaries
+    core = _core(config, open_disk)
+    keys, scripts, authority, primaries = core.keys, core.scripts, core.authority, core.primaries
     # Requests that wait for locks, messages and values may take a quarter of the connections each, and event streams an
     # eighth. The rest is for other requests, such as health checks.
     clients = clients_max(config)
     parked_max, watchers_max = min(config.parked_max, clients // 4), min(config.watchers_max, clients // 8)
     traffic = Traffic()
-    member, grant_times = ground.member, ground.fence.tokens.grant_times
+    member, grant_times = core.member, core.fence.tokens.grant_times
     deadlocks = Deadlocks(
         member.id, member.runner, member.network, scripts, keys, primaries=primaries, grant_times=grant_times
     )
     blocked_locks = BlockedLocks(deadlocks.detector, WaitGraphReader(scripts, keys), grant_times)
-    locks = _locks(ground, Waiting(scripts, keys, deadlocks.wait_reporter, parked_max=parked_max))
-    queues = _queues(ground, parked_max)
-    subscriber = _subscriber(ground, lambda: _heard_again(context))
+    locks = _locks(core, Waiting(scripts, keys, deadlocks.wait_reporter, parked_max=parked_max))
+    queues = _queues(core, parked_max)
+    subscriber = _subscriber(core, lambda: _on_resubscribed(context))
     readers = WaitingReaders(parked_max, partial(traffic.limits_met.count, FILL_WAITERS))
-    caches = _caches(ground, subscriber, readers)
+    caches = _caches(core, subscriber, readers)
     own_topics = OwnTopics(scripts, primaries, authority.owned)
     topic_metrics = TopicMetrics(own_topics, queues.waiting_consumers, config.topic_series_max)
     on_due: dict[bytes, Duty] = {
@@ -198,7 +198,7 @@ def assemble(config: Config, open_disk: OpenDisk = Writer.open) -> NodeContext:
         config=config,
         authority=authority,
         health=ProbedHealth(primaries, authority),
-        duties=_duties(ground, on_due),
+        duties=_duties(core, on_due),
         primaries=primaries,
         subscriber=subscriber,
         scripts=scripts,
@@ -217,12 +217,12 @@ def assemble(config: Config, open_disk: OpenDisk = Writer.open) -> NodeContext:
         auditor=Auditor(scripts, keys, caches.near, per_s=config.near_audit_per_s),
         atomic=AtomicContext(queues, caches, locks.leases),
         traffic=traffic,
-        access=_access(ground),
-        certificates=ground.certificates,
+        access=_access(core),
+        certificates=core.certificates,
         metrics=Metrics(lambda: _metrics_of(context), refresh=lambda: _refresh(context)),
         history=History(lambda: _count(context)),
     )
-    _listen(ground, context, on_due)
+    _listen(core, context, on_due)
     return context
 
 
@@ -255,7 +255,7 @@ async def _count(context: NodeContext) -> Counted:
     return Counted(traffic.answered(), traffic.answered(500), context.waiting.parked, *messages)
 
 
-def _ground(config: Config, open_disk: OpenDisk) -> _Ground:
+def _core(config: Config, open_disk: OpenDisk) -> _Core:
     keys = Keys(config.cluster_name)
     certificates = None
     if config.tls_certificate:
@@ -279,85 +279,85 @@ def _ground(config: Config, open_disk: OpenDisk) -> _Ground:
     )
     scripts = Scripts(primaries, fence, keys, outcome_keep_ms=config.outcome_keep_ms)
     authority.connect(primaries, scripts)
-    return _Ground(config, keys, member, fence, authority, primaries, scripts, certificates)
+    return _Core(config, keys, member, fence, authority, primaries, scripts, certificates)
 
 
-def _access(ground: _Ground) -> AccessContext:
-    config, machine = ground.config, ground.member.machine
+def _access(core: _Core) -> AccessContext:
+    config, machine = core.config, core.member.machine
     keyring = Keyring(
         machine,
         config.cluster_secrets,
         is_open=config.is_open,
-        leader=ground.authority.delegation,
+        leader=core.authority.delegation,
     )
-    ground.authority.refusal_of_keys = keyring.refusal
+    core.authority.refusal_of_keys = keyring.refusal
     log = config.audit_log or str(Path(config.data_dir) / f"audit-{config.cluster_name}-{config.node_id}.jsonl")
     audit_log = AuditLog(config.node_id, log)
     quotas = Quotas(lambda tenant: machine.state.tenants.get(tenant))  # noqa: PLW0108 - a snapshot replaces the state
     machine.on_change(quotas.refresh)
     return AccessContext(
-        authority=ground.authority,
+        authority=core.authority,
         keyring=keyring,
         quotas=quotas,
         audit_log=audit_log,
-        cluster_audit=ClusterAudit(audit_log, ground.member.network),
+        cluster_audit=ClusterAudit(audit_log, core.member.network),
     )
 
 
-def _duties(ground: _Ground, on_due: dict[bytes, Duty]) -> DutyScheduler:
-    machine, scripts, keys = ground.member.machine, ground.scripts, ground.keys
+def _duties(core: _Core, on_due: dict[bytes, Duty]) -> DutyScheduler:
+    machine, scripts, keys = core.member.machine, core.scripts, core.keys
     always = (LiftQuarantine(scripts), RecordEvents(scripts, machine))
-    return DutyScheduler(ground.member.id, machine, keys, [*always, *on_due.values()])
+    return DutyScheduler(core.member.id, machine, keys, [*always, *on_due.values()])
 
 
-def _locks(ground: _Ground, waiting: Waiting) -> LockContext:
-    authority = ground.authority
+def _locks(core: _Core, waiting: Waiting) -> LockContext:
+    authority = core.authority
     return LockContext(
-        scripts=ground.scripts,
-        keys=ground.keys,
+        scripts=core.scripts,
+        keys=core.keys,
         waiting=waiting,
         delegation=authority.delegation,
         leases=authority.leases,
         ended_leases=authority.ended_leases,
         tokens=authority.fence.tokens,
         forced=authority.forced,
-        decisions=ground.member.decisions,
-        outcome_keep_ms=ground.config.outcome_keep_ms,
+        decisions=core.member.decisions,
+        outcome_keep_ms=core.config.outcome_keep_ms,
     )
 
 
-def _queues(ground: _Ground, parked_max: int) -> QueueContext:
-    scripts, keys, member = ground.scripts, ground.keys, ground.member
+def _queues(core: _Core, parked_max: int) -> QueueContext:
+    scripts, keys, member = core.scripts, core.keys, core.member
     rates = Rates(scripts, keys, member.id, lambda: member.members.names)
     waiting_consumers = WaitingConsumers(scripts, keys, parked_max=parked_max)
-    return QueueContext(scripts, keys, waiting_consumers, rates, ground.authority.owner_of)
+    return QueueContext(scripts, keys, waiting_consumers, rates, core.authority.owner_of)
 
 
-def _caches(ground: _Ground, subscriber: Subscriber, readers: WaitingReaders) -> CacheContext:
-    config, scripts, keys = ground.config, ground.scripts, ground.keys
+def _caches(core: _Core, subscriber: Subscriber, readers: WaitingReaders) -> CacheContext:
+    config, scripts, keys = core.config, core.scripts, core.keys
     near = NearCache(
         entries_max=config.near_entries_max, bytes_max=config.near_bytes_max, bound_ms=config.near_stale_ms
     )
-    key_names = KeyNames(scripts, keys, ground.primaries)
+    key_names = KeyNames(scripts, keys, core.primaries)
     return CacheContext(scripts, keys, near, key_names, subscriber, waiting=readers)
 
 
-def _subscriber(ground: _Ground, on_up: Callable[[], None]) -> Subscriber:
-    config = ground.config
-    return ground.primaries.subscriber(
+def _subscriber(core: _Core, on_up: Callable[[], None]) -> Subscriber:
+    config = core.config
+    return core.primaries.subscriber(
         client_name=f"simpul-{config.node_id}-sub", timeout_s=config.store_timeout_ms / 1000, on_up=on_up
     )
 
 
-def _heard_again(context: NodeContext) -> None:
-    """Makes everything check again after a gap in the subscription, because publications were lost."""
+def _on_resubscribed(context: NodeContext) -> None:
+    """Rechecks everything after a gap in the subscription, during which publications were lost."""
     context.waiting.renew_now()
     context.waiting_consumers.wake_all()
     context.duties.look()
     context.watching.read_now()
 
 
-def _listen(ground: _Ground, context: NodeContext, on_due: dict[bytes, Duty]) -> None:
+def _listen(core: _Core, context: NodeContext, on_due: dict[bytes, Duty]) -> None:
     """Passes publications of scripts and changes of the generation to the parts that need them."""
     waiting, watching, waiting_consumers, duties = (
         context.waiting,
@@ -366,7 +366,7 @@ def _listen(ground: _Ground, context: NodeContext, on_due: dict[bytes, Duty]) ->
         context.duties,
     )
 
-    def heard_wake(key: bytes) -> None:
+    def on_wake(key: bytes) -> None:
         if key.startswith(DUE):
             prefix, _, kind = key.removeprefix(DUE).rpartition(b":")
             if kind in on_due:
@@ -378,10 +378,10 @@ def _listen(ground: _Ground, context: NodeContext, on_due: dict[bytes, Duty]) ->
             duties.look_at(key.removeprefix(EVERY))
 
     subscriber = context.subscriber
-    subscriber.hear(ground.keys.wake_channel, heard_wake)
+    subscriber.hear(core.keys.wake_channel, on_wake)
     subscriber.hear(waiting.channel, waiting.heard_notice)
     subscriber.hear(waiting_consumers.channel, waiting_consumers.heard)
     subscriber.hear(waiting_consumers.job_notices.channel, waiting_consumers.job_notices.heard)
     caches = context.caches
     for begin_anew in (waiting_consumers.wake_all, caches.begin_anew, waiting.begin_anew, watching.begin_anew):
-        ground.fence.on_generation(begin_anew)
+        core.fence.on_generation(begin_anew)

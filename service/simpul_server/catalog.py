@@ -9,8 +9,8 @@ def _section(name: str, about: str, *packages: str) -> Section:
     return Section(
         name,
         about,
-        tuple(one for package in packages for one in operations_in(package)),
-        tuple(one for package in packages for one in reads_in(package)),
+        tuple(operation for package in packages for operation in operations_in(package)),
+        tuple(read for package in packages for read in reads_in(package)),
     )
 
 
@@ -22,7 +22,7 @@ SECTIONS = (
     _section("Groups", "Several operations in one step: all of them, or none.", "simpul_server.atomic"),
     _section(
         "Cluster",
-        "Decisions of the cluster, and how to change them.",
+        "The cluster state, and how to change it.",
         *("simpul_server.cluster", "simpul_server.scripts"),
     ),
     _section("Access", "API keys with scopes, and tenants with quotas.", "simpul_server.access"),
@@ -34,5 +34,5 @@ SECTIONS = (
         "simpul_server.http",
     ),
 )
-OPERATIONS = tuple(one for section in SECTIONS for one in section.operations)
-READS = tuple(one for section in SECTIONS for one in section.reads)
+OPERATIONS = tuple(operation for section in SECTIONS for operation in section.operations)
+READS = tuple(read for section in SECTIONS for read in section.reads)

@@ -1,17 +1,17 @@
-"""The base class of every refusal. The subclasses are generated from lua/errors.toml: error_registry.py."""
+"""The base class of every API error. The subclasses are generated from lua/errors.toml: error_registry.py."""
 
 from typing import Any, ClassVar, Literal
 
 Retry = Literal["no", "later", "same-id"]
 
 SHOWN_CHARS_MAX = 640
-"""Maximum length of a text from the client in a refusal. Names and receipts are shorter. Longer texts are cut."""
+"""Maximum length of a text from the client in an error. Names and receipts are shorter. Longer texts are cut."""
 
 
 class SimpulError(Exception):
     """An outcome other than success, in the caller's terms.
 
-    `fields` fill the sentence of the registry. They are also sent as fields of the problem document.
+    `fields` fill the detail template. They are also sent as fields of the problem document.
     """
 
     code: ClassVar[str]

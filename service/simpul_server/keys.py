@@ -120,7 +120,7 @@ class KeyForm(NamedTuple):
         return whole + (name if self.belongs_to is Belongs.NAME else name.partition(SUBSCRIPTION_MARK)[0])
 
 
-_HEADERS_SAY = {
+_HEADER_ALIASES = {
     "entry": "cache",
     "hold": "lock",
     "part": "cache",
@@ -138,7 +138,7 @@ _ANY_PARTITION = Partition("", 0)
 def key_form(word: str) -> KeyForm | None:
     """The form of the key that headers of scripts call `word`. None if this release does not know the word."""
     word = word.removeprefix(OF_OTHERS)
-    attribute = _HEADERS_SAY.get(word, word)
+    attribute = _HEADER_ALIASES.get(word, word)
     beginning = getattr(_ANY_PARTITION, attribute, None)
     if not isinstance(beginning, bytes):
         return None

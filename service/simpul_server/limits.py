@@ -174,7 +174,7 @@ INVALIDATE_BATCH_MAX = 1_000
 MGET_MAX = 100
 """Keys in one mget request."""
 MGET_BYTES_MAX = 32 * 1024 * 1024
-"""All values of one mget answer together."""
+"""All values of one mget response together."""
 MPUT_MAX = 1_000
 TAGS_MAX = 16
 """Tags of one value."""

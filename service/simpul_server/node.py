@@ -41,12 +41,12 @@ log = logging.getLogger("simpul.node")
 STOP_GRACE_S = 5
 LAG_EVERY_S = 1.0
 TICK_EVERY_S = 1.0
-_SILENT_CONNECTIONS = {"TCP_KEEPIDLE": 10, "TCP_KEEPALIVE": 10, "TCP_KEEPINTVL": 5, "TCP_KEEPCNT": 3}
+_TCP_KEEPALIVE = {"TCP_KEEPIDLE": 10, "TCP_KEEPALIVE": 10, "TCP_KEEPINTVL": 5, "TCP_KEEPCNT": 3}
 """When the system checks whether the other host still exists. If it was switched off, the connection ends after 25 s.
 Otherwise a request from there would keep its place in a wait queue, and be granted the lock. TCP_KEEPALIVE is
 what macOS calls TCP_KEEPIDLE.
 """
-"""How often the date in the head of answers is updated."""
+"""How often the Date header of responses is updated."""
 
 
 def application(context: NodeContext, for_peers: socket.socket | None = None) -> Application:
@@ -107,7 +107,7 @@ async def _measure_lag(context: NodeContext) -> None:
 
 
 class Server(uvicorn.Server):
-    """Serves clients until it is told to stop. It ends waiting requests before it waits for connections to close."""
+    """Serves clients until a stop signal arrives. It ends waiting requests before it waits for connections to close."""
 
     def __init__(self, context: NodeContext, for_peers: socket.socket | None) -> None:
         """`for_peers` is bound to the address for other nodes, if there is one."""
@@ -129,7 +129,7 @@ class Server(uvicorn.Server):
         self._context = context
         self._clients = app.clients
         self._loop: asyncio.AbstractEventLoop | None = None
-        self._told_to_end = asyncio.Event()
+        self._stop_requested = asyncio.Event()
 
     async def main_loop(self) -> None:
         """Replaces uvicorn's main loop, which wakes an idle process ten times a second to check for a signal."""
@@ -137,17 +137,17 @@ class Server(uvicorn.Server):
         while not await self.on_tick(0):
             with suppress(TimeoutError):
                 async with asyncio.timeout(background.until_beat_s(TICK_EVERY_S)):
-                    await self._told_to_end.wait()
+                    await self._stop_requested.wait()
 
     def handle_exit(self, sig: int, frame: FrameType | None) -> None:
         super().handle_exit(sig, frame)
         if self._loop is not None:
-            self._loop.call_soon_threadsafe(self._told_to_end.set)
+            self._loop.call_soon_threadsafe(self._stop_requested.set)
 
     @contextmanager
     def capture_signals(self) -> Iterator[None]:
-        """Replaces uvicorn's handling, which raises the signal again at the end. A node that was stopped regularly must
-        end with exit code 0.
+        """Replaces uvicorn's handling, which raises the signal again at the end. A node that was stopped gracefully
+        must exit with code 0.
         """
         previous = {number: signal.signal(number, self.handle_exit) for number in (signal.SIGINT, signal.SIGTERM)}
         try:
@@ -187,7 +187,7 @@ def _bound_socket(address: Address, settings: str) -> socket.socket:
     bound.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
     # The accepted connections inherit these options.
     bound.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
-    for name, value in _SILENT_CONNECTIONS.items():
+    for name, value in _TCP_KEEPALIVE.items():
         if hasattr(socket, name):
             bound.setsockopt(socket.IPPROTO_TCP, getattr(socket, name), value)
     try:
@@ -237,7 +237,7 @@ def _check_movable_time(config: Config) -> None:
         return
     danger = "SIMPUL_MOVABLE_TIME=1 is only for tests: a client that moves the time ends the locks of all others"
     if not is_loopback(config.host):
-        raise ConfigError(f"{danger}. Other machines can reach SIMPUL_HOST={config.host}: leave one of the two out")
+        raise ConfigError(f"{danger}. Other machines can reach SIMPUL_HOST={config.host}: unset one of them")
     log.warning(danger)
 
 

@@ -48,11 +48,11 @@ class TracedOperation(OperationEndpoint):
             record_exception=False,  # a client that has left is no error
             set_status_on_exception=False,
         ) as span:
-            answer = await super().answer(exchange, caller)
-            span.set_attribute("http.response.status_code", answer[0])
-            if answer[0] >= 500:
+            response = await super().answer(exchange, caller)
+            span.set_attribute("http.response.status_code", response[0])
+            if response[0] >= 500:
                 span.set_status(trace.StatusCode.ERROR)
-            return answer
+            return response
 
 
 async def _perform(perform: Perform, is_about_messages: bool, request: Any, caller: Caller) -> Any:
@@ -73,8 +73,8 @@ async def _perform(perform: Perform, is_about_messages: bool, request: Any, call
 def _delivered(reply: Any) -> Iterable[Message]:
     if isinstance(reply, Delivery):
         return [reply.message]
-    answered = reply if isinstance(reply, Deliveries) else getattr(reply, "next", None)
-    return [one.message for one in answered.messages] if isinstance(answered, Deliveries) else ()
+    batch = reply if isinstance(reply, Deliveries) else getattr(reply, "next", None)
+    return [delivery.message for delivery in batch.messages] if isinstance(batch, Deliveries) else ()
 
 
 def _published_in(message: Message) -> trace.SpanContext:

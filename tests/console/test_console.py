@@ -111,7 +111,7 @@ def test_each_page_shows_what_there_is(page: Page) -> None:
         "Caches": "Invalidate by tag",
         "Schedules": "There are no schedules.",
         "Cluster": "first start",
-        "Audit": "whose keys they refused",
+        "Audit": "Admin actions and refused keys",
         "Waits": "bob",
     }.items():
         page.get_by_role("navigation", name="Pages").get_by_role("link", name=place).click()
@@ -178,7 +178,7 @@ def test_after_a_loss_of_data_the_console_says_what_is_gone_and_that_holders_may
         expect(page.get_by_role("listitem").filter(has_text="Data lost")).to_contain_text("was emptied")
         for place in (("locks",), ("locks", "report"), ("waits",)):
             open_page(page, *place)
-            expect(page.get_by_text("Holders that it forgot are missing here")).to_be_visible()
+            expect(page.get_by_text("Holders whose locks were lost are not listed")).to_be_visible()
         page.close()
 
 
@@ -239,7 +239,7 @@ def test_settings_are_changed_with_units_and_a_mistake_loses_no_input(page: Page
     for name, text in {"rate": "1 000", "per_ms": "1,5 min", "max_length": "", "keep_finished_ms": "soon"}.items():
         dialog.locator(f"[name={name}]").fill(text)
     dialog.get_by_role("button", name="Change settings").click()
-    expect(dialog.get_by_role("alert")).to_contain_text("keep_finished_ms: soon is no time")
+    expect(dialog.get_by_role("alert")).to_contain_text("keep_finished_ms: soon is not a duration")
     dialog.locator("[name=keep_finished_ms]").fill("1h30m")
     dialog.get_by_role("button", name="Change settings").click()
     expect(dialog.get_by_role("status")).to_be_visible()

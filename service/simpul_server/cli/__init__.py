@@ -1,6 +1,4 @@
-"""The commands for operators of the program `simpul`. The program itself belongs to the client, which finds these
-commands by entry points.
-"""
+"""Operator commands of `simpul`. The program belongs to the client, which discovers them through entry points."""
 
 from simpul.cli.main import cli, main
 

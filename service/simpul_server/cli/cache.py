@@ -11,9 +11,8 @@ from simpul_server.cli.node_requests import Node, from_each, node_option, urls_b
 from simpul_server.cli.table import counted, lasting, titled_table
 from simpul_server.limits import AUDIT_DEFAULT, AUDIT_MAX
 
-_MOST_S = 75.0
-"""How many seconds a node may take. It watches an overwritten copy for up to SIMPUL_NEAR_STALE_MS, which is at most a
-minute."""
+_TIMEOUT_S = 75.0
+"""Timeout per node, in seconds. A node watches a stale copy for up to SIMPUL_NEAR_STALE_MS, at most a minute."""
 
 
 @click.command(cls=OperatorCommand)
@@ -30,33 +29,33 @@ def audit(*, sample: int, node: Node, as_json: bool) -> None:
     """Compare the cached copies of each node with Redis, and watch outdated copies until they are gone.
 
     The exit code is 1 if an outdated copy could be served for longer than its node's limit, or if a node did not
-    answer.
+    respond.
     """
     urls = urls_by_name(node)
-    found = from_each(urls.values(), f"/caches/audit?sample={sample}", _MOST_S)
+    found = from_each(urls.values(), f"/caches/audit?sample={sample}", _TIMEOUT_S)
     audits = {name: found[url] for name, url in sorted(urls.items())}
     click.echo(json.dumps(audits, indent=2) if as_json else "\n".join(_lines(audits)))
-    silent = [name for name, told in audits.items() if told is None]
-    broken = [name for name, told in audits.items() if told and told["broken"]]
+    silent = [name for name, report in audits.items() if report is None]
+    broken = [name for name, report in audits.items() if report and report["broken"]]
     if broken and silent:
-        note(_unanswered(silent))
+        note(_no_response(silent))
     if broken:
-        raise Failure(f"the bound is broken: {', '.join(broken)} could serve a value overwritten longer ago than that")
+        raise Failure(f"staleness bound exceeded: {', '.join(broken)} could serve a value for too long after a write")
     if silent:
-        raise Failure(_unanswered(silent))
+        raise Failure(_no_response(silent))
 
 
-def _unanswered(names: list[str]) -> str:
-    return f"{counted(len(names), 'node')} did not answer: {', '.join(names)}. See `simpul status`"
+def _no_response(names: list[str]) -> str:
+    return f"{counted(len(names), 'node')} did not respond: {', '.join(names)}. See `simpul status`"
 
 
 def _lines(audits: Mapping[str, Any]) -> list[str]:
     rows = [("node", "entries", "sampled", "stale", "oldest", "bound", "over bound")]
-    for name, told in audits.items():
-        if told is None:
+    for name, report in audits.items():
+        if report is None:
             rows.append((name, *("-",) * 6))
             continue
-        oldest = lasting(told["oldest_stale_ms"]) if told["stale"] else "-"
-        counts = (str(told["entries"]), str(told["sampled"]), str(told["stale"]))
-        rows.append((name, *counts, oldest, lasting(told["bound_ms"]), str(told["broken"])))
+        oldest = lasting(report["oldest_stale_ms"]) if report["stale"] else "-"
+        counts = (str(report["entries"]), str(report["sampled"]), str(report["stale"]))
+        rows.append((name, *counts, oldest, lasting(report["bound_ms"]), str(report["broken"])))
     return titled_table(rows)

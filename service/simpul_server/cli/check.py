@@ -1,4 +1,4 @@
-"""`simpul check` says whether Simpul works on a Redis, which promises hold there, and what to change."""
+"""`simpul check` reports whether Simpul works on a Redis, which guarantees hold there, and what to change."""
 
 import json
 import os
@@ -26,7 +26,7 @@ _SETTINGS = (
 @click.argument("redis_url", required=False)
 @json_option
 def check(redis_url: str | None, as_json: bool) -> None:
-    """Try whether Simpul works on the Redis at REDIS_URL, which promises hold there, and what to change.
+    """Check whether Simpul works on the Redis at REDIS_URL, which guarantees hold there, and what to change.
 
     It needs no node, changes no data and leaves no key. Other users of this machine can read the arguments of a
     program: give a URL with a password as @FILE, or in the variable REDIS_URL. The exit code is 1 if Simpul does not
@@ -51,12 +51,12 @@ def check(redis_url: str | None, as_json: bool) -> None:
         risks_of=partial(risks_before_start, durability=settings.durability),
     )
     findings = asyncio.run(trial.run())
-    works = not any(one.fault for one in findings)
+    works = not any(finding.fault for finding in findings)
     if as_json:
-        servers = [{**one._asdict(), "risks": {risk.name: str(risk) for risk in one.risks}} for one in findings]
+        servers = [{**found._asdict(), "risks": {risk.name: str(risk) for risk in found.risks}} for found in findings]
         promises = _promises(findings) if works else {}
-        told = {"works": works, "promises": promises, "servers": servers, "warnings": url.warnings}
-        click.echo(json.dumps(told, indent=2))
+        report = {"works": works, "promises": promises, "servers": servers, "warnings": url.warnings}
+        click.echo(json.dumps(report, indent=2))
     else:
         warnings = (line for warning in url.warnings for line in entry("warning", warning, "yellow"))
         click.echo("\n".join([*(_lines(findings) if works else _faults(findings)), *warnings]))
@@ -67,27 +67,27 @@ def check(redis_url: str | None, as_json: bool) -> None:
 def _promises(findings: Sequence["Finding"]) -> dict[str, bool]:
     from simpul_server.store.connection.offers import Promise  # noqa: PLC0415
 
-    broken = {promise for one in findings for risk in one.risks for promise in risk.breaks}
+    broken = {promise for finding in findings for risk in finding.risks for promise in risk.breaks}
     return {promise.name.lower(): promise not in broken for promise in Promise}
 
 
 def _faults(findings: Sequence["Finding"]) -> Iterable[str]:
     yield from entry("no", "Simpul does not work on this Redis", "red")
-    for one in findings:
-        if one.fault:
-            yield from entry("wrong", f"{one.address}: {one.fault}", "red")
+    for finding in findings:
+        if finding.fault:
+            yield from entry("wrong", f"{finding.address}: {finding.fault}", "red")
 
 
 def _lines(findings: Sequence["Finding"]) -> Iterable[str]:
     from simpul_server.store.connection.offers import Promise  # noqa: PLC0415
 
     yield from entry("yes", "Simpul works on this Redis", "green")
-    for one in findings:
-        yield from entry("primary", f"{one.address}: {one.version}, answers in {one.round_trip_ms:.1f} ms")
+    for finding in findings:
+        yield from entry("primary", f"{finding.address}: {finding.version}, round trip {finding.round_trip_ms:.1f} ms")
     for promise, holds in zip(Promise, _promises(findings).values(), strict=True):
         yield from entry("promised", promise.value, "green") if holds else entry("at risk", promise.value, "yellow")
-    for risk in dict.fromkeys(risk for one in findings for risk in one.risks):
-        where = [one.address for one in findings if risk in one.risks]
+    for risk in dict.fromkeys(risk for finding in findings for risk in finding.risks):
+        where = [finding.address for finding in findings if risk in finding.risks]
         yield from entry(
             "warning", str(risk) if len(where) == len(findings) else f"{', '.join(where)}: {risk}", "yellow"
         )

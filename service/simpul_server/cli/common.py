@@ -16,7 +16,7 @@ from simpul_server.settings.redis_url import without_password
 EXIT_MISUSED = 2
 DATA_DEFAULT = ".simpul"
 WIDTH = 100
-"""Maximum number of columns of text for people."""
+"""Maximum width of human-readable output, in columns."""
 
 _WARNED = "simpul.has_checked_variables"
 _Command = TypeVar("_Command", bound=Callable[..., Any])
@@ -78,8 +78,8 @@ def checked_redis_url(_: click.Context, __: click.Parameter, value: str | None) 
             raise click.BadParameter(f"{value[1:]} cannot be read: {error}") from error
     if without_password(value) != value:
         raise click.BadParameter(
-            "it has a password in it, and every user of this machine can read the arguments of a program. Write the "
-            "URL into a file and name that, as in --redis-url @FILE"
+            "it contains a password, and every user of this machine can read a program's arguments. Write the "
+            "URL to a file and pass --redis-url @FILE"
         )
     return value
 

@@ -20,8 +20,8 @@ if TYPE_CHECKING:
     from simpul_server.development.evalsha import Standing
     from simpul_server.store.lua_build.bundle import ScriptSet
 
-_ASK_S = 2.0
-"""How many seconds Redis, a sentinel or a node may take to answer."""
+_TIMEOUT_S = 2.0
+"""Timeout in seconds for Redis, a sentinel or a node."""
 
 
 @click.command(cls=OperatorCommand, context_settings={"ignore_unknown_options": True})
@@ -101,16 +101,14 @@ def _password(redis_url: str, data: Path) -> str:
 
 
 def _active(version: str, own: "ScriptSet", node: Node) -> "ScriptSet":
-    """The cluster's active scripts, which may differ from those of this installation. If no node answers, these are
-    used.
-    """
+    """The cluster's active scripts, which may differ from the installed ones. Falls back to the installed ones."""
     from simpul_server.store.lua_build.lua_header import Argument  # noqa: PLC0415
 
     differ = f"the cluster runs script set {version}, this installation has {own.version}"
     try:
         page = node.get(f"/scripts/{version}")
     except Failure as failure:
-        note(f"{differ}: Redis may not know this script (NOSCRIPT). The other could not be had: {failure.message}")
+        note(f"{differ}: Redis may not know this script (NOSCRIPT). Cannot fetch the active set: {failure.message}")
         return own
     note(f"{differ}: this line is for the former")
     template = next(iter(own.scripts.values()))
@@ -118,12 +116,12 @@ def _active(version: str, own: "ScriptSet", node: Node) -> "ScriptSet":
         name: replace(
             template,
             name=name,
-            keys=tuple(Argument(**key) for key in one["keys"]),
-            args=tuple(Argument(**argument) for argument in one["args"]),
-            source=one["source"],
-            sha=one["sha"],
+            keys=tuple(Argument(**key) for key in script["keys"]),
+            args=tuple(Argument(**argument) for argument in script["args"]),
+            source=script["source"],
+            sha=script["sha"],
         )
-        for name, one in page["scripts"].items()
+        for name, script in page["scripts"].items()
     }
     return replace(own, version=version, scripts=scripts)
 
@@ -175,12 +173,14 @@ class _Redis:
         from simpul_server.store.topology.by_hand import holder_of  # noqa: PLC0415
 
         try:
-            self.server = asyncio.run(holder_of(partition, parse(self._settings.redis_url), _ASK_S))
-            with Redis.from_url(self.server.url, socket_timeout=_ASK_S, socket_connect_timeout=_ASK_S) as client:
+            self.server = asyncio.run(holder_of(partition, parse(self._settings.redis_url), _TIMEOUT_S))
+            with Redis.from_url(
+                self.server.url, socket_timeout=_TIMEOUT_S, socket_connect_timeout=_TIMEOUT_S
+            ) as client:
                 return [(client.get(key) or b"").decode() for key in keys]
         except (RedisError, DialError) as error:
             raise Failure(
-                f"Redis at {self._shown} did not tell the fence ({error}): name another with --redis-url, or use "
+                f"Redis at {self._shown} did not return the fence ({error}): choose another with --redis-url, or use "
                 "--offline"
             ) from error
 

@@ -12,7 +12,7 @@ from simpul_server.cli.common import ListingGroup, Misuse, json_option, note
 from simpul_server.cli.node_requests import Node, from_each, node_option, urls_by_name
 from simpul_server.cli.table import table, when
 
-_LOOK_S = 2.0
+_QUERY_TIMEOUT_S = 2.0
 _SCOPES = "\n".join(
     f"  {verb}{'' if verb.startswith('cluster') else ':PREFIX':8} {about}" for verb, about in VERBS.items()
 )
@@ -51,12 +51,12 @@ def list_keys(node: Node, as_json: bool) -> None:
         click.echo(json.dumps(page, indent=2))
         return
     rows = [("id", "name", "allows", "made", "ends")]
-    for one in page["keys"]:
-        ends = when(one["expires_at_ms"]) if one["expires_at_ms"] else "never"
-        rows.append((one["key_id"], one["name"], " ".join(one["allow"]), when(one["created_at_ms"]), ends))
+    for key in page["keys"]:
+        ends = when(key["expires_at_ms"]) if key["expires_at_ms"] else "never"
+        rows.append((key["key_id"], key["name"], " ".join(key["allow"]), when(key["created_at_ms"]), ends))
     click.echo("\n".join(table(rows)) if page["keys"] else "no keys yet: simpul keys create NAME --allow SCOPE")
     if not page["are_enforced"]:
-        note("this node asks nobody for a key: simpul keys enforce changes that")
+        note("this node does not require a key: run simpul keys enforce to require one")
 
 
 @keys.command()
@@ -152,39 +152,39 @@ def enforce(*, off: bool, yes: bool, node: Node) -> None:
     none.
     """
     if not off:
-        _must_agree(node, is_agreed=yes)
+        _confirm_enforcement(node, is_agreed=yes)
     node.post("/access/enforce-keys", enforce=not off)
-    click.echo("nodes ask nobody on their own machine for a key" if off else "every request needs a key now")
+    click.echo("nodes no longer require a key from local clients" if off else "every request needs a key now")
 
 
-def _must_agree(node: Node, *, is_agreed: bool) -> None:
+def _confirm_enforcement(node: Node, *, is_agreed: bool) -> None:
     """Lists the callers without a key, and asks for confirmation. Raises Misuse if no key exists yet."""
     if not node.get("/access/keys")["keys"]:
         raise Misuse("there are no keys yet, so every client would be cut off: simpul keys create NAME --allow SCOPE")
-    nodes = urls_by_name(node, _LOOK_S)
-    pages = from_each(nodes.values(), "/access/keys", _LOOK_S)
+    nodes = urls_by_name(node, _QUERY_TIMEOUT_S)
+    pages = from_each(nodes.values(), "/access/keys", _QUERY_TIMEOUT_S)
     rows = [("node", "address", "requests", "latest", "ago")]
     for name, url in nodes.items():
         if pages[url] is None:
-            note(f"{name} does not answer: who comes there is not known")
-        for one in (pages[url] or {}).get("without_key", ()):
-            ago = f"{one['ago_ms'] / 1000:.0f} s"
-            rows.append((name, one["address"], str(one["requests"]), one["latest"], ago))
+            note(f"{name} does not respond: its clients are unknown")
+        for client in (pages[url] or {}).get("without_key", ()):
+            ago = f"{client['ago_ms'] / 1000:.0f} s"
+            rows.append((name, client["address"], str(client["requests"]), client["latest"], ago))
     if len(rows) == 1:
         return
-    click.echo("These come without a key, and will be refused:")
+    click.echo("These clients send no key and will be refused:")
     click.echo("\n".join(table(rows)))
     if not is_agreed:
         click.confirm("Refuse them?", abort=True)
 
 
 def _lifetime_s(node: Node, key_id: str) -> int | None:
-    """How long a key was to be valid when it was created; None if it was not to expire."""
-    for one in node.get("/access/keys")["keys"]:
-        # A node of an earlier release does not say when the key was first to expire.
-        ends_at_ms = one.get("first_expires_at_ms", one["expires_at_ms"])
-        if one["key_id"] == key_id and ends_at_ms:
-            return int(ends_at_ms - one["created_at_ms"]) // 1000
+    """The original lifetime of a key; None if it had no expiry."""
+    for key in node.get("/access/keys")["keys"]:
+        # Nodes of earlier releases do not report the original expiry.
+        ends_at_ms = key.get("first_expires_at_ms", key["expires_at_ms"])
+        if key["key_id"] == key_id and ends_at_ms:
+            return int(ends_at_ms - key["created_at_ms"]) // 1000
     return None
 
 
@@ -197,5 +197,5 @@ def _show(key: str, key_id: str, ends_at_ms: int, as_json: bool) -> None:
         click.echo(json.dumps({"key_id": key_id, "key": key}))
         return
     click.echo(key)
-    end = f", or it ends {when(ends_at_ms)}" if ends_at_ms else ""
-    note(f"this is shown once. Clients send it in SIMPUL_KEY; `simpul keys revoke {key_id}` ends it{end}")
+    end = f", or it expires {when(ends_at_ms)}" if ends_at_ms else ""
+    note(f"this is shown once. Clients send it in SIMPUL_KEY; `simpul keys revoke {key_id}` revokes it{end}")

@@ -10,9 +10,9 @@ from simpul_server.cli.common import ListingGroup, json_option, note
 from simpul_server.cli.node_requests import Node, Refusal, node_option
 from simpul_server.cli.table import table
 
-_AGAIN_S = 0.5
-_PASSES = ("member_behind", "not_committed", "decision_unknown")
-"""Refusals that are temporary, so that the command tries again."""
+_RETRY_DELAY_S = 0.5
+_TRANSIENT_CODES = ("member_behind", "not_committed", "decision_unknown")
+"""Error codes after which the command retries."""
 
 
 @click.group(cls=ListingGroup)
@@ -32,13 +32,13 @@ def list_members(node: Node, as_json: bool) -> None:
     if as_json:
         click.echo(json.dumps(nodes, indent=2))
         return
-    rows = [("node", "part", "heard", "address")]
-    for one in nodes:
-        part = "leader" if one["leads"] else "voter" if one["votes"] else "learner"
-        heard = {True: "yes", False: "no", None: "not known"}[one["is_heard"]]
-        rows.append((one["name"], part, heard, one["url"]))
+    rows = [("node", "role", "reachable", "address")]
+    for member in nodes:
+        role = "leader" if member["leads"] else "voter" if member["votes"] else "learner"
+        reachable = {True: "yes", False: "no", None: "not known"}[member["is_heard"]]
+        rows.append((member["name"], role, reachable, member["url"]))
     click.echo("\n".join(table(rows)))
-    voters = sum(one["votes"] for one in nodes)
+    voters = sum(member["votes"] for member in nodes)
     if voters % 2 == 0:
         note(f"{voters} voters survive no more failures than {voters - 1}: promote or demote one")
 
@@ -60,7 +60,7 @@ def promote(*, member: str, in_place_of: str, wait: float, node: Node) -> None:
     """Give the node at URL a vote, once it has caught up.
 
     \b
-    Example, for a host that is gone for good:
+    Example, for a host that is permanently lost:
       simpul members promote http://n4:8001 --in-place-of http://n2:8001
     """
     _change(node, wait, "/cluster/promote-node", url=member, in_place_of=in_place_of)
@@ -82,7 +82,7 @@ def demote(member: str, node: Node) -> None:
 def remove(member: str, node: Node) -> None:
     """Remove the node at URL from the cluster, even if it no longer exists. If it still runs, stop it first."""
     _change(node, 0, "/cluster/remove-node", url=member)
-    click.echo(f"{member} is no member any more")
+    click.echo(f"{member} is no longer a member")
 
 
 @members.command()
@@ -91,7 +91,7 @@ def remove(member: str, node: Node) -> None:
 @click.option("--wait", type=Seconds(0), default=60, show_default=True, help="Seconds to wait for a leader.")
 @node_option
 def move(*, member: str, to: str, wait: float, node: Node) -> None:
-    """Tell the cluster that the node at URL is now at NEW_URL.
+    """Change the address of the node at URL to NEW_URL.
 
     The node keeps its folder and its vote. Stop it, and start it at the new address with this folder and with the new
     SELF_URL. It does not matter whether you run this command before or after that.
@@ -111,15 +111,15 @@ def _member_url(node: Node, given: str) -> str:
 
 
 def _change(node: Node, wait_s: float, path: str, **fields: str) -> None:
-    """Sends a change, and sends it again after a temporary refusal. A repeat changes nothing more."""
+    """Sends a change and retries it after a transient error. Changes are idempotent."""
     until = time.monotonic() + wait_s
     fields = {name: _member_url(node, url) for name, url in fields.items()}
     while True:
         try:
             node.change(path, **fields)
         except Refusal as refusal:
-            if refusal.code not in _PASSES or time.monotonic() > until:
+            if refusal.code not in _TRANSIENT_CODES or time.monotonic() > until:
                 raise
-            time.sleep(_AGAIN_S)
+            time.sleep(_RETRY_DELAY_S)
         else:
             return

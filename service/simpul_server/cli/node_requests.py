@@ -1,4 +1,4 @@
-"""Requests that a command sends to a node over HTTP. A refusal is a problem document, and is shown in its own words."""
+"""HTTP requests from a command to a node. An error response is a problem document, whose text is shown as it is."""
 
 import json
 import os
@@ -20,19 +20,18 @@ from simpul_server.cli.common import DATA_DEFAULT, Failure, Misuse, data_option,
 from simpul_server.settings import cluster_secret, config
 
 TIMEOUT_S = 10.0
-"""How many seconds to wait for an answer. A decision may take 5 s, and a node answers only then if the decision
-failed."""
+"""Response timeout in seconds. A node may take 5 s to report that a Raft proposal failed."""
 LIVES_S = 2.0
-"""How many seconds a node may take to say that it lives, while there are others to ask."""
-_AT_ONCE_MAX = 8
+"""Timeout in seconds for the liveness probe, used while there are other nodes to try."""
+_CONCURRENCY_MAX = 8
 
 
 class NodeAway(Failure):
-    """No HTTP server answers at this address. `what` says which address, and why."""
+    """No HTTP server responds at this address. `what` says which address, and why."""
 
     def __init__(self, url: str, reason: object) -> None:
-        self.what = f"no node answers at {url} ({reason})"
-        super().__init__(f"{self.what}. Is it running, and is this its address? Name another node with --url")
+        self.what = f"no node responds at {url} ({reason})"
+        super().__init__(f"{self.what}. Is it running, and is this its address? Choose another node with --url")
 
 
 class Refusal(Failure):
@@ -44,7 +43,7 @@ class Refusal(Failure):
 
 
 class Node:
-    """Any node of the cluster. If the one at `url` does not answer, `url` becomes the next of `others`."""
+    """Any node of the cluster. If the one at `url` does not respond, `url` becomes the next of `others`."""
 
     def __init__(self, url: str, *others: str) -> None:
         self.url = url
@@ -52,33 +51,30 @@ class Node:
 
     def get(self, path: str, timeout_s: float = TIMEOUT_S) -> Any:
         """Send a GET request. Raises NodeAway or Refusal."""
-        return self._ask(path, None, timeout_s)
+        return self._request(path, None, timeout_s)
 
     def post(self, path: str, **fields: Any) -> Any:
-        """Send a POST request with a request id, so that a repeat after a lost answer has no second effect. Raises
-        NodeAway or Refusal."""
-        return self._ask(path, {"request_id": uuid.uuid4().hex, **fields}, TIMEOUT_S)
+        """Send a POST request with a request id, which makes a retry safe. Raises NodeAway or Refusal."""
+        return self._request(path, {"request_id": uuid.uuid4().hex, **fields}, TIMEOUT_S)
 
     def change(self, path: str, **fields: Any) -> Any:
-        """Send a change that has no further effect when repeated, so it needs no request id. Raises NodeAway or
-        Refusal.
-        """
-        return self._ask(path, fields, TIMEOUT_S)
+        """Send an idempotent change, which needs no request id. Raises NodeAway or Refusal."""
+        return self._request(path, fields, TIMEOUT_S)
 
-    def _ask(self, path: str, body: dict[str, Any] | None, timeout_s: float) -> Any:
+    def _request(self, path: str, body: dict[str, Any] | None, timeout_s: float) -> Any:
         while True:
             try:
                 if self._others:
-                    # A node that hangs still accepts connections. It must not get a change, which may be done later.
+                    # A hung node still accepts connections, and might apply a change later. So probe it first.
                     self._send("/livez", None, LIVES_S, "")
-                return self._ask_this_one(path, body, timeout_s)
+                return self._request_with_key(path, body, timeout_s)
             except NodeAway as away:
                 if not self._others:
                     raise
                 self.url = self._others.pop(0)
-                note(f"{away.what}. Asking {self.url}")
+                note(f"{away.what}. Trying {self.url}")
 
-    def _ask_this_one(self, path: str, body: dict[str, Any] | None, timeout_s: float) -> Any:
+    def _request_with_key(self, path: str, body: dict[str, Any] | None, timeout_s: float) -> Any:
         try:
             own_key = find_key(None)
         except ValueError as error:
@@ -144,11 +140,11 @@ def _root_key(url: str) -> str:
 def urls_by_name(node: Node, timeout_s: float = TIMEOUT_S) -> dict[str, str]:
     """The URL of each node of the cluster, by its name. Lost nodes whose URL another one has are left out."""
     nodes = node.get("/cluster", timeout_s)["nodes"]
-    return {one["name"]: url for url, one in nodes.items() if "#" not in url}
+    return {info["name"]: url for url, info in nodes.items() if "#" not in url}
 
 
 def from_each(urls: Iterable[str], path: str, timeout_s: float) -> dict[str, Any]:
-    """Asks several nodes at once. The answer is None for a node that does not answer or refuses."""
+    """Queries several nodes concurrently. The result is None for a node that does not respond or returns an error."""
 
     def ask(url: str) -> Any:
         try:
@@ -157,7 +153,7 @@ def from_each(urls: Iterable[str], path: str, timeout_s: float) -> dict[str, Any
             return None
 
     wanted = list(urls)
-    with ThreadPoolExecutor(_AT_ONCE_MAX) as pool:
+    with ThreadPoolExecutor(_CONCURRENCY_MAX) as pool:
         return dict(zip(wanted, pool.map(ask, wanted), strict=True))
 
 
@@ -166,7 +162,7 @@ def _refusal(url: str, status: int, body: bytes) -> Failure:
         problem = json.loads(body)
         return Refusal(problem["code"], f"{problem['detail']} {problem['action']}")
     except (ValueError, TypeError, KeyError):
-        return Failure(f"{url} answers with status {status} and is no Simpul node: name one with --url")
+        return Failure(f"{url} responded with status {status} and is not a Simpul node: choose one with --url")
 
 
 def node_option(command: Callable[..., Any]) -> Callable[..., Any]:
@@ -179,7 +175,7 @@ def node_option(command: Callable[..., Any]) -> Callable[..., Any]:
     url = click.option(
         "--url",
         help="Address of any node of the cluster. Default: SELF_URL or HTTP_PORT; else the "
-        "first address in SIMPUL_URL that answers, unless --data is given; else the first node of `simpul up` on "
+        "first address in SIMPUL_URL that responds, unless --data is given; else the first node of `simpul up` on "
         "DATA; else http://127.0.0.1:8001.",
     )
     return url(data_option("Folder of a running `simpul up`.")(with_node))

@@ -36,7 +36,7 @@ NODES_MAX = 40
     show_default=True,
     help="Metrics port of n1. 0 means none.",
 )
-@data_option("Folder that holds everything; delete it to begin afresh.")
+@data_option("Data folder. Delete it to start from scratch.")
 @click.option(
     "--redis-url",
     callback=checked_redis_url,

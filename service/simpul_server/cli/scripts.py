@@ -20,9 +20,9 @@ from simpul_server.cli.table import table, when
 if TYPE_CHECKING:
     from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet
 
-_LOOK_S = 2.0
+_QUERY_TIMEOUT_S = 2.0
 """How many seconds `list` waits for each node. An incomplete list is better than none."""
-_AGAIN_S = 0.1
+_RETRY_DELAY_S = 0.1
 
 
 @click.group(cls=ListingGroup)
@@ -34,7 +34,7 @@ def scripts() -> None:
 @node_option
 @json_option
 def list_sets(node: Node, as_json: bool) -> None:
-    """List the scripts of this installation, with the SHA-1 for EVALSHA and a description. If a node answers, also list
+    """List the scripts of this installation, with the SHA-1 for EVALSHA and a description. If a node responds, list
     the cluster's script sets: which one is active, and where each is loaded."""
     from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
 
@@ -45,46 +45,46 @@ def list_sets(node: Node, as_json: bool) -> None:
     except NodeAway as error:
         away = error.message
     if as_json:
-        own = {name: {"sha": one.sha, "summary": one.summary} for name, one in script_set.scripts.items()}
+        own = {name: {"sha": script.sha, "summary": script.summary} for name, script in script_set.scripts.items()}
         click.echo(json.dumps({"script_set": script_set.version, "scripts": own, "cluster": seen}, indent=2))
         return
-    click.echo("\n".join(table((name, one.sha, one.summary) for name, one in script_set.scripts.items())))
+    click.echo("\n".join(table((name, script.sha, script.summary) for name, script in script_set.scripts.items())))
     click.echo(f"script set {script_set.version}")
     if seen is None:
-        note(f"only the scripts of this installation are shown, for {away}")
+        note(f"only the scripts of this installation are shown, because {away}")
     else:
         click.echo("\n" + "\n".join(_cluster_lines(seen)))
 
 
 def _cluster_sets(node: Node) -> dict[str, Any]:
     """The script sets that `node` knows, each with the state that every node of the cluster reports."""
-    page = node.get("/scripts", _LOOK_S)
-    names = urls_by_name(node, _LOOK_S)
-    pages = from_each(names.values(), "/scripts", _LOOK_S)
-    for version, one in page["sets"].items():
-        one["loaded"] = {name: _loaded(version, pages[names[name]]) for name in sorted(names)}
+    page = node.get("/scripts", _QUERY_TIMEOUT_S)
+    names = urls_by_name(node, _QUERY_TIMEOUT_S)
+    pages = from_each(names.values(), "/scripts", _QUERY_TIMEOUT_S)
+    for version, info in page["sets"].items():
+        info["loaded"] = {name: _loaded(version, pages[names[name]]) for name in sorted(names)}
     return {"url": node.url, "fence": page["fence"], "layout": page["layout"], "sets": page["sets"]}
 
 
 def _loaded(version: str, page: dict[str, Any] | None) -> str:
     """Empty if the node has loaded the set on every Redis, else why it has not."""
     if page is None:
-        return "does not answer"
+        return "does not respond"
     known = page["sets"].get(version)
-    return str(known["loaded"]) if known else "was not told of it yet"
+    return str(known["loaded"]) if known else "has not received it yet"
 
 
 def _cluster_lines(seen: Mapping[str, Any]) -> Iterable[str]:
     yield f"The cluster at {seen['url']} has the fence {seen['fence']} and data of layout {seen['layout']}:"
     rows = [("script set", "state", "staged", "reads layout", "loaded by")]
-    excuses = []
-    for version, one in seen["sets"].items():
-        ready = " ".join(name for name, why in one["loaded"].items() if not why) or "nobody"
-        reads = ", ".join(map(str, one["reads"]))
-        rows.append((version, one["state"], when(one["staged_at_ms"]), reads, ready))
-        excuses += [f"{version}: {name}: {why}" for name, why in one["loaded"].items() if why]
+    reasons = []
+    for version, info in seen["sets"].items():
+        ready = " ".join(name for name, why in info["loaded"].items() if not why) or "nobody"
+        reads = ", ".join(map(str, info["reads"]))
+        rows.append((version, info["state"], when(info["staged_at_ms"]), reads, ready))
+        reasons += [f"{version}: {name}: {why}" for name, why in info["loaded"].items() if why]
     yield from table(rows)
-    yield from excuses
+    yield from reasons
 
 
 @scripts.command()
@@ -106,12 +106,13 @@ def _description(script: "LuaScript") -> Iterable[str]:
     yield textwrap.fill(f"Promises: {script.promises}", WIDTH)
     rows = []
     for title, arguments in (("KEYS", script.keys), ("ARGV", script.args)):
-        for number, one in enumerate(arguments, 1):
-            mark = {None: "", "": "?"}.get(one.default, f"={one.default}")
-            rows.append((f"  {title}[{number}{'+' * one.repeats}]", one.name + mark, one.about))
+        for number, arg in enumerate(arguments, 1):
+            mark = {None: "", "": "?"}.get(arg.default, f"={arg.default}")
+            rows.append((f"  {title}[{number}{'+' * arg.repeats}]", arg.name + mark, arg.about))
     yield from table(rows)
     yield "Replies:"
-    yield from (f"  {one.code} {one.values}".rstrip() + f": {one.about}" * bool(one.about) for one in script.replies)
+    for reply in script.replies:
+        yield f"  {reply.code} {reply.values}".rstrip() + f": {reply.about}" * bool(reply.about)
     yield f"Complexity: {script.complexity}. Retry: {script.retry}."
 
 
@@ -141,9 +142,11 @@ def stage(node: Node, as_json: bool) -> None:
     installed. Every node loads the set, but does not use it yet."""
     from simpul_server.store.lua_build.bundle import shipped  # noqa: PLC0415
 
-    told = node.post("/scripts/stage", version=shipped().version)
+    response = node.post("/scripts/stage", version=shipped().version)
     _print_result(
-        told, as_json, f"script set {told['version']} is staged; next: simpul scripts activate {told['version']}"
+        response,
+        as_json,
+        f"script set {response['version']} is staged; next: simpul scripts activate {response['version']}",
     )
 
 
@@ -168,18 +171,18 @@ def activate(*, version: str | None, node: Node, wait_s: float, as_json: bool) -
     if version is None:
         version = _shipped_by_all(node)
         node.post("/scripts/stage", version=version)
-    told = _once_loaded(lambda: node.post("/scripts/activate", version=version), wait_s)
-    _print_result(told, as_json, f"script set {told['version']} is active; back: simpul scripts rollback")
+    response = _retry_until_loaded(lambda: node.post("/scripts/activate", version=version), wait_s)
+    _print_result(response, as_json, f"script set {response['version']} is active; to undo: simpul scripts rollback")
 
 
 def _shipped_by_all(node: Node) -> str:
-    """The script set in the installation of every node. Raises Failure if they differ, or one does not answer."""
-    urls = urls_by_name(node, _LOOK_S)
-    pages = from_each(urls.values(), "/scripts", _LOOK_S)
+    """The script set in the installation of every node. Raises Failure if they differ, or one does not respond."""
+    urls = urls_by_name(node, _QUERY_TIMEOUT_S)
+    pages = from_each(urls.values(), "/scripts", _QUERY_TIMEOUT_S)
     shipped = {name: page["shipped"] if (page := pages[url]) else None for name, url in sorted(urls.items())}
     version, *others = set(shipped.values())
     if version is None or others:
-        found = ", ".join(f"{name} {f'has {one}' if one else 'does not answer'}" for name, one in shipped.items())
+        found = ", ".join(f"{name} {f'has {has}' if has else 'does not respond'}" for name, has in shipped.items())
         raise Failure(f"not all nodes have the same scripts ({found}): upgrade the others first, or name a VERSION")
     return str(version)
 
@@ -190,14 +193,12 @@ def _shipped_by_all(node: Node) -> str:
 @json_option
 def rollback(*, node: Node, wait_s: float, as_json: bool) -> None:
     """Return to the script set that was active before."""
-    told = _once_loaded(lambda: node.post("/scripts/rollback"), wait_s)
-    _print_result(told, as_json, f"script set {told['version']} is active again")
+    response = _retry_until_loaded(lambda: node.post("/scripts/rollback"), wait_s)
+    _print_result(response, as_json, f"script set {response['version']} is active again")
 
 
-def _once_loaded(act: Callable[[], Any], wait_s: float) -> Any:
-    """Repeats an activation for a moment, because a node that has just loaded a set reports this to the leader only
-    within a second.
-    """
+def _retry_until_loaded(act: Callable[[], Any], wait_s: float) -> Any:
+    """Retries an activation briefly: a node takes up to a second to report a newly loaded set to the leader."""
     ends_at = time.monotonic() + wait_s
     while True:
         try:
@@ -205,11 +206,11 @@ def _once_loaded(act: Callable[[], Any], wait_s: float) -> Any:
         except Refusal as refusal:
             if refusal.code != "script_set_not_loaded" or time.monotonic() > ends_at:
                 raise
-        time.sleep(_AGAIN_S)
+        time.sleep(_RETRY_DELAY_S)
 
 
-def _print_result(told: Any, as_json: bool, sentence: str) -> None:
-    click.echo(json.dumps(told, indent=2) if as_json else sentence)
+def _print_result(response: Any, as_json: bool, sentence: str) -> None:
+    click.echo(json.dumps(response, indent=2) if as_json else sentence)
 
 
 @scripts.command()
@@ -249,6 +250,6 @@ def _diff_lines(before: Mapping[str, Any], after: Mapping[str, Any]) -> Iterable
             f"{after['version']}/{name}.lua" if new else "/dev/null",
             lineterm="",
         )
-    layouts = [f"writes layout {one['layout']}, reads {', '.join(map(str, one['reads']))}" for one in (before, after)]
+    layouts = [f"writes layout {s['layout']}, reads {', '.join(map(str, s['reads']))}" for s in (before, after)]
     if layouts[0] != layouts[1]:
         yield from (f"-{before['version']} {layouts[0]}", f"+{after['version']} {layouts[1]}")

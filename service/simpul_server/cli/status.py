@@ -16,7 +16,7 @@ from simpul_server.limits import LEASE_MS_MAX
 
 _LOSSES_SHOWN = 3
 _GENERATIONS_SHOWN = 5
-_ASTRAY_SHOWN = 8
+_MISMATCHES_SHOWN = 8
 _LABEL = 12
 
 
@@ -42,13 +42,13 @@ def status(node: Node, as_json: bool) -> None:
 
 def _summary(cluster: Mapping[str, Any], url: str) -> Iterable[str]:
     """The problems and what to do about them, the worst first. Then what was lost within the last hour."""
-    for one in cluster["wrong"]:
-        what = ", ".join(one["concerns"])
-        yield from entry("wrong", f"{what}: {one['detail']} {one['action']} See {url}/{one['page']}", "red")
+    for fault in cluster["wrong"]:
+        what = ", ".join(fault["concerns"])
+        yield from entry("wrong", f"{what}: {fault['detail']} {fault['action']} See {url}/{fault['page']}", "red")
     losses = cluster.get("data_losses", ())  # a node of an earlier release does not list them
-    for one in losses[:_LOSSES_SHOWN]:
-        text = f"{when(one['at_ms'])}: {one['detail']} {one['action']} See {url}/{one['page']}"
-        yield from entry("data lost" if one.get("is_certain", True) else "restarted", text, "yellow")
+    for loss in losses[:_LOSSES_SHOWN]:
+        text = f"{when(loss['at_ms'])}: {loss['detail']} {loss['action']} See {url}/{loss['page']}"
+        yield from entry("data lost" if loss.get("is_certain", True) else "restarted", text, "yellow")
     if len(losses) > _LOSSES_SHOWN:
         yield from entry("", f"and {len(losses) - _LOSSES_SHOWN} more within the last hour", "yellow")
     if not cluster["wrong"]:
@@ -61,43 +61,43 @@ def _summary(cluster: Mapping[str, Any], url: str) -> Iterable[str]:
 
 def _cluster_lines(cluster: Mapping[str, Any], url: str) -> Iterable[str]:
     leader, nodes = cluster["leader"], cluster["nodes"]
-    yield from entry("cluster", f"{cluster['cluster_id']}, as {url} knows it")
+    yield from entry("cluster", f"{cluster['cluster_id']}, as seen by {url}")
     led_by = f"{nodes[leader]['name']} at {leader}" if leader in nodes else leader or "none known"
     yield from entry("leader", f"{led_by}, term {cluster['term']}", None if leader else "red")
-    for at, one in enumerate(cluster["generations"][:_GENERATIONS_SHOWN]):
+    for at, started in enumerate(cluster["generations"][:_GENERATIONS_SHOWN]):
         label = "before" if at else "generation"
-        yield from entry(label, f"{one['number']} since {when(one['at_ms'])}: {one['why']}")
+        yield from entry(label, f"{started['number']} since {when(started['at_ms'])}: {started['why']}")
     if len(cluster["generations"]) > _GENERATIONS_SHOWN:
         yield from entry("", f"and {len(cluster['generations']) - _GENERATIONS_SHOWN} before that: --json shows them")
     yield from entry("scripts", f"set {cluster['script_set'] or 'none yet'} is active")
     yield from _fence_lines(cluster["partitions"])
     left_ms = cluster["partitions"]["quarantine_left_ms"]
-    none = "none" if cluster["partitions"]["fences"] else "not known: no Redis answers"
+    none = "none" if cluster["partitions"]["fences"] else "not known: no Redis responds"
     quarantine = f"no new lock is granted for {lasting(left_ms)} yet" if left_ms > 0 else none
     yield from entry("quarantine", quarantine, "yellow" if left_ms > 0 else None)
 
 
 def _fence_lines(partitions: Mapping[str, Any]) -> Iterable[str]:
     found = ", ".join(f"{fence} in {counted(number, 'partition')}" for fence, number in partitions["fences"].items())
-    yield from entry("fences", found or "not seen: no Redis answers")
+    yield from entry("fences", found or "not seen: no Redis responds")
     astray = [f"{partition} has {fence}" for partition, fence in sorted(partitions["astray"].items())]
-    more = f" and {len(astray) - _ASTRAY_SHOWN} more" if len(astray) > _ASTRAY_SHOWN else ""
+    more = f" and {len(astray) - _MISMATCHES_SHOWN} more" if len(astray) > _MISMATCHES_SHOWN else ""
     if astray:
-        yield from entry("astray", ", ".join(astray[:_ASTRAY_SHOWN]) + more, "red")
+        yield from entry("mismatched", ", ".join(astray[:_MISMATCHES_SHOWN]) + more, "red")
 
 
 def _node_lines(cluster: Mapping[str, Any]) -> Iterable[str]:
     yield ""
-    rows = [("node", "heard", "generation", "installed", "leases up to", "duties in", "address")]
-    for url, one in sorted(cluster["nodes"].items(), key=lambda item: item[1]["name"]):
+    rows = [("node", "last contact", "generation", "installed", "leases up to", "owns", "address")]
+    for url, node in sorted(cluster["nodes"].items(), key=lambda item: item[1]["name"]):
         rows.append(
             (
-                one["name"],
-                "never" if one["heard_ms"] is None else f"{lasting(one['heard_ms'])} ago",
-                "-" if one["generation"] is None else str(one["generation"]),
-                one["shipped"] or "-",
-                lasting(one["lease_cover_ms"]),
-                counted(len(one["partitions"]), "partition"),
+                node["name"],
+                "never" if node["heard_ms"] is None else f"{lasting(node['heard_ms'])} ago",
+                "-" if node["generation"] is None else str(node["generation"]),
+                node["shipped"] or "-",
+                lasting(node["lease_cover_ms"]),
+                counted(len(node["partitions"]), "partition"),
                 url,
             )
         )
@@ -109,7 +109,7 @@ def _redis_lines(cluster: Mapping[str, Any]) -> Iterable[str]:
     rows = [("Redis", "role", "holds", "replicas", "appendonly", "appendfsync", "maxmemory-policy")]
     for address, view in cluster["redis"].items():
         if view is None:
-            rows.append((address, "no answer", "-", "-", "-", "-", "-"))
+            rows.append((address, "no response", "-", "-", "-", "-", "-"))
             continue
         role = "primary" if view["is_blessed"] else "not accepted"
         durability = (view["appendonly"], view["appendfsync"], view["maxmemory_policy"])
@@ -141,5 +141,7 @@ def adopt(*, cluster_id: str, quarantine_ms: int, node: Node, as_json: bool) -> 
     The other cluster must not run any more, because both would grant the same locks. A node that finds such data
     reports the id (error cluster_foreign).
     """
-    told = node.post("/cluster/adopt", cluster_id=cluster_id, quarantine_ms=quarantine_ms)
-    click.echo(json.dumps(told, indent=2) if as_json else f"the data of cluster {told['cluster_id']} is adopted")
+    response = node.post("/cluster/adopt", cluster_id=cluster_id, quarantine_ms=quarantine_ms)
+    click.echo(
+        json.dumps(response, indent=2) if as_json else f"the data of cluster {response['cluster_id']} is adopted"
+    )

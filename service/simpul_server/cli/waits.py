@@ -23,27 +23,29 @@ def waits(node: Node, as_json: bool) -> None:
     if as_json:
         click.echo(json.dumps(found, indent=2))
         return
-    silent = [one["name"] for one in node.get("/nodes")["nodes"] if one["is_heard"] is False]
+    silent = [member["name"] for member in node.get("/nodes")["nodes"] if member["is_heard"] is False]
     if silent:
-        click.echo(f"The leader does not hear {', '.join(silent)}. Requests that wait there are missing here.")
+        click.echo(f"Unreachable from the leader: {', '.join(silent)}. Requests that wait there are not listed.")
     click.echo(f"{counted(found['told'], 'wait')} known to the leader, {found['deadlocks']} ended for deadlocks")
-    forgotten_ms = found.get("forgotten_ms", 0)  # a node of an earlier release does not say it
+    forgotten_ms = found.get("forgotten_ms", 0)  # a node of an earlier release does not report it
     if forgotten_ms:
         until = when(int(wall_s() * 1000) + forgotten_ms)
-        click.echo(f"Redis lost data. Holders that it forgot are missing here, and may still be at work until {until}.")
+        click.echo(
+            f"Redis lost data. Holders whose locks were lost are not listed, and may still be working until {until}."
+        )
     if not found["waits"]:
         return
-    rows = [("owner", "waits for", "mode", "since", "place", "because of")]
+    rows = [("owner", "waits for", "mode", "since", "position", "blocked by")]
     rows += [
         (
-            one["owner"],
-            one["waits_for"],
-            one["mode"],
-            f"{lasting(one['waits_ms'])} ago",
-            str(one["position"]),
-            _blocked_by(one, is_anybody_forgotten=forgotten_ms > 0),
+            wait["owner"],
+            wait["waits_for"],
+            wait["mode"],
+            f"{lasting(wait['waits_ms'])} ago",
+            str(wait["position"]),
+            _blocked_by(wait, is_anybody_forgotten=forgotten_ms > 0),
         )
-        for one in found["waits"]
+        for wait in found["waits"]
     ]
     click.echo("\n".join(titled_table(rows)))
     if found["more"]:

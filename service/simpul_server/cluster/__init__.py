@@ -1,1 +1,1 @@
-"""Decisions of the cluster: shown, and changed by operators. Each operation is in the file of its name."""
+"""Endpoints that show and change the cluster state. Each operation is in the file of its name."""

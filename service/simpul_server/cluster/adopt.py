@@ -45,14 +45,14 @@ _ID = "6f1c2a9b0d4e4a52b7f3c1d2e3f40516"
     examples=(Example({"cluster_id": _ID, "quarantine_ms": 60000}, Adopted(True, _ID)),),
 )
 async def adopt(primaries: Primaries, authority: Authority, request: AdoptRequest, caller: Caller) -> Adopted:
-    """Take over the data in Redis of another cluster that is gone for good."""
+    """Take over the data in Redis of another cluster that is permanently lost."""
     member = authority.member
     state = member.machine.state
     refusals = [link.refusal for link in primaries.links]
     found = {refusal.fields["cluster_id"] for refusal in refusals if isinstance(refusal, ClusterForeign)}
     # Only ids found in Redis are accepted, because the log keeps every id for ever and has room for few.
     if request.cluster_id not in {*found, *state.adopted, state.cluster_id}:
-        reason = "is not the id of a cluster whose data Redis holds: see what GET /readyz says"
+        reason = "is not the id of a cluster whose data Redis holds: see GET /readyz"
         raise FieldInvalid(field="cluster_id", reason=reason)
     command = AdoptData(request.cluster_id, request.quarantine_ms)
     result = await member.decisions.propose(command, request.request_id, by=caller.access.key_id)

@@ -24,7 +24,7 @@ class DataLoss(msgspec.Struct):
     generation: int
     """Number of the generation that began."""
     is_certain: bool
-    """Whether data is gone for certain. False if Redis was restarted or replaced, and may have lost only its latest
+    """Whether data was definitely lost. False if Redis was restarted or replaced, and may have lost only its latest
     writes."""
     detail: str
     """What happened."""
@@ -38,17 +38,20 @@ def recent_losses(state: State) -> list[DataLoss]:
     """The latest first. Data may be lost at each generation but the first, unless an in-sync replica took over or a
     primary was added."""
     since_ms = (wall_s() - SHOWN_S) * 1000
-    return [_loss(one) for one in reversed(state.generations[1:]) if one.at_ms > since_ms and not one.is_intact]
+    newest_first = reversed(state.generations[1:])
+    return [
+        _loss(generation) for generation in newest_first if generation.at_ms > since_ms and not generation.is_intact
+    ]
 
 
 def _loss(begun: Generation) -> DataLoss:
     if begun.is_loss_certain:
         detail = f"{begun.why}. Messages, schedules, settings of topics and cached values that it lost are gone."
-        action = "Check that your topics and schedules are there, and publish again what is missing."
+        action = "Check that your topics and schedules are there, and republish missing messages."
         chapter = "simpuldatalost"
     else:
         detail = f"{begun.why}."
-        action = "How much that can be depends on how Redis saves its data: check what was written last before that."
+        action = "The possible loss depends on the persistence settings of Redis: check the last writes before that."
         chapter = "simpulredisrestarted"
     page = f"docs/operate/runbook.md#{chapter}"
     return DataLoss(begun.at_ms, begun.number, begun.is_loss_certain, detail, action, page)
@@ -56,9 +59,9 @@ def _loss(begun: Generation) -> DataLoss:
 
 def loss_metrics(state: State) -> Iterator[Metric]:
     found = recent_losses(state)
-    certain = sum(one.is_certain for one in found)
+    certain = sum(loss.is_certain for loss in found)
     about = "Generations that began within the last hour because Redis lost data, or may have lost some."
     return gauges(
-        ("simpul_recent_data_losses", "Times within the last hour that Redis lost data for certain.", certain),
+        ("simpul_recent_data_losses", "Times within the last hour that Redis definitely lost data.", certain),
         ("simpul_recent_generations", about, len(found)),
     )

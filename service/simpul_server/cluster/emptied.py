@@ -9,7 +9,7 @@ from simpul_server.decisions.leader.loss_reason import tells_of_emptying
 
 
 class Emptied(msgspec.Struct):
-    """The last time at which Redis, or a part of it, was found empty. A step back to older data does not count."""
+    """The last time at which Redis, or a part of it, was found empty. A rollback to older data does not count."""
 
     generation: int
     """Number of the generation that began then; 0 if it did not happen in the last 64 generations."""
@@ -26,7 +26,7 @@ class Emptied(msgspec.Struct):
 )
 async def emptied(authority: Authority) -> Emptied:
     """Show when Redis was last emptied. If `generation` has risen, declare your subscriptions, schedules and settings
-    again. The node answers from its memory, so clients may ask often."""
+    again. The node responds from memory, so clients may poll often."""
     for begun in reversed(authority.member.machine.state.generations):
         if begun.is_loss_certain and tells_of_emptying(begun.why):
             return Emptied(begun.number, begun.at_ms)

@@ -1,4 +1,4 @@
-"""Faults that keep the cluster from working, described in words."""
+"""Descriptions of the faults that keep the cluster from working."""
 
 import msgspec
 
@@ -31,15 +31,15 @@ def faults_of(authority: Authority, found: NodeHealth, nodes: dict[str, ClusterN
     """Current faults, the worst first."""
     if authority.removal.refusal is not None:
         return [_refused(_ALL, authority.removal.refusal)]
-    leaderless = _wrong_with_the_leader(authority, nodes)
+    leaderless = _leader_faults(authority, nodes)
     # Only the leader knows the state of the other nodes.
-    elsewhere = [] if leaderless else _wrong_elsewhere(authority, found, nodes)
+    elsewhere = [] if leaderless else _peer_faults(authority, found, nodes)
     refusal_of_keys = authority.refusal_of_keys()
     keys = [] if refusal_of_keys is None else [_refused(_ALL, refusal_of_keys)]
-    return [*keys, *leaderless, *_wrong_here(found), *elsewhere]
+    return [*keys, *leaderless, *_local_faults(found), *elsewhere]
 
 
-def _wrong_here(found: NodeHealth) -> list[ClusterFault]:
+def _local_faults(found: NodeHealth) -> list[ClusterFault]:
     """Faults that this node would report when it refuses requests."""
     if found.store is not None:
         return [_refused(_ALL, found.store, found.store_partitions)]
@@ -62,46 +62,46 @@ def in_words(refusal: SimpulError) -> tuple[str, str]:
     """What is wrong and what to do, for operators. A refusal itself is written for the client that sent the request."""
     if isinstance(refusal, OutcomeUnknown):
         detail = f"Redis or the network hangs: {refusal.fields['reason']}."
-        return detail, "See whether Redis runs, and what keeps it busy: its CPU, its disk and SLOWLOG."
+        return detail, "Check whether Redis runs, and what keeps it busy: its CPU, its disk and SLOWLOG."
     detail = refusal.detail.removesuffix(" Nothing was changed.").removesuffix(" The request was not sent.")
     return detail, refusal.advice
 
 
-def _wrong_with_the_leader(authority: Authority, nodes: dict[str, ClusterNode]) -> list[ClusterFault]:
+def _leader_faults(authority: Authority, nodes: dict[str, ClusterNode]) -> list[ClusterFault]:
     is_known = authority.member.runner.soft_state.leader is not None
     if is_known and any(node.heard_ms is not None for node in nodes.values()):
         return []
-    why = "The leader does not answer this node." if is_known else "There is no leader."
+    why = "The leader does not respond to this node." if is_known else "There is no leader."
     left_s = round(authority.delegation.left_s())
     return [
         ClusterFault(
             ["locks"],
             f"{why} New locks are granted here for {left_s} s at the most.",
             "Start the nodes that are missing: a majority of the voters must run and reach each other. If half of the "
-            "voters are gone for good, see docs/operate/change.md#a-lost-majority.",
+            "voters are permanently lost, see docs/operate/change.md#a-lost-majority.",
             page_about(NoDelegation.code),
         )
     ]
 
 
-def _wrong_elsewhere(authority: Authority, here: NodeHealth, nodes: dict[str, ClusterNode]) -> list[ClusterFault]:
+def _peer_faults(authority: Authority, here: NodeHealth, nodes: dict[str, ClusterNode]) -> list[ClusterFault]:
     silent_ms = authority.member.machine.setting("owner_silent_ms")
-    unheard = {url: node.name for url, node in nodes.items() if node.heard_ms is None or node.heard_ms > silent_ms}
-    found = [_lost(name, url_in(url)) for url, name in unheard.items() if url_in(url) != url]
-    silent = sorted(name for url, name in unheard.items() if url_in(url) == url)
+    unreachable = {url: node.name for url, node in nodes.items() if node.heard_ms is None or node.heard_ms > silent_ms}
+    found = [_lost(name, url_in(url)) for url, name in unreachable.items() if url_in(url) != url]
+    silent = sorted(name for url, name in unreachable.items() if url_in(url) == url)
     if silent:
-        detail = f"The leader does not hear {', '.join(silent)}: no lock is granted there."
-        action = "Start it again if its process has ended. If it runs, its log says why it does not reach the leader."
+        detail = f"Unreachable from the leader: {', '.join(silent)}. No lock is granted there."
+        action = "Restart it if its process has exited. If it is running, its log says why it cannot reach the leader."
         found.append(ClusterFault(["locks"], detail, action, "docs/operate/runbook.md#simpulnodedown"))
-    apart = sorted(node.name for url, node in nodes.items() if node.reaches_redis is False and url not in unheard)
+    apart = sorted(node.name for url, node in nodes.items() if node.reaches_redis is False and url not in unreachable)
     if apart and here.store is None:
         detail = f"Nodes without a connection to Redis: {', '.join(apart)}."
-        action = "See what GET /readyz says there."
+        action = "Check GET /readyz on those nodes."
         found.append(ClusterFault(_ALL, detail, action, page_about(StoreUnavailable.code)))
     return found
 
 
 def _lost(name: str, url: str) -> ClusterFault:
-    detail = f"The leader does not hear the voter {name}, and another node waits at its address."
+    detail = f"The voter {name} is unreachable from the leader, and another node waits at its address."
     action = f"Give that node its vote: simpul members promote {url} --in-place-of {url}"
     return ClusterFault(["locks"], detail, action, "docs/operate/change.md#replace-a-host-that-is-gone")

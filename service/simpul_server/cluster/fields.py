@@ -1,4 +1,4 @@
-"""Fields and errors of requests for a decision of the cluster."""
+"""Fields and errors of requests that go through Raft."""
 
 from typing import Annotated, Literal
 
@@ -23,7 +23,7 @@ DECISION_ERRORS = (NotCommitted, DecisionUnknown)
 
 
 class NodeChanged(Struct):
-    """The decision is made."""
+    """The change is committed."""
 
     ok: Literal[True]
     """Always true."""

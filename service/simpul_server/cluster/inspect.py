@@ -19,10 +19,10 @@ from simpul_server.store.topology.primaries import Primaries
 
 
 class InspectClusterRequest(msgspec.Struct, forbid_unknown_fields=True):
-    """How fresh the answer is."""
+    """The consistency of the read."""
 
     consistency: Literal["local", "strong"] = "local"
-    """`strong`: the answer includes every earlier decision."""
+    """`strong`: the response includes every change that was committed earlier."""
 
 
 class GenerationStart(msgspec.Struct):
@@ -50,7 +50,7 @@ class ForcedRelease(msgspec.Struct):
 
 
 class ClusterState(msgspec.Struct):
-    """Decisions of the cluster, as far as this node knows them."""
+    """The cluster state, as far as this node knows it."""
 
     wrong: list[ClusterFault]
     """Current faults, the worst first; empty if everything works."""
@@ -74,7 +74,7 @@ class ClusterState(msgspec.Struct):
     assignment: int
     """Number of the decision that assigned the partitions to their owners."""
     redis: dict[str, RedisView | None]
-    """Redis servers, by address; null for a server that does not answer."""
+    """Redis servers, by address; null for a server that does not respond."""
     partitions: PartitionsView
     """State of the partitions in Redis."""
     settings: dict[str, int]
@@ -118,8 +118,8 @@ _SCRIPT_SET = "3f0c9a1b2d4e"
     asks_redis=False,
 )
 async def inspect(primaries: Primaries, authority: Authority, request: InspectClusterRequest) -> ClusterState:
-    """Show the decisions of the cluster, as far as this node knows them. With `strong`, wait until it knows every
-    earlier decision."""
+    """Show the cluster state, as far as this node knows it. With `strong`, wait until the node has applied every
+    change that was committed earlier."""
     member = authority.member
     if request.consistency == "strong":
         await member.decisions.confirm_read()
@@ -135,7 +135,7 @@ async def inspect(primaries: Primaries, authority: Authority, request: InspectCl
         leader=member.members.url_of(runner.soft_state.leader) if runner.soft_state.leader else None,
         term=runner.soft_state.term,
         generation=state.generation,
-        generations=[GenerationStart(one.number, one.why, one.at_ms) for one in reversed(state.generations)],
+        generations=[GenerationStart(gen.number, gen.why, gen.at_ms) for gen in reversed(state.generations)],
         script_set=state.script_set,
         nodes=nodes,
         assignment=state.assignment,
@@ -143,8 +143,8 @@ async def inspect(primaries: Primaries, authority: Authority, request: InspectCl
         partitions=found.partitions,
         settings={name: machine.setting(name) for name in CLUSTER_SETTINGS},
         forced_releases=[
-            ForcedRelease(one.at_ms, one.resource, one.reason, [EndedHold(*hold) for hold in one.holds])
-            for one in reversed(state.forced)
+            ForcedRelease(release.at_ms, release.resource, release.reason, [EndedHold(*hold) for hold in release.holds])
+            for release in reversed(state.forced)
         ],
         applied_index=runner.applied,
         warnings=inspection.warnings(servers, machine),

@@ -16,11 +16,11 @@ class NodeListed(msgspec.Struct):
     name: str
     """Name of the node."""
     votes: bool
-    """Whether the node votes on decisions of the cluster. A learner does not: it only follows."""
+    """Whether the node votes in Raft. A learner does not: it only follows."""
     leads: bool
-    """Whether the node is the leader, as far as the answering node knows."""
+    """Whether the node is the leader, as far as the responding node knows."""
     is_heard: bool | None
-    """Whether the leader got a report from the node recently; null if no leader answers."""
+    """Whether the leader got a report from the node recently; null if no leader responds."""
 
 
 class Nodes(msgspec.Struct):
@@ -47,9 +47,9 @@ async def list_nodes(authority: Authority) -> Nodes:
     member = authority.member
     silent_ms = member.machine.setting("owner_silent_ms")
     try:
-        heard = await authority.leader.nodes()
+        reports = await authority.leader.nodes()
     except NotCommitted:
-        heard = None
+        reports = None
     members, leader = member.members, member.runner.soft_state.leader
     found = [
         NodeListed(
@@ -57,7 +57,7 @@ async def list_nodes(authority: Authority) -> Nodes:
             name=member.name_of(node),
             votes=node in members.voters,
             leads=node == leader,
-            is_heard=None if heard is None else node in heard and heard[node].heard_ms <= silent_ms,
+            is_heard=None if reports is None else node in reports and reports[node].heard_ms <= silent_ms,
         )
         for node in members.names
         if node != member.id or authority.removal.refusal is None

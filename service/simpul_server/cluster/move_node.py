@@ -34,7 +34,6 @@ _URL = "http://127.0.0.1:8004"
     examples=(Example({"url": "http://127.0.0.1:8002", "to": _URL}, NodeChanged(True, _URL)),),
 )
 async def move_node(authority: Authority, request: MoveNodeRequest, caller: Caller) -> NodeChanged:
-    """Look for a node at another address from now on. It keeps its folder, its vote and its locks. Stop it at its
-    earlier address first."""
+    """Change the address of a node. It keeps its folder, its vote and its locks. Stop it at its old address first."""
     await authority.move_member(request.url, request.to, by=caller.access.key_id)
     return NodeChanged(True, request.to)

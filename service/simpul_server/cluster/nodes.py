@@ -26,21 +26,21 @@ class ClusterNode(msgspec.Struct):
     lease_cover_ms: int
     """Longest lease, in milliseconds, that the node may grant without announcing it."""
     partitions: list[int]
-    """Partitions whose duties the node does."""
+    """Partitions whose background tasks the node runs."""
 
 
 async def nodes_of(authority: Authority) -> dict[str, ClusterNode]:
     state = authority.member.machine.state
     try:
-        heard = await authority.leader.nodes()
+        reports = await authority.leader.nodes()
     except NotCommitted:
-        heard = {}  # no leader: shown as not heard
+        reports = {}  # no leader: shown as never contacted
     nodes = {}
     for url, member in authority.member.by_url().items():
         node = state.nodes.get(member)
         if node is None:
             continue  # it is being registered
-        view = heard.get(member)
+        view = reports.get(member)
         nodes[url] = ClusterNode(
             name=node.name,
             votes=member in authority.member.members.voters,

@@ -19,7 +19,7 @@ class PromoteNodeRequest(msgspec.Struct, forbid_unknown_fields=True):
     url: Url
     """`SELF_URL` of the node, as shown by `GET /nodes`."""
     in_place_of: Annotated[str, msgspec.Meta(max_length=2048)] = ""
-    """URL of a voter that is gone for good. It is removed as soon as the new node votes. It may be the same URL."""
+    """URL of a voter that is permanently lost. It is removed as soon as the new node votes. It may be the same URL."""
 
 
 _URL = "http://127.0.0.1:8004"
@@ -33,7 +33,7 @@ _URL = "http://127.0.0.1:8004"
     examples=(Example({"url": _URL}, NodeChanged(True, _URL)),),
 )
 async def promote_node(authority: Authority, request: PromoteNodeRequest, caller: Caller) -> NodeChanged:
-    """Let a learner vote on decisions. A node that already votes stays as it is."""
+    """Turn a learner into a voter. Has no effect on a voter."""
     by = caller.access.key_id
     if request.in_place_of:
         await authority.leader.replace_member(request.in_place_of, request.url, by=by)

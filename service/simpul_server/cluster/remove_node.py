@@ -29,6 +29,6 @@ _URL = "http://127.0.0.1:8004"
     examples=(Example({"url": _URL}, NodeChanged(True, _URL)),),
 )
 async def remove_node(authority: Authority, request: RemoveNodeRequest, caller: Caller) -> NodeChanged:
-    """Remove a node from the cluster, even if it is gone for good. If it still runs, stop it first."""
+    """Remove a node from the cluster, even if it is permanently lost. If it still runs, stop it first."""
     await authority.leader.change_member("remove", request.url, by=caller.access.key_id)
     return NodeChanged(True, request.url)

@@ -14,7 +14,7 @@ from simpul_server.error_registry import DiskInUse, DiskNotRegistered
 
 
 class ReplaceDiskRequest(msgspec.Struct, forbid_unknown_fields=True):
-    """Which disk is lost for good."""
+    """Which disk is permanently lost."""
 
     url: Annotated[str, msgspec.Meta(min_length=1, max_length=2048)]
     """`SELF_URL` of the node."""
@@ -42,6 +42,6 @@ _URL = "http://127.0.0.1:8003"
     examples=(Example({"url": _URL, "lost": "6f1c2a9b0d4e4a52b7f3c1d2e3f40516"}, DiskReplaced(True, _URL)),),
 )
 async def replace_disk(authority: Authority, request: ReplaceDiskRequest, caller: Caller) -> DiskReplaced:
-    """Declare the disk of a node lost for good, so that the node may return with an empty one."""
+    """Declare the disk of a node permanently lost, so that the node may return with an empty one."""
     await authority.leader.declare_lost(request.url, request.lost, request.request_id, by=caller.access.key_id)
     return DiskReplaced(True, request.url)

@@ -42,8 +42,8 @@ _HEADERS = {
 def load_files() -> dict[str, tuple[bytes, bytes]]:
     """The files by name, each in its original and its compressed form."""
     root = files(__name__) / "static"
-    found = {one.name: one.read_bytes() for one in root.iterdir() if one.is_file()}
-    found |= {f"vendor/{one.name}": one.read_bytes() for one in (root / "vendor").iterdir()}
+    found = {file.name: file.read_bytes() for file in root.iterdir() if file.is_file()}
+    found |= {f"vendor/{file.name}": file.read_bytes() for file in (root / "vendor").iterdir()}
     return {name: (data, gzip.compress(data, mtime=0)) for name, data in found.items()}
 
 
@@ -74,7 +74,7 @@ def _document(name: str) -> tuple[bytes, bytes]:
 
 async def _send(request: Request) -> Response:
     name = request.path_params.get("name", "index.html")
-    return _answer(request, name, load_files().get(name))
+    return _response(request, name, load_files().get(name))
 
 
 async def _send_document(request: Request) -> Response:
@@ -84,13 +84,13 @@ async def _send_document(request: Request) -> Response:
     """
     name = request.path_params["name"]
     if "text/html" in request.headers.get("accept", ""):
-        return _answer(request, "docs.html", load_files()["docs.html"])
+        return _response(request, "docs.html", load_files()["docs.html"])
     if name in moved():
         return RedirectResponse(f"/docs/{moved()[name]}", 301, _HEADERS)
-    return _answer(request, name, _document(name) if name in documents() else None)
+    return _response(request, name, _document(name) if name in documents() else None)
 
 
-def _answer(request: Request, name: str, found: tuple[bytes, bytes] | None) -> Response:
+def _response(request: Request, name: str, found: tuple[bytes, bytes] | None) -> Response:
     if found is None:
         return Response(status_code=404)
     headers = {**_HEADERS, "content-type": f"{_TYPES[name.rpartition('.')[2]]}; charset=utf-8"}

@@ -42,7 +42,7 @@ _PROBE_EVERY_S = 0.02
 _SHOWN_LINES = 8
 _OK = 200
 _NOT_OURS = (
-    "waiting %g s for somebody to decide: this Redis holds the data of the cluster %s. If that one is gone for good, "
+    "waiting %g s for an operator: this Redis holds the data of the cluster %s. If that one is permanently lost, "
     "take its data over: simpul adopt %s --quarantine-ms N --url %s"
 )
 _SOURCE = str(Path(__file__).resolve().parent.parent.parent)
@@ -66,7 +66,7 @@ class Options:
 
 
 def run(options: Options) -> int:
-    """Start the cluster and run until it is told to stop. Raises UpError or ConfigError."""
+    """Start the cluster and run until a stop signal arrives. Raises UpError or ConfigError."""
     settings = config.load({**os.environ, **_node_settings(options, "127.0.0.1", 1, options.redis_url)})
     colour = logs.wants_colour(settings.log_colour, sys.stderr, os.environ)
     logs.setup("up", level=settings.log_level, colour=colour)
@@ -94,10 +94,10 @@ class Cluster:
         self._started = perf_counter()
 
     async def run(self) -> int:
-        """Run the cluster. Returns 0 when it is told to stop. Raises UpError."""
+        """Run the cluster. Returns 0 after a stop signal. Raises UpError."""
         loop = asyncio.get_running_loop()
         for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-            loop.add_signal_handler(number, self._told_to_stop)
+            loop.add_signal_handler(number, self._on_stop_signal)
         starting = asyncio.create_task(self._start(), name="start the cluster")
         try:
             either: tuple[asyncio.Future[Any], ...] = (starting, self._over)
@@ -112,11 +112,11 @@ class Cluster:
             await asyncio.gather(starting, return_exceptions=True)
             await self._stop()
 
-    def _told_to_stop(self) -> None:
+    def _on_stop_signal(self) -> None:
         if not self._over.done():
             self._over.set_result(0)
             return
-        log.warning("told to stop again: killing what still runs")
+        log.warning("second stop signal: killing the remaining processes")
         for running in self._children():
             running.kill()
 
@@ -151,7 +151,7 @@ class Cluster:
         # The nodes run the code that is running now. -P keeps Python from importing modules of the user's folder.
         env["PYTHONPATH"] = os.pathsep.join(filter(None, (_SOURCE, env.get("PYTHONPATH"))))
         command = (sys.executable, "-P", "-m", "simpul_server.cli", "node")
-        node = await child_process.start(f"n{number}", command, env=env, on_line=self._pass_on)
+        node = await child_process.start(f"n{number}", command, env=env, on_line=self._forward_line)
         self._nodes.append(node)
         self._watch(node)
 
@@ -168,12 +168,12 @@ class Cluster:
     def _crash_report(self, ended: Child, exit_code: int) -> str:
         is_redis = self._redis is not None and ended is self._redis.child
         lines = self._redis.last_lines(_SHOWN_LINES) if self._redis and is_redis else list(ended.tail)[-_SHOWN_LINES:]
-        said = "".join(f"\n    {line}" for line in lines) or "\n    (nothing)"
+        output = "".join(f"\n    {line}" for line in lines) or "\n    (nothing)"
         # If one part of the cluster is missing, it behaves differently from what was asked for. So it stops completely,
         # and nobody develops against an incomplete cluster without noticing.
         how = child_process.how_it_ended(exit_code)
         return (
-            f"{ended.name} {how}, so the others are stopped too. Its last lines:{said}\n"
+            f"{ended.name} {how}, so the others are stopped too. Its last lines:{output}\n"
             f"The data in {self._options.data} is kept: start again once the cause is gone."
         )
 
@@ -194,7 +194,7 @@ class Cluster:
         every = [*self._nodes, *([self._redis.child] if self._redis else [])]
         return [running for running in every if running.exit_code is None]
 
-    def _pass_on(self, line: str) -> None:
+    def _forward_line(self, line: str) -> None:
         self._print(line, to_stderr=True)
 
     def _print(self, text: str, *, to_stderr: bool = False) -> None:
@@ -261,16 +261,16 @@ async def _until_ready(urls: list[str], *, owns_redis: bool) -> None:
     With `owns_redis`, data of another cluster in that Redis is taken over. That cluster used the same folder before,
     with other ports or another number of nodes. It has ended, because this process now has the lock of the folder.
     """
-    answers = dict.fromkeys(urls, "it does not answer")
+    reasons = dict.fromkeys(urls, "it does not respond")
     seen: set[str] = set()
     """Former clusters that were adopted or reported."""
 
-    async def one(url: str) -> None:
-        while answers[url]:
-            status, body = await _ask(url, "GET /readyz")
-            answers[url] = "" if status == _OK else str(body.get("detail") or f"it answers with status {status}")
-            if MIGRATION_NOTICE in answers[url]:
-                deadline.reschedule(asyncio.get_running_loop().time() + READY_S)  # that takes as long as it takes
+    async def wait_for(url: str) -> None:
+        while reasons[url]:
+            status, body = await _request(url, "GET /readyz")
+            reasons[url] = "" if status == _OK else str(body.get("detail") or f"it responds with status {status}")
+            if MIGRATION_NOTICE in reasons[url]:
+                deadline.reschedule(asyncio.get_running_loop().time() + READY_S)  # a migration has no time limit
             former = str(body.get("cluster_id")) if body.get("code") == ClusterForeign.code else ""
             if former and former not in seen:
                 seen.add(former)
@@ -278,14 +278,14 @@ async def _until_ready(urls: list[str], *, owns_redis: bool) -> None:
                     log.warning(_NOT_OURS, READY_S, former, former, url)
                 elif not await _adopt(url, former):
                     seen.discard(former)
-            if answers[url]:
+            if reasons[url]:
                 await asyncio.sleep(_PROBE_EVERY_S)
 
     try:
         async with asyncio.timeout(READY_S) as deadline:
-            await asyncio.gather(*map(one, urls))
+            await asyncio.gather(*map(wait_for, urls))
     except TimeoutError:
-        late = "".join(f"\n    {url}: {reason}" for url, reason in answers.items() if reason)
+        late = "".join(f"\n    {url}: {reason}" for url, reason in reasons.items() if reason)
         raise UpError(f"not every node was ready within {READY_S:g} s, so all are stopped:{late}") from None
 
 
@@ -293,20 +293,20 @@ async def _adopt(url: str, cluster_id: str) -> bool:
     """Takes over the data of a former cluster without a quarantine. Redis ended regularly and started with all its
     data, so it has forgotten no lock.
     """
-    status, body = await _ask(url, "POST /cluster/adopt", {"cluster_id": cluster_id, "quarantine_ms": 0})
+    status, body = await _request(url, "POST /cluster/adopt", {"cluster_id": cluster_id, "quarantine_ms": 0})
     if status != _OK:
         log.info("the data of cluster %s is not adopted yet: %s", cluster_id, body.get("detail", status))
         return False
     log.info(
-        "adopted what Redis holds of cluster %s, which ran in this folder before with other nodes; no quarantine, "
-        "for Redis lost nothing",
+        "adopted the data of cluster %s, which ran in this folder before with other nodes; no quarantine, "
+        "because Redis lost nothing",
         cluster_id,
     )
     return True
 
 
-async def _ask(url: str, what: str, fields: dict[str, Any] | None = None) -> tuple[int, dict[str, Any]]:
-    """Status and fields of the answer. Without an answer, the status is 0 and `detail` has the reason. This sends a
+async def _request(url: str, what: str, fields: dict[str, Any] | None = None) -> tuple[int, dict[str, Any]]:
+    """Status and fields of the response. Without a response, the status is 0 and `detail` has the reason. This sends a
     plain request, because importing an HTTP client takes longer than all requests together."""
     host, _, port = url.removeprefix("http://").rpartition(":")
     body = b"" if fields is None else json.dumps(fields).encode()
@@ -315,12 +315,12 @@ async def _ask(url: str, what: str, fields: dict[str, Any] | None = None) -> tup
         reader, writer = await asyncio.open_connection(host.strip("[]"), int(port))
         try:
             writer.write(head.encode() + body)
-            answer = await reader.read()
+            response = await reader.read()
         finally:
             writer.close()
     except OSError as error:
-        return 0, {"detail": f"it does not answer ({error.strerror})"}
-    status_line, _, rest = answer.partition(b"\r\n")
+        return 0, {"detail": f"it does not respond ({error.strerror})"}
+    status_line, _, rest = response.partition(b"\r\n")
     try:
         found = json.loads(rest.partition(b"\r\n\r\n")[2])
         return int(status_line.split()[1]), found if isinstance(found, dict) else {}
@@ -376,7 +376,7 @@ def _check_ports(options: Options, host: str) -> None:
 
 def _port_refusal(port: int, option: str, host: str, error: OSError) -> str:
     if isinstance(error, PermissionError):
-        return f"port {port} needs more rights than this user has: choose another {option}"
+        return f"port {port} needs privileges that this user lacks: choose another {option}"
     if "in use" in str(error.strerror):
         return f"port {port} is in use by another program: choose another {option} or stop it"
     return f"cannot listen on {host} port {port}: {error.strerror}; is SIMPUL_HOST an address of this machine?"

@@ -153,7 +153,7 @@ def _group(script: LuaScript, keys: Keys, given: Mapping[str, list[str]]) -> Pla
         raise _misuse(script, "operations is missing, or empty")
     try:
         request = msgspec.json.decode(b'{"operations":%s}' % text.encode(), type=AtomicRequest)
-        ids = [one.id for one in request.operations if isinstance(one, PublishMessage) and one.id is not None]
+        ids = [op.id for op in request.operations if isinstance(op, PublishMessage) and op.id is not None]
         plan = Plan(keys, request, ids, lambda name: Topic(keys, name))
         for number, operation in enumerate(request.operations):
             plan.add(number, operation)
@@ -273,8 +273,8 @@ def _keys(script: LuaScript, places: list[Place]) -> tuple[bytes, ...]:
 
     # Only subscriptions have shared payloads.
     left_out = "" if SUBSCRIPTION_MARK in places[0].name or not script.keys[-1].is_optional else "shared"
-    built = [key(one.name, places[0]) for one in script.keys if not one.repeats and one.name != left_out]
-    repeated = [one.name for one in script.keys if one.repeats]
+    built = [key(arg.name, places[0]) for arg in script.keys if not arg.repeats and arg.name != left_out]
+    repeated = [arg.name for arg in script.keys if arg.repeats]
     others = places[1:] if repeated and repeated[0].startswith(OF_OTHERS) else places
     built += (key(name, place) for place in others for name in repeated)
     return tuple(built)
@@ -284,10 +284,10 @@ def _known_values(keys: Keys, config: Config, standing: Standing, has_request_id
     """The values that a node would fill in by itself, as far as they are in Redis."""
     generation = standing.fence.partition(".")[0]
     assignment, _, node = standing.duty.partition(" ")
-    told = {"cluster_id": standing.cluster_id, "assignment": assignment, "node": node}
+    stored = {"cluster_id": standing.cluster_id, "assignment": assignment, "node": node}
     floor = str(int(generation) << COUNTER_BITS) if generation.isdecimal() else ""
     return {
-        **{name: value for name, value in told.items() if value},
+        **{name: value for name, value in stored.items() if value},
         "fence": standing.fence,
         "fingerprint": "redis-cli" if has_request_id else "",
         "fingerprints": "1:redis-cli" if has_request_id else "",
@@ -367,7 +367,7 @@ def _is_json(text: str) -> bool:
 def _escaped(word: str) -> str:
     """The word as redis-cli reads it with --quoted-input."""
     raw = word.encode("utf-8", "surrogateescape")
-    return '"' + "".join(chr(one) if 32 <= one < 127 and one not in b'"\\' else f"\\x{one:02x}" for one in raw) + '"'
+    return '"' + "".join(chr(c) if 32 <= c < 127 and c not in b'"\\' else f"\\x{c:02x}" for c in raw) + '"'
 
 
 def _texts(values: Iterable[bytes]) -> list[str]:

@@ -51,13 +51,13 @@ class LocalRedis:
         return [*self.child.tail, *filter(None, logged.splitlines())][-count:]
 
     async def stop(self) -> None:
-        """Stop the server regularly: on SIGTERM, Redis writes and fsyncs its AOF before it ends."""
+        """Stop the server gracefully: on SIGTERM, Redis writes and fsyncs its AOF before it ends."""
         await self.child.stop(STOP_GRACE_S)
 
 
 async def start(folder: Path, *, port: int = 0, appendfsync: str = "everysec", password: str = "") -> LocalRedis:
-    """Start a server with its data in `folder`, and return once it answers PING. Port 0 means any free port. Without a
-    `password`, every user of the machine can use the server.
+    """Start a server with its data in `folder`, and return once it replies to PING. Port 0 means any free port. Without
+    a `password`, every user of the machine can use the server.
 
     Raises LocalRedisError.
     """
@@ -72,7 +72,7 @@ async def start(folder: Path, *, port: int = 0, appendfsync: str = "everysec", p
     raise LocalRedisError(
         f"no installed server can read the data in {folder}, which is left as it is. It needs "
         f"{redis_files.reader_of(folder)}: put that on the PATH (conda-forge has valkey-server and redis-server, "
-        f"Homebrew valkey and redis), or begin afresh with another --data{''.join(reasons)}"
+        f"Homebrew valkey and redis), or start from scratch with another --data{''.join(reasons)}"
     )
 
 
@@ -133,39 +133,39 @@ async def _start_once(program: Path, folder: Path, port: int, appendfsync: str, 
 
 
 async def _wait_until_ready(redis: LocalRedis) -> None:
-    """Waits for PONG. A server that reads its AOF answers LOADING, which may take any length of time."""
+    """Waits for PONG. A server that loads its AOF replies LOADING, which may take any length of time."""
     loop = asyncio.get_running_loop()
     deadline = loop.time() + START_S
     is_loading = False
     while redis.child.exit_code is None:
-        answer = await _ping(redis)
-        if answer.startswith(b"+PONG"):
+        reply = await _ping(redis)
+        if reply.startswith(b"+PONG"):
             return
-        if answer.startswith(b"-LOADING"):
+        if reply.startswith(b"-LOADING"):
             if not is_loading:
-                log.info("Redis reads its data back from %s", redis.log_path.parent)
+                log.info("Redis is loading its data from %s", redis.log_path.parent)
             is_loading = True
         elif loop.time() > deadline:
             raise LocalRedisError(
-                f"Redis has not answered on port {redis.port} for {START_S:g} s: {_last_output(redis)}"
+                f"Redis has not responded on port {redis.port} for {START_S:g} s: {_last_output(redis)}"
             )
         await asyncio.sleep(_PROBE_EVERY_S)
     await redis.child.ended()
-    said = _last_output(redis)
-    if "Address already in use" in said:
+    output = _last_output(redis)
+    if "Address already in use" in output:
         raise _PortTaken(f"port {redis.port} is in use by another program: choose another for Redis or stop it")
-    if redis_files.was_unreadable(said):
-        raise _Unreadable(redis.last_lines(1)[0].partition(" # ")[2] or said)
+    if redis_files.was_unreadable(output):
+        raise _Unreadable(redis.last_lines(1)[0].partition(" # ")[2] or output)
     raise LocalRedisError(
-        f"Redis {child_process.how_it_ended(redis.child.exit_code)} while starting on {redis.log_path.parent}: {said}"
+        f"Redis {child_process.how_it_ended(redis.child.exit_code)} while starting on {redis.log_path.parent}: {output}"
     )
 
 
 async def _ping(redis: LocalRedis) -> bytes:
-    """The server's answer to PING; empty if it does not answer.
+    """The server's reply to PING; empty if there is none.
 
-    An answer counts only if it comes from our own process. If another server had taken the port before, it would also
-    answer PING, and the nodes would write into its data.
+    A reply counts only if it comes from our own process. If another server had taken the port before, it would also
+    reply to PING, and the nodes would write into its data.
     """
     try:
         async with asyncio.timeout(1):
@@ -175,18 +175,18 @@ async def _ping(redis: LocalRedis) -> bytes:
                     writer.write(f"AUTH {redis.password}\r\n".encode())
                     await reader.readline()
                 writer.write(b"PING\r\nINFO server\r\n")
-                answer = await reader.readline()
+                reply = await reader.readline()
                 header = await reader.readline()
                 about = await reader.readexactly(int(header[1:])) if header.startswith(b"$") else b""
             finally:
                 writer.close()
     except (OSError, TimeoutError, ValueError, asyncio.IncompleteReadError):
         return b""
-    return answer if f"process_id:{redis.child.pid}\r\n".encode() in about else b""
+    return reply if f"process_id:{redis.child.pid}\r\n".encode() in about else b""
 
 
 def _last_output(redis: LocalRedis) -> str:
-    return " | ".join(redis.last_lines(5)) or "it said nothing"
+    return " | ".join(redis.last_lines(5)) or "no output"
 
 
 def _programs() -> list[Path]:

@@ -15,8 +15,8 @@ def would_ignore(program: Path, folder: Path) -> bool:
     """Whether this server would not find the data in the folder. Raises OSError."""
     if not (folder / _PARTS).is_dir():
         return False
-    said = subprocess.run([program, "--version"], capture_output=True, text=True, check=False).stdout
-    return re.search(r" v=[1-6]\.", said) is not None
+    output = subprocess.run([program, "--version"], capture_output=True, text=True, check=False).stdout
+    return re.search(r" v=[1-6]\.", output) is not None
 
 
 def was_unreadable(last_lines: str) -> bool:

@@ -21,7 +21,7 @@ _DEFAULTS = "".join(
     f"    {json.dumps(name)}: {json.dumps(value) if isinstance(value, str) else value},\n"
     for name, value in msgspec.to_builtins(TopicSettings()).items()
 )
-_HEAD = f'''"""What the client sends and what it is answered: the fields are those of docs/reference/api.md.
+_HEAD = f'''"""The client's request and response types. The fields are those of docs/reference/api.md.
 
 A field that is None is not sent. Made from the operations of simpul_server/catalog.py by `make generate`; do not edit.
 """
@@ -96,7 +96,7 @@ def _classes(kind: type, known: set[type], path: str = "") -> Iterator[str]:
         annotation, default = _annotation(field.type), ""
         if not field.required:
             annotation = annotation.removesuffix(" | None")
-            # For raw JSON, a missing value could not be told from a null.
+            # For raw JSON, a missing value could not be distinguished from a null.
             absent = ("UnsetType", "UNSET") if annotation == "Raw" else ("None", "None")
             annotation, default = f"{annotation} | {absent[0]}", f" = {absent[1]}"
         yield f"    {field.encode_name}: {annotation}{default}\n"
@@ -107,18 +107,18 @@ def _classes(kind: type, known: set[type], path: str = "") -> Iterator[str]:
 def _structs_in(described: inspect.StructType) -> Iterator[type]:
     waiting: list[inspect.Type] = [field.type for field in described.fields]
     while waiting:
-        one = waiting.pop(0)
-        match one:
+        info = waiting.pop(0)
+        match info:
             case inspect.StructType():
-                yield one.cls
+                yield info.cls
             case inspect.Metadata():
-                waiting.append(one.type)
+                waiting.append(info.type)
             case inspect.ListType():
-                waiting.append(one.item_type)
+                waiting.append(info.item_type)
             case inspect.DictType():
-                waiting.append(one.value_type)
+                waiting.append(info.value_type)
             case inspect.UnionType():
-                waiting += one.types
+                waiting += info.types
 
 
 def _annotation(kind: inspect.Type) -> str:  # noqa: PLR0911 - a table
@@ -134,7 +134,7 @@ def _annotation(kind: inspect.Type) -> str:  # noqa: PLR0911 - a table
         case inspect.StructType():
             return kind.cls.__name__
         case inspect.LiteralType():
-            # A node of a newer release may answer with a further word.
+            # A node of a newer release may respond with a new value.
             return type(kind.values[0]).__name__
     plain = {
         inspect.StrType: "str",

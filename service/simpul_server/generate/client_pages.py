@@ -75,7 +75,7 @@ _FUNCTIONS = (around_every_job, current_job, run_worker)
 
 
 def _client_page() -> str:
-    functions = [f"### {one.__name__}\n\n**`{one.__name__}{_signature(one)}`**\n\n{_doc(one)}\n" for one in _FUNCTIONS]
+    functions = [f"### {fn.__name__}\n\n**`{fn.__name__}{_signature(fn)}`**\n\n{_doc(fn)}\n" for fn in _FUNCTIONS]
     return with_parts("docs/reference/client.md", {"names": "\n".join([*map(_about, _CLASSES), *functions])})
 
 
@@ -96,7 +96,9 @@ def _about(kind: type[Any]) -> str:
 def _signature(function: Any) -> str:
     signature = inspect.signature(function)
     shown = [
-        one.replace(annotation=inspect.Parameter.empty) for name, one in signature.parameters.items() if name != "self"
+        param.replace(annotation=inspect.Parameter.empty)
+        for name, param in signature.parameters.items()
+        if name != "self"
     ]
     return str(signature.replace(parameters=shown, return_annotation=inspect.Signature.empty))
 
@@ -113,10 +115,10 @@ def _attributes(kind: type[Any]) -> Iterator[tuple[str, str]]:
         yield from _attributes(PublishOptions)
     tree = ast.parse(textwrap.dedent(inspect.getsource(kind))).body[0]
     assert isinstance(tree, ast.ClassDef)  # noqa: S101 - what a class is made from
-    begin = [one.body for one in tree.body if isinstance(one, ast.FunctionDef) and one.name == "__init__"]
+    begin = [node.body for node in tree.body if isinstance(node, ast.FunctionDef) and node.name == "__init__"]
     for body, kind_of_name in ((tree.body, ast.Name), *((body, ast.Attribute) for body in begin)):
-        for one, following in zip(body, [*body[1:], ast.Pass()], strict=True):
-            target = _target(one)
+        for node, following in zip(body, [*body[1:], ast.Pass()], strict=True):
+            target = _target(node)
             if isinstance(target, ast.Name | ast.Attribute) and isinstance(target, kind_of_name):
                 text = following.value if isinstance(following, ast.Expr) else None
                 name = target.id if isinstance(target, ast.Name) else target.attr

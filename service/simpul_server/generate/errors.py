@@ -22,7 +22,7 @@ _FIELDS_BESIDE_TEXT = {
     "operation_refused": (("refusal", "dict[str, Any]", "The problem of that operation, with its `code`."),),
 }
 """Fields of an error that its sentence does not contain: name, type and meaning."""
-_CLIENT_HEAD = '''"""One class for each refusal that a node can answer.
+_CLIENT_HEAD = '''"""One class for each error that a node can return.
 
 Made from lua/errors.toml by `make generate`; do not edit.
 """

@@ -72,7 +72,7 @@ def broken(promised: Iterable[str], facts: set[str]) -> list[str]:
             continue
         subject, _, fact = line.partition(": ")
         alike = found[1] if found else f"{subject}: {fact.partition(' ')[0]}"
-        now = sorted(one.partition(": ")[2] for one in facts if one.startswith(alike))
+        now = sorted(other.partition(": ")[2] for other in facts if other.startswith(alike))
         lost.append(f"{line}  (now: {', '.join(now) or 'gone'})")
     return lost
 
@@ -112,9 +112,9 @@ def _http() -> Iterator[str]:
             route = f"http {method.upper()} {path}"
             yield f"{route}: is {endpoint['operationId']}"
             parameters = endpoint.get("parameters", ())
-            yield _requires(route, (one["name"] for one in parameters if one.get("required")))
-            for one in parameters:
-                yield from _taken(f"{route} {one['in']} {one['name']}", one["schema"], schemas)
+            yield _requires(route, (param["name"] for param in parameters if param.get("required")))
+            for param in parameters:
+                yield from _taken(f"{route} {param['in']} {param['name']}", param["schema"], schemas)
             for content in endpoint.get("requestBody", {}).get("content", {}).values():
                 yield from _taken(f"{route} body", content["schema"], schemas)
             for content in endpoint["responses"]["200"].get("content", {}).values():
@@ -127,8 +127,8 @@ def _forms(schema: Schema, schemas: Schema) -> Iterator[Schema]:
     if "$ref" in schema:
         yield from _forms(schemas[schema["$ref"].rpartition("/")[2]], schemas)
     elif alternatives := schema.get("anyOf") or schema.get("oneOf"):
-        for one in alternatives:
-            yield from _forms(one, schemas)
+        for option in alternatives:
+            yield from _forms(option, schemas)
     else:
         kinds = schema.get("type", "any")
         yield from ({**schema, "type": kind} for kind in (kinds if isinstance(kinds, list) else [kinds]))
@@ -140,7 +140,7 @@ def _taken(subject: str, schema: Schema, schemas: Schema) -> Iterator[str]:
         yield f"{subject}: default {_shown(schema['default'])}"
     for number, form in enumerate(_forms(schema, schemas)):
         if fields := form.get("properties"):
-            tag = next((one["const"] for one in fields.values() if "const" in one), None)
+            tag = next((prop["const"] for prop in fields.values() if "const" in prop), None)
             named = f"{subject}({tag or form['required'][0]})" if tag or number else subject
             yield _requires(named, form.get("required", ()))
             for name, field in fields.items():
@@ -155,7 +155,7 @@ def _taken(subject: str, schema: Schema, schemas: Schema) -> Iterator[str]:
 
 
 def _given(subject: str, schema: Schema, schemas: Schema) -> Iterator[str]:
-    """What a part of an answer is."""
+    """What a part of a response is."""
     for form in _forms(schema, schemas):
         if form["type"] != "null":
             yield f"{subject}: is {form['type']}"
@@ -185,37 +185,41 @@ def _limits() -> Iterator[str]:
 
 def _commands(command: click.Command, name: str) -> Iterator[str]:
     subject, context = f"command {name}", click.Context(command)
-    yield _requires(subject, (one.opts[0] for one in command.params if one.required and isinstance(one, click.Option)))
-    arguments = [one for one in command.params if isinstance(one, click.Argument)]
-    for one in command.params:
-        words = [f"argument {arguments.index(one) + 1}"] if one in arguments else (*one.opts, *one.secondary_opts)
+    yield _requires(
+        subject, (param.opts[0] for param in command.params if param.required and isinstance(param, click.Option))
+    )
+    arguments = [param for param in command.params if isinstance(param, click.Argument)]
+    for param in command.params:
+        words = (
+            [f"argument {arguments.index(param) + 1}"] if param in arguments else (*param.opts, *param.secondary_opts)
+        )
         for word in words:
-            yield from _parameter(f"{subject} {word}", one)
+            yield from _parameter(f"{subject} {word}", param)
     if isinstance(command, click.Group):
         for word in command.list_commands(context):
             if (inner := command.get_command(context, word)) is not None:
                 yield from _commands(inner, f"{name} {word}")
 
 
-def _parameter(subject: str, one: click.Parameter) -> Iterator[str]:
-    is_switch = getattr(one, "is_flag", False)
+def _parameter(subject: str, param: click.Parameter) -> Iterator[str]:
+    is_switch = getattr(param, "is_flag", False)
     yield f"{subject}: {'is a switch' if is_switch else 'takes a value'}"
-    if one.multiple or one.nargs < 0:
+    if param.multiple or param.nargs < 0:
         yield f"{subject}: repeats"
-    if isinstance(one, click.Argument) and not one.required:
+    if isinstance(param, click.Argument) and not param.required:
         yield f"{subject}: is optional"
-    if not is_switch and one.default is not None and (default := _shown(one.default)):
+    if not is_switch and param.default is not None and (default := _shown(param.default)):
         yield f"{subject}: default {default}"
-    yield from (f"{subject}: takes {_shown(word)}" for word in getattr(one.type, "choices", ()))
-    if isinstance(one.type, type(click.INT) | type(click.FLOAT)):
-        yield from _bounds(subject, getattr(one.type, "min", None), getattr(one.type, "max", None))
+    yield from (f"{subject}: takes {_shown(word)}" for word in getattr(param.type, "choices", ()))
+    if isinstance(param.type, type(click.INT) | type(click.FLOAT)):
+        yield from _bounds(subject, getattr(param.type, "min", None), getattr(param.type, "max", None))
 
 
 def _settings() -> Iterator[str]:
-    for one in SETTINGS:
-        yield f"setting {one.env}: default {_shown(one.default)}"
-        if found := re.fullmatch(r"(\d+)-(\d+)", one.accepts):
-            yield from _bounds(f"setting {one.env}", int(found[1]), int(found[2]))
+    for setting in SETTINGS:
+        yield f"setting {setting.env}: default {_shown(setting.default)}"
+        if found := re.fullmatch(r"(\d+)-(\d+)", setting.accepts):
+            yield from _bounds(f"setting {setting.env}", int(found[1]), int(found[2]))
 
 
 def _metrics() -> Iterator[str]:
@@ -229,7 +233,7 @@ def _metrics() -> Iterator[str]:
 def _python() -> Iterator[str]:
     kinds = {*_CLASSES, SimpulFixture}
     for module in map(import_module, ("simpul", "simpul.aio", "simpul.blocking", "simpul.errors")):
-        defined = (name for name, one in vars(module).items() if getattr(one, "__module__", "") == module.__name__)
+        defined = (name for name, value in vars(module).items() if getattr(value, "__module__", "") == module.__name__)
         for name in getattr(module, "__all__", None) or (name for name in defined if name[0] != "_"):
             yield f"python {module.__name__}.{name}: exists"
             kinds.add(getattr(module, name))
@@ -253,19 +257,19 @@ def _class(kind: type[Any]) -> Iterator[str]:
 
 
 def _function(subject: str, function: Any) -> Iterator[str]:
-    parameters = [one for one in inspect.signature(function).parameters.values() if one.name != "self"]
-    named = [one for one in parameters if one.kind not in (one.VAR_POSITIONAL, one.VAR_KEYWORD)]
-    yield _requires(f"{subject}()", (one.name for one in named if one.default is one.empty))
-    for at, one in enumerate(parameters, 1):
-        if one not in named:
-            yield f"{subject}(): takes {'*' if one.kind is one.VAR_POSITIONAL else '**'}"
+    parameters = [param for param in inspect.signature(function).parameters.values() if param.name != "self"]
+    named = [param for param in parameters if param.kind not in (param.VAR_POSITIONAL, param.VAR_KEYWORD)]
+    yield _requires(f"{subject}()", (param.name for param in named if param.default is param.empty))
+    for at, param in enumerate(parameters, 1):
+        if param not in named:
+            yield f"{subject}(): takes {'*' if param.kind is param.VAR_POSITIONAL else '**'}"
             continue
-        if one.kind is not one.KEYWORD_ONLY:
-            yield f"{subject}({one.name}): position {at}"
-        if one.kind is not one.POSITIONAL_ONLY:
-            yield f"{subject}({one.name}): is a keyword"
-        if default := _shown(one.default):
-            yield f"{subject}({one.name}): default {default}"
+        if param.kind is not param.KEYWORD_ONLY:
+            yield f"{subject}({param.name}): position {at}"
+        if param.kind is not param.POSITIONAL_ONLY:
+            yield f"{subject}({param.name}): is a keyword"
+        if default := _shown(param.default):
+            yield f"{subject}({param.name}): default {default}"
 
 
 def _typescript() -> Iterator[str]:
@@ -277,12 +281,12 @@ def _typescript() -> Iterator[str]:
             yield f"typescript {name}: exists"
             body = re.search(rf"^export (?:class|interface) {name}\b.*?^}}", source, re.MULTILINE | re.DOTALL)
             members = re.findall(r"^(?:  (?:async )?| +readonly )(\w+)[?:(<]", body[0] if body else "", re.MULTILINE)
-            yield from (f"typescript {name}.{one}: exists" for one in members if one != "constructor")
+            yield from (f"typescript {name}.{member}: exists" for member in members if member != "constructor")
 
 
 def _scripts() -> Iterator[str]:
     """The scripts that bear the name of an operation, with the fields that `simpul evalsha` takes."""
-    names = {one.function.__module__.partition(".")[2] for one in OPERATIONS}
+    names = {op.function.__module__.partition(".")[2] for op in OPERATIONS}
     for name in names & shipped().scripts.keys():
         script = shipped().scripts[name]
         fields = re.findall(r"^  (\[?)(\w+)=(\S*?)\]?(?: |$)", evalsha.usage(script), re.MULTILINE)

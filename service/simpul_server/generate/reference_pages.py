@@ -20,24 +20,30 @@ from simpul_server.store.connection.redis_permissions import OF_SENTINEL, Rights
 
 def _configuration_page() -> str:
     rows = (
-        (f"`{one.env}`", f"`{one.default}`" if one.default else "empty", one.unit, one.accepts, one.about)
-        for one in SETTINGS
+        (
+            f"`{setting.env}`",
+            f"`{setting.default}`" if setting.default else "empty",
+            setting.unit,
+            setting.accepts,
+            setting.about,
+        )
+        for setting in SETTINGS
     )
     settings = table(("variable", "default", "unit", "accepts", "meaning and danger"), rows)
     return with_parts("docs/reference/configuration.md", {"settings": settings})
 
 
 def _limits_page() -> str:
-    defaults = {one.env: f"{one.default} {one.unit}" if one.default else "none" for one in SETTINGS}
+    defaults = {item.env: f"{item.default} {item.unit}" if item.default else "none" for item in SETTINGS}
     rows = (
         (
-            f"`{one.name}`",
-            one.about,
-            one.outcome,
-            f"`{one.setting}`" if one.setting else "",
-            defaults.get(one.setting, ""),
+            f"`{item.name}`",
+            item.about,
+            item.outcome,
+            f"`{item.setting}`" if item.setting else "",
+            defaults.get(item.setting, ""),
         )
-        for one in limit_counts.ALL
+        for item in limit_counts.ALL
     )
     limits = table(("limit", "what is limited", "beyond it", "setting", "default"), rows)
     return with_parts("docs/reference/limits.md", {"limits": limits})
@@ -47,21 +53,25 @@ def _answers_page() -> str:
     parts = {
         "guarantees": table(("answer", "you may count on", "while"), answer_guarantees.ALL),
         "successes": table(
-            ("answer", "requests"), ((one.name, ", ".join(_with(one))) for one in answer_guarantees.SUCCESSES)
+            ("answer", "requests"), ((item.name, ", ".join(_with(item))) for item in answer_guarantees.SUCCESSES)
         ),
     }
     for retry in ("later", "no", "same-id"):
-        rows = ((f"[{one.code}](errors.md#{one.code})", one.status, one.title) for one in ENTRIES if one.retry == retry)
+        rows = (
+            (f"[{item.code}](errors.md#{item.code})", item.status, item.title)
+            for item in ENTRIES
+            if item.retry == retry
+        )
         parts[f"refusals with retry {retry}"] = table(("code", "status", "what it is"), rows)
     return with_parts("docs/reference/answers.md", parts)
 
 
 def _with(guarantee: answer_guarantees.Guarantee) -> Iterator[str]:
-    """The requests whose answers give this guarantee."""
+    """The requests whose responses give this guarantee."""
     for operation in OPERATIONS:
         if operation.answer is guarantee:
             yield f"[`POST {operation.path}`](api.md#post-{operation.path.replace('/', '')})"
-    yield from (f"`GET {one.path}`" for one in READS if one.answer is guarantee)
+    yield from (f"`GET {read.path}`" for read in READS if read.answer is guarantee)
 
 
 def _redis_user_page() -> str:

@@ -27,10 +27,10 @@ _EXPLAINED_IN = {
 
 
 def api_page() -> str:
-    requests = [one.request for one in READS] + [kind for operation in OPERATIONS for kind in operation.requests]
+    requests = [item.request for item in READS] + [kind for operation in OPERATIONS for kind in operation.requests]
     kinds = descriptions.structs_in(requests)
     _, schemas = msgspec.json.schema_components(requests)
-    settings = ((f"`{name}`", f"{one.least}-{one.most}", one.default) for name, one in CLUSTER_SETTINGS.items())
+    settings = ((f"`{name}`", f"{item.least}-{item.most}", item.default) for name, item in CLUSTER_SETTINGS.items())
     bounds = ((f"`{name}`", f"{value:.16g}") for name, value in vars(limits).items() if name.isupper())
     parts = {
         "cluster settings": table(("setting", "range", "default"), settings),
@@ -49,7 +49,7 @@ def _table(kind: descriptions.Struct, schema: dict[str, Any]) -> str:
 def _row(kind: descriptions.Struct, name: str, about: dict[str, Any], required: Iterable[str]) -> tuple[str, ...]:
     shown = f"[`{name}`]({_EXPLAINED_IN[name]})" if name in _EXPLAINED_IN else f"`{name}`"
     default = "required" if name in required else _in_json(about.get("default"))
-    about = next((one for one in about.get("anyOf", ()) if one.get("type") != "null"), about)
+    about = next((item for item in about.get("anyOf", ()) if item.get("type") != "null"), about)
     meaning = descriptions.of_field(kind, name, about.get("description", "")).replace("|", "\\|")
     return shown, *_type_and_range(name, about), default, meaning
 

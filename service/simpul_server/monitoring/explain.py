@@ -1,4 +1,4 @@
-"""GET /problems/{code}: the page to which the `type` of a refusal links."""
+"""GET /problems/{code}: the page to which the `type` of an error response links."""
 
 from typing import Annotated
 
@@ -25,11 +25,11 @@ class Explanation(msgspec.Struct):
     code: str
     """The code."""
     status: int
-    """HTTP status of the refusal."""
+    """HTTP status of the error response."""
     title: str
     """A short title."""
     detail: str
-    """What happened. Names in braces stand for fields of the refusal."""
+    """What happened. Names in braces stand for fields of the error."""
     action: str
     """What to do."""
     retry: str

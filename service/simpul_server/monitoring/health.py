@@ -1,4 +1,4 @@
-"""GET /health and /livez: check that the process answers."""
+"""GET /health and /livez: check that the process responds."""
 
 from typing import Literal
 
@@ -10,7 +10,7 @@ from simpul_server.settings.config import Config
 
 
 class Health(msgspec.Struct):
-    """The node answers."""
+    """The node responds."""
 
     ok: Literal[True]
     """Always true."""
@@ -20,7 +20,7 @@ class Health(msgspec.Struct):
 
 @read("/health", name="getHealth", needs=FOR_EVERYBODY, example=Health(True, "n1"), asks_redis=False, is_brief=True)
 async def health(config: Config) -> Health:
-    """Check that the node answers. This does not check Redis."""
+    """Check that the node responds. This does not check Redis."""
     return Health(True, config.node_id)
 
 

@@ -23,25 +23,25 @@ class Counted(NamedTuple):
     errors: int
     lock_waiters: int
     messages: int | None = None
-    """Number of messages; None if Redis did not answer."""
+    """Number of messages; None if Redis did not respond."""
     dead_letters: int | None = None
 
 
 class Day(msgspec.Struct):
-    """One value for each minute, the latest last. The history begins anew when the node is restarted."""
+    """One value for each minute, the latest last. The history is reset when the node restarts."""
 
     at_ms: list[int]
     """End of each minute, in milliseconds since 1970 by the clock of this node."""
     requests_per_s: list[float]
-    """Requests that this node answered, per second."""
+    """Requests that this node handled, per second."""
     errors_per_s: list[float]
-    """Requests that this node answered with a status of 500 or above, per second."""
+    """Requests to which this node responded with a status of 500 or above, per second."""
     lock_waiters: list[int]
     """Number of requests that waited for a lock on this node."""
     messages: list[int | None]
-    """Messages in all topics of the cluster, without dead letters; null if Redis did not answer."""
+    """Messages in all topics of the cluster, without dead letters; null if Redis did not respond."""
     dead_letters: list[int | None]
-    """Dead letters in all topics of the cluster; null if Redis did not answer."""
+    """Dead letters in all topics of the cluster; null if Redis did not respond."""
 
 
 class History(background.Daemon, work="history"):

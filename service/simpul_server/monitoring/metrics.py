@@ -15,7 +15,7 @@ from simpul_server.runtime.loop_turns import Turn
 from simpul_server.runtime.shielding import shielded
 
 PAUSE_FACTOR = 4
-"""After each page follows a pause of this many times its duration."""
+"""After each render, pause for this multiple of its duration."""
 Source = Callable[[], Iterable[Metric]]
 
 
@@ -30,9 +30,9 @@ class _Collected(Collector):
 
 
 class Metrics:
-    """The text of all metrics. Requests that wait at the same time get the same page, which is made after they came.
+    """Renders all metrics as text. Concurrent requests share one page, which is rendered after they arrived.
 
-    A pause follows each page. So making pages takes at most a fifth of the node's time, however many clients ask.
+    A pause follows each render, so rendering takes at most a fifth of the node's time, however many clients scrape.
     """
 
     def __init__(self, *sources: Source, refresh: Callable[[], Awaitable[None]]) -> None:

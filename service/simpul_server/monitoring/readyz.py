@@ -20,7 +20,7 @@ class ReadyRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Which part of the node must work."""
 
     part: Literal["any", "locks", "queues", "caches"] = "any"
-    """Part that must work. If it does not, the answer is 503."""
+    """Part that must work. If it does not, the response is 503."""
 
 
 class ReadyPart(msgspec.Struct, omit_defaults=True):
@@ -81,11 +81,11 @@ async def readyz(
     refusal = parts.get(request.part)
     if refusal is not None:
         raise refusal
-    answering = ", ".join(str(link.incarnation) for link in primaries.links if link.is_up)
+    connected = ", ".join(str(link.incarnation) for link in primaries.links if link.is_up)
     member = authority.member
     losses = recent_losses(member.machine.state)
-    told = {name: _part(error) for name, error in parts.items()}
-    return Ready(True, member.config.node_id, answering, **told, data_losses=losses)
+    states = {name: _part(error) for name, error in parts.items()}
+    return Ready(True, member.config.node_id, connected, **states, data_losses=losses)
 
 
 def _part(refusal: SimpulError | None) -> ReadyPart:

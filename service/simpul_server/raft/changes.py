@@ -1,7 +1,7 @@
 """How a leader changes the members: one at a time, by an entry of the log (thesis §4.1, §4.2).
 
 A node joins as a learner without a vote, and becomes a voter once it has the log. A removed member gets no more of the
-log, and cannot disturb members that hear a leader (Election.is_disruptive).
+log, and cannot disturb members in contact with a leader (Election.is_disruptive).
 """
 
 from simpul_server.raft.errors import ChangeRefused, NotLeader, Obstacle, Transferring, UnknownMember
@@ -48,7 +48,7 @@ class Changes(Leader):
         return self.take_vote(node, self.log.members.with_learner(node))
 
     def remove(self, node: NodeId) -> Proposed:
-        """Remove a member: it gets no more messages, and its answers no longer count. Raises UnknownMember if it is not
+        """Remove a member: it gets no more messages, and its replies no longer count. Raises UnknownMember if it is not
         a member.
         """
         self.refuse_early_change(node)
@@ -57,9 +57,7 @@ class Changes(Leader):
         return self.take_vote(node, self.log.members.without(node))
 
     def move(self, node: NodeId, url: str) -> Proposed:
-        """Look for a member at `url` from now on. It must have its disk there. Raises UnknownMember if it is not a
-        member.
-        """
+        """Change the address of a member, which must keep its disk. Raises UnknownMember if it is not a member."""
         self.refuse_early_change(node)
         if node not in self.log.members:
             raise UnknownMember(node)
@@ -108,16 +106,16 @@ class Changes(Leader):
         """Whether a learner has the log. Otherwise the new voter could be needed for a majority while it lacks the log
         (thesis §4.2.1).
         """
-        return self.answers(node) and self.log.last - self.peers[node].match <= self.config.promotion_lag_entries
+        return self.is_responsive(node) and self.log.last - self.peers[node].match <= self.config.promotion_lag_entries
 
-    def answers(self, node: NodeId) -> bool:
-        """Whether a member answers at present. A new leader has had no time yet to notice that a member is silent."""
+    def is_responsive(self, node: NodeId) -> bool:
+        """Whether a member currently responds. A new leader has had no time yet to notice that a member is silent."""
         if node == self.id:
             return True
         peer = self.peers[node]
         return peer.match > 0 and peer.silent_ticks <= ANSWER_HEARTBEATS * self.config.heartbeat_ticks
 
     def refuse_lost_quorum(self, node: NodeId, members: Members) -> None:
-        """Raises ChangeRefused if too few of `members` answer to commit even this change."""
-        if sum(map(self.answers, members.voters)) < majority(len(members.voters)):
+        """Raises ChangeRefused if too few of `members` respond to commit even this change."""
+        if sum(map(self.is_responsive, members.voters)) < majority(len(members.voters)):
             raise ChangeRefused(node, Obstacle.NO_QUORUM)

@@ -27,7 +27,7 @@ class Config:
     election_ticks: int = 20
     """The shortest silence, in ticks, after which a follower campaigns. The actual time is random in [election_ticks +
     1, 2 * election_ticks]. The default is 20 ticks of 50 ms = 1 s, so a follower campaigns after 1-2 s. This setting
-    also limits four other times: how long members refuse other candidates after they heard a leader, how long a leader
+    also limits four other times: how long members refuse other candidates after a leader message, how long a leader
     may go without a majority, how long its own disk may be silent, and how long a transfer may take. It must be at
     least 4 heartbeats, or two lost packets would depose a healthy leader. It must also be longer than the worst stall
     of event loop and fsync."""
@@ -64,7 +64,7 @@ class Config:
     behind gets entries instead of the whole snapshot. With 0, every follower that is behind gets a snapshot."""
 
     snapshot_retry_ticks: int = 40
-    """Ticks after which an unanswered InstallSnapshot is sent again, >= election_ticks. If this were shorter than the
+    """Ticks after which an unacknowledged InstallSnapshot is resent, >= election_ticks. If this were shorter than the
     transfer itself, the snapshot would be sent for ever. The transport reports failures sooner (`report_snapshot`)."""
 
     promotion_lag_entries: int = 100

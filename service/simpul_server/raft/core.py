@@ -70,8 +70,8 @@ class Raft(Follower):
     def step(self, message: Message) -> None:
         """Take one message. It is ignored unless it comes from another node and is addressed to this one.
 
-        The sender of a question may not be a member as far as this node knows, because it may have been added since
-        (thesis §4.1). Answers count only from nodes that were asked.
+        The sender of a request may not be a member as far as this node knows, because it may have been added since
+        (thesis §4.1). Replies count only from nodes that were asked.
 
         Raises InvariantBroken if the message proves that some member broke a rule.
         """
@@ -81,7 +81,7 @@ class Raft(Follower):
             if not self.admit_newer(message):
                 return
         elif self.is_stale(message):
-            self.answer_stale(message)
+            self.reply_to_stale(message)
             return
         peer = self.peers.get(message.sender)
         if peer is not None:

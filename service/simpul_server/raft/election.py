@@ -18,7 +18,7 @@ from simpul_server.raft.quorum import Tally, tally
 from simpul_server.raft.ready import Role
 from simpul_server.raft.state import Cause
 
-ANSWERS = (PreVoteReply, VoteReply, AppendReply, HeartbeatReply)
+REPLIES = (PreVoteReply, VoteReply, AppendReply, HeartbeatReply)
 
 
 class Election(Changes):
@@ -33,14 +33,14 @@ class Election(Changes):
         self.election_elapsed += ticks
 
     def tick_election(self) -> None:
-        """One tick without a leader role: campaign when the timer ends; repeat questions before that."""
+        """One tick without a leader role: campaign when the timer ends; resend requests before that."""
         self.election_elapsed += 1
         self.leader_silence += 1
         self.expire_forwarded()
         if self.election_elapsed >= self.timeout_ticks:
             self.on_election_timeout()
         elif self.election_elapsed % self.config.heartbeat_ticks == 0:
-            self.repeat_questions()
+            self.resend_vote_requests()
 
     def on_election_timeout(self) -> None:
         """The leader is silent, or an election had no result."""
@@ -83,22 +83,22 @@ class Election(Changes):
         self.ask_votes()
 
     def ask_prevotes(self) -> None:
-        """Asks the voters that have not answered."""
-        for to in self.unheard_voters():
+        """Asks the voters that have not replied."""
+        for to in self.pending_voters():
             self.send(
                 PreVoteRequest(self.id, to, self.term + 1, self.log.last, self.log.last_term),
             )
 
     def ask_votes(self) -> None:
-        """Asks the voters that have not answered."""
-        for to in self.unheard_voters():
+        """Asks the voters that have not replied."""
+        for to in self.pending_voters():
             self.send(VoteRequest(self.id, to, self.term, self.log.last, self.log.last_term, self.transfer_campaign))
 
-    def unheard_voters(self) -> list[NodeId]:
-        """Voters that have not answered yet."""
+    def pending_voters(self) -> list[NodeId]:
+        """Voters that have not replied yet."""
         return [voter for voter in self.voters if voter != self.id and voter not in self.votes]
 
-    def repeat_questions(self) -> None:
+    def resend_vote_requests(self) -> None:
         """Repeats lost requests, so that they do not cost a whole election timeout (§5.1: RPCs are retried)."""
         if self.role is Role.PRE_CANDIDATE:
             self.ask_prevotes()
@@ -107,7 +107,7 @@ class Election(Changes):
             self.ask_votes()
 
     def on_prevote_reply(self, message: PreVoteReply) -> None:
-        """Count an answer to the question of this term. A granted pre-vote has the term that was asked about."""
+        """Count a pre-vote reply for this term. A granted pre-vote has the term that was asked about."""
         if self.role is not Role.PRE_CANDIDATE or message.sender not in self.voters:
             return
         if message.granted and message.term != self.term + 1:
@@ -124,7 +124,7 @@ class Election(Changes):
             self.become_follower(self.term, None, Why.ELECTION_LOST)
 
     def on_vote_reply(self, message: VoteReply) -> None:
-        """Count a vote of this term; a voter's answer counts once."""
+        """Count a vote of this term; a voter's reply counts once."""
         if self.role is not Role.CANDIDATE or message.sender not in self.voters:
             return
         self.votes[message.sender] = message.granted
@@ -136,27 +136,27 @@ class Election(Changes):
 
     # Voters
 
-    def hears_leader(self) -> bool:
-        """Whether a leader was heard within the shortest election timeout, or is this member (thesis §6.2).
+    def has_live_leader(self) -> bool:
+        """Whether a leader made contact within the shortest election timeout, or is this member (thesis §6.2).
 
-        With CheckQuorum, a leader that nobody hears gives up, so this never protects a dead leader for long.
+        With CheckQuorum, an unreachable leader steps down, so this never protects a dead leader for long.
         """
         if self.role is Role.LEADER:
             return True
         return self.leader is not None and self.election_elapsed < self.config.election_ticks
 
     def is_disruptive(self, message: Message) -> bool:
-        """Whether to ignore a campaign, including its term, because the leader is still heard and did not ask for the
+        """Whether to ignore a campaign, including its term, because the leader is still live and did not ask for the
         election.
 
         Otherwise a member that was cut off, or receives badly, would depose a leader that works for all others. A
-        removed member could do this even with a late answer (thesis §4.2.3).
+        removed member could do this even with a late reply (thesis §4.2.3).
         """
-        if isinstance(message, ANSWERS):
+        if isinstance(message, REPLIES):
             return message.sender not in self.log.members
         if isinstance(message, VoteRequest):
-            return not message.transfer and self.hears_leader()
-        return isinstance(message, PreVoteRequest) and self.hears_leader()
+            return not message.transfer and self.has_live_leader()
+        return isinstance(message, PreVoteRequest) and self.has_live_leader()
 
     def is_complete(self, message: PreVoteRequest | VoteRequest) -> bool:
         """Whether a candidate's log is at least as up-to-date as this one. Only such a log certainly has every
@@ -166,7 +166,7 @@ class Election(Changes):
 
     def has_vote_for(self, candidate: NodeId) -> bool:
         """Whether this member can vote for the candidate. There is one vote in each term (§5.2), and a repeated request
-        gets the same answer. Once a leader is known, there is none.
+        gets the same reply. Once a leader is known, there is none.
         """
         return self.vote == candidate or (self.vote is None and self.leader is None)
 

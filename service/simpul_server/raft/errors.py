@@ -83,7 +83,7 @@ class Obstacle(Enum):
     CHANGING = "the change before this one is not committed yet"
     IS_MEMBER = "it is a member already"
     NOT_CAUGHT_UP = "it lacks too much of the log"
-    NO_QUORUM = "too few of the voters that there would be answer the leader"
+    NO_QUORUM = "too few of the resulting voters are reachable from the leader"
     LEADS = "it is the leader"
 
 

@@ -38,7 +38,7 @@ class Moment(NamedTuple):
 
 
 class Chronicle:
-    """The history of events. `heard` is called for each event. `name_of` turns a member's URL into its name."""
+    """The history of events. `record` is called for each event. `name_of` maps a member's URL to its name."""
 
     def __init__(self, node: NodeId, tick_ms: int, name_of: Callable[[NodeId], str]) -> None:
         self.history: deque[Moment] = deque(maxlen=HISTORY_MAX)
@@ -48,7 +48,7 @@ class Chronicle:
         self._name_of = name_of
         self._is_searching = False
 
-    def heard(self, event: Event) -> None:
+    def record(self, event: Event) -> None:
         """Log, count and store an event."""
         line = describe(self._name_of(self._node), self._with_names(event), self._tick_ms)
         self.counts[type(event).__name__] += 1

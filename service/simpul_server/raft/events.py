@@ -13,19 +13,19 @@ class Why(Enum):
     """Why a member left a role or gave up, in words for operators."""
 
     NEWER_TERM = "a member has a newer term"
-    NO_QUORUM = "no majority was heard for an election timeout"
-    DISK_SILENT = "its own storage has not answered for an election timeout"
+    NO_QUORUM = "no contact with a majority for an election timeout"
+    DISK_SILENT = "its own storage has not responded for an election timeout"
     ELECTION_LOST = "a majority refused"
-    LEADER_APPEARED = "the leader of the term was heard"
-    LEADER_SILENT = "the leader was not heard for an election timeout"
-    NO_LEADER = "no leader was ever heard"
+    LEADER_APPEARED = "the leader of the term made contact"
+    LEADER_SILENT = "no contact with the leader for an election timeout"
+    NO_LEADER = "no leader is known yet"
     TRANSFERRED = "the leader asked for it"
     TIMED_OUT = "it took longer than an election timeout"
 
 
 @dataclass(frozen=True, slots=True)
 class Campaigned:
-    """A step of an election. `silent_ticks` is how long `lost_leader` (None: no leader) was not heard."""
+    """A step of an election. `silent_ticks` is how long `lost_leader` (None: no leader) was silent."""
 
     term: int
     why: Why

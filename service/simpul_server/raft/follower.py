@@ -1,4 +1,4 @@
-"""What a follower does (§5.3, §7): it follows the leader of its term, and tells a deposed leader about the new term."""
+"""What a follower does (§5.3, §7): it follows the leader of its term, and notifies a deposed leader of the new term."""
 
 from simpul_server.raft.election import Election
 from simpul_server.raft.events import SnapshotReceived, Why
@@ -29,7 +29,7 @@ class Follower(Election):
         if self.role in (Role.PRE_CANDIDATE, Role.CANDIDATE):
             self.become_follower(self.term, leader, Why.LEADER_APPEARED)
         else:
-            self.hear_leader(leader)
+            self.on_leader_contact(leader)
 
     def on_append_request(self, message: AppendRequest) -> None:
         """Accepts entries if the logs agree at `prev_index`; otherwise says where they may agree (§5.3)."""
@@ -103,8 +103,8 @@ class Follower(Election):
             self.cause = Cause(Why.TRANSFERRED, message.sender, 0)
             self.start_election(transfer=True)
 
-    def answer_stale(self, message: Message) -> None:
-        """Tells the sender of an old term about the new one. Otherwise both might wait for ever.
+    def reply_to_stale(self, message: Message) -> None:
+        """Notifies the sender of an old term of the new one. Otherwise both might wait for ever.
 
         With CheckQuorum, a leader of an old term ignores the vote requests of a member with a newer term, so it must
         learn the term in this way. The same is true for two pre-candidates: if one has an old term and the longer log,

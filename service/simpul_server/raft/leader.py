@@ -187,16 +187,16 @@ class Leader(Reads):
             self.hand_over_if_caught_up()
 
     def quorum_is_active(self) -> bool:
-        """Whether a majority answers (CheckQuorum, thesis §6.2). A leader without a majority must give up."""
-        heard = sum(peer.votes and self.is_heard(peer) for peer in self.peers.values())
-        return heard + 1 >= majority(len(self.voters))
+        """Whether a majority responds (CheckQuorum, thesis §6.2). A leader without a majority must step down."""
+        active = sum(peer.votes and self.is_active(peer) for peer in self.peers.values())
+        return active + 1 >= majority(len(self.voters))
 
-    def is_heard(self, peer: Progress) -> bool:
-        """True for a follower that spoke within an election timeout."""
+    def is_active(self, peer: Progress) -> bool:
+        """True for a follower that sent a message within an election timeout."""
         return peer.silent_ticks <= self.config.election_ticks
 
     def tick_snapshot(self, to: NodeId, peer: Progress) -> None:
-        """Treats an unanswered snapshot as lost."""
+        """Treats an unacknowledged snapshot as lost."""
         if peer.mode is Mode.SNAPSHOT:
             peer.snapshot_ticks += 1
             if peer.snapshot_ticks >= self.config.snapshot_retry_ticks:
@@ -208,7 +208,7 @@ class Leader(Reads):
         for to, peer in self.peers.items():
             commit = self.heartbeat_commit(peer)
             self.send(Heartbeat(self.id, to, self.term, commit, self.read_round))
-        self.answer_reads()
+        self.complete_reads()
 
     def heartbeat_commit(self, peer: Progress) -> int:
         """The commit index for a heartbeat. A heartbeat names no previous entry, so only the acknowledged part is known
@@ -217,23 +217,21 @@ class Leader(Reads):
         return min(peer.match, self.log.commit)
 
     def on_heartbeat_reply(self, message: HeartbeatReply) -> None:
-        """A follower has answered a heartbeat. Count this for reads, and check whether something sent to it was
-        lost.
-        """
+        """Counts a heartbeat reply for reads, and checks whether something sent to that follower was lost."""
         peer = self.peers.get(message.sender)
         if peer is None:
             return
-        peer.heard_heartbeat()
+        peer.on_heartbeat_reply()
         if peer.match < self.log.last or peer.mode is Mode.PROBE:
             peer.owed = True
         if message.read_round > peer.read_round:
             peer.read_round = message.read_round
-            self.answer_reads()
+            self.complete_reads()
 
     # Reports of the transport
 
     def report_unreachable(self, peer: NodeId) -> None:
-        """Sending to `peer` failed. Nothing is sent ahead until it answers."""
+        """Sending to `peer` failed. Nothing is sent ahead until it responds."""
         progress = self.peers.get(peer)
         if progress is not None and progress.mode is Mode.REPLICATE:
             progress.probe(progress.match + 1)
@@ -247,10 +245,10 @@ class Leader(Reads):
             progress.probing = True
 
     def report_disk_replaced(self, peer: NodeId) -> None:
-        """`peer` has an empty disk instead of the one that acknowledged entries, so nothing that it said is valid.
+        """`peer` has an empty disk instead of the one that acknowledged entries, so its earlier replies are void.
 
         If the old acknowledgements still counted, entries could be committed that too few members have, and the new
-        disk would be told to commit entries that it lacks.
+        disk would be asked to commit entries that it lacks.
         """
         progress = self.peers.get(peer)
         if progress is not None:
@@ -278,14 +276,12 @@ class Leader(Reads):
         self.hand_over_if_caught_up()
 
     def best_transferee(self) -> NodeId | None:
-        """The voter with most of the log among those heard within an election timeout, or None."""
-        active = [(peer.match, to) for to, peer in self.peers.items() if peer.votes and self.is_heard(peer)]
+        """The voter with most of the log among those active within an election timeout, or None."""
+        active = [(peer.match, to) for to, peer in self.peers.items() if peer.votes and self.is_active(peer)]
         return max(active)[1] if active else None
 
     def hand_over_if_caught_up(self) -> None:
-        """Tells the voter to campaign once it has the log. This is repeated at every heartbeat, because TimeoutNow may
-        be lost.
-        """
+        """Sends TimeoutNow once the voter has the log. This is repeated at every heartbeat, because it may be lost."""
         if self.transferee is not None and self.peers[self.transferee].match == self.log.last:
             self.send(TimeoutNow(self.id, self.transferee, self.term))
 

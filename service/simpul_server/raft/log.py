@@ -6,7 +6,7 @@ Invariants, true between any two calls:
     durable <= handed <= last                              and nothing above `durable` is ever applied
 
 All entries after `base` are in memory. Compaction keeps them few, because the replicated state is small. If the core
-had to wait for a disk to answer AppendEntries, it would not be a pure function.
+had to wait for a disk to reply to AppendEntries, it would not be a pure function.
 """
 
 from bisect import bisect_right

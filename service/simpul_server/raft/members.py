@@ -72,7 +72,7 @@ class Members:
         return Members(_without(self.voters, node), _without(self.learners, node), self._others_moved(node))
 
     def _others_moved(self, node: str) -> tuple[tuple[str, str, str], ...]:
-        return tuple(one for one in self.moved if one[0] != node)
+        return tuple(move for move in self.moved if move[0] != node)
 
     def lines(self) -> tuple[str, ...]:
         """The members in the form for storage and messages. A voter that has not moved is only a name, as in releases

@@ -77,7 +77,7 @@ class PreVoteRequest(Sent):
 
 @dataclass(frozen=True, slots=True)
 class PreVoteReply(Sent):
-    """The answer to a PreVoteRequest. If granted, it has the request's term; a refusal has the term of the member that
+    """The reply to a PreVoteRequest. If granted, it has the request's term; a refusal has the term of the member that
     refuses.
     """
 
@@ -95,7 +95,7 @@ class VoteRequest(Sent):
 
 @dataclass(frozen=True, slots=True)
 class VoteReply(Sent):
-    """The answer to RequestVote. A granted vote is a promise, and is sent only after it is durable."""
+    """The reply to RequestVote. A granted vote is a promise, and is sent only after it is durable."""
 
     granted: bool
 
@@ -112,7 +112,7 @@ class AppendRequest(Sent):
 
 @dataclass(frozen=True, slots=True)
 class AppendReply(Sent):
-    """The answer to AppendEntries. Either the log equals the leader's up to `match`, durably, or the request at
+    """The reply to AppendEntries. Either the log equals the leader's up to `match`, durably, or the request at
     `rejected_index` is refused.
 
     A refusal says where to try next: the highest index up to `rejected_index` whose term may agree, and the follower's
@@ -165,7 +165,7 @@ class ReadRequest(Sent):
 
 @dataclass(frozen=True, slots=True)
 class ReadReply(Sent):
-    """The read `context` may be answered once the follower has applied `index`."""
+    """The read `context` may be served once the follower has applied `index`."""
 
     context: bytes
     index: int

@@ -26,11 +26,11 @@ class Progress:
 
     next: int
     votes: bool = True
-    """Whether it has a vote. The log and the answers of a learner decide nothing."""
+    """Whether it has a vote. The log and the replies of a learner decide nothing."""
     match: int = 0
     mode: Mode = Mode.PROBE
     probing: bool = False
-    """Whether a probe is unanswered. The next heartbeat reply permits another one, in case it was lost."""
+    """Whether a probe is in flight. The next heartbeat reply permits another one, in case it was lost."""
     inflight: deque[int] = field(default_factory=deque)
     """The last index of each unacknowledged request, ascending."""
     snapshot_index: int = 0
@@ -94,7 +94,7 @@ class Progress:
         return True
 
     def probe(self, next_index: int) -> None:
-        """Forget the requests under way, and search for the point of agreement from `next_index`."""
+        """Forget the requests in flight, and search for the point of agreement from `next_index`."""
         self.mode = Mode.PROBE
         self.next = next_index
         self.probing = False
@@ -102,7 +102,7 @@ class Progress:
         self.inflight.clear()
 
     def replicate(self) -> None:
-        """The logs agree at `match`. Send further entries without waiting for answers."""
+        """The logs agree at `match`. Send further entries without waiting for replies."""
         self.mode = Mode.REPLICATE
         self.next = self.match + 1
         self.probing = False
@@ -115,8 +115,8 @@ class Progress:
         self.owed = False
         self.inflight.clear()
 
-    def heard_heartbeat(self) -> None:
-        """The follower answers, so an unanswered request was lost rather than slow. Permit one more."""
+    def on_heartbeat_reply(self) -> None:
+        """The follower responds, so an unacknowledged request was lost rather than slow. Permit one more."""
         self.probing = False
         if self.inflight:
             # Otherwise a window full of lost requests would never move again.

@@ -29,12 +29,12 @@ def agreed_index(positions: Iterable[int]) -> int:
 
 
 def tally(votes: Mapping[NodeId, bool], members: int) -> Tally:
-    """Count the votes of one term. `votes` has at most one answer for each member, so a repeated reply adds nothing."""
+    """Count the votes of one term. `votes` has at most one reply for each member, so a repeated reply adds nothing."""
     granted = sum(votes.values())
     needed = majority(members)
     if granted >= needed:
         return Tally.WON
-    # The election is lost as soon as the remaining members cannot form a majority. The other answers are not needed.
+    # The election is lost as soon as the remaining members cannot form a majority. The other replies are not needed.
     if members - (len(votes) - granted) < needed:
         return Tally.LOST
     return Tally.PENDING

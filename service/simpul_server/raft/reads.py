@@ -1,7 +1,7 @@
 """Linearizable reads without a log entry: ReadIndex (thesis §6.4).
 
 The leader notes its commit index, and proves with one round of heartbeats that it still leads. Then any member that has
-applied that index may answer the read. A follower asks its leader.
+applied that index may serve the read. A follower asks its leader.
 """
 
 from collections import deque
@@ -26,7 +26,7 @@ class PendingRead(NamedTuple):
 
 
 class Reads(State):
-    """The reads under way, in three states: postponed (no entry of this term is committed yet), pending (not confirmed
+    """The reads in flight, in three states: postponed (no entry of this term is committed yet), pending (not confirmed
     yet), and forwarded.
     """
 
@@ -72,7 +72,7 @@ class Reads(State):
             self.outbox.read_states.append(ReadState(message.context, message.index))
 
     def expire_forwarded(self) -> None:
-        """Gives up reads that the leader has not answered within election_ticks."""
+        """Gives up reads that the leader has not confirmed within election_ticks."""
         while self.forwarded:
             context, asked = next(iter(self.forwarded.items()))
             if self.ticks - asked <= self.config.election_ticks:
@@ -81,14 +81,14 @@ class Reads(State):
             self.outbox.reads_lost.append(context)
 
     def may_serve_reads(self) -> bool:
-        """Whether the leader can answer reads. Before it commits the first entry of its term, it may not know the
+        """Whether the leader can serve reads. Before it commits the first entry of its term, it may not know the
         newest commit index (thesis §6.4).
         """
         return self.log.term_at(self.log.commit) == self.term
 
     def accept_read(self, context: bytes, asker: NodeId, *, is_urgent: bool = True) -> None:
         """Starts a read on the leader. It needs a heartbeat round that begins after this call. An earlier round may
-        have been answered before a newer leader committed an entry that this read must include."""
+        have been confirmed before a newer leader committed an entry that this read must include."""
         if not self.may_serve_reads():
             self.postponed.append((context, asker))
             return
@@ -108,11 +108,11 @@ class Reads(State):
             self.read_round += 1
 
     def confirmed_round(self) -> int:
-        """The newest heartbeat round that a majority of the voters, including the leader, has answered."""
+        """The newest heartbeat round that a majority of the voters, including the leader, has confirmed."""
         return agreed_index([self.read_round, *(peer.read_round for peer in self.peers.values() if peer.votes)])
 
-    def answer_reads(self) -> None:
-        """Answers every read whose round is confirmed."""
+    def complete_reads(self) -> None:
+        """Completes every read whose round is confirmed."""
         confirmed = self.confirmed_round()
         while self.pending_reads and self.pending_reads[0].round <= confirmed:
             read = self.pending_reads.popleft()

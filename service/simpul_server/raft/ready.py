@@ -2,7 +2,7 @@
 
 A runner must follow these rules:
 
-1. Writes are made in the order of the Readys that carry them, each one whole, and an ack is given back
+1. Writes are made in the order of the Readys that carry them, each one whole, and an ack is returned
    (`advance(ready.write_ack)`) only when its write *and every earlier one* survives a power cut.
 2. `messages` may be sent as soon as they are seen, before the write of the same Ready: whatever promises
    something about a disk is held inside the core until the ack arrives, and comes out in a later Ready.
@@ -92,17 +92,17 @@ class Ready:
     """Write this first: a disk must never have an entry whose term it does not know yet."""
     snapshot: Snapshot | None = None
     """Write this second. It replaces the stored snapshot *and the whole stored log*. Restore the state machine from it
-    before you give back `write_ack`."""
+    before you return `write_ack`."""
     entries: tuple[Entry, ...] = ()
     """Write these third. They replace all stored entries from the first one's index on."""
     write_ack: WriteAck | None = None
-    """Give this back when all three are durable. None if there is nothing to write."""
+    """Return this when all three are durable. None if there is nothing to write."""
     messages: tuple[Message, ...] = ()
     """Send these now, in any order. They may be lost. None of them promises anything that is not durable."""
     committed: tuple[Entry, ...] = ()
     """Apply these in order. NOOP entries have no command, but count as applied, too."""
     apply_ack: ApplyAck | None = None
-    """Give this back when `committed` is applied."""
+    """Return this when `committed` is applied."""
     read_states: tuple[ReadState, ...] = ()
     reads_lost: tuple[bytes, ...] = ()
     """Contexts of reads that this member can no longer confirm. Ask again."""

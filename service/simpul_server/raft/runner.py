@@ -1,8 +1,8 @@
 """The main loop around the Raft core. All inputs of a member go through one queue, and are handled one at a time.
 
-Inputs (messages, ticks, proposals, storage answers, reads) are only added to the queue, which schedules a turn. A turn
-passes everything in the queue to the core, and then does all that the core asks for. It never awaits, so two turns
-never overlap.
+Inputs (messages, ticks, proposals, storage acks, reads) are only added to the queue, which schedules an iteration. An
+iteration passes everything in the queue to the core, and then does all that the core asks for. It never awaits, so two
+iterations never overlap.
 """
 
 import asyncio
@@ -24,11 +24,12 @@ from simpul_server.raft.waiting import Proposals, Reads
 log = logging.getLogger("simpul.raft")
 
 QUIET_HEARTBEATS = 2
-"""Maximum number of heartbeats without a timer. This is longer than a follower with a living leader hears nothing, so
-no timer wakes it. It is not much longer, because after a stall it is unknown how much of this time was the stall."""
+"""Maximum number of heartbeats without a timer. This is longer than the gap between a live leader's messages, so no
+timer wakes a follower. It is not much longer, because after a stall it is unknown how much of this time was the stall.
+"""
 STALL_GRACE_S = 0.02
 """How many seconds ticks wait after a stall, so that messages that arrived during it are read first."""
-TELL_EVERY_S = 60.0
+LOG_EVERY_S = 60.0
 """A refused message is logged at most this often, in seconds, because its sender may repeat it with every heartbeat."""
 
 
@@ -52,7 +53,7 @@ class Disk(Protocol):
 
 
 class Timing(NamedTuple):
-    """The length of a tick in seconds, and after how many ticks a disk that does not answer is given up."""
+    """The length of a tick in seconds, and after how many ticks a disk that does not respond counts as hung."""
 
     tick_s: float
     disk_hung_ticks: int
@@ -96,14 +97,14 @@ class Runner:
         self._snapshot_entries = snapshot_entries
         self._reads = Reads()
         self._inputs: deque[tuple[Callable[..., None], tuple[Any, ...]]] = deque()
-        self._turn_is_due = False
+        self._iteration_is_due = False
         self._is_snapshotting = False
         self._write_ticks = 0
         self._changed = asyncio.Event()
         self._timer: asyncio.TimerHandle | None = None
         self._timer_is_due = False
         self._ticked_at = 0.0
-        self._told_at = -TELL_EVERY_S
+        self._logged_at = -LOG_EVERY_S
         self._planned_ticks = 1
         """How many ticks after `_ticked_at` the timer fires."""
         self._loop: asyncio.AbstractEventLoop
@@ -164,7 +165,7 @@ class Runner:
         due = self._ticks_due()
         if 0 < due < self._planned_ticks + self.config.heartbeat_ticks:
             self._pass(due)
-        self._input(self._hear, message)
+        self._input(self._on_message, message)
 
     def unreachable(self, peer: NodeId) -> None:
         """A request to `peer` failed."""
@@ -223,7 +224,7 @@ class Runner:
         return self.soft_state.role is Role.LEADER and not self.is_dead
 
     def silent_s(self, peer: NodeId) -> float:
-        """How many seconds this leader has not heard `peer`, counted from the beginning of its term at the earliest. 0
+        """Seconds since this leader's last contact with `peer`, counted from the start of its term at the earliest. 0
         for itself and for nodes that are not members."""
         progress = self.core.peers.get(peer)
         return progress.silent_ticks * self._timing.tick_s if progress is not None else 0.0
@@ -246,9 +247,9 @@ class Runner:
         if self.is_dead:
             return
         self._inputs.append((handler, arguments))
-        if not self._turn_is_due:
-            self._turn_is_due = True
-            self._loop.call_soon(self._turn)
+        if not self._iteration_is_due:
+            self._iteration_is_due = True
+            self._loop.call_soon(self._iterate)
 
     # Time
 
@@ -291,12 +292,12 @@ class Runner:
         self._write_ticks += count
         if self._write_ticks > self._timing.disk_hung_ticks:
             waited_s = self._write_ticks * self._timing.tick_s
-            self.die(f"the disk has not answered a write for {waited_s:.1f} s")
+            self.die(f"the disk has not completed a write for {waited_s:.1f} s")
 
-    # One turn
+    # One iteration
 
-    def _turn(self) -> None:
-        self._turn_is_due = False
+    def _iterate(self) -> None:
+        self._iteration_is_due = False
         try:
             while self._inputs:
                 handler, arguments = self._inputs.popleft()
@@ -306,7 +307,7 @@ class Runner:
                 self._set_timer()
         except Exception as error:
             # After any error here, this member can no longer be trusted (see simpul_server.raft.core).
-            log.critical("Raft cannot go on", exc_info=error)
+            log.critical("Raft cannot continue", exc_info=error)
             self.die(f"{type(error).__name__}: {error}")
 
     def _carry_out(self) -> None:
@@ -319,7 +320,7 @@ class Runner:
             self.members = self.core.log.members
             self.on_members()
         if messages and not self.is_dead:
-            # These are sent together, so that the answers to one request can return in one response.
+            # These are sent together, so that the replies to one request can return in one response.
             self._send(messages)
         self._snapshot_if_due()
 
@@ -328,7 +329,7 @@ class Runner:
             save = Save(ready.hard_state, ready.snapshot, ready.entries)
             self._disk.submit(save, lambda: self._input(self._written, ready))
         for event in ready.events:
-            self._chronicle.heard(event)
+            self._chronicle.record(event)
         for entry in ready.committed:
             self._apply(entry)
         if ready.apply_ack is not None:
@@ -389,7 +390,7 @@ class Runner:
 
     # Requests
 
-    def _hear(self, message: Message) -> None:
+    def _on_message(self, message: Message) -> None:
         """Handles a message of another member, which is never a reason to end the process. The core detects that a
         message contradicts this member's log before it changes the log."""
         why = objection(message, self.core.term, self._machine)
@@ -398,9 +399,9 @@ class Runner:
                 self.core.step(message)
         except InvariantBroken as error:
             why = str(error)
-        if why and self._loop.time() - self._told_at >= TELL_EVERY_S:
-            self._told_at = self._loop.time()
-            log.error("did not take a message of %s (%s): %s", message.sender, type(message).__name__, why)
+        if why and self._loop.time() - self._logged_at >= LOG_EVERY_S:
+            self._logged_at = self._loop.time()
+            log.error("rejected a message from %s (%s): %s", message.sender, type(message).__name__, why)
 
     def _await_place(self, append: Callable[[], Proposed], future: asyncio.Future[Any]) -> None:
         if future.done():

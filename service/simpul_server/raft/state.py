@@ -128,10 +128,10 @@ class State:
         self.timeout_ticks = self.config.election_ticks + 1 + self.random.randrange(self.config.election_ticks)
 
     def storage_is_silent(self) -> bool:
-        """Whether the oldest write is unanswered for longer than an election timeout. Then the disk hangs, and is not
+        """Whether the oldest write is unconfirmed for longer than an election timeout. Then the disk hangs, and is not
         only slow.
 
-        The time since the last answer would not show this, because late answers to earlier writes can hide a hang.
+        The time since the last ack would not show this, because late acks of earlier writes can hide a hang.
         """
         return bool(self.write_ticks) and self.ticks - self.write_ticks[0] > self.config.election_ticks
 
@@ -165,9 +165,9 @@ class State:
         self.reset_election_timer()
         self.leader = None
         if leader is not None:
-            self.hear_leader(leader)
+            self.on_leader_contact(leader)
 
-    def hear_leader(self, leader: NodeId) -> None:
+    def on_leader_contact(self, leader: NodeId) -> None:
         """The leader of this term has sent a message. There can be no other leader in this term (§5.2, election
         safety).
         """
@@ -188,7 +188,7 @@ class State:
         """Queues a message. A message that depends on the disk waits for every write that is not confirmed yet."""
         needed = self.write_number + 1 if self.has_unwritten() else self.write_number
         if self.must_wait_for_disk(message) and self.is_undurable(needed):
-            # A leader repeats itself at every heartbeat. With a hung disk, equal answers must not accumulate.
+            # A leader repeats itself at every heartbeat. With a hung disk, equal replies must not accumulate.
             if not self.held or self.held[-1] != (needed, message):
                 self.held.append((needed, message))
         else:

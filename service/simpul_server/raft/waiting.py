@@ -17,7 +17,7 @@ class Superseded(Refused):
 
 
 class Unknown(RaftError):
-    """This member can no longer tell whether the proposal was or will be committed."""
+    """This member can no longer determine whether the proposal was or will be committed."""
 
 
 class ReadLost(RaftError):

@@ -1,1 +1,1 @@
-"""What a node needs from its process and machine: clocks, tasks, turns of the event loop, logs and child processes."""
+"""What a node needs from its process and machine: clocks, tasks, time slicing, logs and child processes."""

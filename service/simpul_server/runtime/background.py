@@ -86,5 +86,5 @@ def _ended(task: "asyncio.Task[Any]") -> None:
     if task.cancelled():
         return
     error = task.exception()
-    log.critical("%s ended by a defect; this node stops", task.get_name(), exc_info=error)
+    log.critical("%s ended unexpectedly; this node stops", task.get_name(), exc_info=error)
     system_calls.stop_process()

@@ -1,12 +1,12 @@
 """Keeps garbage collections short, however many objects a node has.
 
 Python frees nearly all objects by counting references. Its collector finds the rest, which are objects that refer to
-each other in a circle, and stops the node while it searches. A full collection examines every object. When 4 000
+each other in a cycle, and stops the node while it searches. A full collection examines every object. When 4 000
 requests wait for locks, these are 400 000 objects, and it takes 0.2 s. So each full collection here examines only the
 objects made since the last one, and sets aside those that are still in use. An object that was set aside is still freed
 when its last reference goes.
 
-Only circles that were set aside while in use need a collection of all objects. This happens when ASIDE_MORE_MAX more
+Only cycles that were set aside while in use need a collection of all objects. This happens when ASIDE_MORE_MAX more
 objects have been set aside, or when the process has grown by GROWTH_BYTES_MAX, because a few objects may hold much
 memory. All of them may still be in use.
 """
@@ -23,7 +23,7 @@ _COUNTED_EVERY = 100
 """How many full collections there are between two counts of the objects set aside. A count takes a few milliseconds."""
 _THRESHOLDS = (3_000, 2, 2)
 """A full collection begins after at most 40 000 more objects are in use. Python's own first value is 700, which the
-objects of 32 requests exceed: each turn of a busy node would have a collection that finds nothing."""
+objects of 32 requests exceed: each loop iteration of a busy node would run a collection that finds nothing."""
 
 
 class ShortCollections:

@@ -1,4 +1,4 @@
-"""Tells whether the other side has closed a connection, even if the event loop has not reported this yet."""
+"""Detects whether the other side has closed a connection, even if the event loop has not reported this yet."""
 
 import select
 import socket

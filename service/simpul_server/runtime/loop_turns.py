@@ -1,4 +1,4 @@
-"""Divides long work into several turns of the event loop, so that other requests are answered in between."""
+"""Divides long work into time slices, one per event-loop iteration, so that other requests are served in between."""
 
 import asyncio
 from collections import deque
@@ -10,7 +10,7 @@ TURN_S = 0.005
 
 
 class Turn:
-    """One turn. Check `is_over` between two steps, and `await pass_on()` if it is true."""
+    """One time slice. Check `is_over` between two steps, and `await pass_on()` if it is true."""
 
     __slots__ = ("_ends_at_s",)
 
@@ -27,7 +27,7 @@ class Turn:
 
 
 class SharedTurns:
-    """Runs steps of many tasks in the order in which they were requested, a few in each turn of the event loop.
+    """Runs steps of many tasks in the order in which they were requested, a few in each event-loop iteration.
 
     Use this for events that give thousands of tasks something to do at the same moment.
     """
@@ -38,12 +38,12 @@ class SharedTurns:
         self._is_counting = False
 
     def call(self, step: Callable[[], object]) -> None:
-        """Call the function, at once if this turn has room for it."""
+        """Call the function, at once if this iteration has room for it."""
         if self.has_room_or_later(step):
             step()
 
     def has_room_or_later(self, step: Callable[[], object]) -> bool:
-        """Whether the caller may take the step now. If not, the function is called in a later turn."""
+        """Whether the caller may take the step now. If not, the function is called in a later iteration."""
         if self._has_room():
             return True
         self._waiting.append(step)

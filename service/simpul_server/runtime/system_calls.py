@@ -19,7 +19,7 @@ random_bytes: Callable[[int], bytes] = os.urandom
 rng: Random = Random()  # noqa: S311
 """All other random numbers."""
 poll: Callable[[], Any] = select.poll
-"""Tells whether sockets have data that the event loop has not read yet."""
+"""Reports whether sockets have data that the event loop has not read yet."""
 
 
 def token(size_bytes: int = 8) -> str:

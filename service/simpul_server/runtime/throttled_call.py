@@ -18,7 +18,7 @@ class ThrottledCall(Generic[Result]):
         self._running: asyncio.Task[Result] | None = None
 
     async def result(self) -> Result:
-        """The result of the call that is under way, or else of a new one. No result is reused once it is complete."""
+        """The result of the call that is in flight, or else of a new one. No result is reused once it is complete."""
         if self._running is None or self._running.done():
             self._running = asyncio.create_task(self._when_due())
         return await shielded(self._running)

@@ -11,7 +11,7 @@ ACTIVATION_ERRORS = (*DECISION_ERRORS, ScriptSetUnknown, ScriptSetNotLoaded, Scr
 
 
 class ScriptSetNamed(msgspec.Struct):
-    """The decision about a script set was made."""
+    """The change to a script set is committed."""
 
     ok: Literal[True]
     """Always true."""

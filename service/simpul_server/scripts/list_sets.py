@@ -87,7 +87,10 @@ async def list_sets(authority: Authority) -> ScriptsPage:
             )
             for version, stored in state.script_sets.items()
         },
-        scripts={name: ScriptSummary(one.sha, one.summary) for name, one in (active.scripts if active else {}).items()},
+        scripts={
+            name: ScriptSummary(script.sha, script.summary)
+            for name, script in (active.scripts if active else {}).items()
+        },
     )
 
 

@@ -27,7 +27,7 @@ def of(config: Config) -> str:
         if len(config.founders) == 1 and config.is_open:
             return ""
         if len(config.founders) == 1:
-            raise ConfigError(f"the root key, which makes the others, is made from the cluster secret: {_SET_ONE}")
+            raise ConfigError(f"the root API key is derived from the cluster secret: {_SET_ONE}")
         raise ConfigError(
             f"PEERS or SIMPUL_JOIN names nodes on other machines, which must share a secret with this one: {_SET_ONE}"
         )
@@ -71,7 +71,7 @@ def _content(path: Path) -> str:
             f"the cluster secret cannot be read from {path} or put there ({reason}): {_SET_ONE}"
         ) from None
     if not is_secret(secret):
-        raise ConfigError(f"{path} holds no secret that can be used: delete it, and the next start makes another")
+        raise ConfigError(f"{path} holds no valid secret: delete it, and the next start generates a new one")
     return secret
 
 

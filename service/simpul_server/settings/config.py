@@ -165,7 +165,7 @@ def load(env: Mapping[str, str] | None = None) -> Config:
     if config.in_sync_minimum and config.durability == "primary":
         raise ConfigError(
             f"SIMPUL_IN_SYNC_MIN={config.in_sync_min} has no effect with SIMPUL_DURABILITY=primary, which waits for no "
-            "replica: leave one of the two out"
+            "replica: unset one of them"
         )
     _check_quorum(config.quorum, len(config.founders))
     _check_raft(config)
@@ -278,7 +278,7 @@ def _check_quorum(quorum: int, members: int) -> None:
     if members and quorum not in (0, majority):
         raise ConfigError(
             f"QUORUM={quorum} is not the majority of {members} members ({majority}): a smaller one would let two "
-            f"halves of a split cluster decide. Leave QUORUM unset, or correct PEERS."
+            f"halves of a split cluster commit. Leave QUORUM unset, or correct PEERS."
         )
 
 
@@ -297,7 +297,7 @@ def _check_raft(config: Config) -> None:
     if config.election_ms < 5 * config.heartbeat_ms:
         raise ConfigError(
             f"SIMPUL_ELECTION_MS={config.election_ms} is less than 5 times SIMPUL_HEARTBEAT_MS={config.heartbeat_ms}: "
-            f"two lost packets would depose a healthy leader. Raise the one or lower the other."
+            f"two lost packets would depose a healthy leader. Raise the former or lower the latter."
         )
 
 
@@ -314,7 +314,7 @@ def _check_protection(config: Config) -> None:
         raise ConfigError(
             f"SIMPUL_HOST={config.host} can be reached from other machines, and keys would travel there in clear text. "
             "Set SIMPUL_TLS_CERT and SIMPUL_TLS_KEY (`simpul certs` makes them), or SIMPUL_TLS_BY_PROXY=1 if a proxy "
-            "speaks TLS for this node. SIMPUL_ACCESS=open instead lets whoever reaches it do everything"
+            "terminates TLS for this node. SIMPUL_ACCESS=open instead gives full access to anyone who reaches it"
         )
 
 

@@ -69,8 +69,8 @@ class Settings:
     host: str = _setting("SIMPUL_HOST", "127.0.0.1", "address", "an address of this machine")
     """Address on which this node listens. If it is not on loopback, requests need a key and TLS: see SIMPUL_ACCESS."""
     data_dir: str = _setting("SIMPUL_DATA", ".simpul", "folder", "a writable folder")
-    """Folder with this node's own data, mainly its Raft log. If a majority of the nodes lose this folder, the decisions
-    of the cluster are lost."""
+    """Folder with this node's own data, mainly its Raft log. If a majority of the nodes lose this folder, the cluster
+    state is lost."""
     store_in_flight_max: int = _setting("SIMPUL_STORE_IN_FLIGHT", "10000", "calls", "1-1000000")
     """Largest number of calls that wait for Redis on one connection. Further calls are refused with 503 store_busy."""
     store_memory_percent_max: int = _setting("SIMPUL_STORE_MEMORY_PERCENT", "85", "percent", "10-100")
@@ -85,10 +85,10 @@ class Settings:
     """Longest time for which a request waits when Redis is slower than its callers. After that, it is refused with 503
     store_busy."""
     store_timeout_ms: int = _setting("SIMPUL_STORE_TIMEOUT_MS", "2000", "ms", "50-60000")
-    """A call that Redis has not answered after this long fails with 504 outcome_unknown. If Redis answers nothing for
+    """Timeout of a call to Redis, after which it fails with 504 outcome_unknown. If Redis sends no response at all for
     this long, the node also closes the connection."""
     durability: str = _setting("SIMPUL_DURABILITY", "replicas", "choice", "primary, replicas or fsync")
-    """What must have a write before it is acknowledged. `primary`: the memory of the Redis primary. `replicas`: its
+    """Where a write must be before it is acknowledged. `primary`: the memory of the Redis primary. `replicas`: its
     in-sync replicas too, if it has any. `fsync`: also the disk of the primary; this needs Redis 7.2 and `appendonly
     yes`. Use the same value on every node."""
     in_sync_min: str = _setting("SIMPUL_IN_SYNC_MIN", "", "replicas", "empty, or 0-9")
@@ -152,12 +152,12 @@ class Settings:
     heartbeats and 10 round trips between nodes. If a machine or its disk can stall for longer than this, healthy
     leaders are replaced. Use the same value on every node."""
     disk_hung_ms: int = _setting("SIMPUL_DISK_HUNG_MS", "5000", "ms", "500-600000")
-    """If the disk does not answer a write of the Raft log for this long, the node ends. A leader steps down earlier,
+    """If the disk does not complete a write of the Raft log for this long, the node exits. A leader steps down earlier,
     after SIMPUL_ELECTION_MS."""
     lease_cover_ms: int = _setting("SIMPUL_LEASE_COVER_MS", "60000", "ms", "50-86400000")
     """Longest lease that a node grants without asking the cluster. A longer lease is announced first, which costs a
-    decision. If this node dies and Redis loses its data as well, no lock is granted for this time and the time of the
-    delegation."""
+    Raft commit. If this node dies and Redis loses its data as well, no lock is granted for this time plus the duration
+    of the delegation."""
     scripts_auto: bool = _setting("SIMPUL_SCRIPTS_AUTO", "0", "choice", "0 or 1")
     """1: the cluster activates newer scripts by itself as soon as every node has them. `simpul up` sets this. 0: an
     operator activates them (simpul scripts activate), and a rollback lasts."""
@@ -172,15 +172,15 @@ class Settings:
     parked_max: int = _setting("SIMPUL_PARKED", "10000", "requests", "1-1000000")
     """Largest number of requests that wait on this node for a lock, of those that wait for a message, and of those that
     wait for a cache value. Each kind may use at most a quarter of the node's connections, so that other requests are
-    still answered."""
+    still served."""
     topic_series_max: int = _setting("SIMPUL_TOPIC_SERIES", "100", "topics", "0-1000")
     """Number of topics that this node shows in its metrics. Those with the most messages come first. 0 means none; then
     Redis is not asked."""
     watchers_max: int = _setting("SIMPUL_WATCHERS", "1000", "streams", "1-100000")
     """Largest number of event streams that this node serves at the same time."""
     pipeline_bytes_max: int = _setting("SIMPUL_PIPELINE_BYTES", "65536", "bytes", "1024-4194304")
-    """Largest number of bytes that a client may send behind a request that waits. The node must read them to notice
-    when the client leaves."""
+    """Largest number of bytes that a client may pipeline behind a waiting request. The node must read them to notice
+    when the client disconnects."""
     head_bytes_max: int = _setting("SIMPUL_HEAD_BYTES", "16384", "bytes", "1024-1048576")
     """Largest size of the request line and headers of one request together."""
     headers_max: int = _setting("SIMPUL_HEADERS", "100", "headers", "10-10000")
@@ -195,9 +195,9 @@ class Settings:
     """Time for which an idle connection stays open. Proxies and connection pools should close theirs earlier. Otherwise
     they may send a request at the moment at which the node closes the connection."""
     stall_ms_max: int = _setting("SIMPUL_STALL_MS", "30000", "ms", "100-600000")
-    """A client that reads nothing of its answer for this long is disconnected."""
+    """A client that reads nothing of its response for this long is disconnected."""
     buffer_bytes_max: int = _setting("SIMPUL_BUFFER_BYTES", "134217728", "bytes", "33554432-68719476736")
-    """Memory for incomplete requests and unread answers of all clients together."""
+    """Memory for incomplete requests and unread responses of all clients together."""
     log_level: str = _setting("SIMPUL_LOG_LEVEL", "info", "level", "debug, info, warning, error")
     """Lowest level of the printed log lines."""
     log_colour: str = _setting("SIMPUL_LOG_COLOUR", "auto", "choice", "auto, always, never")
@@ -205,5 +205,6 @@ class Settings:
 
 
 SETTINGS = tuple(
-    one.metadata["setting"]._replace(field=one.name, kind=get_origin(one.type) or one.type) for one in fields(Settings)
+    attribute.metadata["setting"]._replace(field=attribute.name, kind=get_origin(attribute.type) or attribute.type)
+    for attribute in fields(Settings)
 )

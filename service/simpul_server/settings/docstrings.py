@@ -10,9 +10,9 @@ from functools import cache
 @cache
 def field_texts(kind: type) -> dict[str, str]:
     """The docstrings of the fields that a class declares itself, by name."""
-    for one in _tree(kind.__module__).body:
-        if isinstance(one, ast.ClassDef) and one.name == kind.__name__:
-            return dict(_texts(one))
+    for node in _tree(kind.__module__).body:
+        if isinstance(node, ast.ClassDef) and node.name == kind.__name__:
+            return dict(_texts(node))
     return {}
 
 
@@ -23,9 +23,13 @@ def constant_texts(module: str) -> dict[str, str]:
 
 
 def _texts(of: ast.Module | ast.ClassDef) -> Iterator[tuple[str, str]]:
-    for one, below in zip(of.body, of.body[1:], strict=False):
+    for node, below in zip(of.body, of.body[1:], strict=False):
         target = (
-            one.target if isinstance(one, ast.AnnAssign) else one.targets[0] if isinstance(one, ast.Assign) else None
+            node.target
+            if isinstance(node, ast.AnnAssign)
+            else node.targets[0]
+            if isinstance(node, ast.Assign)
+            else None
         )
         text = below.value.value if isinstance(below, ast.Expr) and isinstance(below.value, ast.Constant) else None
         if isinstance(target, ast.Name) and isinstance(text, str):

@@ -86,7 +86,7 @@ class RedisUrl:
 
     def sentinel(self, address: str) -> Server:
         """A sentinel. It has its own users, and no databases."""
-        return self._at(address, self.sentinel_login.now(), tuple(one for one in self.options if one[0] != "db"))
+        return self._at(address, self.sentinel_login.now(), tuple(pair for pair in self.options if pair[0] != "db"))
 
     @property
     def user(self) -> str:
@@ -109,7 +109,7 @@ def parse(text: str) -> RedisUrl:
     def source() -> str:
         return _read(text[1:]) if text.startswith("@") else text
 
-    scheme, topology, hosts, path, options = _taken_apart(source())
+    scheme, topology, hosts, path, options = _split_url(source())
     service = ""
     warnings: tuple[str, ...] = ()
     if "=" in hosts or ("=" in path and topology is Topology.STANDALONE and scheme != "unix"):
@@ -134,7 +134,7 @@ def parse(text: str) -> RedisUrl:
         elif service not in ("", "0") or options.get("db", "0") != "0":
             raise ValueError("a cluster has one database, so it takes neither a path nor a db")
     elsewhere = ("username", "password", "sentinel_", "host", "port", "path")
-    kept = tuple(one for one in options.items() if not one[0].startswith(elsewhere))
+    kept = tuple(pair for pair in options.items() if not pair[0].startswith(elsewhere))
     login, sentinel_login = (_Login(partial(_credentials, source, prefix)) for prefix in ("", "sentinel_"))
     service = service if topology is Topology.SENTINEL else ""
     return RedisUrl(topology, seeds, service, scheme, kept, login, sentinel_login, warnings)
@@ -149,9 +149,9 @@ class _Parts(NamedTuple):
     """With the user and password from before the hosts."""
 
 
-def _taken_apart(text: str) -> _Parts:
+def _split_url(text: str) -> _Parts:
     if any(character.isspace() for character in text):
-        raise ValueError("it has a blank in it")
+        raise ValueError("it contains whitespace")
     parts, netloc = _split_off_hosts(text)
     if "://" not in text:
         raise ValueError("it has no scheme, as in redis://host:6379")
@@ -179,7 +179,7 @@ def _has_options(parts: SplitResult, netloc: str) -> bool:
 
 
 def _credentials(source: Callable[[], str], prefix: str) -> Credentials:
-    options = _taken_apart(source()).options
+    options = _split_url(source()).options
     password, file = options.get(f"{prefix}password", ""), options.get(f"{prefix}password_file")
     if password and file:
         raise ValueError(f"it has both a password and {prefix}password_file")
@@ -212,7 +212,7 @@ def _check_service(service: str) -> None:
 
 
 def _database_in(path: str) -> dict[str, str]:
-    """Like redis-py, this passes over a path that is no number."""
+    """Like redis-py, this ignores a path that is not a number."""
     try:
         return {"db": str(int(path.replace("/", "")))}
     except ValueError:

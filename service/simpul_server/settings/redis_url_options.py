@@ -14,7 +14,7 @@ _OF_OTHER_CLIENTS = frozenset(
         *("socket_read_size", "socket_timeout", "timeout"),
     )
 )
-"""These tune redis-py for another program that shares the URL. A node has its own settings, and passes them over."""
+"""These tune redis-py for another program that shares the URL. A node has its own settings, and ignores them."""
 
 
 def _flag(text: str) -> str:
@@ -85,10 +85,12 @@ def understood(given: Iterable[tuple[str, str]], *, is_tls: bool) -> tuple[bool,
     for name, value in given:
         if name not in _OF_OTHER_CLIENTS:
             options.setdefault(name, _value(name, value))
-    wishes = {options.pop(name) == "true" for name in ("ssl", "tls") if name in options} | ({True} if is_tls else set())
-    if len(wishes) > 1:
+    choices = {options.pop(name) == "true" for name in ("ssl", "tls") if name in options} | (
+        {True} if is_tls else set()
+    )
+    if len(choices) > 1:
         raise ValueError("it asks both for TLS and for none")
-    is_tls = True in wishes
+    is_tls = True in choices
     if not is_tls and (name := next((name for name in options if name.startswith("ssl_")), "")):
         raise ValueError(f"{name} needs TLS: begin the URL with rediss")
     if "ssl_keyfile" in options and "ssl_certfile" not in options:

@@ -1,1 +1,1 @@
-"""Certificates, and the protocol that speaks TLS."""
+"""Certificates, and the TLS protocol layer."""

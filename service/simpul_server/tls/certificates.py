@@ -13,7 +13,7 @@ from simpul_server.runtime import background
 
 log = logging.getLogger("simpul.tls")
 
-LOOK_EVERY_S = 10.0
+POLL_EVERY_S = 10.0
 
 _State = tuple[tuple[int, int, int], ...]
 
@@ -37,7 +37,7 @@ class Certificates:
         if nodes_ca:
             self.for_peers, self.to_peers = _of_nodes(nodes_ca)
             self._own += [self.for_peers, self.to_peers]
-        self._take_up()
+        self._load()
 
     def _state(self) -> _State:
         """The state of the files, which shows changes. Raises CertificateError."""
@@ -45,9 +45,9 @@ class Certificates:
             found = [os.stat(path) for path in (*self._files, self.nodes_ca) if path]
         except OSError as error:
             raise CertificateError(f"{error.filename} cannot be read: {error.strerror}") from None
-        return tuple((one.st_ino, one.st_size, one.st_mtime_ns) for one in found)
+        return tuple((stat.st_ino, stat.st_size, stat.st_mtime_ns) for stat in found)
 
-    def _take_up(self) -> None:
+    def _load(self) -> None:
         """Starts to use new files. If they are invalid, raises CertificateError, and the old certificates stay in
         use.
         """
@@ -56,7 +56,7 @@ class Certificates:
             # They are tested first: a context with a certificate that does not fit its key could serve nobody.
             ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER).load_cert_chain(certificate, key)
         except ssl.SSLError as error:
-            raise CertificateError(f"{certificate} and {key} are no certificate with its key: {error}") from None
+            raise CertificateError(f"{certificate} and {key} are not a matching certificate and key: {error}") from None
         except OSError as error:
             raise CertificateError(f"this user cannot read {certificate} or {key}: {error.strerror}") from None
         for context in self._own:
@@ -67,17 +67,17 @@ class Certificates:
     async def keep_new(self) -> None:
         """Read the files again whenever they have changed."""
         while True:
-            await asyncio.sleep(background.until_beat_s(LOOK_EVERY_S))
+            await asyncio.sleep(background.until_beat_s(POLL_EVERY_S))
             try:
                 state = self._state()
                 if state == self._seen:
                     continue
-                self._take_up()
+                self._load()
             except CertificateError as error:
-                log.warning("going on with the certificate of before: %s", error)
+                log.warning("keeping the previous certificate: %s", error)
             else:
                 self._seen = state
-                log.info("took up the new certificate in %s", Path(self._files[0]))
+                log.info("loaded the new certificate in %s", Path(self._files[0]))
 
 
 def _of_nodes(nodes_ca: str) -> tuple[ssl.SSLContext, ssl.SSLContext]:
@@ -90,5 +90,5 @@ def _of_nodes(nodes_ca: str) -> tuple[ssl.SSLContext, ssl.SSLContext]:
         try:
             context.load_verify_locations(nodes_ca)
         except (OSError, ssl.SSLError) as error:
-            raise CertificateError(f"{nodes_ca} holds no certificate of an authority: {error}") from None
+            raise CertificateError(f"{nodes_ca} holds no CA certificate: {error}") from None
     return contexts

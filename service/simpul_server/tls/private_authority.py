@@ -59,7 +59,7 @@ def make_for(hosts: Sequence[str], out: Path, authority: Certificate, authority_
         .subject_name(x509.Name([x509.NameAttribute(NameOID.COMMON_NAME, hosts[0][:64])]))
         .issuer_name(authority.subject)
         .public_key(key.public_key())
-        .add_extension(x509.SubjectAlternativeName([_name(one) for one in (*hosts, "localhost", "127.0.0.1")]), False)
+        .add_extension(x509.SubjectAlternativeName([_name(host) for host in (*hosts, "localhost", "127.0.0.1")]), False)
         .add_extension(x509.ExtendedKeyUsage(uses), critical=False)
         .add_extension(issuer, critical=False)
     )

@@ -36,7 +36,7 @@ class TlsProtocol(SSLProtocol):  # type: ignore[misc]
     """The TLS layer between a connection and the protocol above.
 
     uvloop's own version pauses the protocol above only when the TLS layer has too much data. Data that was passed on to
-    the connection does not count, although a single long answer is passed on at once. So here the connection itself
+    the connection does not count, although a single long response is passed on at once. So here the connection itself
     pauses the protocol."""
 
     def __init__(
@@ -61,7 +61,7 @@ class TlsProtocol(SSLProtocol):  # type: ignore[misc]
         self._get_app_transport().set_write_buffer_limits(_NEVER_FULL_BYTES)
         self._above: AboveTls | None = above
         """None once the connection has ended. It refers to this object, and only a garbage collection would free such a
-        circle."""
+        cycle."""
         self._is_full = False
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:

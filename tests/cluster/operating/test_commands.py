@@ -57,13 +57,13 @@ def test_status_names_fences_that_are_not_as_decided_and_a_redis_that_is_away(
             # Or the leader puts it right before anybody sees it.
             transaction.config_set("min-replicas-to-write", 1)
             transaction.execute()
-        assert "\nastray      p07 has 1.another\n" in status(node)
+        assert "\nmismatched  p07 has 1.another\n" in status(node)
         server.kill()
         address = f"127.0.0.1:{server.port}"
-        wait_until(lambda: f"{address}  no answer" in status(node), "the loss to be seen")
+        wait_until(lambda: f"{address}  no response" in status(node), "the loss to be seen")
         shown = status(node)
         assert shown.startswith("wrong       locks, queues, caches: This node has no connection to Redis at ")
-        assert "fences      not seen: no Redis answers" in shown
+        assert "fences      not seen: no Redis responds" in shown
 
 
 def test_waits_tells_which_node_is_silent(tmp_path: Path, server: RedisServer) -> None:
@@ -75,7 +75,7 @@ def test_waits_tells_which_node_is_silent(tmp_path: Path, server: RedisServer) -
         assert shown() == "0 waits known to the leader, 0 ended for deadlocks\n"
         other.signal(signal.SIGSTOP)
         try:
-            about = "The leader does not hear n3. Requests that wait there are missing here.\n"
+            about = "Unreachable from the leader: n3. Requests that wait there are not listed.\n"
             wait_until(lambda: shown().startswith(about), "the silence to be seen")
         finally:
             other.signal(signal.SIGCONT)
@@ -125,7 +125,7 @@ def test_evalsha_takes_the_scripts_that_the_cluster_runs(tmp_path: Path, server:
         assert version_after(line.stdout) == first + 7
         unknown = simpul(ROOT, "evalsha", *words, "--url", "http://127.0.0.1:1")
         assert "Redis may not know this script (NOSCRIPT)" in unknown.stderr
-        assert "no node answers at http://127.0.0.1:1" in unknown.stderr
+        assert "no node responds at http://127.0.0.1:1" in unknown.stderr
         assert shipped().scripts["cache.put"].sha in unknown.stdout
 
 

@@ -277,7 +277,7 @@ def test_other_nodes_on_the_same_folder_take_over_its_data_and_the_first_take_it
     held = call(f"{first.urls[0]}/lock/acquire", "POST", {"resource": "r", "owner": "alice"}).json
     assert first.end(signal.SIGTERM) == 0
     ups.append(other := Up(tmp_path / "data", nodes=1).ready())
-    assert "adopted what Redis holds of cluster" in other.said
+    assert "adopted the data of cluster" in other.said
     assert call(f"{other.urls[0]}/queue/consume", "POST", {"topic": "t"}).json["message"]["data"] == {"x": 1}
     refused = call(f"{other.urls[0]}/lock/acquire", "POST", {"resource": "r", "owner": "bob", "timeout": 0})
     assert [holder["owner"] for holder in refused.json["holders"]] == ["alice"]

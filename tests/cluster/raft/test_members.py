@@ -265,7 +265,7 @@ def test_a_cluster_without_half_of_its_voters_names_the_way_out_which_keeps_the_
         assert (refusal.status, refusal.json["code"]) == (503, "not_committed"), refusal.body
         assert "half of the voters are permanently gone" in refusal.json["action"]
         (wrong, *_) = first.get("/cluster").json["wrong"]
-        assert "half of the voters are gone for good" in wrong["action"]
+        assert "half of the voters are permanently lost" in wrong["action"]
     with growing(tmp_path / "anew", redis.url) as after:
         founder = after.spawn()
         founder.wait_for("/livez")

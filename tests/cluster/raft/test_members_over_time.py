@@ -37,7 +37,7 @@ def test_a_lost_voter_is_shown_while_another_node_waits_at_its_address(cluster: 
             f"{lost.url}#{disk[:8]}": True,
         }
         (fault,) = state["wrong"]
-        assert "does not hear the voter" in fault["detail"]
+        assert "is unreachable from the leader" in fault["detail"]
         assert f"simpul members promote {lost.url} --in-place-of {lost.url}" in fault["action"]
         peers = node.get("/raft/state").json["peers"]
         assert [one["votes"] for url, one in peers.items() if lost.url in url] == [True, False]

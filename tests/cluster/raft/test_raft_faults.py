@@ -81,7 +81,7 @@ def test_a_leader_whose_disk_hangs_steps_down_and_returns_when_it_answers(cluste
     node.node.machine.disk.hung = True
     assert decide(rest[0], 3456).status == 200, "the others decide under a new leader"
     assert {state(other)["leader"] for other in rest} in [{other.url} for other in rest]
-    assert "its own storage has not answered" in json.dumps(state(node)["history"])
+    assert "its own storage has not responded" in json.dumps(state(node)["history"])
     assert node.post("/lock/acquire", {"resource": "r", "owner": "o"}).json["granted"] is True
     node.node.machine.disk.hung = False
     wait_for_value(cluster, cluster.nodes, 3456)
@@ -94,7 +94,7 @@ def test_a_node_with_another_secret_is_not_heard(cluster: TimedCluster) -> None:
     stranger.stop()
     stranger.node.configure(SIMPUL_CLUSTER_SECRET="another-word-altogether")
     stranger.start()
-    cluster.wait_until(lambda: stranger.logged("its SIMPUL_CLUSTER_SECRET is another one"), "it to be told")
+    cluster.wait_until(lambda: stranger.logged("its SIMPUL_CLUSTER_SECRET differs"), "it to be told")
     assert decide(leader, 321).status == 200
     assert state(stranger)["leader"] is None
     assert not cluster.logged(leader.node.context.config.cluster_secret)

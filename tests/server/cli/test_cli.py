@@ -226,7 +226,7 @@ def test_scripts_of_this_installation_are_listed_where_no_node_answers() -> None
     result = simpul("scripts", "--url", "http://127.0.0.1:1")
     assert result.exit_code == 0
     assert result.stdout.splitlines()[-1] == f"script set {shipped().version}"
-    assert "no node answers at http://127.0.0.1:1" in result.stderr
+    assert "no node responds at http://127.0.0.1:1" in result.stderr
     assert json.loads(simpul("scripts", "--json", "--url", "http://127.0.0.1:1").stdout)["cluster"] is None
 
 
@@ -247,8 +247,8 @@ def test_a_command_for_nodes_says_which_one_does_not_answer_and_what_to_check(wo
     result = simpul(*words.split(), "--url", "http://127.0.0.1:1/")
     assert (result.exit_code, result.stdout) == (1, "")
     assert result.stderr == (
-        "simpul: no node answers at http://127.0.0.1:1 (Connection refused). Is it running, and is this its address? "
-        "Name another node with --url\n"
+        "simpul: no node responds at http://127.0.0.1:1 (Connection refused). Is it running, and is this its address? "
+        "Choose another node with --url\n"
     )
 
 
@@ -257,7 +257,7 @@ def test_a_server_that_is_no_node_is_told_as_such(answer: bytes) -> None:
     with answering(answer) as url:
         result = simpul("status", "--url", url)
     assert result.exit_code == 1
-    assert f"{url} answers with status {int(answer.split()[1])} and is no Simpul node" in result.stderr
+    assert f"{url} responded with status {int(answer.split()[1])} and is not a Simpul node" in result.stderr
 
 
 @pytest.mark.parametrize("answer", [b"HTTP/1.0 200 OK\r\n\r\n<html>", b"+PONG\r\n", b""])
@@ -265,7 +265,7 @@ def test_gibberish_is_no_answer(answer: bytes) -> None:
     with answering(answer) as url:
         result = simpul("status", "--url", url)
     assert result.exit_code == 1
-    assert f"no node answers at {url} (" in result.stderr
+    assert f"no node responds at {url} (" in result.stderr
 
 
 @contextmanager
@@ -319,7 +319,7 @@ def test_the_next_node_in_the_environment_is_asked_if_one_does_not_answer() -> N
         result = simpul("adopt", "c1", "--quarantine-ms", "0", SIMPUL_URL=f"http://127.0.0.1:1, {url}")
     assert result.exit_code == 0, result.stderr
     assert result.stdout == "the data of cluster c1 is adopted\n"
-    assert result.stderr == f"simpul: no node answers at http://127.0.0.1:1 (Connection refused). Asking {url}\n"
+    assert result.stderr == f"simpul: no node responds at http://127.0.0.1:1 (Connection refused). Trying {url}\n"
 
 
 @pytest.mark.parametrize("words", ["adopt c1 --quarantine-ms 0", "status --json"], ids=["a change", "a read"])
@@ -331,7 +331,7 @@ def test_a_node_that_hangs_delays_a_command_only_for_a_short_while(words: str, m
         hangs = f"http://127.0.0.1:{hung.getsockname()[1]}"
         result = simpul(*words.split(), SIMPUL_URL=f"{hangs},{url}")
         assert time.monotonic() - began_s < node_requests.TIMEOUT_S / 2
-    assert f"no node answers at {hangs} (timed out). Asking {url}\n" in result.stderr
+    assert f"no node responds at {hangs} (timed out). Trying {url}\n" in result.stderr
 
 
 def test_adopting_without_saying_for_how_long_locks_are_held_back_is_refused() -> None:

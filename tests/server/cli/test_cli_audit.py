@@ -72,21 +72,21 @@ def test_a_broken_bound_is_a_failure_that_names_the_node() -> None:
     result = audit(n1=FINE, n2=BROKEN)
     assert result.exit_code == 1
     assert result.stdout.splitlines()[-1] == "n2    20       10       3      1.4 s   1 s    1"
-    assert result.stderr == ("simpul: the bound is broken: n2 could serve a value overwritten longer ago than that\n")
+    assert result.stderr == ("simpul: staleness bound exceeded: n2 could serve a value for too long after a write\n")
 
 
 def test_a_node_that_does_not_answer_was_not_audited() -> None:
     result = audit(n1=FINE, n2=None)
     assert result.exit_code == 1
     assert result.stdout.splitlines()[-1].split() == ["n2", *"------"]
-    assert "1 node did not answer: n2" in result.stderr
+    assert "1 node did not respond: n2" in result.stderr
 
 
 def test_both_are_told() -> None:
     result = audit(n1=BROKEN, n2=None)
     assert result.exit_code == 1
-    assert "the bound is broken: n1" in result.stderr
-    assert "did not answer: n2" in result.stderr
+    assert "staleness bound exceeded: n1" in result.stderr
+    assert "did not respond: n2" in result.stderr
 
 
 @pytest.mark.parametrize("number", ["7", "1000"])

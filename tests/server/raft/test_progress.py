@@ -91,8 +91,8 @@ def test_a_snapshot_silences_everything_else() -> None:
 
 def test_a_follower_that_answers_heartbeats_frees_one_place_in_the_window() -> None:
     progress = copy_of(REPLICATING)
-    progress.heard_heartbeat()
+    progress.on_heartbeat_reply()
     assert progress == replace(REPLICATING, inflight=deque([6, 7]))
     probing = replace(PROBING)
-    probing.heard_heartbeat()
+    probing.on_heartbeat_reply()
     assert probing == replace(PROBING, probing=False)

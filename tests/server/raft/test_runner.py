@@ -309,7 +309,7 @@ async def test_a_hung_disk_ends_the_leader_and_another_takes_over(three: Three) 
     waiting = three.ones[old].runner.propose(b"x")
     new = await three.leader("abc".replace(old, ""))
     await eventually(lambda: three.ones[old].deaths, "its end")
-    assert "the disk has not answered" in three.ones[old].deaths[0]
+    assert "the disk has not completed" in three.ones[old].deaths[0]
     assert not three.ones[old].runner.leads()
     assert await three.ones[new].runner.propose(b"y") == len(three.ones[new].tape.played)
     await asyncio.wait([waiting])

@@ -60,7 +60,7 @@ def test_a_file_that_others_may_know_is_not_taken(file: Path) -> None:
     assert "other users can read the cluster secret" in _refusal(settings)
     file.chmod(0o600)
     file.write_text("too short")
-    assert "no secret that can be used" in _refusal(settings)
+    assert "no valid secret" in _refusal(settings)
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can give a file away")

@@ -69,7 +69,7 @@ def test_a_url_names_a_topology_and_where_to_begin(
         ("redis+cluster://user:pw@", "names no host"),
         ("redis+cluster://a:1/2", "one database"),
         ("redis+cluster://a:1?db=2", "one database"),
-        ("redis+cluster://a:1, b:2", "blank"),
+        ("redis+cluster://a:1, b:2", "whitespace"),
         ("redis+cluster://:7000", "':7000' is not host:port"),
     ],
 )

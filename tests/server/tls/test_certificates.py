@@ -53,7 +53,7 @@ async def test_nodes_show_each_other_certificates_of_their_authority_and_take_no
 async def test_a_new_certificate_is_taken_up_and_a_broken_one_is_not(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(certificates, "LOOK_EVERY_S", 0.02)
+    monkeypatch.setattr(certificates, "POLL_EVERY_S", 0.02)
     make(tmp_path, "n1")
     own, trusting = of_node(tmp_path, "n1"), ssl.create_default_context(cafile=str(tmp_path / "ca.pem"))
 
@@ -80,7 +80,7 @@ def test_files_that_are_no_certificate_are_named(tmp_path: Path) -> None:
     with pytest.raises(CertificateError, match=r"absent\.pem cannot be read"):
         Certificates(str(tmp_path / "absent.pem"), str(tmp_path / "key.pem"))
     make(tmp_path, "n1", "n2")
-    with pytest.raises(CertificateError, match="no certificate with its key"):
+    with pytest.raises(CertificateError, match="not a matching certificate and key"):
         Certificates(str(tmp_path / "n1.pem"), str(tmp_path / "n2-key.pem"))
     with pytest.raises(CertificateError, match="this user cannot read"):
         Certificates(str(tmp_path / "n1.pem"), str(tmp_path))

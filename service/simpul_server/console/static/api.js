@@ -3,9 +3,9 @@
 const KEY = "simpul-key";
 const NUMBER_OR_TEXT = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
 // No value of a user begins so.
-const MARK = `exact-${Math.random().toString(36).slice(2)}:`;
+// No user value starts with this prefix.
 
-/** The key lasts as long as the tab: whoever opens the browser tomorrow has none. */
+/** The key is stored per tab, so the next person to open the browser does not get it. */
 export const key = {
   get: () => sessionStorage.getItem(KEY) ?? "",
   set: (value) => (value ? sessionStorage.setItem(KEY, value) : sessionStorage.removeItem(KEY)),
@@ -34,11 +34,11 @@ export function parse(text) {
 }
 
 export function stringify(value, indent) {
-  const marked = JSON.stringify(value, (_, one) => (one instanceof Exact ? MARK + one.text : one), indent);
+  const marked = JSON.stringify(value, (_, item) => (item instanceof Exact ? MARK + item.text : item), indent);
   return marked.replace(new RegExp(`"${MARK}([^"]*)"`, "g"), "$1");
 }
 
-/** What a node refused, in its words. */
+/** An error response from a node. */
 export class Refusal extends Error {
   constructor(problem, status) {
     super(problem.detail ?? problem.title);
@@ -47,9 +47,9 @@ export class Refusal extends Error {
 }
 
 const UNREACHABLE = {
-  title: "This node does not answer",
-  detail: "The request got no answer.",
-  action: "Open the console of another node, or look at the log of this one.",
+  title: "This node does not respond",
+  detail: "The request got no response.",
+  action: "Open the console of another node, or check the log of this one.",
 };
 
 async function send(path, options, signal) {
@@ -62,33 +62,33 @@ async function send(path, options, signal) {
   }
 }
 
-async function answerOf(response) {
+async function bodyOf(response) {
   const text = await response.text();
-  let answer;
+  let body;
   try {
-    answer = parse(text);
+    body = parse(text);
   } catch {
-    throw new Refusal({ title: "No answer of Simpul", detail: text.slice(0, 200) }, response.status);
+    throw new Refusal({ title: "Not a Simpul response", detail: text.slice(0, 200) }, response.status);
   }
-  if (!response.ok) throw new Refusal(answer, response.status);
-  return answer;
+  if (!response.ok) throw new Refusal(body, response.status);
+  return body;
 }
 
 /** Parameters without a value are left out. */
 export async function get(path, parameters = {}, signal) {
   const given = Object.entries(parameters).filter(([, value]) => value !== "" && value != null);
   const query = new URLSearchParams(given).toString();
-  return answerOf(await send(query ? `${path}?${query}` : path, {}, signal));
+  return bodyOf(await send(query ? `${path}?${query}` : path, {}, signal));
 }
 
 export async function post(path, body) {
-  return answerOf(await send(path, { method: "POST", body: stringify(body) }));
+  return bodyOf(await send(path, { method: "POST", body: stringify(body) }));
 }
 
 /** Calls `onEvent(name, data)` for each event until `signal` ends it. EventSource cannot send a key. */
 export async function follow(path, onEvent, signal) {
   const response = await send(path, {}, signal);
-  if (!response.ok) return answerOf(response);
+  if (!response.ok) return bodyOf(response);
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   let text = "";
   for (;;) {

@@ -7,7 +7,7 @@ import { Action, Json, Problem, plural } from "./parts.js";
 function Value({ cacheKey, found, onDone }) {
   const remove = async () => {
     await post("/cache/invalidate", { key: cacheKey });
-    return "Every node forgets it.";
+    return "It is removed from all nodes.";
   };
   if (!found.found) return html`<p role="status">There is no value for ${cacheKey}.</p>`;
   return html`<section class="found" role="status"><${Json} value=${found} />
@@ -35,5 +35,5 @@ export function Caches() {
     <h2>Remove many</h2>
     <div class="actions">${SELECTORS.map(([name, title]) => html`<${Action} label=${`Invalidate by ${name}`} danger fields=${[{ name, title }]}
       question=${`Remove all values with this ${name} from all nodes?`}
-      run=${async (told) => `${plural((await post("/cache/invalidate", told)).invalidated, "value")} removed.`} />`)}</div>`;
+      run=${async (values) => `${plural((await post("/cache/invalidate", values)).invalidated, "value")} removed.`} />`)}</div>`;
 }

@@ -4,28 +4,28 @@ import { html } from "./vendor/htm-preact.js";
 import { get, post } from "./api.js";
 import { Action, Json, Name, Problem, Table, duration, moment, useLive } from "./parts.js";
 
-const byId = (object) => Object.entries(object).map(([id, one]) => ({ id, ...one }));
+const byId = (object) => Object.entries(object).map(([id, row]) => ({ id, ...row }));
 
 function Scripts() {
   const { value, error, reload } = useLive(() => get("/scripts"), []);
   if (!value) return html`<${Problem} error=${error} />`;
   const activate = (version) => async () => {
     await post("/scripts/activate", { version });
-    return `All nodes call ${version} now.`;
+    return `All nodes run ${version} now.`;
   };
-  const rollBack = async () => `All nodes call ${(await post("/scripts/rollback", {})).version} now.`;
+  const rollBack = async () => `All nodes run ${(await post("/scripts/rollback", {})).version} now.`;
   const stage = async () => `${(await post("/scripts/stage", { version: value.shipped })).version} is loaded into Redis. Activate it next.`;
   return html`<${Problem} error=${error} />
     <${Table} label="Script sets" rows=${byId(value.sets)} none="None." columns=${[
-      ["Version", (one) => html`<code>${one.id}</code>`],
-      ["State", (one) => one.state],
-      ["Staged", (one) => moment(one.staged_at_ms)],
-      ["Loaded here", (one) => one.loaded || "yes"],
-      ["", (one) => one.state !== "active" && html`<${Action} label="Activate" question=${`Have all nodes call ${one.id}?`} run=${activate(one.id)} onDone=${reload} />`],
+      ["Version", (row) => html`<code>${row.id}</code>`],
+      ["State", (row) => row.state],
+      ["Staged", (row) => moment(row.staged_at_ms)],
+      ["Loaded here", (row) => row.loaded || "yes"],
+      ["", (row) => row.state !== "active" && html`<${Action} label="Activate" question=${`Activate ${row.id} on all nodes?`} run=${activate(row.id)} onDone=${reload} />`],
     ]} />
     <div class="actions">
       ${!(value.shipped in value.sets) && html`<${Action} label="Stage the scripts of this node" question=${`Load ${value.shipped} into Redis? Nothing runs it yet.`} run=${stage} onDone=${reload} />`}
-      <${Action} label="Roll back" danger question="Have all nodes call the scripts that were active before?" run=${rollBack} onDone=${reload} />
+      <${Action} label="Roll back" danger question="Roll all nodes back to the previous script set?" run=${rollBack} onDone=${reload} />
     </div>`;
 }
 
@@ -35,23 +35,23 @@ export function Cluster() {
   return html`<${Problem} error=${error} />
     <h2>Nodes</h2>
     <${Table} label="Nodes" rows=${byId(value.nodes)} none="None." columns=${[
-      ["Node", (one) => html`<a href=${one.id}>${one.name}</a>${one.id === value.leader && html` <strong>leader</strong>`}`],
-      ["Heard", (one) => (one.heard_ms == null ? "no leader" : `${duration(one.heard_ms)} ago`), true],
-      ["Reaches Redis", (one) => (one.reaches_redis ? "yes" : "no")],
-      ["Generation", (one) => one.generation ?? "–", true],
-      ["Partitions", (one) => one.partitions.length, true],
+      ["Node", (row) => html`<a href=${row.id}>${row.name}</a>${row.id === value.leader && html` <strong>leader</strong>`}`],
+      ["Last contact", (row) => (row.heard_ms == null ? "no leader" : `${duration(row.heard_ms)} ago`), true],
+      ["Reaches Redis", (row) => (row.reaches_redis ? "yes" : "no")],
+      ["Generation", (row) => row.generation ?? "–", true],
+      ["Partitions", (row) => row.partitions.length, true],
     ]} />
     <h2>Redis</h2>
     <${Table} label="Redis" rows=${Object.entries(value.redis)} none="None." idOf=${([address]) => address} columns=${[
       ["Address", ([address]) => address],
-      ["Server", ([, one]) => one?.incarnation ?? "does not answer"],
-      ["Accepted", ([, one]) => (one?.is_blessed ? "yes" : "no")],
-      ["Replicas", ([, one]) => (one?.replicas ? `${one.replicas}, ${one.in_sync.length} in sync` : (one?.replicas ?? "–")), true],
+      ["Server", ([, row]) => row?.incarnation ?? "does not respond"],
+      ["Accepted", ([, row]) => (row?.is_blessed ? "yes" : "no")],
+      ["Replicas", ([, row]) => (row?.replicas ? `${row.replicas}, ${row.in_sync.length} in sync` : (row?.replicas ?? "–")), true],
     ]} />
     <h2>Scripts</h2><${Scripts} />
     <h2>Generations</h2>
-    <${Table} label="Generations" rows=${value.generations} none="None." idOf=${(one) => one.number} columns=${[
-      ["Number", (one) => one.number, true], ["Began", (one) => moment(one.at_ms)], ["Why", (one) => one.why]]} />
+    <${Table} label="Generations" rows=${value.generations} none="None." idOf=${(row) => row.number} columns=${[
+      ["Number", (row) => row.number, true], ["Started", (row) => moment(row.at_ms)], ["Reason", (row) => row.why]]} />
     <details><summary>Settings</summary><${Json} value=${value.settings} /></details>`;
 }
 
@@ -59,16 +59,16 @@ const aboutWhat = ({ topic, resource, name, key_id, version }) => topic ?? resou
 
 export function Audit() {
   const { value, error } = useLive(() => get("/audit"), []);
-  return html`<p>What the nodes did for administrators, and whose keys they refused. The audit log on the disk of each has more.</p>
-    ${value?.silent.length > 0 && html`<p role="alert">${value.silent.join(", ")}: no answer, so what was done there is missing.</p>`}
+  return html`<p>Admin actions and refused keys. The audit log on each node's disk has more.</p>
+    ${value?.silent.length > 0 && html`<p role="alert">${value.silent.join(", ")}: no response, so entries from there are missing.</p>`}
     <${Problem} error=${error} />
-    <${Table} label="Audit" rows=${value?.entries} none="Nothing since the nodes began." idOf=${(one) => `${one.node} ${one.at} ${one.action}`} columns=${[
-      ["When", (one) => moment(Date.parse(one.at))],
-      ["What", (one) => html`${{ refused: "refused ", unknown: "perhaps " }[one.outcome]}<${Name}>${one.action}<//>`],
-      ["Key", (one) => one.key ?? "–"],
-      ["On", (one) => html`<${Name}>${String(aboutWhat(one.about.request ?? one.about))}<//>`],
-      ["From", (one) => one.address],
-      ["Node", (one) => one.node],
-      ["About", (one) => html`<details><summary class="name">more</summary><${Json} value=${one} /></details>`],
+    <${Table} label="Audit" rows=${value?.entries} none="Nothing since the nodes started." idOf=${(row) => `${row.node} ${row.at} ${row.action}`} columns=${[
+      ["When", (row) => moment(Date.parse(row.at))],
+      ["Action", (row) => html`${{ refused: "refused ", unknown: "outcome unknown: " }[row.outcome]}<${Name}>${row.action}<//>`],
+      ["Key", (row) => row.key ?? "–"],
+      ["Target", (row) => html`<${Name}>${String(aboutWhat(row.about.request ?? row.about))}<//>`],
+      ["From", (row) => row.address],
+      ["Node", (row) => row.node],
+      ["Details", (row) => html`<details><summary class="name">more</summary><${Json} value=${row} /></details>`],
     ]} />`;
 }

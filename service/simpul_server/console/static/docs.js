@@ -2,7 +2,7 @@
 
 import { marked } from "./vendor/marked.js";
 
-/** As others name headings, so that the links in the text lead to them. */
+/** The anchor of a heading, built as other Markdown renderers do, so that links work. */
 const nameOf = (heading) => heading.textContent.trim().toLowerCase().replace(/[^\p{L}\p{N}_ -]/gu, "").replace(/ /g, "-");
 
 const moved = new Map(Object.entries(await (await fetch("/console/moved.json")).json()));
@@ -11,8 +11,8 @@ const asked = decodeURIComponent(location.hash.slice(1));
 const [page, section] = (moved.get(`${name}#${asked}`) ?? moved.get(name) ?? name).split("#");
 
 const main = document.querySelector("main");
-const answer = await fetch(`/docs/${page}`, { headers: { accept: "text/markdown" } });
-main.innerHTML = answer.ok ? marked.parse(await answer.text()) : "<h1>There is no such page</h1>";
+const response = await fetch(`/docs/${page}`, { headers: { accept: "text/markdown" } });
+main.innerHTML = response.ok ? marked.parse(await response.text()) : "<h1>There is no such page</h1>";
 document.title = `${main.querySelector("h1")?.textContent} · Simpul`;
 for (const heading of main.querySelectorAll("h1, h2, h3, h4")) heading.id = nameOf(heading);
 // Pictures and files beside the pages are not in a node.

@@ -1,18 +1,18 @@
-// One message: where it is, how far it has come, and how it ended.
+// One message: its state, progress and outcome.
 
 import { html } from "./vendor/htm-preact.js";
 import { parse, post, stringify } from "./api.js";
 import { Cancel, ForSome, failureOf } from "./messages.js";
 import { Action, JobLink, Json, Link, Name, Problem, Whole, duration, moment, pathOf, plural, titleOf, useLive } from "./parts.js";
 
-const UNDER_WAY = ["ready", "delayed", "waiting", "inflight"];
+const UNFINISHED = ["ready", "delayed", "waiting", "inflight"];
 
 function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancelling, ahead, message }) {
   switch (state) {
     case "ready":
       return `It is ready${ahead ? `, behind ${plural(ahead, "message")}` : ""}.`;
     case "inflight":
-      return `It has run for ${duration(now_ms - delivered_ms)}. ${cancelling ? "It is cancelled, and its worker has not stopped yet." : `Unless its worker answers, the delivery ends in ${duration(until_ms - now_ms)}.`}`;
+      return `It has run for ${duration(now_ms - delivered_ms)}. ${cancelling ? "It is cancelled, and its worker has not stopped yet." : `Unless its worker responds, the delivery expires in ${duration(until_ms - now_ms)}.`}`;
     case "delayed":
       return `It is delayed: it can be delivered in ${duration(until_ms - now_ms)}.`;
     case "waiting":
@@ -49,7 +49,7 @@ function Actions({ about, job: { id, state, message }, onDone }) {
     return html`Published as <${JobLink} topic=${about} id=${published.id} />.`;
   };
   return html`<div class="actions">
-    ${UNDER_WAY.includes(state) && html`<${Cancel} about=${about} id=${id} onDone=${onDone} />`}
+    ${UNFINISHED.includes(state) && html`<${Cancel} about=${about} id=${id} onDone=${onDone} />`}
     <${ForSome} about=${about} state=${state} ids=${[id]} onDone=${onDone} />
     <${Action} label="Publish a copy" question="Publish a new message with this content? The old one stays where it is." fields=${[{ name: "data", title: "JSON", value: stringify(message.data, 2), isLong: true }]} run=${copy} />
   </div>`;
@@ -71,7 +71,7 @@ function Details({ job }) {
 
 export function Job({ about, id }) {
   const { value: job, error, reload } = useLive(() => post("/queue/find", { ...about, id }), []);
-  const list = job && (UNDER_WAY.includes(job.state) || job.state === "dead" ? job.state : "finished");
+  const list = job && (UNFINISHED.includes(job.state) || job.state === "dead" ? job.state : "finished");
   return html`<div><p><${Link} to=${pathOf(about, list ?? "ready")}>Back to <${Name}>${titleOf(about)}<//><//></p>
     <h2>Job <${Whole}>${id}<//></h2>
     <${Problem} error=${error} />

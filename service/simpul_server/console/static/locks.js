@@ -16,19 +16,19 @@ export function Locks() {
     </form>
     <${Problem} error=${error} />
     <${ForgottenHolders} ms=${value?.forgotten_ms} />
-    <${Table} label="Locks" rows=${value?.locks} none="No lock on this page is held or waited for." idOf=${(one) => one.resource} columns=${[
-      ["Lock", (one) => html`<${Link} to=${["locks", one.resource]}>${named(one.resource)}<//>`],
-      ["Held by", (one) => (one.owner ? html`${named(one.owner)}${one.holder_count > 1 ? ` and ${one.holder_count - 1} others` : ""}` : "nobody")],
-      ["Held for", (one) => duration(one.held_ms), true],
-      ["Mode", (one) => one.mode ?? "–"],
-      ["Lease left", (one) => duration(one.expires_in_ms), true],
-      ["Waiting", (one) => count(one.waiter_count), true],
-      ["Longest wait", (one) => duration(one.longest_wait_ms), true],
+    <${Table} label="Locks" rows=${value?.locks} none="No lock on this page is held or waited for." idOf=${(row) => row.resource} columns=${[
+      ["Lock", (row) => html`<${Link} to=${["locks", row.resource]}>${named(row.resource)}<//>`],
+      ["Held by", (row) => (row.owner ? html`${named(row.owner)}${row.holder_count > 1 ? ` and ${row.holder_count - 1} others` : ""}` : "nobody")],
+      ["Held for", (row) => duration(row.held_ms), true],
+      ["Mode", (row) => row.mode ?? "–"],
+      ["Lease left", (row) => duration(row.expires_in_ms), true],
+      ["Waiting", (row) => count(row.waiter_count), true],
+      ["Longest wait", (row) => duration(row.longest_wait_ms), true],
     ]} />
     ${pager(value?.cursor)}`;
 }
 
-/** The latest first. What was recorded before comes with the first answer, the rest as it happens. */
+/** Newest first. The first response has the recorded history; later events are streamed. */
 function useEvents(lock) {
   const [events, setEvents] = useState([]);
   const [error, setError] = useState();
@@ -56,24 +56,24 @@ export function Lock({ names: [resource] }) {
     <${ForgottenHolders} ms=${value?.forgotten_ms} />
     ${value && html`<p>${value.holder_count ? `Held in mode ${value.mode}.` : value.forgotten_ms ? "Redis knows no holder." : "Nobody holds it."}</p>
     <h2>Holders</h2>
-    <${Table} label="Holders" rows=${value.holders} none="None." idOf=${(one) => String(one.token)} columns=${[
-      ["Owner", (one) => named(one.owner)],
-      ["Fencing token", (one) => html`<code>${String(one.token)}</code>`],
-      ["Held for", (one) => duration(one.held_ms), true],
-      ["Mode", (one) => one.mode],
-      ["Lease left", (one) => duration(one.expires_in_ms), true],
-      ["Told by the holder", (one) => (one.metadata ? html`<${Json} value=${one.metadata} />` : "–")],
+    <${Table} label="Holders" rows=${value.holders} none="None." idOf=${(row) => String(row.token)} columns=${[
+      ["Owner", (row) => named(row.owner)],
+      ["Fencing token", (row) => html`<code>${String(row.token)}</code>`],
+      ["Held for", (row) => duration(row.held_ms), true],
+      ["Mode", (row) => row.mode],
+      ["Lease left", (row) => duration(row.expires_in_ms), true],
+      ["Metadata", (row) => (row.metadata ? html`<${Json} value=${row.metadata} />` : "–")],
     ]} />
     ${value.holder_count > 0 && html`<div class="actions"><${Action} label="Force release" danger fields=${[{ name: "reason", title: "Reason, for the history and the audit log" }]}
       question=${`Take ${resource} away from its holders? They may still be working.`} run=${release} onDone=${reload} /></div>`}
     <h2>Wait queue</h2>
     <${Table} label="Wait queue" rows=${value.waiters} none="Nobody waits." columns=${[
-      ["Place", (one) => one.position, true], ["Owner", (one) => named(one.owner)], ["Wants it", (one) => one.mode], ["Since", (one) => duration(one.waits_ms), true]]} />`}
+      ["Position", (row) => row.position, true], ["Owner", (row) => named(row.owner)], ["Mode", (row) => row.mode], ["Since", (row) => duration(row.waits_ms), true]]} />`}
     <h2>History</h2>
     <${Problem} error=${eventsError} />
     <${Table} label="History" rows=${events} none="Nothing has happened since this page was opened. Events are recorded while somebody watches." columns=${[
-      ["When", (one) => moment(one.at_ms)], ["What", (one) => one.event], ["Owner", (one) => named(one.owner)],
-      ["Fencing token", (one) => html`<code>${String(one.token)}</code>`], ["Reason", (one) => html`<${Excerpt}>${one.reason}<//>`]]} />`;
+      ["When", (row) => moment(row.at_ms)], ["Event", (row) => row.event], ["Owner", (row) => named(row.owner)],
+      ["Fencing token", (row) => html`<code>${String(row.token)}</code>`], ["Reason", (row) => html`<${Excerpt}>${row.reason}<//>`]]} />`;
 }
 
 /** How long the oldest of the holds that block a wait has lasted. */
@@ -90,12 +90,12 @@ export function Waits() {
     <${ForgottenHolders} ms=${value?.forgotten_ms} />
     <p>Requests of all nodes that wait for a lock, the longest first, and who blocks them.</p>
     <${Table} label="Waits" rows=${value?.waits} none="Nobody waits for a lock." columns=${[
-      ["Who waits", (one) => named(one.owner)],
-      ["Lock", (one) => html`<${Link} to=${["locks", one.waits_for]}>${named(one.waits_for)}<//>`],
+      ["Who waits", (row) => named(row.owner)],
+      ["Lock", (row) => html`<${Link} to=${["locks", row.waits_for]}>${named(row.waits_for)}<//>`],
       ["Blocked by", blockers],
-      ["Held for", (one) => duration(heldFor(one)), true],
-      ["Waits for", (one) => duration(one.waits_ms), true],
-      ["Place", (one) => one.position, true],
+      ["Held for", (row) => duration(heldFor(row)), true],
+      ["Waits for", (row) => duration(row.waits_ms), true],
+      ["Position", (row) => row.position, true],
     ]} />
-    ${value && html`<p class="quiet">${count(value.deadlocks)} deadlocks ended since ${value.leader} began to lead.</p>`}</div>`;
+    ${value && html`<p class="quiet">${count(value.deadlocks)} deadlocks ended since ${value.leader} became leader.</p>`}</div>`;
 }

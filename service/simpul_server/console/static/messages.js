@@ -56,14 +56,14 @@ export function ForSome({ about, state, ids, suffix = "", onDone }) {
   return html`
     ${state === "dead" && html`<${Action} label=${`Redrive${suffix}`} question=${`Deliver ${them} again?`} run=${() => redrive(which)} ...${shared} />`}
     ${state === "delayed" && html`<${Action} label=${`Deliver${suffix} now`} question=${`Make ${them} ready now?`} run=${() => kick(which)} ...${shared} />`}
-    ${state !== "inflight" && html`<${Action} label=${`Remove${suffix}`} danger question=${`Remove ${them} for good?`} run=${() => purge(which)} ...${shared} />`}`;
+    ${state !== "inflight" && html`<${Action} label=${`Remove${suffix}`} danger question=${`Remove ${them} permanently?`} run=${() => purge(which)} ...${shared} />`}`;
 }
 
 export function Cancel({ about, id, onDone }) {
   const cancel = async () => {
     const { cancelled, state } = await post("/queue/cancel", { ...about, id });
     if (!cancelled) return `Too late: it is ${state}.`;
-    return state === "cancelling" ? "Its worker is told to stop. It is not delivered again." : "It is cancelled.";
+    return state === "cancelling" ? "Its worker is asked to stop. It is not delivered again." : "It is cancelled.";
   };
   return html`<${Action} label="Cancel job" danger question=${`Cancel ${id}? It will not be delivered again.`} run=${cancel} onDone=${onDone} />`;
 }
@@ -73,21 +73,21 @@ function ForAll({ about, state, total, onDone }) {
   return html`
     ${state === "dead" && html`<${Action} label="Redrive all" question=${`Deliver ${all} of ${titleOf(about)} again?`} run=${() => redrive(about, total)} onDone=${onDone} disabled=${!total} />`}
     ${state === "delayed" && html`<${Action} label="Deliver all now" question=${`Deliver the delayed messages of ${titleOf(about)} now, up to ${PER_REQUEST} at a time?`} run=${() => kick(about)} onDone=${onDone} />`}
-    <${Action} label="Purge" danger question=${`Remove ${all} of ${titleOf(about)} for good? Nobody can bring them back.`} run=${() => purge({ ...about, state }, total)} onDone=${onDone} disabled=${total === 0} />`;
+    <${Action} label="Purge" danger question=${`Remove ${all} of ${titleOf(about)} permanently? This cannot be undone.`} run=${() => purge({ ...about, state }, total)} onDone=${onDone} disabled=${total === 0} />`;
 }
 
-function timeOf(state, one, nowMs) {
-  if (state === "dead") return moment(one.until_ms);
-  if (state === "finished") return html`${moment(one.finished_ms)}<small>${one.state}</small>`;
-  if (state === "inflight") return html`${duration(nowMs - one.delivered_ms)}<small>on <${Name}>${one.consumer}<//></small>`;
-  return state === "delayed" ? `in\u00a0${duration(one.until_ms - nowMs)}` : moment(one.message.ts * 1000);
+function timeOf(state, row, nowMs) {
+  if (state === "dead") return moment(row.until_ms);
+  if (state === "finished") return html`${moment(row.finished_ms)}<small>${row.state}</small>`;
+  if (state === "inflight") return html`${duration(nowMs - row.delivered_ms)}<small>on <${Name}>${row.consumer}<//></small>`;
+  return state === "delayed" ? `in\u00a0${duration(row.until_ms - nowMs)}` : moment(row.message.ts * 1000);
 }
 
 export function Messages({ about, state, total, changes, onChange }) {
   const [offset, pager] = useCursor([]);
   const [chosen, setChosen] = useState([]);
   const { value, error } = useLive(() => post("/queue/peek", { ...about, state, offset: Number(offset) }), [offset], undefined, changes);
-  const shown = value?.messages.map((one) => one.id) ?? [];
+  const shown = value?.messages.map((row) => row.id) ?? [];
   // Only what the user can see is acted on.
   const selected = shown.filter((id) => chosen.includes(id));
   const box = (label, ids) => html`<input type="checkbox" aria-label=${label} checked=${ids.every((id) => selected.includes(id))}
@@ -99,14 +99,14 @@ export function Messages({ about, state, total, changes, onChange }) {
   const isResting = state !== "inflight";
   const hasAny = (field) => value?.messages.some(field);
   const columns = [
-    isResting && [box("Select all of this page", shown), (one) => box(`Select ${one.id}`, [one.id])],
-    ["Message", (one) => html`<${JobLink} topic=${about} id=${one.id} />
-      <details><summary class="payload">${stringify(one.message.data).slice(0, 200)}</summary><${Json} value=${one.message} /></details>`],
-    state !== "dead" && hasAny((one) => one.message.key) && ["Key", (one) => html`<${Name}>${one.message.key}<//>`],
-    [TIME_TITLES[state] ?? "Published", (one) => timeOf(state, one, value.now_ms)],
-    hasAny((one) => one.attempts) && ["Attempts", (one) => one.attempts ?? 0, true],
-    hasAny((one) => failureOf(one).error || failureOf(one).reason) && ["Error", (one) => html`<${Failure} ...${failureOf(one)} />`],
-    !isResting && ["", (one) => html`<div class="actions"><${Cancel} about=${about} id=${one.id} onDone=${onDone} /></div>`],
+    isResting && [box("Select all of this page", shown), (row) => box(`Select ${row.id}`, [row.id])],
+    ["Message", (row) => html`<${JobLink} topic=${about} id=${row.id} />
+      <details><summary class="payload">${stringify(row.message.data).slice(0, 200)}</summary><${Json} value=${row.message} /></details>`],
+    state !== "dead" && hasAny((row) => row.message.key) && ["Key", (row) => html`<${Name}>${row.message.key}<//>`],
+    [TIME_TITLES[state] ?? "Published", (row) => timeOf(state, row, value.now_ms)],
+    hasAny((row) => row.attempts) && ["Attempts", (row) => row.attempts ?? 0, true],
+    hasAny((row) => failureOf(row).error || failureOf(row).reason) && ["Error", (row) => html`<${Failure} ...${failureOf(row)} />`],
+    !isResting && ["", (row) => html`<div class="actions"><${Cancel} about=${about} id=${row.id} onDone=${onDone} /></div>`],
   ];
   return html`<div><h2>${STATE_TITLES[state]}</h2>
     ${isResting && shown.length > 0 && html`<div class="actions">

@@ -10,11 +10,11 @@ const LONG_WAIT_MS = 5_000;
 const BLOCKING_MS = 30_000;
 const LONG_DELIVERY_MS = 600_000;
 const SHOWN = 5;
-const RUNNING_LOOKED_AT = 25;
+const RUNNING_CHECKED = 25;
 
 const CHARTS = [
-  ["requests_per_s", "Requests a second"],
-  ["errors_per_s", "Failed requests a second"],
+  ["requests_per_s", "Requests per second"],
+  ["errors_per_s", "Failed requests per second"],
   ["messages", "Messages in topics"],
   ["dead_letters", "Dead letters"],
   ["lock_waiters", "Requests that wait for a lock here"],
@@ -59,10 +59,10 @@ function longWait(wait) {
 
 function Faults({ cluster }) {
   if (!cluster) return null;
-  const told = ({ detail, action, page }) => html`${detail} <p>${action}</p><p><a href=${`/${page}`}>What to look at and what to do</a></p>`;
+  const describe = ({ detail, action, page }) => html`${detail} <p>${action}</p><p><a href=${`/${page}`}>Troubleshooting</a></p>`;
   const faults = [
-    ...cluster.wrong.map((one) => html`<li><strong>${one.concerns.join(", ")}:</strong> ${told(one)}</li>`),
-    ...(cluster.data_losses ?? []).map((one) => html`<li><strong>${one.is_certain === false ? "Redis restarted" : "Data lost"}, ${moment(one.at_ms)}:</strong> ${told(one)}</li>`),
+    ...cluster.wrong.map((item) => html`<li><strong>${item.concerns.join(", ")}:</strong> ${describe(item)}</li>`),
+    ...(cluster.data_losses ?? []).map((item) => html`<li><strong>${item.is_certain === false ? "Redis restarted" : "Data lost"}, ${moment(item.at_ms)}:</strong> ${describe(item)}</li>`),
   ];
   return html`${faults.length > 0 && html`<ul class="faults" role="alert">${faults}</ul>`}
     ${!cluster.wrong.length && html`<p class="good" role="status">Locks, queues and caches work.</p>`}`;
@@ -73,10 +73,10 @@ function Stuck({ value, error }) {
   const { dead, old, blocking, running, waits } = value;
   const found = [
     ...blocking.map(blockingJob),
-    ...dead.topics.filter((one) => one.dead).map(deadLetters),
+    ...dead.topics.filter((item) => item.dead).map(deadLetters),
     ...old.map(oldMessages),
     ...running.map(longDelivery),
-    ...waits.waits.filter((one) => one.waits_ms > LONG_WAIT_MS).slice(0, SHOWN).map(longWait),
+    ...waits.waits.filter((item) => item.waits_ms > LONG_WAIT_MS).slice(0, SHOWN).map(longWait),
   ];
   return found.length ? html`<ul class="stuck">${found}</ul>` : html`<p class="quiet">No dead letters, no old messages, no long deliveries, nobody waits long for a lock.</p>`;
 }
@@ -89,7 +89,7 @@ function Day({ value }) {
 
 /** The job of a topic that has run longest while others wait for it; nothing if there is none. */
 async function findBlocking(topic) {
-  const isAheadOfKey = (one) => topic.waiting > 0 && one.message.key != null;
+  const isAheadOfKey = (item) => topic.waiting > 0 && item.message.key != null;
   const isAheadOfAll = topic.oldest_age_ms > BLOCKING_MS;
   if (!(topic.longest_delivery_ms > BLOCKING_MS && (topic.waiting || isAheadOfAll))) return undefined;
   const about = { topic: topic.topic, subscription: topic.subscription };
@@ -100,8 +100,8 @@ async function findBlocking(topic) {
   // Consumers that wait beside ready messages are held back by a setting, and of these only `concurrency` is used up by jobs.
   const lacksWorkers = isAheadOfAll && !settings.paused_out && (!topic.consumers || topic.inflight >= (settings.concurrency ?? Infinity));
   const [job] = messages
-    .filter((one) => now_ms - one.delivered_ms > BLOCKING_MS && (isAheadOfKey(one) || lacksWorkers))
-    .sort((one, other) => one.delivered_ms - other.delivered_ms);
+    .filter((item) => now_ms - item.delivered_ms > BLOCKING_MS && (isAheadOfKey(item) || lacksWorkers))
+    .sort((item, other) => item.delivered_ms - other.delivered_ms);
   return job && { topic, job, ranMs: now_ms - job.delivered_ms, isAheadOfKey: isAheadOfKey(job) };
 }
 
@@ -109,13 +109,13 @@ async function loadStuck() {
   const [dead, oldest, running, waits] = await Promise.all([
     get("/queues", { sort: "dead", limit: SHOWN }),
     get("/queues", { sort: "oldest", limit: SHOWN }),
-    get("/queues", { sort: "running", limit: RUNNING_LOOKED_AT }),
+    get("/queues", { sort: "running", limit: RUNNING_CHECKED }),
     get("/locks/waits"),
   ]);
-  const old = oldest.topics.filter((one) => one.oldest_age_ms > OLD_MS);
+  const old = oldest.topics.filter((item) => item.oldest_age_ms > OLD_MS);
   const states = await Promise.all(old.map(({ topic, subscription }) => get(nameIn("/queue", topic), { subscription })));
   const blocking = (await Promise.all(running.topics.map(findBlocking))).filter(Boolean).slice(0, SHOWN);
-  const long = running.topics.filter((one) => one.longest_delivery_ms > LONG_DELIVERY_MS && !blocking.some(({ topic }) => topic === one));
+  const long = running.topics.filter((item) => item.longest_delivery_ms > LONG_DELIVERY_MS && !blocking.some(({ topic }) => topic === item));
   return { dead, waits, blocking, old: states, running: long.slice(0, SHOWN) };
 }
 
@@ -128,6 +128,6 @@ export function Now() {
   return html`<${Problem} error=${cluster.error} />
     <${Faults} cluster=${cluster.value} />
     <section><h2>Stuck</h2><${Stuck} ...${stuck} /></section>
-    ${warnings.length > 0 && html`<details><summary>${plural(warnings.length, "setting")} that may cost data or locks one day</summary><ul>${warnings.map((one) => html`<li>${one}</li>`)}</ul></details>`}
+    ${warnings.length > 0 && html`<details><summary>${plural(warnings.length, "setting")} that may cost data or locks one day</summary><ul>${warnings.map((item) => html`<li>${item}</li>`)}</ul></details>`}
     <section><h2>The last 24 hours of this node</h2><${Problem} error=${day.error} /><${Day} ...${day} /></section>`;
 }

@@ -1,4 +1,4 @@
-// What several pages are made of.
+// Components and helpers that several pages share.
 
 import { html, useCallback, useEffect, useRef, useState } from "./vendor/htm-preact.js";
 import { Exact, Refusal, stringify } from "./api.js";
@@ -11,12 +11,12 @@ const LAST_WORDS = /(?<=[^\p{L}\p{N}]).{1,14}$/su;
 const AFTER_MARKS = /(?<=[/.:=&,(_])(?=\S)/;
 export const UNITS = [["d", 86_400_000], ["h", 3_600_000], ["min", 60_000], ["s", 1000]];
 
-/** Whether pages take up changes. A person who reads a table may stop them. */
+/** Whether live updates are paused. */
 export const live = { isPaused: false };
-// What a question is about must not change behind it.
+// The data behind an open confirmation dialog must not change.
 const mustStay = () => live.isPaused || document.hidden || document.querySelector("dialog[open]") !== null;
 
-/** Loads now and every two seconds. `inputs` are what the request is made of. `changes` counts what the user has done to it. */
+/** Loads now and every two seconds. `inputs` are the request's dependencies. `changes` counts the user's modifications. */
 export function useLive(load, inputs, everyMs = EVERY_MS, changes = 0) {
   const [found, setFound] = useState({});
   const latest = useRef();
@@ -31,7 +31,7 @@ export function useLive(load, inputs, everyMs = EVERY_MS, changes = 0) {
       if (!(error instanceof Refusal)) throw error;
       next = { error };
     }
-    // An answer may come when the page shows something else already, or asks about what it shows.
+    // A response may arrive after the user has navigated away or opened a dialog.
     if (about === shown.current && !(isUnasked && mustStay())) setFound(next);
   }, []);
   useEffect(() => {
@@ -51,18 +51,18 @@ export function useLive(load, inputs, everyMs = EVERY_MS, changes = 0) {
 
 export function duration(ms) {
   if (ms == null) return "–";
-  const [unit, size] = UNITS.find(([, one]) => ms >= one) ?? ["s", 1000];
+  const [unit, size] = UNITS.find(([, item]) => ms >= item) ?? ["s", 1000];
   const amount = ms / size;
   return `${amount < 10 && unit === "s" ? Math.max(amount, 0).toFixed(1) : Math.floor(amount)}\u00a0${unit}`;
 }
 
 /** After a loss of data; nothing at other times. `ms`: for how long locks may have holders that Redis forgot. */
 export const ForgottenHolders = ({ ms }) => ms > 0 && html`<p class="problem" role="alert">
-  <strong>Redis lost data.</strong> Holders that it forgot are missing here. They may still be at work until ${moment(Date.now() + Number(ms))}.</p>`;
+  <strong>Redis lost data.</strong> Holders whose locks were lost are not listed. They may still be working until ${moment(Date.now() + Number(ms))}.</p>`;
 
 export const moment = (ms) => (ms == null ? "–" : new Date(Number(ms)).toLocaleString().replace(/\s/g, "\u00a0"));
 export const count = (number) => Number(number).toLocaleString("en").replaceAll(",", "\u202f");
-/** `verb`: as it is said of many. */
+/** `verb`: in its plural form. */
 export const plural = (number, noun, verb = "") => {
   const isOne = Number(number) === 1;
   return `${count(number)} ${noun}${isOne ? "" : "s"}${verb && ` ${verb}${isOne ? "s" : ""}`}`;
@@ -84,7 +84,7 @@ export function Name({ children: text = "–" }) {
 }
 
 /** A whole text. Its long paths and dotted names may break after their marks. */
-export const Whole = ({ children: text }) => text.split(/(\S{24,})/).map((part, at) => (at % 2 ? part.split(AFTER_MARKS).map((one) => [one, html`<wbr />`]) : part));
+export const Whole = ({ children: text }) => text.split(/(\S{24,})/).map((part, at) => (at % 2 ? part.split(AFTER_MARKS).map((item) => [item, html`<wbr />`]) : part));
 
 export const TopicLink = ({ topic, state }) => html`<${Link} to=${state ? pathOf(topic, state) : pathOf(topic)}><${Name}>${titleOf(topic)}<//><//>`;
 export const JobLink = ({ topic, id }) => html`<${Link} to=${pathOfJob(topic, id)}><code><${Name}>${id}<//></code><//>`;
@@ -94,10 +94,10 @@ export const Excerpt = ({ children: text }) => (text ? html`<div class="excerpt"
 
 export const needsKey = (error) => ["key_missing", "key_unknown", "key_expired"].includes(error?.code);
 
-/** What went wrong, in the words of the node. */
+/** An error, with the text that the node sent. */
 export function Problem({ error }) {
   if (!error) return null;
-  if (needsKey(error)) return html`<div class="problem" role="alert"><strong>This node needs a key.</strong> Write yours at the top of the page. ${error.detail}</div>`;
+  if (needsKey(error)) return html`<div class="problem" role="alert"><strong>This node needs a key.</strong> Enter yours at the top of the page. ${error.detail}</div>`;
   return html`<div class="problem" role="alert">
     <strong>${error.title ?? "That cannot be read."}</strong> ${error.detail ?? error.message}
     ${error.action && html`<p>${error.action}</p>`}
@@ -120,7 +120,7 @@ export function Table({ label, columns, rows, none, idOf = (row) => row.id }) {
   </div>`;
 }
 
-/** A button that asks first. `fields` are names and labels of what must be told, and `children` are other inputs; `run` gets
+/** A button with a confirmation dialog. `fields` are names and labels of required inputs, and `children` are other inputs; `run` gets
  * their values and returns a sentence. */
 export function Action({ label, question, fields = [], children, danger = false, disabled = false, run, onDone }) {
   const dialog = useRef();
@@ -130,10 +130,10 @@ export function Action({ label, question, fields = [], children, danger = false,
   }, [state !== null]);
   const submit = async (event) => {
     event.preventDefault();
-    const told = Object.fromEntries(new FormData(event.target));
+    const values = Object.fromEntries(new FormData(event.target));
     setState({ isBusy: true });
-    const outcome = await run(told).then((done) => ({ done }), (error) => ({ error }));
-    // The question may have been closed meanwhile.
+    const outcome = await run(values).then((done) => ({ done }), (error) => ({ error }));
+    // The dialog may have been closed meanwhile.
     if (dialog.current?.open) setState(outcome);
     else onDone?.();
   };
@@ -163,7 +163,7 @@ export function Action({ label, question, fields = [], children, danger = false,
 
 export const Json = ({ value }) => html`<pre class="json">${stringify(value, 2)}</pre>`;
 
-/** Pages that are reached by a cursor, one behind the other. */
+/** Cursor-based pagination. */
 export function useCursor(inputs) {
   const [cursors, setCursors] = useState([""]);
   useEffect(() => setCursors([""]), inputs);
@@ -177,7 +177,7 @@ export function useCursor(inputs) {
 /** `times` in ms. `lines`: the title of each, and its value at each time; null where nothing is known. */
 export function Chart({ times, lines }) {
   const place = useRef();
-  const latest = lines.map(([, values]) => values.findLast((one) => one != null));
+  const latest = lines.map(([, values]) => values.findLast((item) => item != null));
   useEffect(() => {
     const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(name);
     const axis = { stroke: colour("--quiet"), grid: { stroke: colour("--line"), width: 1 }, ticks: { show: false } };
@@ -193,7 +193,7 @@ export function Chart({ times, lines }) {
         scales: { x: { range: () => [Math.min(times[0] / 1000, endS - SPAN_S_MIN), endS] }, y: { range: (_, low, high) => [0, Math.max(high * 1.1, 1)] } },
         series: [{}, ...lines.map((_, at) => ({ stroke: colour(at ? "--second" : "--accent"), width: 2, spanGaps: false }))],
       },
-      [times.map((one) => one / 1000), ...lines.map(([, values]) => values.map((one) => one && Number(one)))],
+      [times.map((item) => item / 1000), ...lines.map(([, values]) => values.map((item) => item && Number(item)))],
       place.current,
     );
     const sizes = new ResizeObserver(([{ contentRect }]) => chart.setSize({ width: contentRect.width, height: chart.height }));

@@ -10,10 +10,10 @@ const ofAll = async () => {
 };
 const ofOne = async (topic) => {
   const { schedules, next } = await get("/schedules", { topic });
-  return { more: next != null, schedules: schedules.map((one) => ({ topic, ...one })) };
+  return { more: next != null, schedules: schedules.map((row) => ({ topic, ...row })) };
 };
 
-function Actions({ one: { topic, name }, onDone }) {
+function Actions({ row: { topic, name }, onDone }) {
   const run = async () => html`Published as <${JobLink} topic=${{ topic }} id=${(await post("/queue/run-schedule", { topic, name })).id} />.`;
   const remove = async () => {
     await post("/queue/unschedule", { topic, name });
@@ -31,15 +31,15 @@ export function Schedules({ names: [chosen = ""] }) {
   const { value, error, reload } = useLive(() => (topic ? ofOne(topic) : ofAll()), [topic]);
   return html`<form class="filters" onSubmit=${(event) => event.preventDefault()}>
       <label>Topic <input list="topics" placeholder="all" value=${topic} onChange=${(event) => setTopic(event.target.value)} /></label>
-      <datalist id="topics">${topics.value?.topics.map((one) => html`<option value=${one.topic} />`)}</datalist>
+      <datalist id="topics">${topics.value?.topics.map((row) => html`<option value=${row.topic} />`)}</datalist>
     </form>
     <${Problem} error=${error} />
-    <${Table} label="Schedules" rows=${value?.schedules} none=${topic ? `The topic ${topic} has no schedules.` : "There are no schedules."} idOf=${(one) => `${one.topic} ${one.name}`} columns=${[
-      ["Next", (one) => (one.next_ms == null ? "paused" : moment(one.next_ms))],
-      ["Topic", (one) => html`<${TopicLink} topic=${one} />`],
-      ["Name", (one) => html`<${Name}>${one.name}<//>`],
-      ["When", (one) => html`<details><summary class="name">${one.cron ?? `every ${duration(one.every_ms)}`}</summary><${Json} value=${one} /></details>`],
-      ["", (one) => html`<${Actions} one=${one} onDone=${reload} />`],
+    <${Table} label="Schedules" rows=${value?.schedules} none=${topic ? `The topic ${topic} has no schedules.` : "There are no schedules."} idOf=${(row) => `${row.topic} ${row.name}`} columns=${[
+      ["Next", (row) => (row.next_ms == null ? "paused" : moment(row.next_ms))],
+      ["Topic", (row) => html`<${TopicLink} topic=${row} />`],
+      ["Name", (row) => html`<${Name}>${row.name}<//>`],
+      ["When", (row) => html`<details><summary class="name">${row.cron ?? `every ${duration(row.every_ms)}`}</summary><${Json} value=${row} /></details>`],
+      ["", (row) => html`<${Actions} row=${row} onDone=${reload} />`],
     ]} />
     ${value?.more && html`<p class="quiet">There are more. Choose a topic to see all of its own.</p>`}`;
 }

@@ -15,11 +15,11 @@ const HINTS = {
   rate: "Deliveries in any window of per_ms",
   key_rate: "The same for one ordering key",
   per_ms: "Window of rate and key_rate",
-  rate_per_s: "Average deliveries a second, with bursts",
-  max_length: "Most messages in the topic",
+  rate_per_s: "Average deliveries per second, with bursts",
+  max_length: "Maximum number of messages in the topic",
   overflow: "What happens beyond max_length",
   retention_ms: "Longest life of a new message",
-  dedup_ms: "How long an id is not stored again",
+  dedup_ms: "Deduplication window for message ids",
   keep_finished_ms: "How long finished jobs are kept",
   dead_retention_ms: "How long dead letters are kept",
   dead_letter_topic: "Topic to which dead letters move",
@@ -30,7 +30,7 @@ const UNIT_MS = [[/^(ms|millis.*)?$/, 1], [/^s(ecs?|econds?)?$/, 1000], [/^m(ins
 
 function textOf(name, value) {
   if (!value || !name.endsWith("_ms")) return String(value ?? "");
-  const [unit, size] = UNITS.find(([, one]) => value % one === 0) ?? ["ms", 1];
+  const [unit, size] = UNITS.find(([, item]) => value % item === 0) ?? ["ms", 1];
   return `${value / size} ${unit}`;
 }
 
@@ -41,26 +41,26 @@ function valueOf(name, text) {
   // Thousands may be set apart, and a comma may be the decimal mark.
   const plain = text.toLowerCase().replace(/[\s_]/g, "").replace(/,(?=\d{3}(?!\d))/g, "").replace(",", ".");
   if (!name.endsWith("_ms")) {
-    if (!/^\d+$/.test(plain)) throw new Error(`${name}: ${text} is no whole number.`);
+    if (!/^\d+$/.test(plain)) throw new Error(`${name}: ${text} is not a whole number.`);
     return Number(plain);
   }
   const parts = [...plain.matchAll(/(\d*\.?\d+)([a-z]*)/g)];
   const ms = parts.reduce((sum, [, amount, unit]) => sum + amount * UNIT_MS.find(([spelling]) => spelling.test(unit))?.[1], 0);
-  if (Number.isNaN(ms) || parts.map(([part]) => part).join("") !== plain) throw new Error(`${name}: ${text} is no time such as 500 ms, 30 s, 5 min, 2 h or 7 d.`);
+  if (Number.isNaN(ms) || parts.map(([part]) => part).join("") !== plain) throw new Error(`${name}: ${text} is not a duration such as 500 ms, 30 s, 5 min, 2 h or 7 d.`);
   return Math.round(ms);
 }
 
 export function Settings({ about, settings, onDone }) {
   const names = Object.keys(HINTS).filter((name) => name in settings);
   // Only what the user has changed is sent, so what others have changed meanwhile stays.
-  const save = async (told) => {
-    const changed = names.filter((name) => told[name].trim() !== textOf(name, settings[name]));
+  const save = async (values) => {
+    const changed = names.filter((name) => values[name].trim() !== textOf(name, settings[name]));
     if (!changed.length) return "Nothing was changed.";
-    const now = await post("/queue/settings", { ...about, ...Object.fromEntries(changed.map((name) => [name, valueOf(name, told[name].trim())])) });
+    const now = await post("/queue/settings", { ...about, ...Object.fromEntries(changed.map((name) => [name, valueOf(name, values[name].trim())])) });
     return `${changed.map((name) => `${name} is ${textOf(name, now.settings[name]) || "not set"}`).join(", ")}. A program that names other settings for the topic sets them again when it starts.`;
   };
   const input = (name) => (name === "overflow"
-    ? html`<select name=${name}>${OVERFLOWS.map((one) => html`<option defaultSelected=${one === settings[name]}>${one}</option>`)}</select>`
+    ? html`<select name=${name}>${OVERFLOWS.map((item) => html`<option defaultSelected=${item === settings[name]}>${item}</option>`)}</select>`
     : html`<input name=${name} defaultValue=${textOf(name, settings[name])} autocomplete="off" />`);
   return html`<${Action} label="Change settings" question=${`Settings of ${titleOf(about)}. An empty field means the default. Write times as 30 s, 5 min or 7 d.`} run=${save} onDone=${onDone}>
     <div class="settings">${names.map((name) => html`<label key=${name}><code>${name}</code>${input(name)}<small>${HINTS[name]}</small></label>`)}</div>

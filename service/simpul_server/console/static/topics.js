@@ -29,16 +29,16 @@ export function Topics() {
     </form>
     <${Problem} error=${error} />
     <${Table} label="Topics" rows=${value?.topics} none="No topics yet: publishing a message makes one." idOf=${titleOf} columns=${[
-      ["Topic", (one) => html`<${TopicLink} topic=${one} />${one.is_full && html` <strong>full</strong>`}`],
-      ["Ready", (one) => count(one.ready), true],
-      ["In flight", (one) => count(one.inflight), true],
-      ["Delayed", (one) => count(one.delayed), true],
-      ["Behind a key", (one) => count(one.waiting), true],
-      ["Dead", (one) => (one.dead ? html`<${Link} to=${pathOf(one, "dead")}>${count(one.dead)}<//>` : "0"), true],
-      ["Oldest", (one) => duration(one.oldest_age_ms), true],
-      ["In/s", (one) => one.published_per_s, true],
-      ["Done/s", (one) => one.acknowledged_per_s, true],
-      ["Consumers", (one) => count(one.consumers), true],
+      ["Topic", (item) => html`<${TopicLink} topic=${item} />${item.is_full && html` <strong>full</strong>`}`],
+      ["Ready", (item) => count(item.ready), true],
+      ["In flight", (item) => count(item.inflight), true],
+      ["Delayed", (item) => count(item.delayed), true],
+      ["Behind a key", (item) => count(item.waiting), true],
+      ["Dead", (item) => (item.dead ? html`<${Link} to=${pathOf(item, "dead")}>${count(item.dead)}<//>` : "0"), true],
+      ["Oldest", (item) => duration(item.oldest_age_ms), true],
+      ["In/s", (item) => item.published_per_s, true],
+      ["Done/s", (item) => item.acknowledged_per_s, true],
+      ["Consumers", (item) => count(item.consumers), true],
     ]} />
     ${pager(value?.cursor)}`;
 }
@@ -66,15 +66,15 @@ function Queue({ about, state }) {
       ${found && html`<${Pause} about=${about} settings=${found.settings} onDone=${reload} /><${Settings} about=${about} settings=${found.settings} onDone=${reload} />`}
       <${FindMessage} about=${about} />
     </div>
-    <nav class="tabs" aria-label="States">${Object.entries(STATE_TITLES).map(([one, title]) => html`
-      <${Link} to=${pathOf(about, one)} aria-current=${one === state ? "page" : undefined}>${title} ${found?.[one] != null && html`<b>${count(found[one])}</b>`}<//>`)}</nav>
+    <nav class="tabs" aria-label="States">${Object.entries(STATE_TITLES).map(([item, title]) => html`
+      <${Link} to=${pathOf(about, item)} aria-current=${item === state ? "page" : undefined}>${title} ${found?.[item] != null && html`<b>${count(found[item])}</b>`}<//>`)}</nav>
     ${state === "dead" && found?.dead > 0 && html`<${DeadGroups} about=${about} changes=${changes} onChange=${onChange} />`}
     <${Messages} key=${state} about=${about} state=${state} total=${found?.[state]} changes=${changes} onChange=${onChange} />
-    ${found?.errors.length > 0 && state !== "dead" && html`<section><h2>Last errors</h2><${Table} label="Last errors" rows=${found.errors} idOf=${(one) => `${one.at_ms} ${one.id}`} columns=${[
-      ["When", (one) => moment(one.at_ms)],
-      ["Message", (one) => html`<${JobLink} topic=${about} id=${one.id} />`],
-      ["Consumer", (one) => html`<${Name}>${one.consumer}<//>`],
-      ["Error", (one) => html`<${Excerpt}>${one.error}<//>`],
+    ${found?.errors.length > 0 && state !== "dead" && html`<section><h2>Last errors</h2><${Table} label="Last errors" rows=${found.errors} idOf=${(item) => `${item.at_ms} ${item.id}`} columns=${[
+      ["When", (item) => moment(item.at_ms)],
+      ["Message", (item) => html`<${JobLink} topic=${about} id=${item.id} />`],
+      ["Consumer", (item) => html`<${Name}>${item.consumer}<//>`],
+      ["Error", (item) => html`<${Excerpt}>${item.error}<//>`],
     ]} /></section>`}</div>`;
 }
 
@@ -86,7 +86,7 @@ function State({ about, found }) {
       ${found.oldest_age_ms != null && ` The next message was published ${duration(found.oldest_age_ms)} ago.`}
       ${paused_out && html` <strong>Deliveries are paused.</strong>`}${paused_in && html` <strong>Publishing is paused.</strong>`}
       ${" "}<${Link} to=${["workers", about.topic]}>Its workers<//></p>
-    ${Object.keys(found.subscriptions).length > 0 && html`<p>Subscriptions: ${Object.keys(found.subscriptions).map((one) => html`<${Link} to=${pathOf({ ...about, subscription: one })}><${Name}>${one}<//><//> `)}</p>`}</div>`;
+    ${Object.keys(found.subscriptions).length > 0 && html`<p>Subscriptions: ${Object.keys(found.subscriptions).map((item) => html`<${Link} to=${pathOf({ ...about, subscription: item })}><${Name}>${item}<//><//> `)}</p>`}</div>`;
 }
 
 /** The node knows a value for each minute, and the present one. Those that the page has seen stay between them. */
@@ -95,26 +95,26 @@ function Course({ about }) {
   const { value, error } = useLive(async () => {
     const { moments } = await get("/queues/history", about);
     seen.current = [...seen.current.slice(-SEEN_MAX), moments.pop()];
-    const all = [...moments, ...seen.current].sort((one, other) => one.at_ms - other.at_ms);
-    return { times: all.map((one) => one.at_ms), of: (name) => all.map((one) => one[name]) };
+    const all = [...moments, ...seen.current].sort((item, other) => item.at_ms - other.at_ms);
+    return { times: all.map((item) => item.at_ms), of: (name) => all.map((item) => item[name]) };
   }, [], CHART_EVERY_MS);
   return html`<${Problem} error=${error} />${value && html`<div class="charts">
     <${Chart} times=${value.times} lines=${[["Messages", value.of("depth")], ["Dead letters", value.of("dead")]]} />
-    <${Chart} times=${value.times} lines=${[["Done a second", value.of("acknowledged_per_s")], ["Published a second", value.of("published_per_s")]]} />
+    <${Chart} times=${value.times} lines=${[["Done per second", value.of("acknowledged_per_s")], ["Published per second", value.of("published_per_s")]]} />
   </div>`}`;
 }
 
 function Pause({ about, settings, onDone }) {
   const resume = async () => {
     await post("/queue/pause", { ...about, publish: false, consume: false });
-    return "It takes and delivers messages again.";
+    return "It accepts and delivers messages again.";
   };
   const pause = async ({ what }) => {
     await post("/queue/pause", { ...about, publish: what !== "consume", consume: what !== "publish" });
     return `It is paused. ${PAUSES.find(([name]) => name === what)[2]}`;
   };
-  if (settings.paused_in || settings.paused_out) return html`<${Action} label="Resume" question="Take and deliver messages again?" run=${resume} onDone=${onDone} />`;
-  return html`<${Action} label="Pause" question=${`Pause ${titleOf(about)}? What is in flight goes on.`} run=${pause} onDone=${onDone}>
+  if (settings.paused_in || settings.paused_out) return html`<${Action} label="Resume" question="Accept and deliver messages again?" run=${resume} onDone=${onDone} />`;
+  return html`<${Action} label="Pause" question=${`Pause ${titleOf(about)}? Messages in flight are not affected.`} run=${pause} onDone=${onDone}>
     ${PAUSES.map(([name, title, effect], at) => html`<label class="choice"><input type="radio" name="what" value=${name} defaultChecked=${at === 0} /> ${title}<small>${effect}</small></label>`)}
   <//>`;
 }

@@ -22,14 +22,14 @@ export function Workers({ names: [chosen = ""] }) {
       <label>Topic <input placeholder="all" value=${topic} onInput=${(event) => setTopic(event.target.value)} /></label>
     </form>
     <${Problem} error=${error} />
-    ${!error && html`<${Table} label="Workers" rows=${value?.workers} idOf=${(one) => one.name}
+    ${!error && html`<${Table} label="Workers" rows=${value?.workers} idOf=${(row) => row.name}
       none="No worker has reported. Programs that only consume, without heartbeats, are not listed." columns=${[
-      ["Worker", (one) => html`<${Name}>${one.name}<//><small><${Name}>${one.host}<//>${one.pid != null && `, process\u00a0${one.pid}`}</small>`],
-      ["Topics", (one) => one.topics.map((name) => html`<div><${TopicLink} topic=${{ topic: name, subscription: one.subscription }} /></div>`)],
-      ["Busy", (one) => `${one.running.length}${one.concurrency == null ? "" : `\u00a0of\u00a0${one.concurrency}`}`, true],
-      ["Running", (one) => html`<${Running} worker=${one} nowMs=${value.now_ms} />`],
-      ["Up for", (one) => duration(value.now_ms - one.started_ms), true],
-      ["Heard", (one) => `${duration(value.now_ms - one.seen_ms)}\u00a0ago`, true],
+      ["Worker", (row) => html`<${Name}>${row.name}<//><small><${Name}>${row.host}<//>${row.pid != null && `, process\u00a0${row.pid}`}</small>`],
+      ["Topics", (row) => row.topics.map((name) => html`<div><${TopicLink} topic=${{ topic: name, subscription: row.subscription }} /></div>`)],
+      ["Busy", (row) => `${row.running.length}${row.concurrency == null ? "" : `\u00a0of\u00a0${row.concurrency}`}`, true],
+      ["Running", (row) => html`<${Running} worker=${row} nowMs=${value.now_ms} />`],
+      ["Up for", (row) => duration(value.now_ms - row.started_ms), true],
+      ["Last heartbeat", (row) => `${duration(value.now_ms - row.seen_ms)}\u00a0ago`, true],
     ]} />`}
     ${pager(value?.next)}`;
 }

@@ -4,7 +4,7 @@ silently.
 A member that lost its disk has forgotten votes and entries that others counted. If it returned under its old name, it
 could help to elect a second leader of a term, or one without a committed entry. So every message contains the random id
 of its sender's disk, and each node stores the first id that it received from each other node. For a member that this
-node has not heard yet, the log may have the id.
+node has had no contact with yet, the log may have the id.
 """
 
 import logging
@@ -63,7 +63,7 @@ class Admission:
         forgotten = [node for node, disk in self._known.items() if disk in self._lost]
         for node in forgotten:
             log.warning(
-                "disk %s of %s was declared lost; the next one it comes with is taken for its own",
+                "disk %s of %s was declared lost; the next disk that it presents is accepted",
                 *(self._known.pop(node), node),
             )
             self._save(Register(node, ""), lambda: None)

@@ -3,7 +3,7 @@ other members.
 
 The file uses a rollback journal, not a write-ahead log, because of how each handles damage. In a write-ahead log,
 SQLite takes a flipped bit for the incomplete end of a transaction, and silently forgets every acknowledged entry after
-it. With a rollback journal, the two cases can be told apart. If there is a valid journal at the start, the last
+it. With a rollback journal, the two cases can be distinguished. If there is a valid journal at the start, the last
 transaction was not finished. So it was never acknowledged, and is undone. Without a journal, everything in the file was
 acknowledged, and any row that does not match its CRC is damaged. The price is a second flush for each transaction,
 which is shared by batches.
@@ -174,7 +174,7 @@ class Storage:
         if snapshot is None and not entries and url_in(identity.node) != url_in(expected.node):
             raise StorageRefused(
                 f"{self.path} was made with SELF_URL {url_in(identity.node)}, but now it is {url_in(expected.node)}. "
-                f"The file has no decisions of a cluster yet: delete it, or set SELF_URL back"
+                f"The file has no Raft entries yet: delete it, or set SELF_URL back"
             )
         self._snapshot, self._first, self._last = snapshot_index, first, last
         self._peers = set(peers)

@@ -71,12 +71,12 @@ class Writer:
 
     def submit(self, job: Job, done: Done) -> None:
         """Queue a job. The queue has no limit here: the core limits uncommitted entries, and the runner ends the
-        process if the disk does not answer."""
+        process if the disk does not respond."""
         self.pending += 1
         self._orders.put(_Order(job, done))
 
     def stop(self, grace_s: float) -> bool:
-        """Write what is queued, and then close the file. Returns False if the disk does not answer within `grace_s`
+        """Write what is queued, and then close the file. Returns False if the disk does not respond within `grace_s`
         seconds.
         """
         if not self._thread.is_alive():

@@ -47,9 +47,7 @@ class Request(msgspec.Struct, array_like=True, frozen=True):
 
 
 class Answer(msgspec.Struct, array_like=True, frozen=True):
-    """The answer to a request. `refusal` is the code of an error, and the body is then its text. It is empty for a
-    normal answer.
-    """
+    """The response to a request. `refusal` is empty on success; otherwise an error code, with its text in the body."""
 
     refusal: str
     body: bytes
@@ -68,7 +66,7 @@ decode_answer = msgspec.msgpack.Decoder(Answer).decode
 class Channel(asyncio.Protocol):
     """One end of a connection. Its methods raise OSError or EOFError after the connection has ended, and ChannelError.
 
-    This does not use asyncio's streams, because they need two more turns of the event loop for each frame, and an idle
+    This does not use asyncio's streams, because they need two more event-loop iterations for each frame, and an idle
     leader sends 13 frames a second.
     """
 
@@ -148,7 +146,7 @@ class Channel(asyncio.Protocol):
     async def _next_frame(self) -> tuple[bytes, bytes]:
         length, proof = _HEAD.unpack(await self.read(_HEAD.size))
         if length > self.payload_bytes_max:
-            raise ChannelError(f"it sends {length} bytes, and at most {self.payload_bytes_max} are taken")
+            raise ChannelError(f"it sends {length} bytes, and at most {self.payload_bytes_max} are accepted")
         payload = await self.read(length)
         self._taken += 1
         return proof, payload
@@ -184,10 +182,10 @@ def _proof(key: bytes, number: int, payload: bytes) -> bytes:
 
 
 async def introduce(channel: Channel, secret: str, hello: Hello) -> Answer:
-    """The dialer's part of the handshake. The answer is empty, or says why the listener refuses this node."""
+    """The dialer's part of the handshake. The response is empty, or says why the listener refuses this node."""
     greeting = await channel.read(len(GREETING) + NONCE_BYTES)
     if not greeting.startswith(GREETING):
-        raise ChannelError("what listens there is no node of this release")
+        raise ChannelError("the program that listens there is not a node of this release")
     nonce = system_calls.random_bytes(NONCE_BYTES)
     channel.secure(secret, greeting.removeprefix(GREETING), nonce, is_dialer=True)
     channel.write(nonce)
@@ -195,12 +193,12 @@ async def introduce(channel: Channel, secret: str, hello: Hello) -> Answer:
     try:
         return decode_answer(await channel.receive())
     except EOFError:
-        raise ChannelError("it closed the connection: its SIMPUL_CLUSTER_SECRET is another one") from None
+        raise ChannelError("it closed the connection: its SIMPUL_CLUSTER_SECRET differs") from None
 
 
 async def welcome(channel: Channel, secrets: Sequence[str]) -> Hello:
-    """The listener's part of the handshake, up to its answer. The dialer may know any of the secrets, so the secret can
-    be replaced while all nodes run."""
+    """The listener's part of the handshake, up to its response. The dialer may know any of the secrets, so the secret
+    can be rotated while all nodes run."""
     nonce = system_calls.random_bytes(NONCE_BYTES)
     channel.write(GREETING + nonce)
     return decode_hello(await channel.receive_first(secrets, nonce, await channel.read(NONCE_BYTES)))

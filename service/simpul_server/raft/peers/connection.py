@@ -10,12 +10,12 @@ from simpul_server.raft.peers.channel import OVERHEAD_BYTES, Answer, Channel, Ch
 from simpul_server.raft.peers.network import Network
 from simpul_server.runtime.host_lookup import look_up
 
-_TROUBLE = (OSError, EOFError, ValueError)
+_CONNECTION_ERRORS = (OSError, EOFError, ValueError)
 """Errors from a broken connection, or from another program that listens at the address."""
 
 
 class Unreachable(Exception):
-    """There was no answer, and the other node may have received the request. The message says why."""
+    """There was no response, and the other node may have received the request. The message says why."""
 
 
 class Connection:
@@ -28,7 +28,7 @@ class Connection:
         self._channel: Channel | None = None
 
     async def post(self, path: str, body: bytes, deadline_s: float) -> Answer:
-        """Send a request and wait for the answer. `deadline_s` is the limit in seconds for both attempts together.
+        """Send a request and wait for the response. `deadline_s` is the limit in seconds for both attempts together.
         Raises Unreachable.
         """
         try:
@@ -36,29 +36,29 @@ class Connection:
                 return await self._post_or_retry(protocol.encode(Request(path, body)))
         except TimeoutError:
             self.close()
-            raise Unreachable(f"no answer within {deadline_s:g} s") from None
+            raise Unreachable(f"no response within {deadline_s:g} s") from None
         except BaseException:
-            # If the request was cancelled, its answer may still arrive, and the next request would take it for its own.
+            # The response to a cancelled request may still arrive, and the next request would mistake it for its own.
             self.close()
             raise
 
     async def _post_or_retry(self, request: bytes) -> Answer:
         if self._channel is not None and self._channel.is_open:
             try:
-                return await _ask(self._channel, request)
-            except _TROUBLE:
+                return await _request(self._channel, request)
+            except _CONNECTION_ERRORS:
                 pass  # The other side may have just closed the connection. So every request may arrive twice.
         self.close()
         try:
             channel, refusal = await self._connect()
-            return refusal if refusal.refusal else await _ask(channel, request)
+            return refusal if refusal.refusal else await _request(channel, request)
         except ConnectionRefusedError:
             raise Unreachable("nothing listens there") from None
-        except _TROUBLE as error:
+        except _CONNECTION_ERRORS as error:
             raise Unreachable(str(error) or type(error).__name__) from None
 
     async def _connect(self) -> tuple[Channel, Answer]:
-        """Opens a connection. Also returns the listener's answer to the identity of this node."""
+        """Opens a connection. Also returns the listener's response to the identity of this node."""
         network, node = self._network, self._node
         address = await network.address_of(node)
         try:
@@ -67,13 +67,13 @@ class Connection:
                 Channel, address.host, address.port, ssl=network.tls.to_peers if network.tls else None
             )
             self._channel = channel
-            answer = await protocol.introduce(channel, network.secrets[0], network.hello(node))
+            response = await protocol.introduce(channel, network.secrets[0], network.hello(node))
         except BaseException:
             network.note(node, is_there=False)
             raise
         network.note(node, is_there=True)
         channel.payload_bytes_max = self._payload_bytes_max
-        return channel, answer
+        return channel, response
 
     def close(self) -> None:
         """Close the connection. The next request opens another one."""
@@ -85,7 +85,7 @@ class Connection:
 async def ask_once(
     network: Network, node: NodeId, path: str, body: bytes, deadline_s: float, *, answer_bytes_max: int = 4 << 10
 ) -> Answer | None:
-    """Send a rare request, on a connection of its own. Returns None if the node does not answer."""
+    """Send a rare request, on a connection of its own. Returns None if the node does not respond."""
     connection = Connection(network, node, answer_bytes_max)
     try:
         return await connection.post(path, body, deadline_s)
@@ -95,8 +95,8 @@ async def ask_once(
         connection.close()
 
 
-async def _ask(channel: Channel, request: bytes) -> Answer:
+async def _request(channel: Channel, request: bytes) -> Answer:
     if channel.holds_any:
-        raise ChannelError("an answer came to no question")
+        raise ChannelError("a response arrived without a request")
     channel.send(request)
     return protocol.decode_answer(await channel.receive())

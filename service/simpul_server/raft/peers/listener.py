@@ -1,4 +1,4 @@
-"""Answers the other nodes on a separate port. Only nodes that prove that they know the cluster secret are answered.
+"""Serves the other nodes on a separate port. Only nodes that prove that they know the cluster secret are served.
 
 Any other program costs only a connection for a few seconds and 8 KB at most. The number of such connections is limited.
 """
@@ -31,23 +31,23 @@ needs only milliseconds for the proof."""
 PROVE_S = 5.0
 """How many seconds the TLS handshake may take, and then the proof of the secret."""
 GOODBYE_S = 1.0
-TELL_EVERY_S = 60.0
+LOG_EVERY_S = 60.0
 
 Answering = Callable[[NodeId, bytes], Awaitable[bytes]]
-"""Answers a request of the node with that URL. If it raises a SimpulError, its text is sent instead."""
+"""Handles a request of the node with that URL. If it raises a SimpulError, its text is sent instead."""
 
 
 class Listener:
-    def __init__(self, network: Network, answers: Mapping[str, Answering], counts: Counts) -> None:
-        """`answers` has the handlers by path."""
+    def __init__(self, network: Network, handlers: Mapping[str, Answering], counts: Counts) -> None:
+        """`handlers` maps each path to its handler."""
         self._network = network
-        self._answers = answers
+        self._handlers = handlers
         self._counts = counts
         self._server: asyncio.Server | None = None
         self._open: dict[_Guest, asyncio.Task[None]] = {}
         self._strangers: dict[_Guest, None] = {}
         """Connections without a proof so far, oldest first."""
-        self._told_at = -TELL_EVERY_S
+        self._logged_at = -LOG_EVERY_S
         self._is_stopping = False
 
     async def start(self, bound: socket.socket) -> None:
@@ -93,7 +93,7 @@ class Listener:
         is_unsecured = guest in self._strangers and guest not in self._open
         self._strangers.pop(guest, None)
         if is_unsecured and not self._is_stopping:
-            self._tell(guest, "it did not complete the TLS handshake")
+            self._log_refusal(guest, "it did not complete the TLS handshake")
 
     async def _serve(self, guest: _Guest) -> None:
         try:
@@ -107,9 +107,9 @@ class Listener:
                 self._network.on_contact()
             while refusal is None:
                 request = protocol.decode_request(await guest.receive())
-                guest.send(protocol.encode(await self._answer(hello.sender, request)))
+                guest.send(protocol.encode(await self._handle(hello.sender, request)))
         except (ValueError, TimeoutError) as error:
-            self._tell(guest, str(error))
+            self._log_refusal(guest, str(error))
         except (OSError, EOFError):
             pass  # The other side has left.
         finally:
@@ -128,35 +128,35 @@ class Listener:
             return None
         return _refusal(RaftStranger(sender=hello.sender, reason=reason))
 
-    def _may_ask(self, sender: NodeId, path: str) -> bool:
+    def _may_send(self, sender: NodeId, path: str) -> bool:
         """Whether a node may send this request. A node without a leader may not know the current members, so it accepts
-        requests from any possible member. In this way a new node hears its first leader."""
+        requests from any possible member. In this way a new node receives messages from its first leader."""
         is_member = sender in self._network.others
         return is_member or path == JOIN_PATH or (path in PATHS and self._network.leader() in (None, sender))
 
-    async def _answer(self, sender: NodeId, request: Request) -> Answer:
-        answer = self._answers.get(request.path)
-        if not self._may_ask(sender, request.path):
-            return _refusal(RaftStranger(sender=sender, reason="it is no member of the cluster, or not any more"))
-        if answer is None:
+    async def _handle(self, sender: NodeId, request: Request) -> Answer:
+        handler = self._handlers.get(request.path)
+        if not self._may_send(sender, request.path):
+            return _refusal(RaftStranger(sender=sender, reason="it is not, or no longer, a member of the cluster"))
+        if handler is None:
             return _refusal(RaftMessageInvalid(reason=f"this release does not know {request.path}"))
         self._counts.received[request.path] += 1
         try:
-            return Answer("", await answer(sender, request.body))
+            return Answer("", await handler(sender, request.body))
         except SimpulError as error:
             return _refusal(error)
         except Exception:
             reference = system_calls.token(6)
-            log.exception("defect %s in the answer to %s", reference, request.path)
+            log.exception("defect %s while handling %s", reference, request.path)
             return _refusal(InternalError(reference=reference))
 
-    def _tell(self, guest: _Guest, why: str) -> None:
+    def _log_refusal(self, guest: _Guest, why: str) -> None:
         """Logs a refusal, at most once a minute, because an unknown program can connect as often as it likes."""
         self._counts.strangers += 1
         now = asyncio.get_running_loop().time()
-        if now - self._told_at >= TELL_EVERY_S:
-            self._told_at = now
-            log.warning("closed a connection from %s to the port for nodes: %s", guest.peer, why or "it says nothing")
+        if now - self._logged_at >= LOG_EVERY_S:
+            self._logged_at = now
+            log.warning("closed a connection from %s to the port for nodes: %s", guest.peer, why or "it sent nothing")
 
 
 def _refusal(error: SimpulError) -> Answer:

@@ -1,7 +1,7 @@
 """How this node reaches the others: their shared secret, and the address at which each listens for nodes.
 
 The log names the public URL of each member. There, GET /raft/state says at which address the node listens for others.
-If another program answered there, it could name a wrong address, but would learn nothing from that: see
+If another program responded there, it could name a wrong address, but would learn nothing from that: see
 simpul_server.raft.peers.channel.
 """
 
@@ -39,15 +39,15 @@ class _State(msgspec.Struct):
 
     peer_address: str | None = None
     peers: dict[str, _Peer] = {}
-    """The members by URL, among them the node that answers."""
+    """The members by URL, among them the node that responds."""
 
 
-class _Said(NamedTuple):
+class _PeerInfo(NamedTuple):
     """What a node says about itself."""
 
     address: Address
     own_url: str
-    """Where the other members look for it, according to its log."""
+    """The URL that the other members use for it, according to its log."""
 
 
 class _Place:
@@ -60,9 +60,9 @@ class _Place:
         self.address = Address(parts.hostname or "", peer_port_of(port))
         """At first, the default address for the node's URL."""
         self.own_url = ""
-        """Where the node that answers at the URL is according to itself."""
+        """The URL that the responding node reports as its own."""
         self.is_certain = False
-        """Whether a node of this cluster answered there the last time."""
+        """Whether a node of this cluster responded there the last time."""
         self.asked_at = -ASK_EVERY_S
         self.asking = asyncio.Lock()
 
@@ -106,7 +106,7 @@ class Network:
 
     def hello(self, to: NodeId) -> Hello:
         """The first frame for the node `to`. A node that joins may know only the URL of a load balancer, and then means
-        the node that answered there.
+        the node that responded there.
         """
         place = self._places.get(to)
         own_url = place.own_url if place is not None and to not in self.others else ""
@@ -120,20 +120,20 @@ class Network:
                 now = asyncio.get_running_loop().time()
                 if now - place.asked_at >= ASK_EVERY_S:
                     place.asked_at = now
-                    said = await self._find(place.url)
-                    if said is not None:
-                        place.address, place.own_url = said
+                    info = await self._find(place.url)
+                    if info is not None:
+                        place.address, place.own_url = info
         return place.address
 
-    async def _find(self, url: str) -> _Said | None:
-        """What the member at `url` says about itself; None if it does not answer."""
+    async def _find(self, url: str) -> _PeerInfo | None:
+        """What the member at `url` says about itself; None if it does not respond."""
         known = {self._members.url_of(member) for member in self._members.names}
         unknown = [other for other in self._urls[1:] if other not in known]
         there, *elsewhere = await asyncio.gather(*map(self._ask, (url, *unknown)))
         # A node that has moved still lists itself at its earlier URL, until the log names another.
-        return there or next((one for one in elsewhere if one and one.own_url == url), None)
+        return there or next((info for info in elsewhere if info and info.own_url == url), None)
 
-    async def _ask(self, url: str) -> _Said | None:
+    async def _ask(self, url: str) -> _PeerInfo | None:
         return await _ask(url, self.tls.nodes_ca if self.tls else "")
 
     async def is_at(self, node: NodeId, url: str) -> bool:
@@ -153,11 +153,11 @@ class Network:
             self._places[node].is_certain = is_there
 
 
-async def _ask(url: str, nodes_ca: str) -> _Said | None:
+async def _ask(url: str, nodes_ca: str) -> _PeerInfo | None:
     """Asks a node at which address it listens; None if it does not say."""
     parts = urlsplit(url)
     tls = await asyncio.to_thread(_tls, nodes_ca) if parts.scheme == "https" else None
-    # With HTTP/1.0, the answer ends with the connection, and no proxy divides it into chunks.
+    # With HTTP/1.0, the response ends with the connection, and no proxy divides it into chunks.
     head = f"GET {parts.path}/raft/state HTTP/1.0\r\nhost: {parts.netloc}\r\n\r\n"
     try:
         async with asyncio.timeout(ASK_S):
@@ -166,14 +166,14 @@ async def _ask(url: str, nodes_ca: str) -> _Said | None:
             reader, writer = await asyncio.open_connection(parts.hostname, port, ssl=tls)
             try:
                 writer.write(head.encode())
-                answer = b""
-                while len(answer) < STATE_BYTES_MAX and (more := await reader.read(STATE_BYTES_MAX)):
-                    answer += more
+                response = b""
+                while len(response) < STATE_BYTES_MAX and (more := await reader.read(STATE_BYTES_MAX)):
+                    response += more
             finally:
                 writer.transport.abort()
-        state = msgspec.json.decode(answer.partition(b"\r\n\r\n")[2], type=_State)
+        state = msgspec.json.decode(response.partition(b"\r\n\r\n")[2], type=_State)
         own_url = next((own for own, peer in state.peers.items() if peer.is_self), "")
-        return _Said(Address.parse(state.peer_address), own_url) if state.peer_address else None
+        return _PeerInfo(Address.parse(state.peer_address), own_url) if state.peer_address else None
     except (OSError, ValueError) as error:
         log.debug("%s does not say where it listens for nodes: %s", url, error)
         return None

@@ -2,8 +2,8 @@
 
 Each other member has four lanes. A lane has one connection, with one request at a time. So votes and heartbeats do not
 wait behind a megabyte of entries or a snapshot. Messages that are queued during a request are sent with the next one.
-Answers are ordinary messages. A request waits a short time for its answers, so that they can return in its response,
-which saves half of all requests. An answer that comes later (because of a slow disk) is sent as a separate message.
+Replies are ordinary messages. A request waits a short time for its replies, so that they can return in its response,
+which saves half of all requests. A reply that comes later (because of a slow disk) is sent as a separate message.
 """
 
 from __future__ import annotations
@@ -74,7 +74,7 @@ _LANE_OF: dict[type, Lane] = {
 }
 _NEWEST_WINS = (Heartbeat, HeartbeatReply, InstallSnapshot)
 _REPLIES = (PreVoteReply, VoteReply, AppendReply, HeartbeatReply, ReadReply)
-"""Messages that may be sent in a response. A question may not: if the sender of the request is gone, it would be lost
+"""Messages that may be sent in a response. A request may not: if the sender of the request is gone, it would be lost
 without notice."""
 
 
@@ -169,7 +169,7 @@ class Peer:
         self.url = url
         self.parked: dict[int, asyncio.Future[list[Message]]] = {}
         self.heard_at = 0.0
-        """The event loop's time when it was last heard; 0 before the first time."""
+        """The event loop's time of the last contact; 0 before the first time."""
         self._transport = transport
         self._lanes = {lane: Outgoing(self, lane) for lane in Lane}
         self._assembly = wire.Assembly()
@@ -190,13 +190,13 @@ class Peer:
                 self._lanes[lane].put(message)
             else:
                 home.setdefault(way, []).append(message)
-        for way, riding in home.items():
+        for way, piggybacked in home.items():
             parked = self.parked.pop(way)
             if not parked.done():
-                parked.set_result(riding)
+                parked.set_result(piggybacked)
 
     async def exchange(self, connection: Connection, lane: Lane, messages: list[object]) -> bool:
-        """Send one request, and handle the messages in its answer. Returns False if it did not arrive or was
+        """Send one request, and handle the messages in its response. Returns False if it did not arrive or was
         refused.
         """
         transport = self._transport
@@ -204,26 +204,26 @@ class Peer:
         body = wire.encode(transport.parcel(self.url, lane, messages))
         transport.counts.requests[path] += 1
         try:
-            answer = await connection.post(path, body, transport.deadline_s)
-            if answer.refusal:
-                raise _Refusal(answer.text)
-            parcel = wire.decode(answer.body)
+            response = await connection.post(path, body, transport.deadline_s)
+            if response.refusal:
+                raise _Refusal(response.text)
+            parcel = wire.decode(response.body)
             transport.check(parcel, self.url)
             if transport.admits(parcel):
-                self._hear(parcel)
+                self._deliver(parcel)
         except Unreachable as error:
-            return self._failed("does not answer", str(error))
+            return self._failed("does not respond", str(error))
         except _Refusal as refusal:
             return self._failed("refuses this node", str(refusal))
         except (WireError, SimpulError) as error:
-            return self._failed("sent an answer that cannot be used", str(error))
+            return self._failed("sent an invalid response", str(error))
         if self._trouble:
             self._trouble = ""
-            log.info("%s answers again", transport.name_of(self.url))
+            log.info("%s is reachable again", transport.name_of(self.url))
         return True
 
     async def send_snapshot(self, connection: Connection, message: InstallSnapshot) -> None:
-        """Send a snapshot in chunks. Each chunk is sent after the answer to the previous one."""
+        """Send a snapshot in chunks. Each chunk is sent after the response to the previous one."""
         total = len(message.snapshot.data)
         offset = 0
         while True:
@@ -235,18 +235,18 @@ class Peer:
                 self._transport.events.snapshot_ended(self.url, True)
                 return
 
-    def hear_request(self, parcel: Parcel, hold: bool) -> asyncio.Future[list[Message]] | None:
-        """Handle the messages of a request. With `hold`, returns a future for the messages that answer it."""
+    def on_request(self, parcel: Parcel, hold: bool) -> asyncio.Future[list[Message]] | None:
+        """Handle the messages of a request. With `hold`, returns a future for the replies."""
         waiting: asyncio.Future[list[Message]] | None = None
         if hold:
             left = self.parked.pop(parcel.lane, None)
             if left is not None and not left.done():
                 left.set_result([])  # its sender has given it up, or it would not have sent the next one
             waiting = self.parked[parcel.lane] = asyncio.get_running_loop().create_future()
-        self._hear(parcel)
+        self._deliver(parcel)
         return waiting
 
-    def _hear(self, parcel: Parcel) -> None:
+    def _deliver(self, parcel: Parcel) -> None:
         self.heard_at = asyncio.get_running_loop().time()
         for received in parcel.messages:
             if isinstance(received, SnapshotChunk):
@@ -288,9 +288,7 @@ class Transport:
     def __init__(
         self, identity: Identity, events: Events, network: Network, *, deadline_s: float, hold_s: float
     ) -> None:
-        """`deadline_s` limits the time of a request. `hold_s` (shorter) is how long a request waits for messages that
-        answer it.
-        """
+        """`deadline_s` limits the time of a request. `hold_s` (shorter) is how long a request waits for replies."""
         self.events = events
         self.network = network
         self.deadline_s = deadline_s
@@ -312,8 +310,8 @@ class Transport:
             self._peer(to).send(together)
 
     def _peer(self, node: NodeId) -> Peer:
-        """Finds or creates the object for another node. It need not be a member: a joining node answers a leader that
-        it does not know yet.
+        """Finds or creates the object for another node. It need not be a member: a joining node replies to a leader
+        that it does not know yet.
         """
         if node not in self.peers:
             self.peers[node] = Peer(self, node)
@@ -325,8 +323,8 @@ class Transport:
             background.finite(self.peers.pop(node).stop(), f"leaving {node}")
 
     async def receive(self, sender: NodeId, body: bytes) -> bytes:
-        """Answer a node's request. Its messages go to the core. The answer has the messages that the core then sends to
-        that node.
+        """Handle a node's request. Its messages go to the core. The response has the messages that the core then sends
+        to that node.
 
         Raises RaftMessageInvalid, RaftStranger or RaftDiskReplaced.
         """
@@ -336,16 +334,16 @@ class Transport:
             raise RaftMessageInvalid(reason=str(error)) from None
         self.check(parcel, sender)
         peer = self._peer(parcel.sender)
-        riding: list[Message] = []
+        piggybacked: list[Message] = []
         if self.admits(parcel) and not self._stopped:
             try:
-                waiting = peer.hear_request(parcel, hold=parcel.lane != Lane.SNAPSHOTS)
+                waiting = peer.on_request(parcel, hold=parcel.lane != Lane.SNAPSHOTS)
             except WireError as error:
                 raise RaftMessageInvalid(reason=str(error)) from None
             if waiting is not None:
-                riding = await self._wait(peer, parcel.lane, waiting)
-        answers: list[object] = [wire.to_wire(message) for message in riding]
-        return wire.encode(self.parcel(parcel.sender, parcel.lane, answers))
+                piggybacked = await self._wait(peer, parcel.lane, waiting)
+        replies: list[object] = [wire.to_wire(message) for message in piggybacked]
+        return wire.encode(self.parcel(parcel.sender, parcel.lane, replies))
 
     async def _wait(self, peer: Peer, lane: int, waiting: asyncio.Future[list[Message]]) -> list[Message]:
         try:
@@ -384,7 +382,7 @@ class Transport:
         return self.events.admit(parcel.sender, parcel.disk)
 
     async def stop(self) -> None:
-        """Send nothing more, and answer the waiting requests."""
+        """Send nothing more, and complete the waiting requests."""
         self._stopped = True
         await asyncio.gather(*(peer.stop() for peer in self.peers.values()))
 

@@ -1,6 +1,6 @@
 """Encodes messages between nodes as MessagePack arrays, from the core's own message types.
 
-A request and its answer have the same form, a Parcel: the sender (with the id of its disk), the receiver, the cluster,
+Requests and responses have the same form, a Parcel: the sender (with the id of its disk), the receiver, the cluster,
 and a list of messages. Sender and receiver are sent once for each parcel, not for each message. The wire types are
 generated from the dataclasses in `messages`, so no field can be forgotten. A test fixes the bytes of version 1.
 """
@@ -82,7 +82,7 @@ class WireEntry(msgspec.Struct, array_like=True, frozen=True):
 
 
 class SnapshotChunk(msgspec.Struct, array_like=True, frozen=True, tag=_CHUNK_NUMBER):
-    """The bytes from `offset` on of a snapshot with `total` bytes. Chunks are sent in order, each after the answer to
+    """The bytes from `offset` on of a snapshot with `total` bytes. Chunks are sent in order, each after the response to
     the previous one.
     """
 
@@ -152,7 +152,7 @@ def decode(body: bytes) -> Parcel:
     except (msgspec.DecodeError, RecursionError, UnicodeDecodeError) as error:
         known = _without_unknown_messages(body)
         if known is None:
-            raise WireError(_version_refusal(body) or f"the body is no parcel: {error}") from None
+            raise WireError(_version_refusal(body) or f"the body is not a parcel: {error}") from None
         parcel = known
     if parcel.version != VERSION:
         raise WireError(_version_refusal(body))
@@ -163,9 +163,9 @@ def _without_unknown_messages(body: bytes) -> Parcel | None:
     """The parcel without messages whose type was added by a later release; None if the rest is still not valid."""
     try:
         decoded = msgspec.msgpack.decode(body)
-        *head, said = decoded[: len(Parcel.__struct_fields__)]
-        kept = [message for message in said if not _is_unknown(message)]
-        return _decoder.decode(_encoder.encode([*head, kept])) if len(kept) < len(said) else None
+        *head, received = decoded[: len(Parcel.__struct_fields__)]
+        kept = [message for message in received if not _is_unknown(message)]
+        return _decoder.decode(_encoder.encode([*head, kept])) if len(kept) < len(received) else None
     except (msgspec.DecodeError, RecursionError, UnicodeDecodeError, TypeError, ValueError, KeyError):
         return None
 
@@ -247,7 +247,7 @@ class Assembly:
         if of != self._of or chunk.offset > len(self._parts) or chunk.offset + len(chunk.data) > chunk.total:
             self._of = ()
             raise WireError(f"a snapshot chunk at byte {chunk.offset} does not follow what was received before it")
-        # A repeated chunk replaces itself. This happens if the answer to the first one was lost.
+        # A repeated chunk replaces itself. This happens if the response to the first one was lost.
         self._parts[chunk.offset : chunk.offset + len(chunk.data)] = chunk.data
         if len(self._parts) < chunk.total:
             return None

@@ -130,7 +130,7 @@ async def test_an_answer_that_came_too_late_is_never_taken_for_the_next_ones() -
 
         node.behaviour = wait
         connection = node.connection()
-        with pytest.raises(Unreachable, match=r"no answer within 0\.3 s"):
+        with pytest.raises(Unreachable, match=r"no response within 0\.3 s"):
             await connection.post(PATH, b"one", 0.3)
         is_late.set()
         assert await connection.post(PATH, b"two", LONG_S) == Answer("", b"two")
@@ -225,7 +225,7 @@ class _Mistaken(Network):
     [
         (lambda url: network(ME, url, secret="another-secret-altogether"), "SIMPUL_CLUSTER_SECRET"),
         (lambda url: network(ME, url, cluster="d"), "belongs to cluster d"),
-        (lambda url: network("http://127.0.0.1:2", url), "no member"),
+        (lambda url: network("http://127.0.0.1:2", url), "no longer, a member"),
         (lambda url: _Mistaken("c", ME, [url], [SECRET]), "it takes this node for n3"),
     ],
     ids=["another secret", "another cluster", "no member", "taken for another"],
@@ -293,5 +293,5 @@ async def test_nodes_hear_each_other_while_their_secret_is_replaced_one_by_one()
             assert await connection.post(PATH, b"x", LONG_S) == Answer("", b"x")
             connection.close()
         node.by.secrets = [NEXT]
-        with pytest.raises(Unreachable, match="SIMPUL_CLUSTER_SECRET is another one"):
+        with pytest.raises(Unreachable, match="SIMPUL_CLUSTER_SECRET differs"):
             await node.connection(network(ME, node.url)).post(PATH, b"x", LONG_S)
