@@ -1,6 +1,6 @@
 """queue.nack: where a message that is given back waits. Refusals: test_queue_receipts.py."""
 
-from simpul_server.queue.records import Last, last_delivery
+from simpul_server.queue.records import LastDelivery, last_delivery
 from tests.lua.runner import GENERATION, Runner
 
 
@@ -48,7 +48,7 @@ def test_the_last_error_stays_with_a_message_through_later_deliveries(run: Runne
     run.undeliver(run.receipt())
     second = run.receipt()
     delivered = {message_id: delivered for message_id, _, delivered, *_ in run.peek("inflight")}
-    assert last_delivery(delivered[b"b"]) == Last(3, "c1", "404 \n", second.split(".")[2])
+    assert last_delivery(delivered[b"b"]) == LastDelivery(3, "c1", "404 \n", second.split(".")[2])
     # It does not change the place to which the message comes back.
     run.undeliver(second, first)
     assert run.consume_ids(2) == ["a", "b"]
