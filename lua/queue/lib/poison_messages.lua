@@ -7,7 +7,7 @@
 
 -- The last error of such a message. It marks the message until a worker nacks it. Stored records are compared with this text, so it
 -- must not change.
-local vanished = "the worker vanished or took too long: it did not early_reply before the visibility timeout"
+local vanished = "the worker vanished or took too long: it did not answer before the visibility timeout"
 
 -- Marks in the record of a timed-out delivery that the worker vanished.
 local function mark_vanished(queue, id, delivered)
