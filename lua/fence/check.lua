@@ -1,4 +1,4 @@
---- fence.check: check that a partition has the fence that the cluster decided on, and say how long its quarantine lasts.
+--- fence.check: check that a partition has the fence that the cluster decided on, and return its remaining quarantine.
 -- Promises: changes nothing.
 -- KEYS: fence tokens versions cluster
 -- ARGV:

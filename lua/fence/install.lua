@@ -56,7 +56,7 @@ if installed_generation < generation then
   -- A node with the new fence knows every assignment that was made before it. Assignments from the log of another cluster or
   -- from a backup may have higher numbers than any that this cluster makes.
   redis.call("DEL", KEYS.duty)
-  -- A quarantine that is under way protects leases of still older generations, so it is never shortened here.
+  -- A quarantine in progress protects leases of still older generations, so it is never shortened here.
   local quarantine_ms = math.max(left_ms or 0, tonumber(ARGV.quarantine_ms), is_lost and lost_ms or 0)
   if quarantine_ms > 0 then
     begin_quarantine(tokens, quarantine_ms, token)

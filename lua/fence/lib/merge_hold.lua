@@ -47,7 +47,7 @@ local function merged_hold(lock, known, own, now_ms)
   return hold
 end
 
--- Whether another holder's token is not below this one. A token is given twice only if a running Redis went back in time.
+-- Whether another holder's token is not below this one. A token is issued twice only if a running Redis went back in time.
 local function is_overtaken(lock, state, token, now_ms)
   if state.mode == "exclusive" then
     return select(2, parse_hold(redis.call("GET", lock.hold))) - token >= 0

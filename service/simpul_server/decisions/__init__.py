@@ -1,1 +1,1 @@
-"""Decisions of the cluster about who may operate: the current generation and script set, and the leading node."""
+"""Cluster-wide decisions, replicated through Raft: the current generation, the script set and the leader."""

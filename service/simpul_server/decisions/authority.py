@@ -1,6 +1,4 @@
-"""What this node knows about who may operate, and its part in deciding it. This module connects the parts of
-`decisions`.
-"""
+"""Wires together the components of `decisions` on one node."""
 
 import asyncio
 import logging
@@ -54,7 +52,7 @@ LEAVE_S = 3.0
 
 
 class Authority:
-    """The parts that decide what this node may do. `fence` protects Redis. Locks use `leases` and `delegation`."""
+    """The components that decide what this node may do. `fence` protects Redis. Locks use `leases` and `delegation`."""
 
     def __init__(self, config: Config, member: Member, fence: Fence, keys: Keys, shipped: ScriptSet) -> None:
         self.member = member
@@ -90,7 +88,7 @@ class Authority:
         self.delegation.close(refusal)
 
     def connect(self, primaries: Primaries, scripts: Scripts) -> None:
-        """Create the parts that need Redis. The connections to Redis need the fence, so it is created earlier."""
+        """Create the components that need Redis. The connections to Redis need the fence, so it is created earlier."""
         config, member = self._config, self.member
         machine, decisions, runner = member.machine, member.decisions, member.runner
         node_statuses = NodeStatuses(steady_s)
@@ -181,7 +179,7 @@ class Authority:
         return b""
 
     async def move_member(self, url: str, to: str, *, by: str) -> None:
-        """Look for the member at `url` at the URL `to` from now on. Raises the errors of `Membership.move`."""
+        """Change the URL of the member at `url` to `to`. Raises the errors of `Membership.move`."""
         is_here = (url, to) == (self.member.url, self._config.self_url)
         if is_here and await self.removal.leader_elsewhere() is None:
             # Without this node, there may be no majority that could decide this.
@@ -192,14 +190,14 @@ class Authority:
         return {reports.PATH: self.reconciler.receive, leader_requests.PATH: self.questions.answer}
 
     def owner_of(self, partition: Partition) -> str | None:
-        """The name of the node that performs the partition's duties; None before the first assignment."""
+        """The name of the node that owns the partition; None before the first assignment."""
         owners = self.member.machine.state.owners
         return self.member.name_of(owners[partition.number]) if owners else None
 
     def owned(self) -> list[Partition]:
-        """The partitions whose duties this node performs."""
+        """The partitions that this node owns."""
         owners = self.member.machine.state.owners
-        return [one for one, owner in zip(self._keys.partitions, owners, strict=False) if owner == self.member.id]
+        return [p for p, owner in zip(self._keys.partitions, owners, strict=False) if owner == self.member.id]
 
     def start(self) -> None:
         self.member.start()
@@ -223,9 +221,8 @@ class Authority:
         return True
 
     async def stop(self) -> None:
-        """Stop all parts. Call this only when no more requests are answered, because it stores until when granted
-        leases run.
-        """
+        """Stop all components. Call this only after the last request was served, because it stores when the granted
+        leases expire."""
         has_left = self._config.leaves and await self._leave()
         await self.removal.stop()
         await self.ended_leases.stop()

@@ -1,5 +1,5 @@
 """Proposes decisions from any node. A proposal is sent to the current leader, and repeated with the same request id,
-until its result is known or the caller's time is over."""
+until its result is known or the timeout expires."""
 
 from __future__ import annotations
 
@@ -97,7 +97,7 @@ class Decisions:
                             reason = str(error)
                     # Try again when there is a new leader, which is the usual reason, or after a pause.
                     await _wait_at_most(self._runner.changed(), RETRY_PAUSE_S)
-            reason = "this node does not lead any more"
+            reason = "this node is no longer the leader"
         except TimeoutError:
             pass
         if doubt:
@@ -126,7 +126,7 @@ class Decisions:
                 changed.cancel()
             if asked.done():
                 return asked.result()
-            raise Unknown(f"the leader {leader} lost its office before it answered")
+            raise Unknown(f"the leader {leader} lost leadership before it responded")
         finally:
             asked.cancel()
 
@@ -137,13 +137,13 @@ class Decisions:
         return forwarder
 
     async def receive(self, sender: NodeId, body: bytes) -> bytes:
-        """Answer another node's batch of proposals. Raises RaftMessageInvalid."""
+        """Handle another node's batch of proposals. Raises RaftMessageInvalid."""
         try:
             batch = _batch_decoder.decode(body)
             for data in batch:
                 _check_proposer(sender, commands.decode(data).command)
         except msgspec.DecodeError as error:
-            raise RaftMessageInvalid(reason=f"it is no batch of proposals: {error}") from None
+            raise RaftMessageInvalid(reason=f"not a valid batch of proposals: {error}") from None
         if len(batch) > FORWARD_BATCH_MAX or any(len(data) > REQUEST_BYTES_MAX for data in batch):
             raise RaftMessageInvalid(reason=f"more than {FORWARD_BATCH_MAX} proposals, or one is too large")
         return _encoder.encode(await asyncio.gather(*map(self._answer, batch)))
@@ -193,7 +193,7 @@ class _Forwarder:
 
     async def propose(self, data: bytes) -> Outcome:
         if len(self._waiting) >= FORWARD_QUEUE_MAX:
-            raise Refused(f"{FORWARD_QUEUE_MAX} proposals wait for {self._leader} already")
+            raise Refused(f"{FORWARD_QUEUE_MAX} proposals are already queued for {self._leader}")
         future: asyncio.Future[Outcome] = asyncio.get_running_loop().create_future()
         self._waiting.append((data, future))
         if self._task is None or self._task.done():
@@ -213,10 +213,10 @@ class _Forwarder:
         try:
             answer = await self._connection.post(PATH, body, FORWARD_DEADLINE_S + 1)
             if answer.refusal:
-                raise Unreachable(f"it refuses: {answer.text}")
+                raise Unreachable(f"request refused: {answer.text}")
             answers = _answer_decoder.decode(answer.body)
             if len(answers) != len(batch):
-                raise Unreachable(f"it gave {len(answers)} answers to {len(batch)} proposals")
+                raise Unreachable(f"it returned {len(answers)} results for {len(batch)} proposals")
         except (Unreachable, msgspec.DecodeError) as error:
             answers = [(_UNKNOWN, None, f"the leader {self._leader} was lost: {error}")] * len(batch)
         for (_, future), (verdict, outcome, reason) in zip(batch, answers, strict=True):

@@ -139,7 +139,7 @@ class Member:
 
     @property
     def url(self) -> str:
-        """Where the other members look for this node, according to its log."""
+        """The URL at which the other members reach this node, according to its log."""
         return self.members.url_of(self.id)
 
     def by_url(self) -> dict[str, NodeId]:
@@ -160,19 +160,18 @@ class Member:
     # Start and stop
 
     def start(self) -> None:
-        """Begin to take part. This does not wait for a leader, because operations on Redis need none.
+        """Start participating in Raft. This does not wait for a leader, because operations on Redis need none.
 
         A node at another URL than before may be a copy, and then its vote could count twice. So it waits until another
-        member has found it, or an operator has said that it was moved.
+        member has found it, or an operator has confirmed that it was moved.
         """
         self.writer.start()
         self.runner.start(waits=self.url != self.config.self_url)
         self._joining = background.finite(self._join(), "joining the cluster")
 
     async def hand_over(self) -> None:
-        """Hand over leadership, if this node has it, and stop taking part. So the others need not wait for an election
-        timeout.
-        """
+        """Transfer leadership, if this node has it, and stop participating, so that the others need not wait for an
+        election timeout."""
         if self.runner.leads() and len(self.members.voters) > 1:
             handed = await self.runner.hand_over(HAND_OVER_S)
             log.info("leadership %s before stopping", "handed over" if handed else "could not be handed over")
@@ -185,7 +184,7 @@ class Member:
         await self.decisions.stop()
         await self.transport.stop()
         if not await asyncio.to_thread(self.writer.stop, WRITER_GRACE_S):
-            log.error("the disk under %s does not answer; stopping without it", self.config.data_dir)
+            log.error("the disk under %s does not respond; stopping without it", self.config.data_dir)
 
     def forget(self) -> None:
         """Delete the stored state. Call this after `stop`, and only when this node has left the cluster: the next start
@@ -199,7 +198,7 @@ class Member:
         return {**dict.fromkeys(PATHS, self.transport.receive), decide.PATH: self.decisions.receive}
 
     def name_of(self, node: NodeId) -> str:
-        """The name of a node for people: its NODE_ID once it is registered, its address before."""
+        """A node's display name: its NODE_ID once it is registered, its address before."""
         if node == self.id:
             return self.config.node_id
         known = self.machine.state.nodes.get(node)
@@ -237,7 +236,7 @@ class Member:
             except Unreachable as error:
                 refusal = str(error)
             if refusal and refusal != said:
-                log.warning("%s does not take this node in yet: %s", self.config.join, refusal)
+                log.warning("%s has not admitted this node yet: %s", self.config.join, refusal)
                 said = refusal
             await background.first_of((self.runner.changed(),), JOIN_AGAIN_S)
         connection.close()
@@ -259,12 +258,12 @@ class Member:
             self.runner.die(f"{error.detail} {error.advice}")
 
     def _warn_of_namesakes(self) -> None:
-        """People could not tell the nodes apart in logs and lists."""
+        """Warns of duplicate node names, which are ambiguous in logs and lists."""
         name = self.config.node_id
         for node, known in self.machine.state.nodes.items():
             url = self.members.url_of(node)
             if known.name == name and node in self.members and url != self.url:
-                log.warning("the node at %s is called %s, too: give each node a NODE_ID of its own", url, name)
+                log.warning("the node at %s is also named %s: give each node a NODE_ID of its own", url, name)
 
     # Called by the parts of this member
 
@@ -290,7 +289,7 @@ class Member:
             self.runner.disk_replaced(node)
 
     def _end(self, why: str) -> None:
-        log.critical("%s can no longer take part in the cluster and ends: %s", self.config.node_id, why)
+        log.critical("%s can no longer participate in the cluster and is exiting: %s", self.config.node_id, why)
         self.end_process()
 
 

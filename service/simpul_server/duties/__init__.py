@@ -1,5 +1,4 @@
-"""Background work on partitions. The node to which the cluster has assigned a partition does it. Each duty is in its
-own file."""
+"""Background tasks ("duties") of partitions, one in each file. A partition's owner runs them."""
 
 from simpul_server.duties.scheduler import Duty, DutyAssignment, DutyScheduler
 

@@ -21,7 +21,7 @@ from simpul_server.store.lua_build.movable_time import MOVED_MS_MAX
 from simpul_server.store.topology.primaries import Primaries
 
 DUTIES_S_MAX = 10.0
-"""How long a request goes on with the work that has become due."""
+"""How long a request spends on the work that has become due."""
 
 
 class AdvanceRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -37,7 +37,7 @@ class Advanced(msgspec.Struct):
     now_ms: int
     """The time of the server, in milliseconds since 1970."""
     is_done: bool
-    """Whether the work that has become due is done. If not, it goes on in the background."""
+    """Whether the work that has become due is done. If not, it continues in the background."""
 
 
 async def advance(

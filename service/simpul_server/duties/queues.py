@@ -1,7 +1,7 @@
 """Processes topics when something in them is due: expired deliveries, ended delays, and dead letters to move.
 
-Redis knows for each partition when that is. The partition's owner asks once and sleeps until then. It is notified if
-something becomes due earlier. If nothing is due, it does not ask.
+Redis stores the next due time of each partition. The partition's owner reads it once and sleeps until then. It is
+notified if something becomes due earlier. It does not poll while nothing is due.
 """
 
 import logging
@@ -52,4 +52,4 @@ class TendQueues:
             await self._moves.send_dead(topic, to)
         except SimpulError as error:
             # The topic stays due, so this is tried again in a second.
-            log.debug("dead letters of %s stay there: %s", topic.name, error.detail)
+            log.debug("dead letters of %s were not moved: %s", topic.name, error.detail)

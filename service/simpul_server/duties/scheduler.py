@@ -1,5 +1,5 @@
-"""Does this node's duties in the partitions it owns, each when it is due. It stops when a partition is assigned to
-another node."""
+"""Runs the background tasks (duties) of the partitions that this node owns, each when it is due, until a partition is
+reassigned."""
 
 import asyncio
 import heapq
@@ -18,14 +18,14 @@ from simpul_server.store.scripts.script_reply import Reply
 log = logging.getLogger("simpul.duties")
 
 AGAIN_S = 0.5
-"""Pause before a duty is tried again that Redis refused."""
+"""Delay before retrying a duty that Redis refused."""
 AT_ONCE_MAX = 8
-"""Number of duties that run at a time. The others wait for the next turn. A node that has just got its partitions has
-hundreds of duties, and requests of clients are answered in between."""
+"""Maximum number of concurrent duties; the others wait for the next batch. A node that was just assigned its partitions
+has hundreds of duties, and must serve client requests in between."""
 
 
 class DutyAssignment(NamedTuple):
-    """The assignment under which a node does a duty. It is sent with every call. Redis refuses it after it has seen a
+    """The assignment under which a node runs a duty. It is sent with every call. Redis refuses it after it has seen a
     newer one."""
 
     assignment: int
@@ -37,7 +37,7 @@ class Duty(Protocol):
         """Do a limited amount of work. Returns the seconds until the next call, or None if there is nothing to do until
         something changes.
 
-        Raises DutyStale if another node now does the duty, or what the store raises.
+        Raises DutyStale if another node now owns the partition, or what the store raises.
         """
 
 
@@ -48,7 +48,7 @@ def check_duty(reply: Reply, partition: Partition) -> None:
 
 
 class DutyScheduler(background.Daemon, work="duties"):
-    """Duties of one node. Call `look` whenever there may be work earlier than expected."""
+    """Duties of one node. Call `run_all_now` whenever there may be work earlier than expected."""
 
     def __init__(self, me: str, machine: DecisionMachine, keys: Keys, duties: Sequence[Duty]) -> None:
         self._me = me
@@ -75,7 +75,7 @@ class DutyScheduler(background.Daemon, work="duties"):
         return DutyAssignment(self._machine.state.assignment, self._me)
 
     def look(self) -> None:
-        """Do every duty of every own partition now."""
+        """Schedule every duty of every owned partition immediately."""
         self._due = []
         self._next.clear()
         now = asyncio.get_running_loop().time()
@@ -85,15 +85,15 @@ class DutyScheduler(background.Daemon, work="duties"):
         self._woken.set()
 
     def look_at(self, prefix: bytes, duty: Duty | None = None) -> None:
-        """Do this duty, or all duties, now in the own partitions whose keys begin with `prefix`."""
+        """Schedule this duty, or all duties, immediately in the owned partitions whose keys begin with `prefix`."""
         for partition in self._own():
             if partition.fence.startswith(prefix):
-                for one in self._duties if duty is None else (duty,):
-                    self._schedule(asyncio.get_running_loop().time(), one, partition)
+                for selected in self._duties if duty is None else (duty,):
+                    self._schedule(asyncio.get_running_loop().time(), selected, partition)
                 self._woken.set()
 
     async def catch_up(self, within_s: float) -> bool:
-        """Do the duties of every own partition until none is due. Returns False if some are due after `within_s`."""
+        """Run the duties of every owned partition until none is due. Returns False if some are due after `within_s`."""
         loop = asyncio.get_running_loop()
         ends_at = loop.time() + within_s
         async with self._working:
@@ -109,7 +109,7 @@ class DutyScheduler(background.Daemon, work="duties"):
         return [self._keys.partitions[number] for number, owner in enumerate(owners) if owner == self._me]
 
     def _follow(self) -> None:
-        """Do all duties if the assignment, the generation or the setting `lock_history` has changed, because there may
+        """Run all duties if the assignment, the generation or the setting `lock_history` has changed, because there may
         be other work."""
         state = self._machine.state
         now = state.assignment, state.generation, state.setting("lock_history")
@@ -142,7 +142,7 @@ class DutyScheduler(background.Daemon, work="duties"):
                 continue
 
     async def _do(self, duty: Duty, partition: Partition) -> float | None:
-        """Do a duty, and schedule its next call. Returns the seconds until then, or None if there is none."""
+        """Run a duty, and schedule its next call. Returns the seconds until then, or None if there is none."""
         assigned, known, number = self.assigned, self._known, self._next.get((duty, partition))
         try:
             again_s = await duty.work(partition, assigned)

@@ -1,7 +1,7 @@
 """Publishes the messages of schedules whose tick is due.
 
-Redis knows for each partition when that is. The partition's owner asks once and sleeps until then. It is notified if
-something becomes due earlier. The next tick is computed here. The script ensures that each tick is published only once.
+Redis stores the next due time of each partition. The partition's owner reads it once and sleeps until then. It is
+notified if something becomes due earlier. The next tick is computed here. The script publishes each tick only once.
 """
 
 import asyncio
@@ -44,8 +44,8 @@ class FireSchedules:
         self._rates = rates
         self._topics = topics
         self._waiting: dict[int, int] = {}
-        """For each partition, the number of due schedules that have to wait. They are skipped, so that others get their
-        turn."""
+        """For each partition, the number of due schedules that are blocked. They are skipped, so that they do not
+        starve the others."""
         self._logged_at_s = -LOGGED_EVERY_S
         self._turns = asyncio.Semaphore(PARTITIONS_AT_ONCE)
 
@@ -100,7 +100,7 @@ class FireSchedules:
         if now_s - self._logged_at_s >= LOGGED_EVERY_S:
             self._logged_at_s = now_s
             log.warning(
-                "schedule %s of topic %s waits, because this node cannot tell its ticks: %r. "
+                "schedule %s of topic %s is on hold because this node cannot compute its ticks: %r. "
                 "Schedule it again, or update this node",
                 name,
                 topic_name,

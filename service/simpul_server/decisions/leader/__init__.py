@@ -1,1 +1,1 @@
-"""The work of the leader: it keeps Redis as the log says, and keeps track of the other nodes."""
+"""The leader's tasks: reconciling Redis with the Raft log, and tracking the other nodes."""

@@ -11,7 +11,7 @@ class Finding(NamedTuple):
     generation: int
     """The generation of the fence; 0 if the fence or a counter is missing."""
     why: str = ""
-    """Why this looks like a loss of data, for `LossReason.note`; empty if it does not."""
+    """Why this indicates data loss, for `LossReason.note`; empty if it does not."""
     is_in_order: bool = False
     is_closed: bool = False
     other_cluster: str = ""

@@ -1,4 +1,4 @@
-"""The leader's work on Redis: it decides whether the generation must rise, and installs the fence in every partition.
+"""Decides whether the generation must rise, and installs the fence in every partition.
 
 The generation rises when Redis may have lost data: another incarnation responds, or a fence or counter is missing or
 older than decided. A partition also counts as lost if it is not known whether the previous leader installed its fence.
@@ -109,7 +109,7 @@ class GenerationControl:
         self._limit = RaiseLimit(steady_s, wall_s)
         self.failures = PrimaryFailures()
         self._checked: dict[Link, str] = {}
-        """The incarnation and fence with which each primary was found to be in order."""
+        """The incarnation and fence with which each primary was last verified."""
         self._needs_check = False
         self._unfenced: dict[Partition, bool] = {}
         """Partitions that do not have the fence of the generation that this leader began, because their primary was
@@ -220,8 +220,8 @@ class GenerationControl:
         for link, incarnation in connected.items():
             if not is_blessed(incarnation, state.primaries) and (against := outvotes(incarnation.run_id, seen)):
                 raise Disputed(
-                    f"the leader reaches another Redis at {link.address} than {', '.join(against)}, who still reach "
-                    "the one the cluster works with: check REDIS_URL on every node"
+                    f"the leader reaches a different Redis at {link.address} than {', '.join(against)}, who still reach "
+                    "the accepted one: check REDIS_URL on every node"
                 )
 
     def _mark(self, link: Link, incarnation: Incarnation) -> str:

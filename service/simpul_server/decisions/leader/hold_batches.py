@@ -1,4 +1,4 @@
-"""Turns holds into the repeated keys and arguments of lua/fence/restore_hold.lua."""
+"""Encodes holds as the repeated keys and arguments of lua/fence/restore_hold.lua."""
 
 from collections.abc import Iterable
 
@@ -19,7 +19,7 @@ def batch_keys(partition: Partition, holds: Iterable[KnownHold]) -> list[bytes]:
 
 
 def batch_items(holds: Iterable[KnownHold], passed_s: float = 0) -> list[bytes]:
-    """`passed_s`: how long ago the remaining times of the holds were right."""
+    """`passed_s`: the time since the holds' remaining times were computed."""
     items: list[bytes] = []
     passed_ms = int(passed_s * 1000)
     for hold in holds:

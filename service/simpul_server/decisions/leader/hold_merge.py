@@ -1,7 +1,7 @@
 """Merges what the nodes know of holds. Pure functions.
 
-All that can change in a hold changes in one direction: its token, its lease, its entries and its exits rise, and an
-exclusive hold becomes a shared one. So the highest value of each is the latest, whichever node saw it and when.
+Every mutable field of a hold is monotonic: its token, lease, entries and exits only increase, and an exclusive hold can
+only become shared. So the maximum of each is the latest, whichever node saw it and when.
 """
 
 from collections import defaultdict
@@ -56,8 +56,8 @@ def ended(hold: KnownHold) -> KnownHold:
 
 
 def _capped(hold: KnownHold) -> KnownHold:
-    """A lease that Redis may have ended already keeps others out, but is not renewed: the lock may have been granted
-    since."""
+    """A lease that may already have expired in Redis still excludes others, but cannot be renewed: the lock may have
+    been granted since."""
     return msgspec.structs.replace(hold, hold_left_ms=1) if hold.left_ms and not hold.certain_ms else hold
 
 

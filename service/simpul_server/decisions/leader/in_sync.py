@@ -1,4 +1,4 @@
-"""The leader's work on the in-sync replicas of each primary: which ones join the set, and which ones leave it.
+"""Maintains the in-sync replicas of each primary: which ones join the set, and which ones leave it.
 
 A replica joins in two steps. First all nodes begin to wait for it. When they have reported that, and the replica has
 all that the primary had by then, it has every acknowledged write. Then it is *complete*, and a failover to it loses
@@ -44,7 +44,7 @@ _MINIMUM_SHOWS = "min_slaves_good_slaves"
 
 
 class Policy(NamedTuple):
-    """The settings of this node."""
+    """This node's durability settings."""
 
     waits: bool
     minimum: int | None
@@ -64,7 +64,7 @@ class _Watched:
     """A decision that all nodes have applied, and the primary's offset after that."""
 
     def due_offset(self, now: float, offset: int) -> int:
-        """Note the present offset. Returns the one that a replica must have reached."""
+        """Record the current offset. Returns the one that a replica must have reached."""
         self.offsets.append((now, offset))
         while len(self.offsets) > 1 and self.offsets[1][0] <= now - LAG_S:
             self.offsets.popleft()
@@ -119,14 +119,14 @@ class InSyncControl:
         return tuple(_completed(new, new.replicas) if new.primary in reached else new for new in sets)
 
     async def settle(self) -> None:
-        """Decide the sets anew if they have changed. Raises the errors of the store and of decisions."""
+        """Propose new sets if they have changed. Raises the errors of the store and of decisions."""
         state = self._machine.state
         generation, index, before = state.generation, state.in_sync_index, state.in_sync
         links = {link: link.incarnation for link in self._primaries.links if link.incarnation is not None}
         connected = {link: primary for link, primary in links.items() if is_blessed(primary, state.primaries)}
         if not self.is_possible:
             return
-        # Most servers have no replicas, as each link sees once a second. They need not be asked.
+        # Most servers have no replicas, as each link sees once a second. They are not queried.
         asked = [
             link
             for link, primary in connected.items()
@@ -203,10 +203,10 @@ class InSyncControl:
         return replicas + backups[: max(0, minimum - len(replicas))]
 
     def _caught_up(self, watched: _Watched, found: Replication, members: Iterable[Replica]) -> list[Replica]:
-        """The members that have all which the primary had when the last node began to wait for them."""
+        """The members that have everything that the primary had when the last node began to wait for them."""
         state = self._machine.state
         if watched.known_to_all[0] != state.in_sync_index:
-            # The offset was read before this check, so the next pass notes one.
+            # The offset was read before this check, so the next pass records one.
             watched.known_to_all = (state.in_sync_index, -1) if self._node_statuses.know_in_sync(state) else (-1, 0)
             return []
         if watched.known_to_all[1] < 0:
@@ -223,7 +223,7 @@ def _completed(in_sync: InSync, complete: Collection[Replica]) -> InSync:
 
 
 def _has_replicas(link: Link) -> bool:
-    """Whether the primary has replicas, or insists on some."""
+    """Whether the primary has replicas, or requires some."""
     return link.offers is not None and bool(link.offers.replicas or _MINIMUM_SHOWS in link.offers.info)
 
 
@@ -235,7 +235,7 @@ def _minimum(configured: object, fields: Mapping[str, str]) -> int:
 
 
 async def _promoted(watched: _Watched, gone: Collection[Replica], now: float) -> list[Replica]:
-    """Those of the disconnected members that became a primary within the last PROMOTED_S."""
+    """The disconnected members that became a primary within the last PROMOTED_S."""
     results = await asyncio.gather(*(watched.prober.is_promoted(member.address, member.run_id) for member in gone))
     watched.promoted_at = {
         member.address: watched.promoted_at.get(member.address, now)

@@ -31,7 +31,7 @@ log = logging.getLogger("simpul.decisions")
 
 MIGRATING = b"migrating"
 STRETCH_S = 1.5
-"""How many seconds a migration works before the leader does its other work, and tells the nodes why they wait."""
+"""Seconds that a migration runs before the leader yields to its other tasks and reports the progress to the nodes."""
 
 _WRITE = """
 if redis.call("GET", KEYS[1]) ~= ARGV[1] then
@@ -45,7 +45,7 @@ for key = 2, #KEYS do
 end
 return 1
 """
-"""Does writes if the fence is the expected one. Each has a key, and in ARGV its command, a count and its arguments."""
+"""Applies writes if the fence is the expected one. Each has a key, and in ARGV its command, a count and its arguments."""
 
 
 @dataclass
@@ -55,7 +55,7 @@ class _Progress:
     run_id: str
     fences: dict[Partition, bytes]
     cursor: int | None = 0
-    """Of SCAN; None when it has found all keys."""
+    """The SCAN cursor; None once the scan is complete."""
     hashes: list[tuple[Partition, bytes, int]] = field(default_factory=list)
     """Hashes of messages that SCAN has found, each with the cursor of its HSCAN."""
     keys: int = 0
@@ -70,7 +70,7 @@ class Layouts:
     async def settle(self, there: Mapping[Link, Incarnation]) -> None:
         """Return when all partitions at these primaries have a layout that the active scripts read.
 
-        Raises Refused for a later layout, and while a migration is under way. Raises the store's errors.
+        Raises Refused for a later layout, and while a migration is in progress. Raises the store's errors.
         """
         ends_at = steady_s() + STRETCH_S
         old = {link: await self._old_partitions(link) for link in there}
@@ -84,7 +84,7 @@ class Layouts:
                 progress = self._progress[link] = _Progress(there[link].run_id, fences)
                 log.info("migrating %d partitions at %s from layout %d", len(fences), link.address, layout_2.LAYOUT)
             await self._convert(link, progress, ends_at)
-            # If a slot has moved meanwhile, the rest fails, and all keys are looked at again.
+            # If a slot has moved meanwhile, the rest fails, and all keys are scanned again.
             del self._progress[link]
             for partition, fence in fences.items():
                 await self._finish(link, partition, fence)
@@ -93,7 +93,7 @@ class Layouts:
     async def _old_partitions(self, link: Link) -> dict[Partition, bytes]:
         """The partitions of layout 2, with their fences. Raises Refused if any has a later layout than this release."""
         state, partitions = self._machine.state, self._primaries.partitions_of(link)
-        old_sets = {version for version, one in state.script_sets.items() if one.layout == layout_2.LAYOUT}
+        old_sets = {version for version, stored in state.script_sets.items() if stored.layout == layout_2.LAYOUT}
         old_sets.add(layout_2.RELEASED_SET)
         replies = await self._ask(link, [("MGET", p.fence, p.cluster, p.layout) for p in partitions])
         old = {}
@@ -162,7 +162,7 @@ class Layouts:
     async def _write(
         self, link: Link, fences: Mapping[Partition, bytes], writes: Mapping[Partition, Sequence[Write]]
     ) -> None:
-        """Does the writes of each partition in one step. Raises StoreUnsettled if one has another fence."""
+        """Applies each partition's writes atomically. Raises StoreUnsettled if one has another fence."""
         calls = []
         for partition, some in writes.items():
             keys = [partition.fence, *(key for _, key, *_ in some)]
@@ -170,7 +170,7 @@ class Layouts:
             if arguments:
                 calls.append(("EVAL", _WRITE, len(keys), *keys, fences[partition], *arguments))
         if not all(await self._ask(link, calls)):
-            raise StoreUnsettled(reason="another leader has gone on with the migration")
+            raise StoreUnsettled(reason="another leader has taken over the migration")
 
     async def _ask(self, link: Link, calls: list[tuple[Any, ...]]) -> list[Any]:
         replies = await link.execute_all(calls)

@@ -1,6 +1,4 @@
-"""Questions that only the leader can answer, beyond the log: the state of every node, and whether a script set is
-ready.
-"""
+"""Requests that only the leader can handle, outside the log: node status, script activation and membership changes."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -24,7 +22,7 @@ PATH = "/raft/office"
 Change = Literal["add", "promote", "demote", "remove"]
 DEADLINE_S = 6.0
 NEXT_LEADER_S = 8.0
-"""How many seconds to look for another leader if the previous one did not answer."""
+"""Seconds to keep retrying with another leader if the previous one did not respond."""
 ASK_AGAIN_S = 0.1
 
 
@@ -59,7 +57,7 @@ class ChangeMember(msgspec.Struct, array_like=True, frozen=True, tag="change_mem
 
 
 class ReplaceMember(msgspec.Struct, array_like=True, frozen=True, tag="replace_member"):
-    """Give a node a vote in place of a voter that is gone for good."""
+    """Promote a node to replace a voter that is permanently lost."""
 
     gone: str
     url: str
@@ -68,7 +66,7 @@ class ReplaceMember(msgspec.Struct, array_like=True, frozen=True, tag="replace_m
 
 
 class MoveMember(msgspec.Struct, array_like=True, frozen=True, tag="move_member"):
-    """Look for the member at `url` at another URL."""
+    """Change the URL of the member at `url`."""
 
     url: str
     to: str
@@ -107,14 +105,14 @@ class LeaderRequests:
         self._lost_disks = lost_disks
 
     async def answer(self, _: NodeId, body: bytes) -> bytes:
-        """Answer a question as the leader. Raises RaftMessageInvalid."""
+        """Handle a request as the leader. Raises RaftMessageInvalid."""
         try:
             asked = _question_decoder.decode(body)
         except msgspec.DecodeError as error:
-            raise RaftMessageInvalid(reason=f"it is no question to the leader: {error}") from None
+            raise RaftMessageInvalid(reason=f"not a valid leader request: {error}") from None
         try:
             if not self._runner.leads():
-                raise NotCommitted(reason="this node does not lead")
+                raise NotCommitted(reason="this node is not the leader")
             return _encoder.encode(Outcome("ok", await self._handle(asked)))
         except SimpulError as error:
             return _encoder.encode(refused(error))
@@ -156,7 +154,7 @@ class LeaderRequests:
 
 
 class LeaderClient:
-    """Asks the leader the same questions from any node."""
+    """Sends these requests to the leader from any node."""
 
     def __init__(self, leader: LeaderConnection, leader_elsewhere: Callable[[], Awaitable[NodeId | None]]) -> None:
         """`leader_elsewhere` finds the leader of the other nodes, if this one has none."""
@@ -165,7 +163,7 @@ class LeaderClient:
 
     async def activate(self, version: str, request_id: str | None, *, by: str) -> None:
         """Activate a script set. Raises the errors of `Rollout.activate`, NotCommitted without a leader, and
-        DecisionUnknown if the leader does not answer."""
+        DecisionUnknown if the leader does not respond."""
         await self._ask(Activate(version, request_id, by))
 
     async def go_back(self, request_id: str | None, *, by: str) -> str:
@@ -179,9 +177,8 @@ class LeaderClient:
         await self._ask(DeclareLost(node, disk, request_id or system_calls.token(16), by))
 
     async def change_member(self, what: Change, url: str, *, by: str = "") -> None:
-        """Change the members. If the leader itself is to leave or lose its vote, it hands over leadership first, and
-        the next leader is asked. Raises the errors of `Membership`.
-        """
+        """Change the membership. If the leader itself is removed or demoted, it transfers leadership first, and the
+        request goes to the next leader. Raises the errors of `Membership`."""
         await self._change(ChangeMember(what, url, by), leaves=url if what == "remove" else "")
 
     async def replace_member(self, gone: str, url: str, *, by: str = "") -> None:
@@ -190,14 +187,13 @@ class LeaderClient:
             await self.change_member("promote", url, by=by)
 
     async def move_member(self, url: str, to: str, *, by: str = "") -> None:
-        """Look for the member at `url` at the URL `to`. The leader may not find this node before that. Raises the
-        errors of `Membership.move`."""
+        """Change the URL of the member at `url` to `to`. Until then, the leader may be unable to reach this node.
+        Raises the errors of `Membership.move`."""
         await self._change(MoveMember(url, to, by))
 
     async def _change(self, question: MemberQuestion, *, leaves: str = "") -> bool:
-        """Ask until a leader has answered. `leaves` is the URL of the member that is to leave, if any. Returns False if
-        there is no such member any more after a question whose answer was lost: that one may have removed it.
-        """
+        """Retry until a leader responds. `leaves` is the URL of the member to remove, if any. Returns False if that
+        member is unknown after an attempt whose response was lost: that attempt may have removed it."""
         until = steady_s() + NEXT_LEADER_S
         doubt: DecisionUnknown | None = None
         while True:
@@ -216,7 +212,7 @@ class LeaderClient:
                 return True
 
     async def nodes(self) -> dict[str, NodeView]:
-        """The state of each node, by its name among the members. Raises NotCommitted if no leader answers."""
+        """The state of each node, by its name among the members. Raises NotCommitted if no leader responds."""
         return msgspec.convert(await self._ask(Nodes()), dict[str, NodeView])
 
     async def _ask(self, question: Question) -> dict[str, Any]:

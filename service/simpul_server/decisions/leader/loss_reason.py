@@ -1,5 +1,4 @@
-"""Says in plain words what a check of one Redis primary found lost. The text is kept with the generation that began
-because of it."""
+"""Describes the data loss that a check of one Redis primary found. The text is stored with the resulting generation."""
 
 from collections.abc import Collection
 from dataclasses import dataclass, field
@@ -37,7 +36,7 @@ class LossReason:
     _others: list[str] = field(default_factory=list)
 
     def note(self, what: str) -> None:
-        """Note what was found in one more partition."""
+        """Record the finding for one more partition."""
         if what == MISSING:
             self._missing += 1
         else:

@@ -1,8 +1,8 @@
-"""The leader's part in declaring that a node's disk is lost.
+"""Declares a node's disk lost. Runs on the leader.
 
-The old disk is refused for ever afterwards, so a node that still uses it is lost, too. Only the leader knows which
-disks are in use, because their nodes answer it in Raft. It leads only while a majority answers, so a majority always
-keeps its disks.
+The old disk is rejected permanently, so a node that still uses it is lost, too. Only the leader knows which disks are
+in use, because their nodes respond to its Raft messages. It stays leader only while a majority responds, so a majority
+always keeps its disks.
 """
 
 from simpul_server.decisions.decide import Decisions
@@ -14,7 +14,7 @@ from simpul_server.raft.runner import Runner
 
 SILENT_MS = 10_000
 """How long a node must be silent before its disk can be declared lost. A node that was silent for a shorter time may be
-about to answer. No setting of the cluster changes this."""
+about to respond. No setting of the cluster changes this."""
 CONFIRM_S = 1.0
 
 

@@ -1,4 +1,4 @@
-"""The leader's part in changing the members of the cluster, and in removing those that are gone."""
+"""Changes the cluster's membership, and removes members that are gone. Runs on the leader."""
 
 from __future__ import annotations
 
@@ -35,14 +35,14 @@ CHANGE_S = 5.0
 """How many seconds a change may take, including the time to commit the one before it."""
 _AGAIN_S = 0.02
 LEARNERS_SINCE = 3
-"""The version of the log since which it can have learners."""
+"""The first log version that supports learners."""
 MOVES_SINCE = 4
-"""The version of the log since which a member can move."""
+"""The first log version that supports moving a member."""
 HAND_OVER_S = 0.5
 SILENT_HEARTBEATS = 7
-"""After so many heartbeats without an answer, a member that is to move counts as stopped at its earlier address."""
+"""After this many missed heartbeats, a member that is being moved counts as stopped at its previous address."""
 GONE_S = 10.0
-"""How long a member must be silent to count as gone. One that was silent for a shorter time may be about to answer."""
+"""How long a member must be unreachable to count as gone. Before that, it may be about to respond."""
 LEARNER_SILENT_S = 24 * 3600.0
 """How long a learner must be silent before the leader removes it. A voter is never removed automatically; an operator
 has to do it."""
@@ -71,7 +71,7 @@ class Membership:
         self._self_url = self_url
 
     async def add(self, node: NodeId) -> None:
-        """Make `node` a learner in place of a learner at the same URL that is gone. Raises NodeOutdated."""
+        """Add `node` as a learner, replacing a dead learner at the same URL. Raises NodeOutdated."""
         self._check_versions(LEARNERS_SINCE)
         self._check_url(node)
         for earlier in self._runner.members.learners:
@@ -82,17 +82,17 @@ class Membership:
             log.info("%s joined the cluster", self._url_of(node))
 
     async def promote(self, url: str) -> None:
-        """Give a learner a vote. Raises MemberUnknown, MemberBehind or QuorumAtRisk."""
+        """Promote a learner to voter. Raises MemberUnknown, MemberBehind or QuorumAtRisk."""
         members = self._runner.members
         learner = next((node for node in members.learners if self._url_of(node) == url), None)
         if learner is not None:
             await self._change(learner, lambda core: core.promote(learner))
-            log.info("%s has a vote now", url)
+            log.info("%s is now a voter", url)
         elif members.at(url) is None:
             raise MemberUnknown(url=url)
 
     async def replace(self, gone: str, url: str) -> None:
-        """Give the node at `url` a vote, and remove the voter at `gone`, which no longer answers.
+        """Give the node at `url` a vote, and remove the voter at `gone`, which no longer responds.
 
         The new node may be at the address of the old one. So the members to remove are chosen by name, and before
         anything is changed. Raises MemberUnknown, MemberBehind, MemberNotReplaced or QuorumAtRisk.
@@ -101,23 +101,23 @@ class Membership:
         await self.promote(url)
         for node in replaced:
             await self._remove(node)
-            log.info("%s is no member any more: %s votes in its place", node, url)
+            log.info("%s was removed from the cluster: %s replaces it as a voter", node, url)
 
     async def _replaced(self, gone: str, url: str) -> list[NodeId]:
         """The silent voters at `gone`; an empty list if the node at `url` has replaced them before."""
         await self._let_heartbeats_pass(ANSWER_HEARTBEATS + 2)
         if not self._runner.leads():
-            raise NotCommitted(reason="this node does not lead any more")
+            raise NotCommitted(reason="this node is no longer the leader")
         members = self._runner.members
         newcomer = self._newcomer(url)
         replaced = [node for node in members.voters if self._url_of(node) == gone and node != newcomer]
         if any(map(self._answers, replaced)):
-            raise MemberNotReplaced(url=gone, reason="it answers the leader")
+            raise MemberNotReplaced(url=gone, reason="it still responds to the leader")
         if replaced or (gone == url and newcomer in members.voters):
             return replaced
         if members.at(gone) is None:
             raise MemberUnknown(url=gone)
-        raise MemberNotReplaced(url=gone, reason="it has no vote")
+        raise MemberNotReplaced(url=gone, reason="it is not a voter")
 
     def _newcomer(self, url: str) -> NodeId:
         """Of the members at `url`, the one that runs there now. Raises MemberUnknown or MemberBehind."""
@@ -133,7 +133,7 @@ class Membership:
         raise MemberBehind(url=url)
 
     async def _let_heartbeats_pass(self, count: int) -> None:
-        """Waits in ticks, as the silence of a member is measured. No ticks pass while this process stands still."""
+        """Waits in ticks, as the silence of a member is measured. No ticks pass while this process is paused."""
         core = self._runner.core
         until_tick = core.ticks + count * core.config.heartbeat_ticks
         while core.ticks < until_tick and self._runner.leads():  # noqa: ASYNC110 - ticks have no event
@@ -145,21 +145,21 @@ class Membership:
     async def remove(self, url: str) -> None:
         """Remove a member. Raises MemberUnknown or QuorumAtRisk."""
         await self._remove(self._member_at(url))
-        log.info("%s is no member any more", url)
+        log.info("%s was removed from the cluster", url)
 
     async def demote(self, url: str) -> None:
-        """Turn a voter into a learner. Raises MemberUnknown or QuorumAtRisk."""
+        """Demote a voter to learner. Raises MemberUnknown or QuorumAtRisk."""
         node = self._member_at(url)
         if node in self._runner.members.voters:
             await self._hand_over_from(node)
             await self._change(node, lambda core: core.demote(node))
-            log.info("%s has no vote any more", url)
+            log.info("%s is no longer a voter", url)
 
     async def move(self, url: str, to: str) -> None:
-        """Look for the member at `url` at the URL `to` from now on. A repeat of its last move changes nothing more.
+        """Change the URL of the member at `url` to `to`. Repeating its last move has no effect.
         Raises MemberUnknown, MemberNotMoved or NodeOutdated.
 
-        Two processes with one disk could vote twice. So a member that answers is moved only if it is at `to` itself.
+        Two processes with one disk could vote twice. So a member that responds is moved only if it is at `to` itself.
         """
         self._check_versions(MOVES_SINCE)
         members = self._runner.members
@@ -176,9 +176,8 @@ class Membership:
         log.info("%s is now at %s", url, to)
 
     async def _may_move(self, node: NodeId, to: str) -> bool:
-        """Whether a member no longer answers, or answers at `to`. One that was stopped just now may have been heard a
-        moment ago.
-        """
+        """Whether a member no longer responds, or responds at `to`. Polls, because a member that was just stopped still
+        has a recent last contact."""
         for _ in range(3 * SILENT_HEARTBEATS):
             is_silent = self._runner.silent_s(node) > SILENT_HEARTBEATS * self._runner.heartbeat_s
             if is_silent or await self._is_at(node, to):
@@ -212,11 +211,11 @@ class Membership:
             if self._runner.members.voters == (node,):
                 raise QuorumAtRisk(url=self._url_of(node))
             handed = await self._runner.hand_over(HAND_OVER_S)
-            result = "has handed over" if handed else "nobody took over"
-            raise NotCommitted(reason=f"{self._url_of(node)} led, and {result}")
+            result = "has transferred leadership" if handed else "no other node took over"
+            raise NotCommitted(reason=f"{self._url_of(node)} was the leader, and {result}")
 
     async def _change(self, node: NodeId, change: Callable[[Raft], Proposed]) -> None:
-        """Makes a change and waits until it is committed. Temporary obstacles are waited for."""
+        """Makes a change and waits until it is committed. Retries after transient refusals."""
         obstacle = ""
         # By then, every member that was gone at the time of the request is known to be silent.
         await self._let_heartbeats_pass(ANSWER_HEARTBEATS + 1)
@@ -250,18 +249,18 @@ class Membership:
         upgraded, and loses nothing.
         """
         if not self._node_statuses.is_settled(self._machine.state):
-            raise NotCommitted(reason="the leader is new, and not all nodes have told it their release yet")
+            raise NotCommitted(reason="the leader is new, and not all nodes have reported their release yet")
         known = self._machine.state.nodes
         for node, heard in self._node_statuses.heard.items():
             if heard.report.log_version < least and node in self._runner.members:
                 raise NodeOutdated(node=known[node].name if node in known else self._url_of(node))
 
     def _check_url(self, newcomer: NodeId) -> None:
-        """Raises NotCommitted if another node already answers at that URL."""
+        """Raises NotCommitted if another node already responds at that URL."""
         url = self._url_of(newcomer)
         for member in self._runner.members.names:
             if member != newcomer and self._url_of(member) == url and self._runner.silent_s(member) < GONE_S:
-                reason = f"a member answered at {url} less than {GONE_S:g} s ago: each node needs a SELF_URL of its own"
+                reason = f"a member responded at {url} less than {GONE_S:g} s ago: each node needs a SELF_URL of its own"
                 raise NotCommitted(reason=reason)
 
     # Automatic changes
@@ -272,7 +271,7 @@ class Membership:
             if self._runner.silent_s(learner) > LEARNER_SILENT_S:
                 url = self._url_of(learner)
                 await self._change(learner, lambda core, gone=learner: core.remove(gone))  # type: ignore[misc]
-                log.warning("%s was silent for a day and is no member any more", url)
+                log.warning("%s was unreachable for a day and was removed from the cluster", url)
         state = self._machine.state
         for node in [node for node in state.nodes if node not in self._runner.members]:
             if node not in state.owners and self._node_statuses.has_outlived_leases(node, state):

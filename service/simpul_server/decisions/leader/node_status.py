@@ -1,6 +1,4 @@
-"""What the leader knows about the nodes: when it heard each one, and what each reported. Pure functions except for the
-clock.
-"""
+"""The leader's view of the nodes: the last report of each, and when it arrived. No I/O except for the clock."""
 
 from collections.abc import Callable, Collection
 from math import ceil, inf
@@ -46,18 +44,18 @@ class NodeStatuses:
         now = self._clock()
         before = self.heard.get(report.node)
         self.heard[report.node] = Heard(report, now)
-        # A new leader's log may reach the generation in the report only before the report is answered.
+        # A new leader's log may reach the generation in the report only just before it responds.
         if report.generation >= state.generation:
             self._extended_at[report.node] = now
         return before is None or _news(before.report) != _news(report)
 
     def live(self, state: State) -> tuple[NodeId, ...]:
-        """Registered nodes that were heard within the setting owner_silent_ms."""
+        """Registered nodes that reported within the setting owner_silent_ms."""
         since = self._clock() - state.setting("owner_silent_ms") / 1000
         return tuple(node for node in state.nodes if node in self.heard and self.heard[node].at >= since)
 
     def able_owners(self, state: State) -> tuple[NodeId, ...]:
-        """Live nodes that can perform the duties of partitions. This excludes nodes that could not reach a Redis
+        """Live nodes that can run the background tasks of partitions. This excludes nodes that could not reach a Redis
         primary for longer than owner_silent_ms while another live node could.
 
         A restart of Redis affects all nodes, so it takes no partition from its owner.

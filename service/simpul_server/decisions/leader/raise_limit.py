@@ -30,7 +30,7 @@ class RaiseLimit:
     def left_s(self, generations: Sequence[Generation]) -> float:
         """Seconds until the next generation may begin. `generations` are the latest ones, newest last."""
         # If a date is earlier than the one before it, its clock is behind the others, and the later date counts.
-        began_s = list(accumulate((one.at_ms / 1000 for one in generations), max))
+        began_s = list(accumulate((generation.at_ms / 1000 for generation in generations), max))
         now_s = self._wall_s()
         if sum(now_s - at_s < _HOUR_S for at_s in began_s) < RAISES_AN_HOUR:
             return 0.0

@@ -1,7 +1,7 @@
-"""The main loop of the leader. It keeps Redis as the log says, ends quarantines as early as possible, assigns an owner
-to every partition, and answers the reports of nodes.
+"""The leader's main loop. It reconciles Redis with the log, ends quarantines as early as possible, assigns an owner to
+every partition, and responds to node reports.
 
-The work is done in passes, one after another. A pass begins when a report has news, when a connection to Redis was
+The work is done in passes, one after another. A pass begins when a report has changed, when a connection to Redis was
 made, and once a second. It depends only on the log and on the current state of Redis, so a failed pass is simply
 repeated.
 """
@@ -40,9 +40,9 @@ BLIND_S = 2.0
 """How many seconds a leader stays without Redis, while another node reaches it, before it gives up leadership."""
 HAND_OVER_S = 0.5
 CONFIRM_S = 1.0
-"""How many seconds an answer waits for a majority to prove that this node leads."""
+"""Seconds that a response waits for a majority to confirm this node's leadership."""
 PATIENCE_S = CONFIRM_S / 2
-"""If heartbeats are further apart than this, an answer does not wait for the next regular one."""
+"""If heartbeats are further apart than this, a response does not wait for the next regular one."""
 _AGAIN_S = 0.05
 """The pause after a failed pass, in seconds. It grows up to PASS_EVERY_S while Redis refuses the generation."""
 _AGAIN_GROWTH = 1.2
@@ -68,7 +68,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         self.rollout = rollout
         self.membership = membership
         self.trouble = ""
-        """Why Redis was not as the log says after the last pass."""
+        """Why Redis did not match the log after the last pass."""
         self.foreign = ""
         """The other cluster whose data Redis has."""
         self.refusal: SimpulError | None = None
@@ -91,13 +91,13 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         self._passes = 0
 
     async def receive(self, sender: NodeId, body: bytes) -> bytes:
-        """Answer a node's report. Raises RaftMessageInvalid, or NotCommitted if this node does not lead."""
+        """Handle a node's report. Raises RaftMessageInvalid, or NotCommitted if this node does not lead."""
         try:
             report = report_decoder.decode(body)
         except ValueError as error:
-            raise RaftMessageInvalid(reason=f"it is no report: {error}") from None
+            raise RaftMessageInvalid(reason=f"not a valid report: {error}") from None
         if report.node != sender:
-            raise RaftMessageInvalid(reason=f"it is a report of {report.node} and came from {sender}")
+            raise RaftMessageInvalid(reason=f"the report of {report.node} was sent by {sender}")
         return encoder.encode(await self._answer(report))
 
     async def _answer(self, report: Report) -> Answer:
@@ -110,7 +110,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         elif brings_news:
             self._due.set()
         # This proves that the node still led after the report came, because a deposed leader must not extend a
-        # delegation. A report without news can wait for the next regular heartbeats.
+        # delegation. An unchanged report can wait for the next regular heartbeats.
         is_urgent = report.is_troubled or brings_news or self._runner.heartbeat_s > PATIENCE_S
         await self._decisions.confirm_read(CONFIRM_S, is_urgent=is_urgent)
         await self._suspensions.resume(report.node)
@@ -141,7 +141,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
 
     def _must_lead(self) -> None:
         if not self._runner.leads():
-            raise NotCommitted(reason="this node does not lead")
+            raise NotCommitted(reason="this node is not the leader")
 
     async def _pass_from_now(self) -> None:
         """Waits until a pass that began after this call has ended. While Redis refuses the generation, it does not
@@ -155,7 +155,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
                 while self._passes < wanted and self._runner.leads():
                     await self._passed.wait()
         except TimeoutError:
-            raise NotCommitted(reason=self.trouble or "Redis does not answer the leader") from None
+            raise NotCommitted(reason=self.trouble or "Redis does not respond to the leader") from None
 
     # The passes
 
@@ -190,7 +190,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             self._passed.set()
             self._passed = asyncio.Event()
             if self.refusal is not None or self._partial_refusals:
-                # News can start a pass earlier only if there is a primary on which it can do something.
+                # A changed report starts a pass early only if at least one primary is usable.
                 await (self._wait(pause_s) if self.refusal is None else asyncio.sleep(pause_s))
                 pause_s = min(_AGAIN_GROWTH * pause_s, PASS_EVERY_S)
             else:
@@ -205,7 +205,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             return
 
     async def _pass(self) -> bool:
-        """Does one pass. Returns True if it must be repeated soon."""
+        """Runs one pass. Returns True if it must be repeated soon."""
         if not self._machine.state.cluster_id:
             return True
         foreign, trouble, refusal, partial_refusals = "", "", None, self._partial_refusals
@@ -240,7 +240,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         none works."""
         control = self._generation_control
         if not control.reaches():
-            return self.refusal  # nothing new is known
+            return self.refusal  # no new information
         try:
             await control.settle(self._restoration.hold_ms, self._outvotes)
             await self._restoration.settle()
@@ -270,7 +270,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             log.info("Redis accepts the generation again")
             self._said = ""
         if trouble and trouble != self._said:
-            log.warning("not as decided: %s", trouble)
+            log.warning("Redis does not match the cluster state: %s", trouble)
             self._said = trouble
 
     def _outvotes(self, run_id: str, seen: Collection[str]) -> tuple[str, ...]:
@@ -278,8 +278,8 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         return tuple(state.nodes[node].name for node in self.node_statuses.outvotes(run_id, seen, state))
 
     async def _step_down_if_blind(self, *, is_outvoted: bool) -> None:
-        """Gives up leadership if this leader cannot reach Redis, or reaches another Redis than the others. Otherwise it
-        would block all nodes; one that reaches Redis should lead."""
+        """Transfers leadership to a node that reaches Redis if this leader cannot, or reaches a different Redis than
+        the others. Otherwise it would block all nodes."""
         if self._generation_control.reaches() and not is_outvoted:
             self._blind_since = None
             return
@@ -289,7 +289,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         if better is not None and now - self._blind_since > BLIND_S:
             self._blind_since = None
             handed = await self._runner.hand_over(HAND_OVER_S, better)
-            log.warning("Redis cannot be reached from here; leadership %s", "handed over" if handed else "kept")
+            log.warning("Redis is unreachable from this node; leadership %s", "handed over" if handed else "kept")
 
     async def _forget_longer_delegations(self) -> None:
         command = self.node_statuses.outlived_delegation(self._machine.state)

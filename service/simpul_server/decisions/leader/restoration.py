@@ -1,4 +1,4 @@
-"""The leader's work after a possible loss of data: it restores the holds, and ends the quarantine as early as is safe.
+"""Restores the holds after a possible data loss, and ends the quarantine as early as is safe.
 
 The partitions concerned are closed meanwhile: they have a fence with which no node works. The leader asks every node
 for the holds that it knows, merges them into Redis, and opens the partitions. If every node has responded, the
@@ -50,7 +50,7 @@ class _Restored(NamedTuple):
     nodes: frozenset[NodeId] = frozenset()
     """The nodes that responded."""
     forgotten_end_at: float = 0.0
-    """When the leases have ended that these nodes could not name."""
+    """When the leases have ended that these nodes no longer track individually."""
     doubt_until: float = inf
     """The last moment at which a hold may have had a change that was not restored."""
 
@@ -79,7 +79,7 @@ class Restoration:
         self.take_over(lambda: False)
 
     def take_over(self, is_in_term: Callable[[], bool]) -> None:
-        """Begin a new term. `is_in_term` says whether it still lasts."""
+        """Begin a new term. `is_in_term` returns whether it is still current."""
         self._is_in_term = is_in_term
         self._begin(0)
 
@@ -87,7 +87,7 @@ class Restoration:
         self._generation = generation
         self._restored = _Restored()
         self._ends_at: dict[Partition, float] = {}
-        """When the quarantine of each partition ends, as Redis last said. A partition is missing until it has said."""
+        """When each partition's quarantine ends, as last reported by Redis. Partitions are absent until then."""
 
     def left_s(self) -> float:
         """How many seconds no lock is granted yet in some partition, as far as this node knows."""
@@ -140,7 +140,7 @@ class Restoration:
     def _left_ms(self, restored: _Restored) -> int:
         """How long leases can still run that were not restored."""
         if not self._is_in_term():
-            raise NotCommitted(reason="this node does not lead any more")
+            raise NotCommitted(reason="this node is no longer the leader")
         state = self._machine.state
         if not state.setting("quarantine"):
             return 0
@@ -150,7 +150,7 @@ class Restoration:
     async def _each(
         self, partitions: Iterable[Partition], step: Callable[[Partition], Awaitable[None]]
     ) -> frozenset[Partition]:
-        """Does a step in all partitions concurrently. Returns those in which it succeeded."""
+        """Runs a step in all partitions concurrently. Returns those in which it succeeded."""
         done: set[Partition] = set()
 
         async def attempt(partition: Partition) -> None:
@@ -221,8 +221,8 @@ class Restoration:
     def _without_forced(
         self, holds: list[KnownHold], partitions: Collection[Partition]
     ) -> tuple[dict[Partition, list[KnownHold]], int]:
-        """The holds of each of these partitions, with the ends that operators decided. A hold that is too old to tell
-        is left out. The second value is how long those run, in ms."""
+        """The holds of each of these partitions, with forced releases applied. A hold that is too old to check against
+        them is omitted. The second value is how long the omitted holds last, in ms."""
         state, doubtful_ms = self._machine.state, 0
         by_prefix: defaultdict[bytes, list[KnownHold]] = defaultdict(list)
         prefix_length = len(self._keys.partitions[0].lock)

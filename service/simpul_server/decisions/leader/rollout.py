@@ -1,4 +1,4 @@
-"""The leader's work on script sets: it activates the first one, and checks whether another one is ready."""
+"""Activates the first script set, and checks whether a later one is ready. Runs on the leader."""
 
 from __future__ import annotations
 
@@ -76,7 +76,7 @@ class Rollout:
         state = self._machine.state
         known = state.outcomes.get(request_id or "")
         if known is not None:
-            # This is a repeat. To go back once more would undo the first request.
+            # This is a retry. Rolling back again would undo the first request.
             for version, left in pairwise(state.activations):
                 if known[0] == digest(ActivateScripts(version, left)):
                     known[1].result()
@@ -99,7 +99,7 @@ class Rollout:
         if not live or not self._node_statuses.is_settled(state):
             return "the leader is new, and not all nodes have reported to it yet"
         for node in live:
-            why = self._node_statuses.heard[node].report.loaded.get(version, "it was not told of it yet")
+            why = self._node_statuses.heard[node].report.loaded.get(version, "it has not received the script set yet")
             if why:
                 return f"{state.nodes[node].name}: {why}"
         return ""

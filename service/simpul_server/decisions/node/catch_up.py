@@ -29,10 +29,10 @@ class CatchUp:
 
     async def _here(self) -> None:
         """Wait for this node. A follower may get the outcome from the leader before it has applied the decision."""
-        with suppress(NotCommitted):  # the decision is made all the same
+        with suppress(NotCommitted):  # the decision is committed regardless
             await self._decisions.confirm_read(DEADLINE_S)
 
     async def answer(self, _: NodeId, __: bytes) -> bytes:
-        """Answer another node once this one has applied all earlier decisions. Raises NotCommitted."""
+        """Respond to another node once this one has applied all earlier decisions. Raises NotCommitted."""
         await self._decisions.confirm_read(DEADLINE_S)
         return b""

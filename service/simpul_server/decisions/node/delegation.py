@@ -1,9 +1,9 @@
 """Whether this node may grant leases now, and of what length. This limits what the others must assume when the node is
 silent.
 
-A node may grant leases for `delegation_ms` after it sent its last report that a leader answered, and no lease longer
-than the announced one. So after its last answered report, all its leases have ended within delegation plus announced
-length, whatever happened to the node.
+A node may grant leases for `delegation_ms` after it sent the last report that a leader acknowledged, and no lease
+longer than the announced length. So after that report, all its leases expire within the delegation plus the announced
+length, whatever happens to the node.
 """
 
 import asyncio
@@ -37,7 +37,7 @@ class Delegation:
         self._usual_ms = usual_ms
         self._steps_ms = (usual_ms, *_STEPS_MS)
         self.heard_at_s = self._started_at = steady_s()
-        """Time when the last report was sent that a leader answered."""
+        """Time when the last report was sent that a leader acknowledged."""
         self._was_extended = False
         self._lowering: asyncio.Task[None] | None = None
         self.ends_at = 0.0
@@ -46,7 +46,7 @@ class Delegation:
         """Why there will be no further delegation: this node was removed from the cluster."""
 
     def extend(self, sent_at: float, delegation_ms: int) -> None:
-        """Extend the delegation after a leader has answered the report sent at `sent_at`."""
+        """Extend the delegation after a leader has acknowledged the report sent at `sent_at`."""
         self.heard_at_s = max(self.heard_at_s, sent_at)
         self._was_extended = self._was_extended or delegation_ms > 0
         self.ends_at = max(self.ends_at, sent_at + delegation_ms / 1000)
@@ -75,7 +75,7 @@ class Delegation:
         return steady_s() <= self.ends_at and ttl_ms <= self._announcement.lease_ms
 
     def left_s(self) -> float:
-        """How many seconds this node may still grant locks if no leader answers any more."""
+        """How many seconds this node may still grant locks without a response from a leader."""
         return max(0.0, self.ends_at - steady_s())
 
     def check(self) -> None:
@@ -103,8 +103,8 @@ class Delegation:
         """Announce the usual length again when no lease of this node needs a longer one, so that a crash of this node
         causes a shorter quarantine.
 
-        This happens only while the delegation runs. Once the leader no longer hears this node, it uses the length that
-        was announced then.
+        This happens only while the delegation is valid. Once this node is unreachable from the leader, the leader uses
+        the length that was announced at that time.
         """
         is_high = self._announcement.is_possible and self._announcement.decided.lease_ms > self._usual_ms
         is_under_way = self._lowering is not None and not self._lowering.done()

@@ -1,7 +1,7 @@
 """What this node may send to Redis: to which Redis, under which generation, and with which scripts.
 
 All of this comes from the log. The data in Redis is only compared with it. If they differ, either this node is behind
-and catches up, or Redis is behind and the leader is told. The call that found the difference waits, and is then sent
+and catches up, or Redis is behind and the leader is notified. The call that found the difference waits, and is then sent
 again once.
 """
 
@@ -40,7 +40,7 @@ ASK_AGAIN_S = 1.25
 """After this many seconds, a connection that waits asks the leader again. The leader's own link may notice a change of
 Redis up to a second later than this one, and only then can it name the cause."""
 REFUSED_S = 0.25
-"""How many seconds the leader's last answer is used for calls that Redis refuses, before the leader is asked again."""
+"""How many seconds the leader's last response is reused for calls that Redis refuses, before the leader is asked again."""
 _LOADED = ""
 
 
@@ -48,9 +48,8 @@ class Reporting(Protocol):
     """The functions of the reporter that the fence uses."""
 
     async def trouble(self) -> Answer | None:
-        """Tell the leader about a problem. Returns its answer once this node knows what the leader decided; None if
-        there is no leader.
-        """
+        """Report a problem to the leader. Returns its response once this node has applied the leader's decisions; None
+        if there is no leader."""
 
 
 def blessing(incarnation: Incarnation) -> Blessed:
@@ -76,7 +75,7 @@ class Fence:
         self._settling: asyncio.Task[Answer | None] | None = None
         self._moved = asyncio.Event()
         self._answer: Answer | None = None
-        """The leader's last answer to a report of a refused call."""
+        """The leader's last response to a report of a refused call."""
         self._answered_at = 0.0
         self._closed: SimpulError | None = None
         self.generation = 0
@@ -84,7 +83,7 @@ class Fence:
         self.tokens = HighestTokens()
 
     def connect(self, primaries: Primaries, scripts: Scripts, reporting: Reporting) -> None:
-        """Connect the parts that this one uses. They are created after the fence, because they need it. The current
+        """Connect the components that this one uses. They are created after the fence, because they need it. The current
         decisions take effect at once.
         """
         self._primaries, self._scripts, self._reporting = primaries, scripts, reporting
@@ -131,7 +130,7 @@ class Fence:
         """Return when the log names this very Redis process, and its data has not gone back in time. Raises
         StoreUnblessed, ClusterForeign, or the error with which Redis refuses the scripts of the active set."""
         incarnation = link.incarnation
-        assert incarnation is not None  # noqa: S101 - a link asks for admission once it knows who answers
+        assert incarnation is not None  # noqa: S101 - a link asks for admission once it knows the server's identity
         if self._closed is not None:
             raise self._closed.with_traceback(None)
         answer, explained = None, None
@@ -171,7 +170,7 @@ class Fence:
         return self.text != before
 
     def refusal_of(self, partition: int) -> SimpulError | None:
-        """Why the leader cannot fence this partition, according to its last answer."""
+        """Why the leader cannot fence this partition, according to its last response."""
         return self._answer.refused((partition,)) if self._answer is not None else None
 
     def _refusal_at(self, link: Link, answer: Answer | None) -> SimpulError | None:
@@ -198,9 +197,9 @@ class Fence:
         if refusal := self._refusal_at(link, answer):
             return refusal
         accepted = ", ".join(primary.run_id[:8] for primary in self._machine.state.primaries) or "none yet"
-        reason = "no leader is there to accept it" if answer is None else answer.trouble
+        reason = "there is no leader to accept it" if answer is None else answer.trouble
         return StoreUnblessed(
-            address=link.address, incarnation=accepted, reason=reason or "the leader reaches another Redis"
+            address=link.address, incarnation=accepted, reason=reason or "the leader reaches a different Redis"
         )
 
     # Following the log
@@ -226,7 +225,8 @@ class Fence:
                 callback()
 
     def _follow_in_sync(self, link: Link) -> None:
-        """A primary that is no longer accepted keeps its set, so that no answer of it passes before it is left."""
+        """A primary that is no longer accepted keeps its set, so that none of its replies skips the replica wait before
+        it is disconnected."""
         if link.incarnation is not None and self._is_blessed(link.incarnation):
             found = self._machine.state.in_sync_of(link.incarnation.run_id)
             link.wait_for(tuple(one.address for one in found.replicas) if found else (), found.minimum if found else 0)
@@ -234,7 +234,7 @@ class Fence:
     def _leave_unblessed(self) -> None:
         for link in self._primaries.links:
             if link.is_up and link.incarnation is not None and not self._is_blessed(link.incarnation):
-                link.reconnect("the cluster works with another Redis now")
+                link.reconnect("the cluster now uses a different Redis")
 
     def _sync_script_sets(self) -> None:
         stored = self._machine.state.script_sets
@@ -253,7 +253,7 @@ class Fence:
                     background.finite(self._load(version, link), f"loading scripts {version}")
 
     async def _load(self, version: str, link: Link) -> SimpulError | None:
-        """Loads a script set. Returns the error if Redis does not take it. The reason is also stored for the leader,
+        """Loads a script set. Returns the error if Redis rejects it. The reason is also stored for the leader,
         which does not activate a set that failed to load.
         """
         script_set = self._sets.get(version)

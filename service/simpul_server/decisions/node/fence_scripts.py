@@ -42,8 +42,8 @@ class Refused(Exception):
 
 class FenceScripts:
     def __init__(self, shipped: ScriptSet, primaries: Primaries, keys: Keys) -> None:
-        self._scripts = {name: one for name, one in shipped.scripts.items() if name.startswith("fence.")}
-        self._commands = {name: commands_of(one, one) for name, one in self._scripts.items()}
+        self._scripts = {name: script for name, script in shipped.scripts.items() if name.startswith("fence.")}
+        self._commands = {name: commands_of(script, script) for name, script in self._scripts.items()}
         self._primaries = primaries
         self._cluster = ClusterValues(keys, keep_ms=0)
 

@@ -1,4 +1,4 @@
-"""Sends a question to the current leader from any node. The leader answers its own questions without the network."""
+"""Sends a request to the current leader from any node. On the leader itself, it bypasses the network."""
 
 import asyncio
 from collections import defaultdict
@@ -18,7 +18,7 @@ class NotAsked(Unreachable):
 
 
 class LeaderConnection:
-    """Sends one request at a time on each path. Other requests wait for their turn."""
+    """Sends one request at a time on each path. Other requests are queued."""
 
     def __init__(self, me: NodeId, runner: Runner, network: Network, answers: Mapping[str, Answering]) -> None:
         """`answers` are this node's own handlers by path, for use when it leads."""
@@ -30,7 +30,7 @@ class LeaderConnection:
         self._turns: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
 
     async def ask(self, path: str, body: bytes, deadline_s: float, leader: NodeId | None = None) -> bytes:
-        """Returns the answer of the leader that this node follows, else of `leader`. Raises NotAsked, or Unreachable if
+        """Returns the response of the leader that this node follows, else of `leader`. Raises NotAsked, or Unreachable if
         the leader may have received the question."""
         leader = self._runner.soft_state.leader or leader
         if leader is None:
@@ -44,9 +44,9 @@ class LeaderConnection:
             async with asyncio.timeout(deadline_s), self._turns[path]:
                 answer = await connection.post(path, body, deadline_s)
         except TimeoutError:
-            raise Unreachable(f"{leader} did not answer within {deadline_s:g} s") from None
+            raise Unreachable(f"{leader} did not respond within {deadline_s:g} s") from None
         if answer.refusal:
-            raise NotAsked(f"{leader} refuses: {answer.text}")
+            raise NotAsked(f"{leader} refused the request: {answer.text}")
         return answer.body
 
     def close(self) -> None:

@@ -1,8 +1,7 @@
-"""Finds out that the others do not reach this node any more, because it was removed or has moved, and then stops its
-use of Redis.
+"""Detects that this node was removed from the cluster or has moved, and then stops its use of Redis.
 
-The others say nothing more to such a node. It would not hear of revoked keys, for example. So a node without a
-leader asks the voters whether they still count it as a member.
+The others send nothing to such a node, so it would miss revoked keys, for example. A node without a leader therefore
+asks the voters whether it is still a member.
 """
 
 import asyncio
@@ -34,7 +33,7 @@ class RemovalWatch(background.Daemon, work="watching for its own removal"):
         """Set while this node counts as removed, or waits until the others find it."""
 
     async def answer(self, _: NodeId, __: bytes) -> bytes:
-        """Answer another member with the name of the leader; empty if none is known."""
+        """Respond to another member with the name of the leader; empty if none is known."""
         return (self._member.runner.soft_state.leader or "").encode()
 
     async def leader_elsewhere(self) -> NodeId | None:

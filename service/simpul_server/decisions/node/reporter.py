@@ -74,8 +74,8 @@ class Reporter(background.Daemon, work="reports to the leader"):
         machine.on_change(self._decided)
 
     async def trouble(self) -> Answer | None:
-        """Tell the leader that Redis is not as the log says. Returns the leader's answer to a report that was sent
-        after this call, once this node knows what the leader had decided. None without a leader."""
+        """Report to the leader that Redis does not match the log. Returns the response to a report sent after this
+        call, once this node has applied the leader's decisions. None without a leader."""
         self._is_troubled = True
         self._due.set()
         if self._next is None:
@@ -130,7 +130,7 @@ class Reporter(background.Daemon, work="reports to the leader"):
             if answer.applied > self._runner.applied:
                 await self._decisions.confirm_read(CATCH_UP_S)
         except (Unreachable, SimpulError, msgspec.DecodeError) as error:
-            log.debug("the leader did not take the report: %s", error)
+            log.debug("the leader did not accept the report: %s", error)
             return None
         self._fence.tokens.learn(answer.tokens)
         if answer.doubt_ended_ms_ago is not None:
@@ -140,9 +140,9 @@ class Reporter(background.Daemon, work="reports to the leader"):
         return answer
 
     async def _send(self, report: bytes) -> bytes:
-        """Returns the leader's answer. Raises what `LeaderConnection.ask` raises.
+        """Returns the leader's response. Raises what `LeaderConnection.ask` raises.
 
-        If a new leader is elected meanwhile, it gets the report at once. A leader whose machine has died never answers.
+        If a new leader is elected meanwhile, it gets the report at once. A leader whose machine has died never responds.
         """
         while self._runner.soft_state.leader != self._me:
             asking = asyncio.ensure_future(self._leader.ask(PATH, report, DEADLINE_S))

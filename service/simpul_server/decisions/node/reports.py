@@ -1,4 +1,4 @@
-"""The report that every node sends to the leader once a second, and the answer, which lets the node continue to grant
+"""The report that every node sends to the leader once a second, and the response, which lets the node continue to grant
 locks.
 """
 
@@ -41,7 +41,7 @@ class Report(msgspec.Struct, array_like=True, frozen=True):
     log_version: int = 1
     """The highest version of commands that it can apply: see simpul_server/decisions/replicated/commands.py."""
     in_sync_index: int = 0
-    """The decision on the in-sync replicas that its answers wait for."""
+    """The decision on the in-sync replicas that its responses wait for."""
 
 
 class Refusal(msgspec.Struct, array_like=True, frozen=True):
@@ -52,7 +52,7 @@ class Refusal(msgspec.Struct, array_like=True, frozen=True):
 
 
 class Answer(msgspec.Struct, array_like=True, frozen=True):
-    """The leader's answer. A majority has confirmed after the report came that it still leads."""
+    """The leader's response. A majority confirmed its leadership after the report arrived."""
 
     delegation_ms: int
     """For how long after sending the report the node may grant leases; 0 until it works with the current generation."""

@@ -2,10 +2,10 @@
 snapshot.
 
 Such a Redis keeps its ids, and its fences are in order. But its token counters are lower than tokens that were already
-given out. A node compares them when it connects and once a second. Every script that grants a lock compares them before
+issued. A node compares them when it connects and once a second. Every script that grants a lock compares them before
 it does so. If a counter is too low, the leader raises the generation, as after any loss of data.
 
-Renewals give out no tokens, but they can be lost as well. So once a second, a node that has used Redis raises a counter
+Renewals issue no tokens, but they can be lost as well. So once a second, a node that has used Redis raises a counter
 itself. Each node raises that of another partition, so that no node hides what another one should detect.
 A node that stops raises its counter once more, because it may have renewed a lease since the last time.
 """
@@ -32,7 +32,7 @@ LAST_LOOK_S = 0.5
 """How long a node that stops waits for Redis."""
 
 
-class RollbackWatch(background.Daemon, work="looking for old data"):
+class RollbackWatch(background.Daemon, work="detecting Redis rollbacks"):
     def __init__(
         self,
         machine: DecisionMachine,

@@ -1,6 +1,6 @@
 """Gets the sources of staged scripts from the installation of a node.
 
-A request to stage a set names its version, which is a hash of the sources. The node that is asked takes the sources
+A request to stage a set names its version, which is a hash of the sources. The receiving node takes the sources
 from its own installation, or from a node that has them. So nobody can make Redis run other scripts through the API.
 """
 

@@ -64,7 +64,7 @@ class LeaseAnnouncement:
         try:
             await self._decisions.propose(command, timeout_s=ANNOUNCE_TIMEOUT_S)
             if self.decided.index == command.expected:
-                # The leader's answer can arrive before its log does.
+                # The leader's response can arrive before its log does.
                 await self._decisions.confirm_read(ANNOUNCE_TIMEOUT_S)
         except SimpulError:
             return

@@ -83,7 +83,7 @@ class EarlierLeases:
             return
         if record is not None:
             log.warning(
-                "%s is of an earlier boot and may be outdated: this start counts as one after a crash", self._path
+                "%s is from an earlier boot and may be stale: recovering as after a crash", self._path
             )
         self._leases.forget(self._started_at + found.lease_ms / 1000 * DRIFT_FACTOR)
 

@@ -1,4 +1,4 @@
-"""Tells other nodes about long leases that were released through this node.
+"""Notifies other nodes about long leases that were released through this node.
 
 If a lease of a day was released through another node, the node that granted it would go on announcing such leases. If
 it then fell silent, a loss of data would hold back all locks for a day.
@@ -40,7 +40,7 @@ _encode = msgspec.msgpack.Encoder().encode
 _decode = msgspec.msgpack.Decoder(list[Ended]).decode
 
 
-class EndedLeases(background.Daemon, work="telling of ended leases"):
+class EndedLeases(background.Daemon, work="reporting ended leases"):
     def __init__(self, leases: Leases, network: Network) -> None:
         self._leases = leases
         self._network = network
@@ -48,7 +48,7 @@ class EndedLeases(background.Daemon, work="telling of ended leases"):
         self._connections: dict[NodeId, Connection] = {}
 
     def note(self, lock: bytes, owner: bytes, token: int, exits: int) -> None:
-        """Note that Redis has ended this hold for its owner."""
+        """Record that Redis has ended this hold for its owner."""
         for node in self._network.others:
             untold = self._untold[node]
             untold[Ended(lock, owner, token, exits)] = None
@@ -65,7 +65,7 @@ class EndedLeases(background.Daemon, work="telling of ended leases"):
         try:
             ended = _decode(body)
         except msgspec.DecodeError as error:
-            raise RaftMessageInvalid(reason=f"it is no list of ended leases: {error}") from None
+            raise RaftMessageInvalid(reason=f"not a valid list of ended leases: {error}") from None
         for one in ended:
             self._leases.ended(one.lock, one.owner, one.token, one.exits)
         return b""
@@ -89,7 +89,7 @@ class EndedLeases(background.Daemon, work="telling of ended leases"):
                 self._connections.pop(node).close()
 
     async def _tell(self, node: NodeId) -> None:
-        """Sends the ended leases to a node, and tries again later if it does not answer."""
+        """Sends the ended leases to a node, and retries later if it does not respond."""
         untold = self._untold[node]
         told = first_batch(untold, TOLD_AT_ONCE_MAX, lambda one: len(one.lock) + len(one.owner))
         try:

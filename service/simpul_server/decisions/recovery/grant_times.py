@@ -1,8 +1,8 @@
 """How long ago locks were granted.
 
-Redis does not store the time of a grant, because that would make every grant dearer. But the tokens of a partition
+Redis does not store the time of a grant, because that would make every grant slower. But the tokens of a partition
 rise with each grant, and every node learns the highest ones once a second. So a node that remembers when it saw them
-can tell how old a token is.
+can estimate a token's age.
 """
 
 from bisect import bisect_left
@@ -12,9 +12,9 @@ from simpul_server.keys import PARTITIONS, Partition
 from simpul_server.runtime.clock import steady_s
 
 KEPT_MAX = 256
-"""Number of moments kept for each partition."""
+"""Number of samples kept for each partition."""
 INEXACT_MOST = 0.2
-"""Share of its age by which a grant may seem younger, so that few moments are enough for a long time."""
+"""The fraction by which an age may be underestimated, so that few samples cover a long time."""
 
 
 class GrantTimes:
@@ -23,7 +23,7 @@ class GrantTimes:
         """For each partition: tokens in rising order, and when this node first knew them as the highest."""
 
     def look(self, highest: Iterable[int]) -> None:
-        """Note the highest tokens of all partitions, in the order of partitions."""
+        """Record the highest tokens of all partitions, in the order of partitions."""
         now = steady_s()
         for seen, token in zip(self._seen, highest, strict=True):
             if token > (seen[-1][0] if seen else 0):
@@ -40,7 +40,7 @@ class GrantTimes:
 
 
 def _thinned(seen: list[tuple[int, float]], now: float) -> list[tuple[int, float]]:
-    """Only the moments that are needed for ages that are nearly exact."""
+    """Keeps only the samples needed to stay within INEXACT_MOST."""
     kept = [seen[-1]]
     for moment, (_, older_at) in zip(seen[-2:0:-1], seen[-3::-1], strict=True):
         newer_at = kept[-1][1]

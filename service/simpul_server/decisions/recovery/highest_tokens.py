@@ -1,7 +1,7 @@
 """The highest known fencing token of each partition.
 
-Redis counts the tokens. If its counter is not higher than a token that was already given out, its data went back in
-time. Nodes and leader exchange these numbers in reports and their answers.
+Redis counts the tokens. If its counter is not higher than a token that was already issued, its data went back in
+time. Nodes and leader exchange these numbers in reports and their responses.
 """
 
 from collections.abc import Collection, Iterable
@@ -25,7 +25,7 @@ class HighestTokens:
         return max(generation << COUNTER_BITS, self.highest(partition))
 
     def note(self, partition: Partition, token: int) -> None:
-        """Note a token that Redis has given out."""
+        """Record a token that Redis has issued."""
         self._numbers[partition.number] = max(self._numbers[partition.number], token)
 
     def learn(self, numbers: Iterable[int]) -> None:

@@ -1,4 +1,4 @@
-"""Tells the leader which holds this node knows, so that it can restore them after a loss of data."""
+"""Sends this node's known holds to the leader, which restores them after a data loss."""
 
 from collections.abc import Callable, Iterator
 from itertools import islice
@@ -49,12 +49,12 @@ class KnownHolds:
         self._leases = leases
         self._is_settled = is_settled
         self._reading: dict[NodeId, tuple[Question, Iterator[KnownHold]]] = {}
-        """By the node that asks: its next question, and the holds that it has not got yet."""
+        """By the node that requests them: its next request, and the holds that were not sent yet."""
 
     async def of(self, node: NodeId, generation: int) -> list[tuple[float, Page]]:
-        """All pages of a node, each with the time at which it came. Empty if the node does not answer."""
+        """All pages of a node, each with the time at which it arrived. Empty if the node does not respond."""
         if node in self._member.departed():
-            return []  # another node may answer at its URL by now
+            return []  # another node may respond at its URL by now
         pages: list[tuple[float, Page]] = []
         connection = Connection(self._member.network, node, PAGE_BYTES_MAX)
         try:
@@ -75,11 +75,11 @@ class KnownHolds:
         return pages
 
     async def answer(self, asking: NodeId, body: bytes) -> bytes:
-        """Answer the leader's question. Raises RaftMessageInvalid or NotCommitted."""
+        """Handle the leader's request. Raises RaftMessageInvalid or NotCommitted."""
         try:
             question = _decode_question(body)
         except msgspec.DecodeError as error:
-            raise RaftMessageInvalid(reason=f"it is no question about holds: {error}") from None
+            raise RaftMessageInvalid(reason=f"not a valid request for holds: {error}") from None
         return _encode(await self._page(asking, question))
 
     async def _page(self, asking: NodeId, question: Question) -> Page:
@@ -87,12 +87,12 @@ class KnownHolds:
             await self._member.decisions.confirm_read(DEADLINE_S)
         # From here on, this node grants nothing under an older generation.
         if self._member.machine.state.generation != question.generation or not self._is_settled():
-            raise NotCommitted(reason="this node does not know yet all that it granted before that generation")
+            raise NotCommitted(reason="this node does not yet know all leases that it granted before that generation")
         expected, unread = self._reading.pop(asking, (None, iter(())))
         if question.page == 0:
             unread = self._leases.known()
         elif question != expected:
-            raise NotCommitted(reason="the pages must be asked for in their order")
+            raise NotCommitted(reason="pages must be requested in order")
         holds = list(islice(unread, PAGE_HOLDS))
         if len(holds) == PAGE_HOLDS:
             self._reading[asking] = Question(question.generation, question.page + 1), unread

@@ -95,7 +95,7 @@ def write(path: Path, record: LeaseRecord) -> None:
     try:
         write_atomically(path, msgspec.json.encode(record))
     except OSError as error:
-        log.warning("%s cannot be written (%s): the next start counts as one after a crash", path, error)
+        log.warning("%s cannot be written (%s): the next start will recover as after a crash", path, error)
 
 
 def _flush_folder(folder: Path) -> None:

@@ -137,18 +137,18 @@ class Leases:
         length_ms: int = 0,
         details: HoldDetails = PLAIN,
     ) -> None:
-        """Note a granted lease. The owner may rely on it for `ttl_ms` after `sent_at`, when the request was sent to
-        Redis. `length_ms` is the requested length. It differs for a repeated request, whose answer has only the
+        """Record a granted lease. The owner may rely on it for `ttl_ms` after `sent_at`, when the request was sent to
+        Redis. `length_ms` is the requested length. It differs for a repeated request, whose response has only the
         remaining time."""
         now, running, lease_s = steady_s(), self._running, ttl_ms / 1000 * DRIFT_FACTOR
         ends_at, certain_until, length_ms = sent_at + lease_s, sent_at + ttl_ms / 1000, max(ttl_ms, length_ms)
         if details.exits == UNCOUNTED:
-            self.forget(ends_at)  # nobody could tell which of two counts is the later one
+            self.forget(ends_at)  # two such counts cannot be ordered
             return
         kept_until = now + lease_s + KEPT_BEYOND_END_S if details.holds or details.first_token else ends_at
         before = running.get((lock, owner))
         if before is not None:
-            # Answers may be handled in another order than Redis gave them.
+            # Replies may be handled in a different order than Redis sent them.
             if before.token > token:
                 return
             del running[lock, owner]
@@ -177,8 +177,8 @@ class Leases:
             self.forget(running.pop(next(iter(running))).ends_at)
 
     def ended(self, lock: bytes, owner: bytes, token: int, exits: int = ENDED) -> None:
-        """Note that Redis has ended the hold with this token, at its release number `exits`. A later grant to the same
-        owner stays, because the two answers may arrive in any order. So does a hold that was taken more often than
+        """Record that Redis has ended the hold with this token, at its release number `exits`. A later grant to the same
+        owner stays, because the two replies may arrive in any order. So does a hold that was taken more often than
         that: it was restored without this node, with too low a count."""
         found, mode = self._running.get((lock, owner)), ""
         if found is not None and found.token <= token and (found.token < token or found.details.entries <= exits):
@@ -187,13 +187,13 @@ class Leases:
         self._released.append((lock, owner, token, mode, exits, b"", 0))
 
     def released_once(self, lock: bytes, owner: bytes, token: int, left: HoldDetails) -> None:
-        """Note a release of a re-entrant hold that its owner still has. The exits may include those of entries that no
-        node has heard of, so the entries are noted with them."""
+        """Record a release of a re-entrant hold that its owner still has. The exits may include those of entries that no
+        node knows of, so the entries are recorded with them."""
         if left.exits:  # see UNCOUNTED
             self._released.append((lock, owner, token, "", left.exits, left.last_release, left.entries))
 
     def forget(self, end_at: float) -> None:
-        """Note that leases which this node cannot name run until `end_at`."""
+        """Record that leases which this node does not track individually run until `end_at`."""
         self.forgotten_end_at, self.forgot_at = max(self.forgotten_end_at, end_at), steady_s()
 
     def token_of(self, lock: bytes, owner: bytes) -> int:
@@ -238,8 +238,8 @@ class Leases:
         self.forgot_at = steady_s()  # the times of the requests are not known, so these records prove nothing
 
     def trust(self, generation: int, after: float) -> None:
-        """Note that the holds restored in this generation lack no change that was made later than `after`."""
-        self._trusted = max(self._trusted, (generation, after), key=lambda one: (one[0], -one[1]))
+        """Record that the holds restored in this generation lack no change that was made later than `after`."""
+        self._trusted = max(self._trusted, (generation, after), key=lambda entry: (entry[0], -entry[1]))
 
     def is_proven(self, lock: bytes, owner: bytes, generation: int) -> bool:
         """Whether Redis has the latest state of the owner's hold although a quarantine runs.

@@ -1,7 +1,7 @@
 """Stores the highest known tokens when the node stops, and reads them when it starts again.
 
 Without this file, nodes that were all stopped could not notice that the data of Redis went back in time meanwhile (see
-rollback.py). The file is never deleted: its tokens were given out, whatever happens to the node later.
+rollback.py). The file is never deleted: its tokens were issued, whatever happens to the node later.
 """
 
 import logging
@@ -56,7 +56,7 @@ class TokenFile:
         try:
             write_atomically(self._path, msgspec.json.encode(_Stored(state.cluster_id, state.generation, tokens)))
         except OSError as error:
-            log.warning("%s cannot be written (%s): this node forgets which tokens were given out", self._path, error)
+            log.warning("%s cannot be written (%s): this node forgets which tokens were issued", self._path, error)
 
 
 def _read(path: Path) -> _Stored | None:

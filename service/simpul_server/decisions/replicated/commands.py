@@ -1,4 +1,4 @@
-"""All decisions that the cluster can take: one typed command for each kind, and the outcome of each.
+"""All decisions that the cluster can make: one typed command for each kind, and the outcome of each.
 
 Commands are stored in the log of every node for as long as the log exists. So a new field needs a default, and a tag is
 never reused. A node that finds an unknown command must stop, because skipping it would make its state differ from that
@@ -86,7 +86,7 @@ class RaiseGeneration(msgspec.Struct, array_like=True, frozen=True, tag="raise_g
 
 
 class Replica(msgspec.Struct, array_like=True, frozen=True):
-    """A replica for which answers wait. `run_id` is empty if the leader cannot vouch for the process at `address`."""
+    """A replica for which responses wait. `run_id` is empty if the leader cannot vouch for the process at `address`."""
 
     address: Url
     run_id: Annotated[str, msgspec.Meta(max_length=64)]
@@ -153,7 +153,7 @@ class ActivateScripts(msgspec.Struct, array_like=True, frozen=True, tag="activat
 
 
 class AssignPartitions(msgspec.Struct, array_like=True, frozen=True, tag="assign_partitions"):
-    """Assign the duties of partitions. `owners` has the responsible node for each partition. `expected` is the
+    """Assign partitions to their owners. `owners` has the responsible node for each partition. `expected` is the
     assignment that this one replaces.
     """
 
@@ -335,15 +335,15 @@ CLUSTER_SETTINGS = {
         5_000,
         1_000,
         600_000,
-        "A node that the leader has not heard for this long, or that has not reached Redis for as long while another "
-        "one did, loses its partitions' duties to the others.",
+        "A node that is unreachable from the leader for this long, or that cannot reach Redis for this long while "
+        "another node can, loses its partitions to the other nodes.",
     ),
     "lock_history": ClusterSetting(
         0,
         0,
         1,
-        "1: what happens to locks is recorded always, for GET /lock/NAME?history=. Grants and releases then cost more. "
-        "0: only where somebody watches, and for 10 minutes after.",
+        "1: lock events are always recorded, for GET /lock/NAME?history=. Grants and releases then cost more. "
+        "0: only for watched locks, and for 10 minutes afterwards.",
     ),
 }
 
@@ -354,17 +354,17 @@ class Request(msgspec.Struct, array_like=True, frozen=True):
     request_id: Annotated[str, msgspec.Meta(min_length=1, max_length=REQUEST_ID_BYTES_MAX)]
     command: Command
     at_ms: int = 0
-    """The proposer's wall-clock time since 1970. It is only for people: nothing is computed from it, and a repeat may
+    """The proposer's wall-clock time since 1970. It is informational: nothing is computed from it, and a repeat may
     have another time."""
     by: Annotated[str, msgspec.Meta(max_length=64)] = ""
-    """The id of the key that was used for the request. It is only for people, and empty if the cluster decided by
+    """The id of the key that was used for the request. It is informational, and empty if the cluster decided by
     itself."""
     version: int = 4
     """The lowest VERSION that can apply this entry. `encode` sets it."""
 
 
 class Place(msgspec.Struct, frozen=True):
-    """Where in the log and when a command was decided. `at_ms` is only for people."""
+    """Where in the log and when a command was decided. `at_ms` is informational."""
 
     index: int
     at_ms: int
@@ -404,7 +404,7 @@ def encode(request: Request) -> bytes:
 
 
 def digest(command: Command) -> int:
-    """A checksum that tells a repeat from another command with the same request id."""
+    """A checksum that distinguishes a retry from a different command with the same request id."""
     return crc32(_encoder.encode(command))
 
 

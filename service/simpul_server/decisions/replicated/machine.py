@@ -1,4 +1,4 @@
-"""The frame of the replicated state: it applies commands in order, handles repeated request ids, takes snapshots, and
+"""The replicated state machine: it applies commands in order, handles repeated request ids, takes snapshots, and
 reports changes. simpul_server/decisions/replicated/rules has the effects of the commands."""
 
 from collections import deque

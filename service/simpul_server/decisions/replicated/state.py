@@ -28,7 +28,7 @@ class Generation(msgspec.Struct, array_like=True, frozen=True):
     hold_ms: int = 0
     """How long leases can run that were granted by a cluster whose data was taken over."""
     is_loss_certain: bool = True
-    """As in RaiseGeneration. True for generations of releases that did not say."""
+    """As in RaiseGeneration. True for generations of releases that did not record it."""
     is_intact: bool = False
     """As in BeginGeneration."""
 
@@ -121,9 +121,9 @@ class State(msgspec.Struct, array_like=True):
     layout: int = 0
     """The layout of the data in Redis; 0 before there is any."""
     owners: tuple[str, ...] = ()
-    """For each partition: the URL of the node that performs its duties."""
+    """For each partition: the URL of its owner."""
     assignment: int = 0
-    """The index of the decision that set `owners`. Duties under an older one are refused."""
+    """The index of the decision that set `owners`. Background tasks under an older one are refused."""
 
     forced: list[Forced] = []
     """The latest holds that operators ended, newest last."""
@@ -166,7 +166,7 @@ class State(msgspec.Struct, array_like=True):
         return self.activations[-1] if self.activations else ""
 
     def in_sync_of(self, run_id: str) -> InSync | None:
-        return next((one for one in self.in_sync if one.primary == run_id), None)
+        return next((in_sync for in_sync in self.in_sync if in_sync.primary == run_id), None)
 
     def cover(self, url: str) -> Cover:
         """The longest lease that the node at `url` may have granted."""
@@ -177,5 +177,5 @@ class State(msgspec.Struct, array_like=True):
         return url in self.suspensions and self.suspensions[url].have_leases_expired
 
     def delegation_most_ms(self) -> int:
-        """For how long a node may go on granting leases when it no longer hears the leader, at most."""
+        """For how long a node may keep granting leases without contact with the leader, at most."""
         return max(self.delegation_longest_ms, self.setting("delegation_ms"))

@@ -44,7 +44,7 @@ class RedisView(msgspec.Struct, frozen=True):
 
 
 class PartitionsView(msgspec.Struct, frozen=True):
-    """The state of the partitions in Redis. Partitions whose primary does not answer are left out."""
+    """The state of the partitions in Redis. Partitions whose primary does not respond are left out."""
 
     fences: dict[str, int]
     """The number of partitions with each fence; `none` for those without a fence."""
@@ -91,14 +91,14 @@ def _number(text: str) -> int:
 
 def partitions(found: dict[int, PartitionKeys], fence: Fence) -> PartitionsView:
     return PartitionsView(
-        fences=dict(Counter(one.fence for one in found.values())),
-        astray={f"p{number:02d}": one.fence for number, one in found.items() if one.fence != fence.text},
-        quarantine_left_ms=max((0, *(one.quarantine_left_ms for one in found.values()))),
+        fences=dict(Counter(keys.fence for keys in found.values())),
+        astray={f"p{number:02d}": keys.fence for number, keys in found.items() if keys.fence != fence.text},
+        quarantine_left_ms=max((0, *(keys.quarantine_left_ms for keys in found.values()))),
     )
 
 
 async def redis(primaries: Primaries, machine: DecisionMachine, durability: str) -> dict[str, RedisView | None]:
-    """The Redis primaries by address; None for one that is not connected or answers with an error.
+    """The Redis primaries by address; None for one that is not connected or replies with an error.
 
     `durability` is the setting of this node.
     """
@@ -130,7 +130,7 @@ async def _view(link: Link, primaries: Primaries, machine: DecisionMachine, dura
         appendfsync=offers.appendfsync,
         maxmemory_policy=offers.maxmemory_policy,
         risks={risk.name: str(risk) for risk in risks_of(offers, replication, in_sync, durability, probes)},
-        in_sync=[one.address for one in in_sync.replicas] if in_sync else [],
+        in_sync=[replica.address for replica in in_sync.replicas] if in_sync else [],
     )
 
 

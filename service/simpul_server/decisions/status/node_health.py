@@ -23,9 +23,9 @@ REDIS_ANSWERS_S = 0.5
 REPAIR_S = 0.5
 """How many seconds to wait for the repair of a lost counter. A longer wait could make a readiness probe time out."""
 LEADERLESS_S = 3.0
-"""A node whose reports have not been answered for so many seconds has no leader."""
+"""A node whose reports got no response for this many seconds has no leader."""
 PROBED_EVERY_S = 0.025
-"""The least time between two checks for readiness probes."""
+"""The minimum interval between two checks for readiness probes."""
 
 
 class NodeHealth(NamedTuple):
@@ -45,12 +45,12 @@ class NodeHealth(NamedTuple):
     """A problem that affects only caches."""
     partitions: PartitionsView
     is_stranded: bool = False
-    """Whether Redis refuses all writes while no leader answers. This node is then probably cut off together with a
+    """Whether Redis refuses all writes while no leader responds. This node is then probably cut off together with a
     primary that has been replaced, and the other nodes work."""
 
     @property
     def is_useless(self) -> bool:
-        """Whether no request that needs Redis can be answered, because no partition has the fence that this node
+        """Whether no request that needs Redis can be served, because no partition has the fence that this node
         uses.
         """
         return len(self.partitions.astray) == PARTITIONS
@@ -69,7 +69,7 @@ class _Look(NamedTuple):
 
 
 class ProbedHealth:
-    """The check for readiness probes. Anybody may send them, so concurrent ones share one check."""
+    """The check for readiness probes. They need no authentication, so concurrent ones share one check."""
 
     def __init__(self, primaries: Primaries, authority: Authority) -> None:
         self._throttled = ThrottledCall(partial(check, primaries, authority), PROBED_EVERY_S)
@@ -79,7 +79,7 @@ class ProbedHealth:
 
 
 async def check(primaries: Primaries, authority: Authority) -> NodeHealth:
-    """Ask Redis now, without changing anything there."""
+    """Probe Redis now, without modifying it."""
     looks, shown = await _look(primaries, authority)
     astray = _astray(shown)
     damaged = [*astray, *(number for one in looks for number in (*one.lost_tokens, *one.lost_versions))]
@@ -102,7 +102,7 @@ def _astray(shown: PartitionsView) -> list[int]:
 
 
 async def _ask_for_repair(authority: Authority, partitions: list[int], within_s: float | None) -> bool:
-    """Ask the leader to repair a wrong fence or a lost counter. Returns whether to look at Redis again.
+    """Ask the leader to repair a wrong fence or a lost counter. Returns whether to probe Redis again.
 
     A refused request does the same and is then sent again. So a repaired partition counts as working.
     """
@@ -126,7 +126,7 @@ async def _look_at(link: Link, primaries: Primaries, authority: Authority) -> _L
     refusal = link.barrier.refusal if link.barrier else None
     if not link.is_up:
         return _Look(link.refusal, len(partitions), keys)
-    # These are noted before Redis is read, because a token that is given out in between is higher than the counter.
+    # These are captured before Redis is read, because a token that is issued in between is higher than the counter.
     generation = authority.fence.generation
     floors = {p.number: authority.fence.tokens.floor(p, generation) for p in partitions}
     try:
@@ -139,7 +139,7 @@ async def _look_at(link: Link, primaries: Primaries, authority: Authority) -> _L
     except SimpulError as error:
         refusal = error
     except TimeoutError:
-        refusal = OutcomeUnknown(reason=f"Redis did not answer within {REDIS_ANSWERS_S:g} s")
+        refusal = OutcomeUnknown(reason=f"Redis did not respond within {REDIS_ANSWERS_S:g} s")
     first_version = generation << COUNTER_BITS
     lost_tokens = tuple(number for number, found in keys.items() if found.next_token <= floors.get(number, 0))
     lost_versions = tuple(number for number, found in keys.items() if found.last_version < first_version)

@@ -22,7 +22,7 @@ class RaftPeer(msgspec.Struct, rename={"is_self": "self"}):
     """One member of the cluster."""
 
     is_self: bool
-    """Whether it is the node that answers."""
+    """Whether it is the node that served this request."""
     name: str
     """Name of the node."""
     votes: bool
@@ -34,7 +34,7 @@ class RaftPeer(msgspec.Struct, rename={"is_self": "self"}):
     mode: str | None
     """How the log is sent to it. Only the leader knows this; else null."""
     last_contact_ms: int | None
-    """Milliseconds since this node last heard from it; null before the first time."""
+    """Milliseconds since this node's last contact with it; null before the first contact."""
 
 
 class RoleChange(msgspec.Struct):

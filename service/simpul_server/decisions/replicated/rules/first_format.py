@@ -56,7 +56,7 @@ def _raise_generation(state: State, command: RaiseGeneration, place: Place) -> O
 def _force_release(state: State, command: ForceRelease, place: Place) -> Outcome:
     state.forced.append(Forced(place.index, place.at_ms, command.resource, command.holds, command.reason))
     del state.forced[:-64]
-    while len(state.forced) > 1 and sum(len(one.holds) for one in state.forced) > 1_000:
+    while len(state.forced) > 1 and sum(len(entry.holds) for entry in state.forced) > 1_000:
         del state.forced[0]
     return Outcome("ok", {"index": place.index})
 

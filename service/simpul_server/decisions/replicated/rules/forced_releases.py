@@ -1,4 +1,4 @@
-"""Holds that operators ended: the latest decisions for people, and the tokens that no node may accept."""
+"""Holds that operators ended: the latest decisions for display, and the tokens that no node may accept."""
 
 from bisect import bisect_left, insort
 
@@ -18,7 +18,7 @@ def force_release(state: State, command: ForceRelease, place: Place) -> Outcome:
     state.forced.append(Forced(place.index, place.at_ms, command.resource, command.holds, command.reason))
     _remember_tokens(state, state.forced[-1])
     del state.forced[:-FORCED_KEPT]
-    while len(state.forced) > 1 and sum(len(one.holds) for one in state.forced) > FORCED_HOLDS_KEPT:
+    while len(state.forced) > 1 and sum(len(entry.holds) for entry in state.forced) > FORCED_HOLDS_KEPT:
         del state.forced[0]
     return Outcome("ok", {"index": place.index})
 

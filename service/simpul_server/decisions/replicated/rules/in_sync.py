@@ -1,4 +1,4 @@
-"""The in-sync replicas: those that every answer waits for, so that one of them can take over without a loss."""
+"""The in-sync replicas: those that every response waits for, so that one of them can take over without a loss."""
 
 import msgspec
 

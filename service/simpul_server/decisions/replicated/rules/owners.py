@@ -1,4 +1,4 @@
-"""Assigns the duties of partitions to nodes by rendezvous hashing. So when a node joins or leaves, only the partitions
+"""Assigns partitions to nodes by rendezvous hashing. So when a node joins or leaves, only the partitions
 that it gains or loses move.
 
 Every partition goes to the node with the highest hash of partition and node together. See Thaler and Ravishankar,
