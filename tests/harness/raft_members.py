@@ -66,7 +66,7 @@ class Members:
     def report(self, leader: Member, id: NodeId, **about: Any) -> None:
         """The leader hears of that node's state."""
         usual = {"generation": 0, "old_leases_ms": 0, "is_troubled": False, "shipped": "", "loaded": {}, "redis": {}}
-        leader.statuses.hear(Report(id, **{**usual, "log_version": VERSION, **about}), leader.machine.state)
+        leader.statuses.record(Report(id, **{**usual, "log_version": VERSION, **about}), leader.machine.state)
 
     def begin_to_join(self, id: NodeId) -> Member:
         """A node that gets the log as soon as it is a member."""

@@ -135,8 +135,8 @@ class Authority:
                 machine, decisions, node_statuses, members=lambda: member.members.names, shipped=self.shipped.version
             ),
         )
-        self.questions = LeaderRequests(runner, self.reconciler, LostDisks(runner, machine, decisions))
-        self._leader = LeaderConnection(member.id, runner, member.network, self._leaders_answers())
+        self.leader_requests = LeaderRequests(runner, self.reconciler, LostDisks(runner, machine, decisions))
+        self._leader = LeaderConnection(member.id, runner, member.network, self._leader_handlers())
         self.leader = LeaderClient(self._leader, self.removal.leader_elsewhere)
         self._reporter = Reporter(
             member.id,
@@ -164,12 +164,12 @@ class Authority:
         """Handlers for requests from other nodes, by path."""
         return {
             **self.member.answers(),
-            **self._leaders_answers(),
-            known_holds.PATH: self._known_holds.answer,
-            ended_leases.PATH: self.ended_leases.answer,
-            catch_up.PATH: self.catch_up.answer,
-            removal.PATH: self.removal.answer,
-            script_sources.PATH: self.script_sources.answer,
+            **self._leader_handlers(),
+            known_holds.PATH: self._known_holds.handle,
+            ended_leases.PATH: self.ended_leases.handle,
+            catch_up.PATH: self.catch_up.handle,
+            removal.PATH: self.removal.handle,
+            script_sources.PATH: self.script_sources.handle,
             JOIN_PATH: self._admit_newcomer,
         }
 
@@ -186,8 +186,8 @@ class Authority:
             self.member.runner.begin()
         await self.leader.move_member(url, to, by=by)
 
-    def _leaders_answers(self) -> dict[str, Answering]:
-        return {reports.PATH: self.reconciler.receive, leader_requests.PATH: self.questions.answer}
+    def _leader_handlers(self) -> dict[str, Answering]:
+        return {reports.PATH: self.reconciler.receive, leader_requests.PATH: self.leader_requests.handle}
 
     def owner_of(self, partition: Partition) -> str | None:
         """The name of the node that owns the partition; None before the first assignment."""

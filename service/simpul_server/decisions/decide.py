@@ -31,13 +31,13 @@ RETRY_PAUSE_S = 0.05
 FORWARD_BATCH_MAX = 256
 FORWARD_QUEUE_MAX = 10_000
 FORWARD_DEADLINE_S = 2.0
-ANSWER_BYTES_MAX = 4 << 20
+RESPONSE_BYTES_MAX = 4 << 20
 REQUEST_BYTES_MAX = 256 << 10
 """Maximum size of one command in the log."""
 
 _encoder = msgspec.msgpack.Encoder()
 _batch_decoder = msgspec.msgpack.Decoder(list[bytes])
-_answer_decoder = msgspec.msgpack.Decoder(list[tuple[str, Outcome | None, str]])
+_results_decoder = msgspec.msgpack.Decoder(list[tuple[str, Outcome | None, str]])
 
 _DONE, _REFUSED, _UNKNOWN = "done", "refused", "unknown"
 
@@ -118,17 +118,17 @@ class Decisions:
         """Sends the proposal to the leader, and gives up when it no longer leads: a leader that hangs keeps its
         connections open.
         """
-        asked = asyncio.ensure_future(self._forwarder(leader).propose(data))
+        forwarding = asyncio.ensure_future(self._forwarder(leader).propose(data))
         try:
-            while not asked.done() and self._runner.soft_state.leader == leader:
+            while not forwarding.done() and self._runner.soft_state.leader == leader:
                 changed = asyncio.ensure_future(self._runner.changed())
-                await asyncio.wait((asked, changed), return_when=asyncio.FIRST_COMPLETED)
+                await asyncio.wait((forwarding, changed), return_when=asyncio.FIRST_COMPLETED)
                 changed.cancel()
-            if asked.done():
-                return asked.result()
+            if forwarding.done():
+                return forwarding.result()
             raise Unknown(f"the leader {leader} lost leadership before it responded")
         finally:
-            asked.cancel()
+            forwarding.cancel()
 
     def _forwarder(self, leader: NodeId) -> _Forwarder:
         forwarder = self._forwarders.get(leader)
@@ -146,9 +146,9 @@ class Decisions:
             raise RaftMessageInvalid(reason=f"not a valid batch of proposals: {error}") from None
         if len(batch) > FORWARD_BATCH_MAX or any(len(data) > REQUEST_BYTES_MAX for data in batch):
             raise RaftMessageInvalid(reason=f"more than {FORWARD_BATCH_MAX} proposals, or one is too large")
-        return _encoder.encode(await asyncio.gather(*map(self._answer, batch)))
+        return _encoder.encode(await asyncio.gather(*map(self._propose_forwarded, batch)))
 
-    async def _answer(self, data: bytes) -> tuple[str, Outcome | None, str]:
+    async def _propose_forwarded(self, data: bytes) -> tuple[str, Outcome | None, str]:
         try:
             async with asyncio.timeout(FORWARD_DEADLINE_S):
                 return _DONE, await self._runner.propose(data), ""
@@ -186,7 +186,7 @@ class _Forwarder:
     """Sends proposals to one leader. Those that arrive during a request share the next one."""
 
     def __init__(self, leader: NodeId, network: Network) -> None:
-        self._connection = Connection(network, leader, ANSWER_BYTES_MAX)
+        self._connection = Connection(network, leader, RESPONSE_BYTES_MAX)
         self._waiting: list[tuple[bytes, asyncio.Future[Outcome]]] = []
         self._leader = leader
         self._task: asyncio.Task[None] | None = None
@@ -211,15 +211,15 @@ class _Forwarder:
     async def _send(self, batch: list[tuple[bytes, asyncio.Future[Outcome]]]) -> None:
         body = _encoder.encode([data for data, _ in batch])
         try:
-            answer = await self._connection.post(PATH, body, FORWARD_DEADLINE_S + 1)
-            if answer.refusal:
-                raise Unreachable(f"request refused: {answer.text}")
-            answers = _answer_decoder.decode(answer.body)
-            if len(answers) != len(batch):
-                raise Unreachable(f"it returned {len(answers)} results for {len(batch)} proposals")
+            response = await self._connection.post(PATH, body, FORWARD_DEADLINE_S + 1)
+            if response.refusal:
+                raise Unreachable(f"request refused: {response.text}")
+            results = _results_decoder.decode(response.body)
+            if len(results) != len(batch):
+                raise Unreachable(f"it returned {len(results)} results for {len(batch)} proposals")
         except (Unreachable, msgspec.DecodeError) as error:
-            answers = [(_UNKNOWN, None, f"the leader {self._leader} was lost: {error}")] * len(batch)
-        for (_, future), (verdict, outcome, reason) in zip(batch, answers, strict=True):
+            results = [(_UNKNOWN, None, f"the leader {self._leader} was lost: {error}")] * len(batch)
+        for (_, future), (verdict, outcome, reason) in zip(batch, results, strict=True):
             if future.done():
                 continue
             if outcome is not None:

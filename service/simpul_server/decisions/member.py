@@ -44,8 +44,8 @@ timeouts are still spread over a dozen values."""
 HAND_OVER_S = 0.3
 WRITER_GRACE_S = 2.0
 JOIN_TIMEOUT_S = 10.0
-JOIN_AGAIN_S = 1.0
-JOIN_ANSWER_BYTES_MAX = 4 << 10
+JOIN_RETRY_S = 1.0
+JOIN_RESPONSE_BYTES_MAX = 4 << 10
 EXIT_CODE = 1
 
 
@@ -221,24 +221,24 @@ class Member:
                 await self._register()
             except SimpulError as error:
                 log.debug("not registered yet: %s", error.detail)
-                await background.first_of((self.runner.changed(),), JOIN_AGAIN_S)
+                await background.first_of((self.runner.changed(),), JOIN_RETRY_S)
             else:
                 return
 
     async def _ask_to_join(self) -> None:
         """Asks to be added to the members until a leader contacts this node. The leader then sends it the log."""
-        said = ""
-        connection = Connection(self.network, self.config.join, JOIN_ANSWER_BYTES_MAX)
+        logged = ""
+        connection = Connection(self.network, self.config.join, JOIN_RESPONSE_BYTES_MAX)
         while self.runner.soft_state.leader is None:
             try:
-                answer = await connection.post(JOIN_PATH, b"", JOIN_TIMEOUT_S)
-                refusal = answer.text if answer.refusal else ""
+                response = await connection.post(JOIN_PATH, b"", JOIN_TIMEOUT_S)
+                refusal = response.text if response.refusal else ""
             except Unreachable as error:
                 refusal = str(error)
-            if refusal and refusal != said:
+            if refusal and refusal != logged:
                 log.warning("%s has not admitted this node yet: %s", self.config.join, refusal)
-                said = refusal
-            await background.first_of((self.runner.changed(),), JOIN_AGAIN_S)
+                logged = refusal
+            await background.first_of((self.runner.changed(),), JOIN_RETRY_S)
         connection.close()
 
     async def _register(self) -> None:

@@ -17,9 +17,9 @@ from simpul_server.store.scripts.script_reply import Reply
 
 log = logging.getLogger("simpul.duties")
 
-AGAIN_S = 0.5
+RETRY_S = 0.5
 """Delay before retrying a duty that Redis refused."""
-AT_ONCE_MAX = 8
+CONCURRENT_MAX = 8
 """Maximum number of concurrent duties; the others wait for the next batch. A node that was just assigned its partitions
 has hundreds of duties, and must serve client requests in between."""
 
@@ -48,7 +48,7 @@ def check_duty(reply: Reply, partition: Partition) -> None:
 
 
 class DutyScheduler(background.Daemon, work="duties"):
-    """Duties of one node. Call `run_all_now` whenever there may be work earlier than expected."""
+    """Duties of one node. Call `look` whenever there may be work earlier than expected."""
 
     def __init__(self, me: str, machine: DecisionMachine, keys: Keys, duties: Sequence[Duty]) -> None:
         self._me = me
@@ -100,7 +100,7 @@ class DutyScheduler(background.Daemon, work="duties"):
             due = self._own()
             while due and loop.time() < ends_at:
                 partition = due.pop(0)
-                if 0 in await asyncio.gather(*(self._do(duty, partition) for duty in self._duties)):
+                if 0 in await asyncio.gather(*(self._run_duty(duty, partition) for duty in self._duties)):
                     due.append(partition)
         return not due
 
@@ -126,13 +126,13 @@ class DutyScheduler(background.Daemon, work="duties"):
         while True:
             self._woken.clear()
             ready: list[tuple[Duty, Partition]] = []
-            while self._due and self._due[0][0] <= loop.time() and len(ready) < AT_ONCE_MAX:
+            while self._due and self._due[0][0] <= loop.time() and len(ready) < CONCURRENT_MAX:
                 _, number, duty, partition = heapq.heappop(self._due)
                 if self._next.get((duty, partition)) == number:
                     ready.append((duty, partition))
             if ready:
                 async with self._working:
-                    await asyncio.gather(*(self._do(duty, partition) for duty, partition in ready))
+                    await asyncio.gather(*(self._run_duty(duty, partition) for duty, partition in ready))
                 continue
             pause_s = self._due[0][0] - loop.time() if self._due else None
             try:
@@ -141,18 +141,18 @@ class DutyScheduler(background.Daemon, work="duties"):
             except TimeoutError:
                 continue
 
-    async def _do(self, duty: Duty, partition: Partition) -> float | None:
+    async def _run_duty(self, duty: Duty, partition: Partition) -> float | None:
         """Run a duty, and schedule its next call. Returns the seconds until then, or None if there is none."""
         assigned, known, number = self.assigned, self._known, self._next.get((duty, partition))
         try:
-            again_s = await duty.work(partition, assigned)
+            delay_s = await duty.work(partition, assigned)
         except DutyStale as error:
             log.debug("%s", error.detail)
             return None
         except SimpulError as error:
             log.debug("duty in partition %d: %s", partition.number, error.detail)
-            again_s = AGAIN_S
-        is_looked_at = self._next.get((duty, partition)) != number
-        if again_s is not None and known == self._known and not is_looked_at:
-            self._schedule(asyncio.get_running_loop().time() + again_s, duty, partition)
-        return again_s
+            delay_s = RETRY_S
+        is_rescheduled = self._next.get((duty, partition)) != number
+        if delay_s is not None and known == self._known and not is_rescheduled:
+            self._schedule(asyncio.get_running_loop().time() + delay_s, duty, partition)
+        return delay_s

@@ -47,12 +47,12 @@ class FireSchedules:
         """For each partition, the number of due schedules that are blocked. They are skipped, so that they do not
         starve the others."""
         self._logged_at_s = -LOGGED_EVERY_S
-        self._turns = asyncio.Semaphore(PARTITIONS_AT_ONCE)
+        self._semaphore = asyncio.Semaphore(PARTITIONS_AT_ONCE)
 
     async def work(self, partition: Partition, assigned: DutyAssignment) -> float | None:
         """Publish the messages that are due, and return the seconds until the next tick. Raises DutyStale, or what the
         store raises."""
-        async with self._turns:
+        async with self._semaphore:
             return await self._publish_due(partition, assigned)
 
     async def _publish_due(self, partition: Partition, assigned: DutyAssignment) -> float | None:

@@ -105,7 +105,7 @@ class Check:
         try:
             with closing(await dial(server, client_name=_CLIENT_NAME, timeout_s=timeout_s)) as line:
                 info = await read_info(line, timeout_s)
-                shared.attach(line.let_go())
+                shared.attach(line.detach())
                 offers = await examine(send, server, info, self._rights)
                 await self._write_and_publish(send, server, partition)
                 memory = MemoryLimit(self._memory_percent_max, lambda: None)

@@ -15,7 +15,7 @@ def store_metrics(scripts: Scripts, primaries: Primaries, subscriber: Subscriber
     about = "Time from the call of a script to its reply."
     yield histograms("simpul_script_seconds", about, "script", scripts.latency)
     yield from gauges(
-        ("simpul_store_in_flight", "Script calls that wait for a reply of Redis.", primaries.in_flight),
+        ("simpul_store_in_flight", "Script calls that wait for a reply from Redis.", primaries.in_flight),
         ("simpul_store_up", "1 while the primaries of all partitions are connected.", int(primaries.is_up)),
         ("simpul_subscription_up", "1 while this node receives invalidations and wake-ups.", int(subscriber.is_up)),
         (

@@ -40,7 +40,7 @@ class Cursor(msgspec.Struct, array_like=True, frozen=True):
             for name in cursor.found:
                 encode_name("cursor", name.decode())
         except (ValueError, RecursionError):
-            raise FieldInvalid(field="cursor", reason="is none that a node has answered") from None
+            raise FieldInvalid(field="cursor", reason="is not a cursor that a node returned") from None
         return cursor
 
     @classmethod
@@ -58,7 +58,7 @@ class Cursor(msgspec.Struct, array_like=True, frozen=True):
         link = links.get(self.address)
         if link is None or _run_id(link) != self.run_id:
             # A position of SCAN is valid only for one run of one server.
-            raise FieldInvalid(field="cursor", reason="is of a Redis that was restarted or replaced since: begin anew")
+            raise FieldInvalid(field="cursor", reason="is stale (Redis was restarted or replaced): start over")
         reply = await link.execute("SCAN", self.scan or 0, "MATCH", pattern, "COUNT", count)
         if isinstance(reply, hiredis.ReplyError):
             raise typed_error(str(reply), link.address)

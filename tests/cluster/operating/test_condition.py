@@ -128,7 +128,7 @@ def test_a_redis_that_hangs_is_said_to_hang_from_its_first_moment(cluster: Timed
     ready = node.get("/readyz")
     (wrong,) = node.get("/cluster").json["wrong"]
     assert (ready.status, ready.json["locks"]["detail"]) == (200, wrong["detail"])
-    assert wrong["detail"] == "Redis or the network hangs: Redis did not answer within 0.5 s."
+    assert wrong["detail"] == "Redis or the network hangs: Redis did not respond within 0.5 s."
     assert wrong["page"].endswith("#simpulredisaway")
 
 

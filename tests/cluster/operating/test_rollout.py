@@ -151,7 +151,7 @@ def test_no_set_is_activated_that_a_live_node_has_not_loaded(cluster: TimedClust
     assert stage(other, wanted).status == 200
     cluster.wait_until(lambda: sets(other).get(wanted.version, {}).get("loaded") == "", "the set")
     reason = cluster.wait_until(lambda: not_loaded(other, wanted, hung.name), "a refusal that names the node")
-    assert reason == f"{hung.name}: it was not told of it yet"
+    assert reason == f"{hung.name}: it has not received the script set yet"
     assert active(other) == shipped().version
     hung.go_on()
     cluster.wait_until(lambda: activate(other, wanted).status == 200, "all nodes to have it")
@@ -165,7 +165,7 @@ def test_a_set_that_redis_cannot_compile_never_activates(tmp_path: Path, server:
         upgrade(node, sources)
         assert stage(node, broken).status == 200
         reason = wait_until(lambda: not_loaded(node, broken, "cache.get"), "a refusal that names the script")
-        assert reason == f"n1: cache.get at 127.0.0.1:{server.port}: it met an error that the log of this node shows"
+        assert reason == f"n1: cache.get at 127.0.0.1:{server.port}: it returned an error; see this node's log"
         assert "compiling" in node.log.read_text()
         told = simpul(ROOT, "scripts", "activate", broken.version, "--url", node.url, "--wait", "0")
         assert told.returncode == 1

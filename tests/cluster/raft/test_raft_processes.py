@@ -224,7 +224,7 @@ def test_a_leader_whose_disk_fails_ends_and_another_takes_over(nodes: list[NodeP
     assert decide(rest[0], 2345).status == 200
     assert ended(old) == 1
     last_line = old.log.read_text().splitlines()[-1]
-    assert "can no longer take part" in last_line
+    assert "can no longer participate" in last_line
     assert "cannot be written" in last_line
     wait_for_value(rest, 2345)
 

@@ -72,7 +72,9 @@ def test_a_loss_while_redis_refuses_writes_costs_one_generation_and_clients_hear
     cluster.redis.command("ACL SETUSER default +@all")
     cluster.wait_until(partial(serves, node), "the node to serve")
     assert generation(node) == 2, node.get("/cluster").json["generations"][:4]
-    assert 1 <= cluster.logged("not as decided") <= len(cluster.nodes), "each that leads meanwhile says it once"
+    assert 1 <= cluster.logged("does not match the cluster state") <= len(cluster.nodes), (
+        "each that leads meanwhile says it once"
+    )
 
 
 @pytest.mark.parametrize("reason", ["no replica", "no memory", "no disk"])

@@ -46,7 +46,7 @@ def test_a_hung_redis_gives_504_outcome_unknown_within_the_timeout(tmp_path: Pat
         try:
             unknown = put(node)
             assert (unknown.status, unknown.json["code"]) == (504, "outcome_unknown")
-            assert "did not answer" in unknown.json["detail"]
+            assert "did not respond" in unknown.json["detail"]
             assert unknown.json["retry"] == "same-id"
             wait_until(lambda: put(node).json["code"] == "store_unavailable", "the hung server to be given up")
         finally:

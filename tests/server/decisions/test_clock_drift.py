@@ -58,7 +58,7 @@ def test_a_lease_that_a_node_reports_is_waited_for(rates: Rates, monkeypatch: py
     ends_at_s = TTL_S / rates.holder
     for heard_at_s in (0.0, 200.0, 400.0):
         real_s = heard_at_s
-        statuses.hear(report(2, granted.left_ms()), state_of(2))
+        statuses.record(report(2, granted.left_ms()), state_of(2))
         real_s = heard_at_s + 100
         left_s = statuses.old_leases_left_ms(state_of(2)) / 1000
         assert real_s + left_s / rates.redis >= ends_at_s
@@ -68,7 +68,7 @@ def test_a_lease_that_a_node_reports_is_waited_for(rates: Rates, monkeypatch: py
 def test_the_last_lease_of_a_silent_node_is_waited_for(rates: Rates) -> None:
     real_s = 0.0
     statuses = NodeStatuses(lambda: real_s * rates.leader)
-    statuses.hear(report(1), state_of(1))
+    statuses.record(report(1), state_of(1))
     ends_at_s = DELEGATION_S / rates.node + TTL_S / rates.holder
     for real_s in (0.0, 300.0, 600.0):
         left_s = statuses.old_leases_left_ms(state_of(2)) / 1000

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from simpul_server.decisions import decide
-from simpul_server.decisions.member import EXIT_CODE, JOIN_AGAIN_S, Member, _end_process, storage_path
+from simpul_server.decisions.member import EXIT_CODE, JOIN_RETRY_S, Member, _end_process, storage_path
 from simpul_server.decisions.replicated.commands import ChangeSetting, EnforceKeys, ReplaceDisk
 from simpul_server.decisions.status import raft_status
 from simpul_server.error_registry import DecisionUnknown, NotCommitted
@@ -159,7 +159,7 @@ class TestJoining:
         node.start()
         await until(lambda: node.id in leader.machine.state.nodes)
         assert 2.5 < steady_s() - began_s < 6
-        assert caplog.text.count("does not take this node in yet") == 1
+        assert caplog.text.count("has not admitted this node yet") == 1
         assert node.machine.state.cluster_id == leader.machine.state.cluster_id
         assert JOIN_PATH not in wire.open.values()
         asked = wire.sent.count((url_of("n1"), JOIN_PATH))
@@ -179,7 +179,7 @@ class TestJoining:
             one.start()
         await until(lambda: all(len(one.machine.state.nodes) == 3 for one in members))
         await asyncio.sleep(1)
-        assert re.search(r"the node at http://n[13]:8001 is called n1, too", caplog.text)
+        assert re.search(r"the node at http://n[13]:8001 is also named n1", caplog.text)
         assert "is called n2" not in caplog.text
 
 
@@ -232,7 +232,7 @@ class TestTheEnd:
         again.start()
         await until(lambda: len(caught_up_s) == 2)
         assert (wire.ended, again.machine.state.nodes[node.id].disk) == ([], again.identity.disk)
-        assert caught_up_s[1] - caught_up_s[0] == pytest.approx(JOIN_AGAIN_S, abs=0.1), "after a pause"
+        assert caught_up_s[1] - caught_up_s[0] == pytest.approx(JOIN_RETRY_S, abs=0.1), "after a pause"
 
     def test_the_process_ends_at_once_and_says_why(self, monkeypatch: pytest.MonkeyPatch) -> None:
         happened: list[object] = []

@@ -172,12 +172,12 @@ async def test_a_proposal_whose_answer_is_lost_is_in_doubt_also_if_nobody_takes_
 
 async def test_a_leader_that_refuses_a_message_leaves_its_proposals_in_doubt(cluster: Cluster) -> None:
     cluster.refuses = "raft_stranger"
-    with pytest.raises(DecisionUnknown, match="it refuses: for a reason"):
+    with pytest.raises(DecisionUnknown, match="request refused: for a reason"):
         await cluster.follower.decisions.propose(EnforceKeys(True), timeout_s=1)
 
 
 async def test_what_only_leaders_decide_is_refused_at_once_elsewhere(cluster: Cluster) -> None:
-    with pytest.raises(NotCommitted, match="does not lead any more"):
+    with pytest.raises(NotCommitted, match="is no longer the leader"):
         await cluster.follower.decisions.propose(ActivateScripts("v", ""))
     assert cluster.sent == []
 
@@ -192,7 +192,7 @@ async def test_a_node_with_too_many_proposals_refuses_more(cluster: Cluster, mon
     answers = await asyncio.gather(*asked, return_exceptions=True)
     refused = [one for one in answers if isinstance(one, NotCommitted)]
     assert len(refused) == 1
-    assert "3 proposals wait for" in refused[0].detail
+    assert "3 proposals are already queued for" in refused[0].detail
 
 
 def proposed(*asked: Command) -> bytes:
@@ -203,8 +203,8 @@ class TestReceiving:
     @pytest.mark.parametrize(
         ("body", "why"),
         [
-            (b"?", "no batch"),
-            (decide._encoder.encode([b"?"]), "no batch"),
+            (b"?", "not a valid batch"),
+            (decide._encoder.encode([b"?"]), "not a valid batch"),
             (proposed(ActivateScripts("v", "")), "ActivateScripts is not for http://b to propose"),
             (proposed(CoverLeases(A, 0, 1_000)), "CoverLeases is not for http://b to propose"),
             (proposed(*[EnforceKeys(True)] * (FORWARD_BATCH_MAX + 1)), "more than 256 proposals"),
@@ -236,7 +236,7 @@ class TestReceiving:
 
 
 async def outcomes(decisions: Decisions, *asked: Command) -> list[str]:
-    return [verdict for verdict, *_ in decide._answer_decoder.decode(await decisions.receive(B, proposed(*asked)))]
+    return [verdict for verdict, *_ in decide._results_decoder.decode(await decisions.receive(B, proposed(*asked)))]
 
 
 async def test_a_refused_proposal_is_tried_again_with_the_leader_that_there_is_then(cluster: Cluster) -> None:

@@ -74,7 +74,7 @@ class Foreign(Exception):
 
 
 class Disputed(Exception):
-    """The leader reaches another Redis than most other nodes. Then it decides nothing about Redis."""
+    """The leader reaches a different Redis than most other nodes, so it makes no decisions about Redis."""
 
 
 Outvotes = Callable[[str, Collection[str]], tuple[str, ...]]
@@ -220,7 +220,7 @@ class GenerationControl:
         for link, incarnation in connected.items():
             if not is_blessed(incarnation, state.primaries) and (against := outvotes(incarnation.run_id, seen)):
                 raise Disputed(
-                    f"the leader reaches a different Redis at {link.address} than {', '.join(against)}, who still reach "
+                    f"the leader reaches a different Redis at {link.address} than {', '.join(against)}, which reach "
                     "the accepted one: check REDIS_URL on every node"
                 )
 

@@ -96,9 +96,9 @@ class InSyncControl:
     def is_possible(self) -> bool:
         """Whether every node can read these decisions. A node of an earlier release would exit. A founder that has
         never run does not count."""
-        state, heard = self._machine.state, self._node_statuses.heard
+        state, latest = self._machine.state, self._node_statuses.latest
         return bool(state.in_sync_index) or all(
-            heard[node].report.log_version >= SINCE[KeepInSync] if node in heard else node not in state.nodes
+            latest[node].report.log_version >= SINCE[KeepInSync] if node in latest else node not in state.nodes
             for node in self._members()
         )
 
@@ -127,18 +127,18 @@ class InSyncControl:
         if not self.is_possible:
             return
         # Most servers have no replicas, as each link sees once a second. They are not queried.
-        asked = [
+        queried = [
             link
             for link, primary in connected.items()
             if self._policy.minimum or state.in_sync_of(primary.run_id) or _has_replicas(link)
         ]
-        sets = await self._sets(connected, [primary.run_id for primary in state.primaries], asked)
+        sets = await self._sets(connected, [primary.run_id for primary in state.primaries], queried)
         if sets != before:
             await self._decisions.propose(KeepInSync(generation, index, sets))
             _log_changes(before, sets)
 
     async def _sets(
-        self, connected: Mapping[Link, Incarnation], kept: Collection[str], asked: Iterable[Link]
+        self, connected: Mapping[Link, Incarnation], kept: Collection[str], queried: Iterable[Link]
     ) -> tuple[InSync, ...]:
         self._watched = {
             primary: self._watched.get(primary) or self._watch(link) for link, primary in connected.items()
@@ -146,7 +146,7 @@ class InSyncControl:
         sets: dict[str, InSync | None] = {
             old.primary: old for old in self._machine.state.in_sync if old.primary in kept
         }
-        for link in asked:
+        for link in queried:
             primary = connected[link]
             sets[primary.run_id] = await self._set_of(link, primary, sets.get(primary.run_id))
         return tuple(new for _, new in sorted(sets.items()) if new is not None and (new.replicas or new.minimum))

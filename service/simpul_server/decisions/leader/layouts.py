@@ -31,7 +31,7 @@ log = logging.getLogger("simpul.decisions")
 
 MIGRATING = b"migrating"
 STRETCH_S = 1.5
-"""Seconds that a migration runs before the leader yields to its other tasks and reports the progress to the nodes."""
+"""Seconds that a migration runs before the leader does its other work and reports the progress to the nodes."""
 
 _WRITE = """
 if redis.call("GET", KEYS[1]) ~= ARGV[1] then
@@ -45,7 +45,7 @@ for key = 2, #KEYS do
 end
 return 1
 """
-"""Applies writes if the fence is the expected one. Each has a key, and in ARGV its command, a count and its arguments."""
+"""Applies writes if the fence matches. Each has a key, and in ARGV its command, a count and its arguments."""
 
 
 @dataclass
@@ -67,21 +67,21 @@ class Layouts:
         self._primaries = primaries
         self._progress: dict[Link, _Progress] = {}
 
-    async def settle(self, there: Mapping[Link, Incarnation]) -> None:
+    async def settle(self, connected: Mapping[Link, Incarnation]) -> None:
         """Return when all partitions at these primaries have a layout that the active scripts read.
 
         Raises Refused for a later layout, and while a migration is in progress. Raises the store's errors.
         """
         ends_at = steady_s() + STRETCH_S
-        old = {link: await self._old_partitions(link) for link in there}
+        old = {link: await self._old_partitions(link) for link in connected}
         for link, found in old.items():
             if not found:
                 self._progress.pop(link, None)
                 continue
             fences = {partition: await self._close(link, partition, fence) for partition, fence in found.items()}
             progress = self._progress.get(link)
-            if progress is None or (progress.run_id, progress.fences) != (there[link].run_id, fences):
-                progress = self._progress[link] = _Progress(there[link].run_id, fences)
+            if progress is None or (progress.run_id, progress.fences) != (connected[link].run_id, fences):
+                progress = self._progress[link] = _Progress(connected[link].run_id, fences)
                 log.info("migrating %d partitions at %s from layout %d", len(fences), link.address, layout_2.LAYOUT)
             await self._convert(link, progress, ends_at)
             # If a slot has moved meanwhile, the rest fails, and all keys are scanned again.
@@ -95,7 +95,7 @@ class Layouts:
         state, partitions = self._machine.state, self._primaries.partitions_of(link)
         old_sets = {version for version, stored in state.script_sets.items() if stored.layout == layout_2.LAYOUT}
         old_sets.add(layout_2.RELEASED_SET)
-        replies = await self._ask(link, [("MGET", p.fence, p.cluster, p.layout) for p in partitions])
+        replies = await self._execute(link, [("MGET", p.fence, p.cluster, p.layout) for p in partitions])
         old = {}
         for partition, (fence, cluster_id, layout) in zip(partitions, replies, strict=True):
             if newer := layout_refusal(max(int(layout or 0), state.layout), link.address):
@@ -126,13 +126,15 @@ class Layouts:
         by_prefix = {p.fence.removesuffix(b"fence"): p for p in progress.fences}
         any_prefix = next(iter(by_prefix))
         pattern = any_prefix.rpartition(b"{")[0] + b"{p??}:*"
-        ((cursor, keys),) = await self._ask(link, [("SCAN", progress.cursor, "MATCH", pattern, "COUNT", SCAN_COUNT)])
+        ((cursor, keys),) = await self._execute(
+            link, [("SCAN", progress.cursor, "MATCH", pattern, "COUNT", SCAN_COUNT)]
+        )
         found = [(p, key) for key in keys if (p := by_prefix.get(key[: len(any_prefix)]))]
         outcomes = [(p, key) for p, key in found if key.startswith(p.outcome)]
         writes = defaultdict[Partition, list[Write]](list)
         for partition, key in found:
             writes[partition] += layout_2.of_name(partition, key)
-        kept = await self._ask(link, [("GET", key) for _, key in outcomes])
+        kept = await self._execute(link, [("GET", key) for _, key in outcomes])
         for (partition, key), packed in zip(outcomes, kept, strict=True):
             writes[partition] += layout_2.of_outcome(key, packed) if packed else ()
         await self._write(link, progress.fences, writes)
@@ -142,7 +144,7 @@ class Layouts:
     async def _convert_deliveries(self, link: Link, progress: _Progress) -> None:
         """Converts one page of the deliveries of one queue."""
         partition, key, at = progress.hashes[-1]
-        ((cursor, flat),) = await self._ask(
+        ((cursor, flat),) = await self._execute(
             link, [("HSCAN", key, at, "MATCH", layout_2.DELIVERIES, "COUNT", SCAN_COUNT)]
         )
         generation = int(progress.fences[partition].partition(b".")[0])
@@ -153,7 +155,7 @@ class Layouts:
 
     async def _finish(self, link: Link, partition: Partition, fence: bytes) -> None:
         counters = partition.tokens, layout_2.quarantine_key(partition), partition.versions
-        ((tokens, quarantine, versions),) = await self._ask(link, [("MGET", *counters)])
+        ((tokens, quarantine, versions),) = await self._execute(link, [("MGET", *counters)])
         writes = [*layout_2.of_counters(partition, tokens, quarantine), ("SET", partition.layout, layout_2.LAYOUT + 1)]
         if not (tokens or quarantine) or not versions:
             writes.append(("DEL", partition.fence))  # this makes the leader see the loss, and raise the generation
@@ -169,10 +171,10 @@ class Layouts:
             arguments = [word for command, _, *rest in some for word in (command, len(rest), *rest)]
             if arguments:
                 calls.append(("EVAL", _WRITE, len(keys), *keys, fences[partition], *arguments))
-        if not all(await self._ask(link, calls)):
+        if not all(await self._execute(link, calls)):
             raise StoreUnsettled(reason="another leader has taken over the migration")
 
-    async def _ask(self, link: Link, calls: list[tuple[Any, ...]]) -> list[Any]:
+    async def _execute(self, link: Link, calls: list[tuple[Any, ...]]) -> list[Any]:
         replies = await link.execute_all(calls)
         for reply in replies:
             if isinstance(reply, hiredis.ReplyError):

@@ -8,7 +8,7 @@ import msgspec
 
 from simpul_server.decisions.leader.lost_disks import LostDisks
 from simpul_server.decisions.leader.reconciler import Reconciler
-from simpul_server.decisions.node.leader_connection import LeaderConnection, NotAsked
+from simpul_server.decisions.node.leader_connection import LeaderConnection, NotDelivered
 from simpul_server.decisions.replicated.commands import Outcome, refused
 from simpul_server.error_registry import DecisionUnknown, MemberUnknown, NotCommitted, RaftMessageInvalid
 from simpul_server.errors import SimpulError
@@ -23,7 +23,7 @@ Change = Literal["add", "promote", "demote", "remove"]
 DEADLINE_S = 6.0
 NEXT_LEADER_S = 8.0
 """Seconds to keep retrying with another leader if the previous one did not respond."""
-ASK_AGAIN_S = 0.1
+RETRY_S = 0.1
 
 
 class Activate(msgspec.Struct, array_like=True, frozen=True, tag="activate"):
@@ -92,9 +92,9 @@ class NodeView(msgspec.Struct, frozen=True):
 
 
 _encoder = msgspec.msgpack.Encoder()
-MemberQuestion = ChangeMember | ReplaceMember | MoveMember
-Question = Activate | GoBack | DeclareLost | MemberQuestion | Nodes
-_question_decoder: msgspec.msgpack.Decoder[Question] = msgspec.msgpack.Decoder(Question)
+MemberRequest = ChangeMember | ReplaceMember | MoveMember
+LeaderRequest = Activate | GoBack | DeclareLost | MemberRequest | Nodes
+_request_decoder: msgspec.msgpack.Decoder[LeaderRequest] = msgspec.msgpack.Decoder(LeaderRequest)
 _outcome_decoder = msgspec.msgpack.Decoder(Outcome)
 
 
@@ -104,53 +104,53 @@ class LeaderRequests:
         self._reconciler = reconciler
         self._lost_disks = lost_disks
 
-    async def answer(self, _: NodeId, body: bytes) -> bytes:
+    async def handle(self, _: NodeId, body: bytes) -> bytes:
         """Handle a request as the leader. Raises RaftMessageInvalid."""
         try:
-            asked = _question_decoder.decode(body)
+            request = _request_decoder.decode(body)
         except msgspec.DecodeError as error:
             raise RaftMessageInvalid(reason=f"not a valid leader request: {error}") from None
         try:
             if not self._runner.leads():
                 raise NotCommitted(reason="this node is not the leader")
-            return _encoder.encode(Outcome("ok", await self._handle(asked)))
+            return _encoder.encode(Outcome("ok", await self._dispatch(request)))
         except SimpulError as error:
             return _encoder.encode(refused(error))
 
-    async def _handle(self, asked: Question) -> dict[str, Any]:
-        if isinstance(asked, GoBack):
-            return {"version": await self._reconciler.rollout.go_back(asked.request_id, by=asked.by)}
-        if isinstance(asked, Activate):
-            await self._reconciler.rollout.activate(asked.version, asked.request_id, by=asked.by)
-            return {"version": asked.version}
-        if isinstance(asked, DeclareLost):
-            await self._lost_disks.declare(asked.node, asked.disk, asked.request_id, by=asked.by)
+    async def _dispatch(self, request: LeaderRequest) -> dict[str, Any]:
+        if isinstance(request, GoBack):
+            return {"version": await self._reconciler.rollout.go_back(request.request_id, by=request.by)}
+        if isinstance(request, Activate):
+            await self._reconciler.rollout.activate(request.version, request.request_id, by=request.by)
+            return {"version": request.version}
+        if isinstance(request, DeclareLost):
+            await self._lost_disks.declare(request.node, request.disk, request.request_id, by=request.by)
             return {}
-        if not isinstance(asked, Nodes):
-            await self._change_members(asked)
+        if not isinstance(request, Nodes):
+            await self._change_members(request)
             return {}
         now = steady_s()
         return {
             node: NodeView(
-                heard_ms=round((now - heard.at) * 1000),
-                generation=heard.report.generation,
-                old_leases_ms=max(0, heard.report.old_leases_ms - round((now - heard.at) * 1000)),
-                shipped=heard.report.shipped,
-                loaded=heard.report.loaded,
-                redis=heard.report.redis,
-                log_version=heard.report.log_version,
+                heard_ms=round((now - latest.at) * 1000),
+                generation=latest.report.generation,
+                old_leases_ms=max(0, latest.report.old_leases_ms - round((now - latest.at) * 1000)),
+                shipped=latest.report.shipped,
+                loaded=latest.report.loaded,
+                redis=latest.report.redis,
+                log_version=latest.report.log_version,
             )
-            for node, heard in self._reconciler.node_statuses.heard.items()
+            for node, latest in self._reconciler.node_statuses.latest.items()
         }
 
-    async def _change_members(self, asked: MemberQuestion) -> None:
+    async def _change_members(self, request: MemberRequest) -> None:
         membership = self._reconciler.membership
-        if isinstance(asked, ReplaceMember):
-            await membership.replace(asked.gone, asked.url)
-        elif isinstance(asked, MoveMember):
-            await membership.move(asked.url, asked.to)
+        if isinstance(request, ReplaceMember):
+            await membership.replace(request.gone, request.url)
+        elif isinstance(request, MoveMember):
+            await membership.move(request.url, request.to)
         else:
-            await getattr(membership, asked.what)(asked.url)
+            await getattr(membership, request.what)(request.url)
 
 
 class LeaderClient:
@@ -164,17 +164,17 @@ class LeaderClient:
     async def activate(self, version: str, request_id: str | None, *, by: str) -> None:
         """Activate a script set. Raises the errors of `Rollout.activate`, NotCommitted without a leader, and
         DecisionUnknown if the leader does not respond."""
-        await self._ask(Activate(version, request_id, by))
+        await self._send(Activate(version, request_id, by))
 
     async def go_back(self, request_id: str | None, *, by: str) -> str:
         """Return to the previous script set; returns its version. Raises the errors of `Rollout.go_back`, and
         NotCommitted and DecisionUnknown like `activate`."""
-        return str((await self._ask(GoBack(request_id, by)))["version"])
+        return str((await self._send(GoBack(request_id, by)))["version"])
 
     async def declare_lost(self, node: NodeId, disk: str, request_id: str | None, *, by: str) -> None:
         """Declare a disk lost. Raises the errors of `LostDisks.declare`."""
-        # The question has a request id, because it may arrive twice.
-        await self._ask(DeclareLost(node, disk, request_id or system_calls.token(16), by))
+        # The request has a request id, because it may arrive twice.
+        await self._send(DeclareLost(node, disk, request_id or system_calls.token(16), by))
 
     async def change_member(self, what: Change, url: str, *, by: str = "") -> None:
         """Change the membership. If the leader itself is removed or demoted, it transfers leadership first, and the
@@ -191,19 +191,19 @@ class LeaderClient:
         Raises the errors of `Membership.move`."""
         await self._change(MoveMember(url, to, by))
 
-    async def _change(self, question: MemberQuestion, *, leaves: str = "") -> bool:
+    async def _change(self, request: MemberRequest, *, leaves: str = "") -> bool:
         """Retry until a leader responds. `leaves` is the URL of the member to remove, if any. Returns False if that
         member is unknown after an attempt whose response was lost: that attempt may have removed it."""
         until = steady_s() + NEXT_LEADER_S
         doubt: DecisionUnknown | None = None
         while True:
             try:
-                await self._ask(question)
+                await self._send(request)
             except (NotCommitted, DecisionUnknown) as error:
                 doubt = error if isinstance(error, DecisionUnknown) else doubt
                 if steady_s() > until:
                     raise (doubt or error) from None
-                await asyncio.sleep(ASK_AGAIN_S)
+                await asyncio.sleep(RETRY_S)
             except MemberUnknown as unknown:
                 if doubt and unknown.fields["url"] == leaves:
                     return False
@@ -213,17 +213,17 @@ class LeaderClient:
 
     async def nodes(self) -> dict[str, NodeView]:
         """The state of each node, by its name among the members. Raises NotCommitted if no leader responds."""
-        return msgspec.convert(await self._ask(Nodes()), dict[str, NodeView])
+        return msgspec.convert(await self._send(Nodes()), dict[str, NodeView])
 
-    async def _ask(self, question: Question) -> dict[str, Any]:
+    async def _send(self, request: LeaderRequest) -> dict[str, Any]:
         try:
-            leader = await self._leader_elsewhere() if isinstance(question, MoveMember) else None
-            answer = await self._leader.ask(PATH, _encoder.encode(question), DEADLINE_S, leader)
-            outcome = _outcome_decoder.decode(answer)
-        except NotAsked as error:
+            leader = await self._leader_elsewhere() if isinstance(request, MoveMember) else None
+            response = await self._leader.ask(PATH, _encoder.encode(request), DEADLINE_S, leader)
+            outcome = _outcome_decoder.decode(response)
+        except NotDelivered as error:
             raise NotCommitted(reason=str(error)) from None
         except (Unreachable, msgspec.DecodeError) as error:
-            if isinstance(question, Nodes):
+            if isinstance(request, Nodes):
                 raise NotCommitted(reason=str(error)) from None
             raise DecisionUnknown(reason=str(error)) from None
         return outcome.result()

@@ -33,7 +33,7 @@ log = logging.getLogger("simpul.decisions")
 
 CHANGE_S = 5.0
 """How many seconds a change may take, including the time to commit the one before it."""
-_AGAIN_S = 0.02
+_RETRY_S = 0.02
 LEARNERS_SINCE = 3
 """The first log version that supports learners."""
 MOVES_SINCE = 4
@@ -105,13 +105,13 @@ class Membership:
 
     async def _replaced(self, gone: str, url: str) -> list[NodeId]:
         """The silent voters at `gone`; an empty list if the node at `url` has replaced them before."""
-        await self._let_heartbeats_pass(ANSWER_HEARTBEATS + 2)
+        await self._wait_heartbeats(ANSWER_HEARTBEATS + 2)
         if not self._runner.leads():
             raise NotCommitted(reason="this node is no longer the leader")
         members = self._runner.members
         newcomer = self._newcomer(url)
         replaced = [node for node in members.voters if self._url_of(node) == gone and node != newcomer]
-        if any(map(self._answers, replaced)):
+        if any(map(self._is_responsive, replaced)):
             raise MemberNotReplaced(url=gone, reason="it still responds to the leader")
         if replaced or (gone == url and newcomer in members.voters):
             return replaced
@@ -128,18 +128,18 @@ class Membership:
             if node in self._runner.members.learners:
                 return node  # it joined after the voter at this URL was gone
         for node in there:
-            if self._answers(node):
+            if self._is_responsive(node):
                 return node
         raise MemberBehind(url=url)
 
-    async def _let_heartbeats_pass(self, count: int) -> None:
+    async def _wait_heartbeats(self, count: int) -> None:
         """Waits in ticks, as the silence of a member is measured. No ticks pass while this process is paused."""
         core = self._runner.core
         until_tick = core.ticks + count * core.config.heartbeat_ticks
         while core.ticks < until_tick and self._runner.leads():  # noqa: ASYNC110 - ticks have no event
             await asyncio.sleep(self._runner.heartbeat_s)
 
-    def _answers(self, node: NodeId) -> bool:
+    def _is_responsive(self, node: NodeId) -> bool:
         return self._runner.silent_s(node) <= ANSWER_HEARTBEATS * self._runner.heartbeat_s
 
     async def remove(self, url: str) -> None:
@@ -218,7 +218,7 @@ class Membership:
         """Makes a change and waits until it is committed. Retries after transient refusals."""
         obstacle = ""
         # By then, every member that was gone at the time of the request is known to be silent.
-        await self._let_heartbeats_pass(ANSWER_HEARTBEATS + 1)
+        await self._wait_heartbeats(ANSWER_HEARTBEATS + 1)
         try:
             async with asyncio.timeout(CHANGE_S):
                 while True:
@@ -229,7 +229,7 @@ class Membership:
                         if refusal.obstacle not in (Obstacle.CHANGING, Obstacle.TERM_NOT_OPEN):
                             raise _problem(self._url_of(node), refusal) from None
                         obstacle = str(refusal)
-                        await asyncio.sleep(_AGAIN_S)
+                        await asyncio.sleep(_RETRY_S)
                     else:
                         return
         except UnknownMember:
@@ -251,8 +251,8 @@ class Membership:
         if not self._node_statuses.is_settled(self._machine.state):
             raise NotCommitted(reason="the leader is new, and not all nodes have reported their release yet")
         known = self._machine.state.nodes
-        for node, heard in self._node_statuses.heard.items():
-            if heard.report.log_version < least and node in self._runner.members:
+        for node, latest in self._node_statuses.latest.items():
+            if latest.report.log_version < least and node in self._runner.members:
                 raise NodeOutdated(node=known[node].name if node in known else self._url_of(node))
 
     def _check_url(self, newcomer: NodeId) -> None:
@@ -260,7 +260,9 @@ class Membership:
         url = self._url_of(newcomer)
         for member in self._runner.members.names:
             if member != newcomer and self._url_of(member) == url and self._runner.silent_s(member) < GONE_S:
-                reason = f"a member responded at {url} less than {GONE_S:g} s ago: each node needs a SELF_URL of its own"
+                reason = (
+                    f"a member responded at {url} less than {GONE_S:g} s ago: each node needs a SELF_URL of its own"
+                )
                 raise NotCommitted(reason=reason)
 
     # Automatic changes

@@ -11,7 +11,7 @@ from simpul_server.decisions.replicated.state import State
 from simpul_server.raft.messages import NodeId
 
 
-class Heard(NamedTuple):
+class ReceivedReport(NamedTuple):
     report: Report
     at: float
 
@@ -23,7 +23,7 @@ class NodeStatuses:
         self.taken_at = clock()
         """When this node became leader. Before that, other leaders may have extended delegations that this node does
         not know of."""
-        self.heard: dict[NodeId, Heard] = {}
+        self.latest: dict[NodeId, ReceivedReport] = {}
         self._extended_at: dict[NodeId, float] = {}
         self._cut_off_since: dict[NodeId, float] = {}
         """Nodes that cannot reach a Redis primary which another node reaches, and since when."""
@@ -34,25 +34,25 @@ class NodeStatuses:
     def take_over(self) -> None:
         """Begin a new term: reports from an earlier term no longer count."""
         self.taken_at = self._clock()
-        self.heard.clear()
+        self.latest.clear()
         self._extended_at.clear()
         self._cut_off_since.clear()
         self._generation = (0, self.taken_at)
 
-    def hear(self, report: Report, state: State) -> bool:
+    def record(self, report: Report, state: State) -> bool:
         """Store a report. Returns True if it differs from the node's previous one."""
         now = self._clock()
-        before = self.heard.get(report.node)
-        self.heard[report.node] = Heard(report, now)
+        before = self.latest.get(report.node)
+        self.latest[report.node] = ReceivedReport(report, now)
         # A new leader's log may reach the generation in the report only just before it responds.
         if report.generation >= state.generation:
             self._extended_at[report.node] = now
-        return before is None or _news(before.report) != _news(report)
+        return before is None or _significant_fields(before.report) != _significant_fields(report)
 
     def live(self, state: State) -> tuple[NodeId, ...]:
         """Registered nodes that reported within the setting owner_silent_ms."""
         since = self._clock() - state.setting("owner_silent_ms") / 1000
-        return tuple(node for node in state.nodes if node in self.heard and self.heard[node].at >= since)
+        return tuple(node for node in state.nodes if node in self.latest and self.latest[node].at >= since)
 
     def able_owners(self, state: State) -> tuple[NodeId, ...]:
         """Live nodes that can run the background tasks of partitions. This excludes nodes that could not reach a Redis
@@ -62,7 +62,7 @@ class NodeStatuses:
         """
         live, now = self.live(state), self._clock()
         blessed = {primary.run_id for primary in state.primaries}
-        reached = {node: blessed.intersection(heard.report.run_ids) for node, heard in self.heard.items()}
+        reached = {node: blessed.intersection(latest.report.run_ids) for node, latest in self.latest.items()}
         reachable = {run_id for node in live for run_id in reached[node]}
         self._cut_off_since = {
             # A node without partitions gets none until it reaches Redis.
@@ -79,7 +79,7 @@ class NodeStatuses:
         """
         wanted = {primary.run_id for primary in state.primaries}
         for node in self.live(state):
-            run_ids = self.heard[node].report.run_ids
+            run_ids = self.latest[node].report.run_ids
             if wanted.intersection(run_ids) if blessed else run_ids:
                 return node
         return None
@@ -92,7 +92,7 @@ class NodeStatuses:
         Redis.
         """
         left = {primary.run_id for primary in state.primaries} - {*seen}
-        reports = {node: self.heard[node].report for node in self.live(state)}
+        reports = {node: self.latest[node].report for node in self.live(state)}
         against = tuple(node for node, report in reports.items() if left.intersection(report.run_ids))
         in_favour = sum(run_id in report.run_ids for report in reports.values())
         return against if len(against) >= in_favour else ()
@@ -100,20 +100,20 @@ class NodeStatuses:
     def is_settled(self, state: State) -> bool:
         """Whether every node has reported, or has had enough time to do so."""
         waited_s = self._clock() - self.taken_at
-        return all(node in self.heard for node in state.nodes) or waited_s > state.setting("owner_silent_ms") / 1000
+        return all(node in self.latest for node in state.nodes) or waited_s > state.setting("owner_silent_ms") / 1000
 
     def know_in_sync(self, state: State) -> bool:
         """Whether every node that may grant locks has reported that it waits for the decided in-sync replicas."""
         since = self._clock() - state.delegation_most_ms() / 1000 * DRIFT_FACTOR
         return all(
             self._extended_at.get(node, self.taken_at) < since
-            or (node in self.heard and self.heard[node].report.in_sync_index >= state.in_sync_index)
+            or (node in self.latest and self.latest[node].report.in_sync_index >= state.in_sync_index)
             for node in state.nodes
         )
 
     def working_with(self, state: State) -> list[NodeId]:
         """The live nodes that have reported the current generation."""
-        return [node for node in self.live(state) if self.heard[node].report.generation == state.generation]
+        return [node for node in self.live(state) if self.latest[node].report.generation == state.generation]
 
     def may_know_holds(self, state: State) -> list[NodeId]:
         """The nodes that are live, or whose leases of older generations may still run."""
@@ -152,9 +152,9 @@ class NodeStatuses:
         if state.have_leases_expired(node):
             return 0
         now = self._clock()
-        heard = self.heard.get(node)
-        if heard is not None and heard.report.generation == state.generation:
-            left_s = heard.report.old_leases_ms / 1000 - (now - heard.at)
+        latest = self.latest.get(node)
+        if latest is not None and latest.report.generation == state.generation:
+            left_s = latest.report.old_leases_ms / 1000 - (now - latest.at)
         else:
             granted_s = (state.delegation_most_ms() + state.cover(node).lease_ms) / 1000
             left_s = granted_s * DRIFT_FACTOR - (now - self._extended_at.get(node, self.taken_at))
@@ -178,5 +178,5 @@ class NodeStatuses:
         return ChangeSetting("delegation_ms", decided_ms, expected=state.delegation_index)
 
 
-def _news(report: Report) -> tuple[object, ...]:
+def _significant_fields(report: Report) -> tuple[object, ...]:
     return report.generation, report.shipped, report.loaded, report.redis, report.in_sync_index

@@ -36,16 +36,16 @@ log = logging.getLogger("simpul.decisions")
 PASS_EVERY_S = 1.0
 PASS_S = 2.0
 """How many seconds a node with a problem waits for the leader to check Redis."""
-BLIND_S = 2.0
+WITHOUT_REDIS_S = 2.0
 """How many seconds a leader stays without Redis, while another node reaches it, before it gives up leadership."""
 HAND_OVER_S = 0.5
 CONFIRM_S = 1.0
 """Seconds that a response waits for a majority to confirm this node's leadership."""
 PATIENCE_S = CONFIRM_S / 2
 """If heartbeats are further apart than this, a response does not wait for the next regular one."""
-_AGAIN_S = 0.05
+_RETRY_S = 0.05
 """The pause after a failed pass, in seconds. It grows up to PASS_EVERY_S while Redis refuses the generation."""
-_AGAIN_GROWTH = 1.2
+_RETRY_GROWTH = 1.2
 """Slowly, because a new primary refuses writes for about a second, until its first replica is there."""
 
 
@@ -75,7 +75,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         """The error that prevents the leader from fencing Redis until somebody solves the problem."""
         self._partial_refusals: tuple[Refusal, ...] = ()
         """Such errors of single primaries, while other primaries work."""
-        self._said = ""
+        self._logged_trouble = ""
         self._term = 0
         self._runner = runner
         self._machine = machine
@@ -84,7 +84,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         self._restoration = restoration
         self._in_sync = in_sync
         self._suspensions = suspensions
-        self._blind_since: float | None = None
+        self._without_redis_since: float | None = None
         self._due = asyncio.Event()
         self._is_passing = False
         self._passed = asyncio.Event()
@@ -98,20 +98,20 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             raise RaftMessageInvalid(reason=f"not a valid report: {error}") from None
         if report.node != sender:
             raise RaftMessageInvalid(reason=f"the report of {report.node} was sent by {sender}")
-        return encoder.encode(await self._answer(report))
+        return encoder.encode(await self._handle_report(report))
 
-    async def _answer(self, report: Report) -> Answer:
+    async def _handle_report(self, report: Report) -> Answer:
         self._must_lead()
-        brings_news = self.node_statuses.hear(report, self._machine.state)
+        has_changed = self.node_statuses.record(report, self._machine.state)
         self._generation_control.tokens.learn(report.tokens)
         if report.is_troubled:
             self._generation_control.check_all_again()
             await self._pass_from_now()
-        elif brings_news:
+        elif has_changed:
             self._due.set()
         # This proves that the node still led after the report came, because a deposed leader must not extend a
         # delegation. An unchanged report can wait for the next regular heartbeats.
-        is_urgent = report.is_troubled or brings_news or self._runner.heartbeat_s > PATIENCE_S
+        is_urgent = report.is_troubled or has_changed or self._runner.heartbeat_s > PATIENCE_S
         await self._decisions.confirm_read(CONFIRM_S, is_urgent=is_urgent)
         await self._suspensions.resume(report.node)
         self._must_lead()
@@ -180,7 +180,7 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         return self._runner.leads() and self._runner.soft_state.term == self._term
 
     async def _lead(self) -> None:
-        pause_s = _AGAIN_S
+        pause_s = _RETRY_S
         while self._is_in_term():
             self._due.clear()
             self._is_passing = True
@@ -192,10 +192,10 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             if self.refusal is not None or self._partial_refusals:
                 # A changed report starts a pass early only if at least one primary is usable.
                 await (self._wait(pause_s) if self.refusal is None else asyncio.sleep(pause_s))
-                pause_s = min(_AGAIN_GROWTH * pause_s, PASS_EVERY_S)
+                pause_s = min(_RETRY_GROWTH * pause_s, PASS_EVERY_S)
             else:
-                pause_s = _AGAIN_S
-                await self._wait(_AGAIN_S if has_failed else background.until_beat_s(PASS_EVERY_S))
+                pause_s = _RETRY_S
+                await self._wait(_RETRY_S if has_failed else background.until_beat_s(PASS_EVERY_S))
 
     async def _wait(self, most_s: float) -> None:
         try:
@@ -218,12 +218,12 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
             await self.membership.tidy()
             await self._suspensions.settle(self._is_in_term)
             await self._forget_longer_delegations()
-            await self._step_down_if_blind(is_outvoted=False)
+            await self._step_down_without_redis(is_outvoted=False)
         except Foreign as error:
             foreign, trouble = error.cluster_id, str(error)
         except Disputed as error:
             trouble = str(error)
-            await self._step_down_if_blind(is_outvoted=True)
+            await self._step_down_without_redis(is_outvoted=True)
         except SimpulError as error:
             trouble = error.detail
         if refusal is not None:
@@ -268,26 +268,26 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         """Logs each problem once, because the same one comes and goes with every attempt to connect."""
         if has_ended:
             log.info("Redis accepts the generation again")
-            self._said = ""
-        if trouble and trouble != self._said:
+            self._logged_trouble = ""
+        if trouble and trouble != self._logged_trouble:
             log.warning("Redis does not match the cluster state: %s", trouble)
-            self._said = trouble
+            self._logged_trouble = trouble
 
     def _outvotes(self, run_id: str, seen: Collection[str]) -> tuple[str, ...]:
         state = self._machine.state
         return tuple(state.nodes[node].name for node in self.node_statuses.outvotes(run_id, seen, state))
 
-    async def _step_down_if_blind(self, *, is_outvoted: bool) -> None:
+    async def _step_down_without_redis(self, *, is_outvoted: bool) -> None:
         """Transfers leadership to a node that reaches Redis if this leader cannot, or reaches a different Redis than
         the others. Otherwise it would block all nodes."""
         if self._generation_control.reaches() and not is_outvoted:
-            self._blind_since = None
+            self._without_redis_since = None
             return
         now = steady_s()
-        self._blind_since = self._blind_since or now
+        self._without_redis_since = self._without_redis_since or now
         better = self.node_statuses.reaches_redis(self._machine.state, blessed=is_outvoted)
-        if better is not None and now - self._blind_since > BLIND_S:
-            self._blind_since = None
+        if better is not None and now - self._without_redis_since > WITHOUT_REDIS_S:
+            self._without_redis_since = None
             handed = await self._runner.hand_over(HAND_OVER_S, better)
             log.warning("Redis is unreachable from this node; leadership %s", "handed over" if handed else "kept")
 

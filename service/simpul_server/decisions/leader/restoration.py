@@ -38,7 +38,7 @@ from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.decisions")
 
-LOOKED_UP_AT_ONCE = 500
+LOOKUP_BATCH_MAX = 500
 _WORTHWHILE_S = 0.01
 """A quarantine is not shortened by less than this many seconds."""
 
@@ -190,9 +190,9 @@ class Restoration:
     async def _restore(self, partitions: frozenset[Partition]) -> frozenset[Partition]:
         """Returns the partitions that have all known holds now."""
         began, state, statuses = steady_s(), self._machine.state, self._node_statuses
-        asked = statuses.may_know_holds(state)
-        responses = await asyncio.gather(*(self._known_holds.of(node, self._generation) for node in asked))
-        nodes = frozenset(node for node, pages in zip(asked, responses, strict=True) if pages)
+        queried = statuses.may_know_holds(state)
+        responses = await asyncio.gather(*(self._known_holds.of(node, self._generation) for node in queried))
+        nodes = frozenset(node for node, pages in zip(queried, responses, strict=True) if pages)
         pages = [page for pages in responses for page in pages]
         known_at = steady_s()
         holds = latest_holds(hold.after(known_at - came_at) for came_at, page in pages for hold in page.holds)
@@ -213,7 +213,7 @@ class Restoration:
             ),
         )
         if len(state.generations) > 1:
-            missing = ", ".join(state.nodes[node].name for node in asked if node not in nodes and node in state.nodes)
+            missing = ", ".join(state.nodes[node].name for node in queried if node not in nodes and node in state.nodes)
             took_ms = (steady_s() - began) * 1000
             log.info("holds were restored in %.0f ms%s", took_ms, f", without those of {missing}" if missing else "")
         return restored
@@ -254,7 +254,7 @@ class Restoration:
         locks = [hold.lock for hold in holds if not hold.is_running]
         if not locks:
             return holds
-        parts = [locks[first : first + LOOKED_UP_AT_ONCE] for first in range(0, len(locks), LOOKED_UP_AT_ONCE)]
+        parts = [locks[first : first + LOOKUP_BATCH_MAX] for first in range(0, len(locks), LOOKUP_BATCH_MAX)]
         replies = await self._primaries.table[partition.number].execute_all([("MGET", *part) for part in parts])
         free: set[bytes] = set()
         for part, reply in zip(parts, replies, strict=True):

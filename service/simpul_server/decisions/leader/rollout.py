@@ -89,8 +89,8 @@ class Rollout:
         return version
 
     def _all_ship(self, version: str) -> bool:
-        heard = self._node_statuses.heard
-        return all(node in heard and heard[node].report.shipped == version for node in self._machine.state.nodes)
+        latest = self._node_statuses.latest
+        return all(node in latest and latest[node].report.shipped == version for node in self._machine.state.nodes)
 
     def _why_not(self, version: str) -> str:
         """Why a set is not ready. Every live node must have reported that it has loaded the set on every primary."""
@@ -99,7 +99,7 @@ class Rollout:
         if not live or not self._node_statuses.is_settled(state):
             return "the leader is new, and not all nodes have reported to it yet"
         for node in live:
-            why = self._node_statuses.heard[node].report.loaded.get(version, "it has not received the script set yet")
+            why = self._node_statuses.latest[node].report.loaded.get(version, "it has not received the script set yet")
             if why:
                 return f"{state.nodes[node].name}: {why}"
         return ""

@@ -67,8 +67,8 @@ class Suspensions:
         A node that died before this term cannot report its release. It counts as upgraded once the upgrade was
         completed by activating the scripts of this release.
         """
-        state, heard, version = self._machine.state, self._node_statuses.heard, SINCE[SuspendNode]
+        state, latest, version = self._machine.state, self._node_statuses.latest, SINCE[SuspendNode]
         is_upgraded = state.script_set == self._shipped
         return state.version >= version or all(
-            heard[node].report.log_version >= version if node in heard else is_upgraded for node in self._members()
+            latest[node].report.log_version >= version if node in latest else is_upgraded for node in self._members()
         )

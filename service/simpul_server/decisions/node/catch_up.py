@@ -32,7 +32,7 @@ class CatchUp:
         with suppress(NotCommitted):  # the decision is committed regardless
             await self._decisions.confirm_read(DEADLINE_S)
 
-    async def answer(self, _: NodeId, __: bytes) -> bytes:
+    async def handle(self, _: NodeId, __: bytes) -> bytes:
         """Respond to another node once this one has applied all earlier decisions. Raises NotCommitted."""
         await self._decisions.confirm_read(DEADLINE_S)
         return b""

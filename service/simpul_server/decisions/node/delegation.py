@@ -107,8 +107,8 @@ class Delegation:
         the length that was announced at that time.
         """
         is_high = self._announcement.is_possible and self._announcement.decided.lease_ms > self._usual_ms
-        is_under_way = self._lowering is not None and not self._lowering.done()
-        if is_high and not is_under_way and self.left_s() > 0 and self._leases.left_ms() <= self._covered_ms():
+        is_in_flight = self._lowering is not None and not self._lowering.done()
+        if is_high and not is_in_flight and self.left_s() > 0 and self._leases.left_ms() <= self._covered_ms():
             self._lowering = background.finite(self._announcement.replace(self._usual_ms), "announcing shorter leases")
 
     def _covered_ms(self) -> float:

@@ -1,7 +1,7 @@
 """What this node may send to Redis: to which Redis, under which generation, and with which scripts.
 
 All of this comes from the log. The data in Redis is only compared with it. If they differ, either this node is behind
-and catches up, or Redis is behind and the leader is notified. The call that found the difference waits, and is then sent
+and catches up, or Redis is behind and the leader is notified. The call that detected it waits, and is then sent
 again once.
 """
 
@@ -27,7 +27,7 @@ from simpul_server.runtime.shielding import shielded
 from simpul_server.store.connection.error_replies import refusal
 from simpul_server.store.connection.incarnation import Incarnation
 from simpul_server.store.connection.link import Link
-from simpul_server.store.connection.redis_error_texts import own_words
+from simpul_server.store.connection.redis_error_texts import explain_error
 from simpul_server.store.lua_build.bundle import ScriptSet
 from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.topology.primaries import Primaries
@@ -36,11 +36,11 @@ log = logging.getLogger("simpul.decisions")
 
 BLESSING_S = 3.0
 """How many seconds a new connection waits for the leader to accept that Redis, before it is closed and opened again."""
-ASK_AGAIN_S = 1.25
+REPORT_RETRY_S = 1.25
 """After this many seconds, a connection that waits asks the leader again. The leader's own link may notice a change of
 Redis up to a second later than this one, and only then can it name the cause."""
 REFUSED_S = 0.25
-"""How many seconds the leader's last response is reused for calls that Redis refuses, before the leader is asked again."""
+"""Seconds for which the leader's last response is reused for calls that Redis refuses."""
 _LOADED = ""
 
 
@@ -71,30 +71,30 @@ class Fence:
         self._loaded: dict[tuple[str, str], str] = {}
         """By script set and address of a primary: empty if the scripts are loaded there, else why not."""
         self._on_generation: list[Callable[[], None]] = []
-        self._on_news: list[Callable[[], None]] = []
+        self._on_scripts_loaded: list[Callable[[], None]] = []
         self._settling: asyncio.Task[Answer | None] | None = None
         self._moved = asyncio.Event()
-        self._answer: Answer | None = None
+        self._response: Answer | None = None
         """The leader's last response to a report of a refused call."""
-        self._answered_at = 0.0
+        self._responded_at = 0.0
         self._closed: SimpulError | None = None
         self.generation = 0
         self.script_set = ""
         self.tokens = HighestTokens()
 
     def connect(self, primaries: Primaries, scripts: Scripts, reporting: Reporting) -> None:
-        """Connect the components that this one uses. They are created after the fence, because they need it. The current
+        """Connect the components that this one uses. They are created after the fence, which they need. The current
         decisions take effect at once.
         """
         self._primaries, self._scripts, self._reporting = primaries, scripts, reporting
         self._machine.on_change(self._follow)
         self._follow()
 
-    def on_news(self, callback: Callable[[], None]) -> None:
+    def on_scripts_loaded(self, callback: Callable[[], None]) -> None:
         """Register a function that is called when the leader should learn at once which scripts this node has
         loaded.
         """
-        self._on_news.append(callback)
+        self._on_scripts_loaded.append(callback)
 
     def on_generation(self, callback: Callable[[], None]) -> None:
         """Register a function that is called after this node has changed to another generation."""
@@ -133,19 +133,19 @@ class Fence:
         assert incarnation is not None  # noqa: S101 - a link asks for admission once it knows the server's identity
         if self._closed is not None:
             raise self._closed.with_traceback(None)
-        answer, explained = None, None
+        response, explained = None, None
         try:
             async with asyncio.timeout(BLESSING_S):
                 while not await self._accepts(link, incarnation):
                     moved = self._moved
-                    answer = await self._reporting.trouble()
+                    response = await self._reporting.trouble()
                     if not await self._accepts(link, incarnation):
-                        if (refusal := self._refusal_at(link, answer)) and refusal.detail != explained:
+                        if (refusal := self._refusal_at(link, response)) and refusal.detail != explained:
                             link.explain(refusal)
                             explained = refusal.detail
-                        await background.first_of((moved.wait(),), ASK_AGAIN_S)
+                        await background.first_of((moved.wait(),), REPORT_RETRY_S)
         except TimeoutError:
-            raise self._unblessed(link, answer) from None
+            raise self._unblessed(link, response) from None
         refusals = {version: await self._load(version, link) for version in list(self._sets)}
         if refused := refusals.get(self.script_set):
             raise refused
@@ -157,25 +157,25 @@ class Fence:
         """
         if seen is not None and seen.decode() == self.text:
             return True  # this node has caught up since the call was sent
-        if steady_s() < self._answered_at + REFUSED_S and self.refusal_of(partition) is not None:
+        if steady_s() < self._responded_at + REFUSED_S and self.refusal_of(partition) is not None:
             return False
         before = self.text
         if self._settling is None:
             self._settling = asyncio.create_task(self._reporting.trouble(), name="fence trouble")
             self._settling.add_done_callback(self._settled)
-        self._answer = await shielded(self._settling)
-        self._answered_at = steady_s()
+        self._response = await shielded(self._settling)
+        self._responded_at = steady_s()
         if self.refusal_of(partition) is None:
-            return self._answer is not None
+            return self._response is not None
         return self.text != before
 
     def refusal_of(self, partition: int) -> SimpulError | None:
         """Why the leader cannot fence this partition, according to its last response."""
-        return self._answer.refused((partition,)) if self._answer is not None else None
+        return self._response.refused((partition,)) if self._response is not None else None
 
-    def _refusal_at(self, link: Link, answer: Answer | None) -> SimpulError | None:
+    def _refusal_at(self, link: Link, response: Answer | None) -> SimpulError | None:
         partitions = [partition.number for partition in self._primaries.partitions_of(link)]
-        return answer.refused(partitions) if answer is not None else None
+        return response.refused(partitions) if response is not None else None
 
     def _settled(self, _: asyncio.Task[Answer | None]) -> None:
         self._settling = None
@@ -189,15 +189,17 @@ class Fence:
     def _is_blessed(self, incarnation: Incarnation) -> bool:
         return self.script_set in self._sets and is_blessed(incarnation, self._machine.state.primaries)
 
-    def _unblessed(self, link: Link, answer: Answer | None) -> SimpulError:
+    def _unblessed(self, link: Link, response: Answer | None) -> SimpulError:
         if newer := layout_refusal(self._machine.state.layout, link.address):
             return newer
-        if answer is not None and answer.foreign:
-            return ClusterForeign(address=link.address, cluster_id=answer.foreign, ours=self._machine.state.cluster_id)
-        if refusal := self._refusal_at(link, answer):
+        if response is not None and response.foreign:
+            return ClusterForeign(
+                address=link.address, cluster_id=response.foreign, ours=self._machine.state.cluster_id
+            )
+        if refusal := self._refusal_at(link, response):
             return refusal
         accepted = ", ".join(primary.run_id[:8] for primary in self._machine.state.primaries) or "none yet"
-        reason = "there is no leader to accept it" if answer is None else answer.trouble
+        reason = "there is no leader to accept it" if response is None else response.trouble
         return StoreUnblessed(
             address=link.address, incarnation=accepted, reason=reason or "the leader reaches a different Redis"
         )
@@ -229,7 +231,9 @@ class Fence:
         it is disconnected."""
         if link.incarnation is not None and self._is_blessed(link.incarnation):
             found = self._machine.state.in_sync_of(link.incarnation.run_id)
-            link.wait_for(tuple(one.address for one in found.replicas) if found else (), found.minimum if found else 0)
+            link.wait_for(
+                tuple(replica.address for replica in found.replicas) if found else (), found.minimum if found else 0
+            )
 
     def _leave_unblessed(self) -> None:
         for link in self._primaries.links:
@@ -261,7 +265,7 @@ class Fence:
             return None  # it was removed in the meantime
         error, why = await _load_all(script_set, link)
         self._loaded[version, link.address] = why
-        for callback in self._on_news:
+        for callback in self._on_scripts_loaded:
             callback()
         return error
 
@@ -276,6 +280,6 @@ async def _load_all(script_set: ScriptSet, link: Link) -> tuple[SimpulError | No
         return error, f"{link.address}: {error.detail}"
     for script, reply in zip(scripts, replies, strict=True):
         if isinstance(reply, hiredis.ReplyError):
-            why = f"{script.name} at {link.address}: {own_words(str(reply))}"
+            why = f"{script.name} at {link.address}: {explain_error(str(reply))}"
             return refusal(str(reply), link.address), why
     return None, _LOADED

@@ -10,44 +10,44 @@ from simpul_server.raft.peers.listener import Answering
 from simpul_server.raft.peers.network import Network
 from simpul_server.raft.runner import Runner
 
-ANSWER_BYTES_MAX = 1 << 20
+RESPONSE_BYTES_MAX = 1 << 20
 
 
-class NotAsked(Unreachable):
-    """No leader has acted on the question, and none will."""
+class NotDelivered(Unreachable):
+    """No leader has acted on the request, and none will."""
 
 
 class LeaderConnection:
     """Sends one request at a time on each path. Other requests are queued."""
 
-    def __init__(self, me: NodeId, runner: Runner, network: Network, answers: Mapping[str, Answering]) -> None:
-        """`answers` are this node's own handlers by path, for use when it leads."""
+    def __init__(self, me: NodeId, runner: Runner, network: Network, handlers: Mapping[str, Answering]) -> None:
+        """`handlers` are this node's own handlers by path, for use when it leads."""
         self._me = me
         self._runner = runner
         self._network = network
-        self._answers = answers
+        self._handlers = handlers
         self._connections: dict[tuple[NodeId, str], Connection] = {}
-        self._turns: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
+        self._locks: defaultdict[str, asyncio.Lock] = defaultdict(asyncio.Lock)
 
     async def ask(self, path: str, body: bytes, deadline_s: float, leader: NodeId | None = None) -> bytes:
-        """Returns the response of the leader that this node follows, else of `leader`. Raises NotAsked, or Unreachable if
-        the leader may have received the question."""
+        """Returns the response of the current leader, else of `leader`. Raises NotDelivered, or Unreachable if
+        the leader may have received the request."""
         leader = self._runner.soft_state.leader or leader
         if leader is None:
-            raise NotAsked("no leader is known")
+            raise NotDelivered("no leader is known")
         if leader == self._me:
-            return await self._answers[path](self._me, body)
+            return await self._handlers[path](self._me, body)
         connection = self._connections.get((leader, path))
         if connection is None:
-            connection = self._connections[leader, path] = Connection(self._network, leader, ANSWER_BYTES_MAX)
+            connection = self._connections[leader, path] = Connection(self._network, leader, RESPONSE_BYTES_MAX)
         try:
-            async with asyncio.timeout(deadline_s), self._turns[path]:
-                answer = await connection.post(path, body, deadline_s)
+            async with asyncio.timeout(deadline_s), self._locks[path]:
+                response = await connection.post(path, body, deadline_s)
         except TimeoutError:
             raise Unreachable(f"{leader} did not respond within {deadline_s:g} s") from None
-        if answer.refusal:
-            raise NotAsked(f"{leader} refused the request: {answer.text}")
-        return answer.body
+        if response.refusal:
+            raise NotDelivered(f"{leader} refused the request: {response.text}")
+        return response.body
 
     def close(self) -> None:
         for connection in self._connections.values():

@@ -32,7 +32,7 @@ class RemovalWatch(background.Daemon, work="watching for its own removal"):
         self.refusal: SimpulError | None = None
         """Set while this node counts as removed, or waits until the others find it."""
 
-    async def answer(self, _: NodeId, __: bytes) -> bytes:
+    async def handle(self, _: NodeId, __: bytes) -> bytes:
         """Respond to another member with the name of the leader; empty if none is known."""
         return (self._member.runner.soft_state.leader or "").encode()
 
@@ -40,8 +40,8 @@ class RemovalWatch(background.Daemon, work="watching for its own removal"):
         """The leader that other members follow, if this node has none."""
         if self._member.runner.soft_state.leader is not None:
             return None
-        answers = await asyncio.gather(*map(self._ask, self._member.network.others))
-        leaders = (answer.text for answer in answers if answer and not answer.refusal)
+        responses = await asyncio.gather(*map(self._ask, self._member.network.others))
+        leaders = (response.text for response in responses if response and not response.refusal)
         return next((leader for leader in leaders if leader not in ("", self._member.id)), None)
 
     async def _run(self) -> None:
@@ -66,8 +66,8 @@ class RemovalWatch(background.Daemon, work="watching for its own removal"):
         if member.id not in member.machine.state.nodes:
             return False  # it was never registered
         voters = [node for node in member.members.voters if node != member.id]
-        answers = await asyncio.gather(*map(self._ask, voters))
-        refusals = [answer for answer in answers if answer and answer.refusal == RaftStranger.code]
+        responses = await asyncio.gather(*map(self._ask, voters))
+        refusals = [response for response in responses if response and response.refusal == RaftStranger.code]
         return 2 * len(refusals) > len(voters)
 
     async def _ask(self, node: NodeId) -> Answer | None:

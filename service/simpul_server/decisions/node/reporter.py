@@ -11,7 +11,7 @@ from simpul_server.decisions.decide import Decisions
 from simpul_server.decisions.node.delegation import Delegation
 from simpul_server.decisions.node.fence import Fence
 from simpul_server.decisions.node.leader_connection import LeaderConnection
-from simpul_server.decisions.node.reports import DEADLINE_S, PATH, Answer, Report, answer_decoder, encoder
+from simpul_server.decisions.node.reports import DEADLINE_S, PATH, Answer, Report, encoder, response_decoder
 from simpul_server.decisions.recovery.earlier_leases import EarlierLeases
 from simpul_server.decisions.recovery.leases import Leases
 from simpul_server.decisions.replicated import commands
@@ -70,7 +70,7 @@ class Reporter(background.Daemon, work="reports to the leader"):
         self._is_registered = False
         self._next: asyncio.Future[Answer | None] | None = None
         fence.on_generation(self._acknowledge)
-        fence.on_news(self._due.set)
+        fence.on_scripts_loaded(self._due.set)
         machine.on_change(self._decided)
 
     async def trouble(self) -> Answer | None:
@@ -113,10 +113,10 @@ class Reporter(background.Daemon, work="reports to the leader"):
         is_troubled, self._is_troubled = self._is_troubled, False
         if self._runner.soft_state.leader is None:
             await background.first_of((self._runner.changed(),), LEADERLESS_S)
-        answer = await self._report(is_troubled=is_troubled)
+        response = await self._report(is_troubled=is_troubled)
         self._delegation.lower_if_due()
         if waiting is not None and not waiting.done():
-            waiting.set_result(answer)
+            waiting.set_result(response)
 
     async def _report(self, *, is_troubled: bool) -> Answer | None:
         try:
@@ -125,24 +125,24 @@ class Reporter(background.Daemon, work="reports to the leader"):
                 # This process has not granted anything yet.
                 self._old_leases_end_at = self._leases.end_at()
             sent_at = steady_s()
-            told = encoder.encode(self._make_report(is_troubled=is_troubled))
-            answer = answer_decoder.decode(await self._send(told))
-            if answer.applied > self._runner.applied:
+            report = encoder.encode(self._make_report(is_troubled=is_troubled))
+            response = response_decoder.decode(await self._send(report))
+            if response.applied > self._runner.applied:
                 await self._decisions.confirm_read(CATCH_UP_S)
         except (Unreachable, SimpulError, msgspec.DecodeError) as error:
             log.debug("the leader did not accept the report: %s", error)
             return None
-        self._fence.tokens.learn(answer.tokens)
-        if answer.doubt_ended_ms_ago is not None:
-            self._leases.trust(answer.generation, steady_s() - answer.doubt_ended_ms_ago / 1000)
+        self._fence.tokens.learn(response.tokens)
+        if response.doubt_ended_ms_ago is not None:
+            self._leases.trust(response.generation, steady_s() - response.doubt_ended_ms_ago / 1000)
         # Never longer than the time that the others take into account.
-        self._delegation.extend(sent_at, min(answer.delegation_ms, self._machine.state.delegation_most_ms()))
-        return answer
+        self._delegation.extend(sent_at, min(response.delegation_ms, self._machine.state.delegation_most_ms()))
+        return response
 
     async def _send(self, report: bytes) -> bytes:
         """Returns the leader's response. Raises what `LeaderConnection.ask` raises.
 
-        If a new leader is elected meanwhile, it gets the report at once. A leader whose machine has died never responds.
+        If a new leader is elected meanwhile, it gets the report at once. A leader whose host is down never responds.
         """
         while self._runner.soft_state.leader != self._me:
             asking = asyncio.ensure_future(self._leader.ask(PATH, report, DEADLINE_S))

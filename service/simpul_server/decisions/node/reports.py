@@ -14,7 +14,7 @@ from simpul_server.limits import LEASE_MS_MAX
 
 PATH = "/raft/report"
 DEADLINE_S = 3.0
-ANSWER_BYTES_MAX = 64 << 10
+RESPONSE_BYTES_MAX = 64 << 10
 
 
 class Report(msgspec.Struct, array_like=True, frozen=True):
@@ -83,4 +83,4 @@ class Answer(msgspec.Struct, array_like=True, frozen=True):
 
 encoder = msgspec.msgpack.Encoder()
 report_decoder = msgspec.msgpack.Decoder(Report)
-answer_decoder = msgspec.msgpack.Decoder(Answer)
+response_decoder = msgspec.msgpack.Decoder(Answer)

@@ -27,8 +27,8 @@ from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.topology.primaries import Primaries
 
 RAISE_TOKEN_COUNTER = Script("lock.raise_token_counter")
-LOOK_EVERY_S = 1.0
-LAST_LOOK_S = 0.5
+CHECK_EVERY_S = 1.0
+LAST_CHECK_S = 0.5
 """How long a node that stops waits for Redis."""
 
 
@@ -55,25 +55,25 @@ class RollbackWatch(background.Daemon, work="detecting Redis rollbacks"):
     async def stop(self) -> None:
         await super().stop()
         with suppress(TimeoutError):
-            async with asyncio.timeout(LAST_LOOK_S):
-                await self._look_at_all(was_used=True)
+            async with asyncio.timeout(LAST_CHECK_S):
+                await self._check_all(was_used=True)
 
     async def _run(self) -> None:
         while True:
-            await asyncio.sleep(background.until_beat_s(LOOK_EVERY_S))
+            await asyncio.sleep(background.until_beat_s(CHECK_EVERY_S))
             calls = self._calls_made()
             was_used, self._calls = calls != self._calls, calls
-            await self._look_at_all(was_used=was_used)
+            await self._check_all(was_used=was_used)
 
-    async def _look_at_all(self, *, was_used: bool) -> None:
+    async def _check_all(self, *, was_used: bool) -> None:
         for link in self._primaries.links:
             partitions = self._primaries.partitions_of(link)
             if link.is_up and partitions:
                 # If the check fails now, it is repeated in a second.
                 with suppress(SimpulError):
-                    await self._look(link, partitions[self._place_of() % len(partitions)], was_used=was_used)
+                    await self._check(link, partitions[self._place_of() % len(partitions)], was_used=was_used)
 
-    async def _look(self, link: Link, partition: Partition, *, was_used: bool) -> None:
+    async def _check(self, link: Link, partition: Partition, *, was_used: bool) -> None:
         if await self._tokens.find_rollback(link, (partition,), self._machine.state.generation):
             await self._reporting.trouble()
         elif was_used:

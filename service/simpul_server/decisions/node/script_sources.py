@@ -40,7 +40,7 @@ class ScriptSources:
             raise ScriptSetNotInstalled(version=version)
         await self._decisions.propose(StageScripts(version, packed), request_id, by=by)
 
-    async def answer(self, _: NodeId, body: bytes) -> bytes:
+    async def handle(self, _: NodeId, body: bytes) -> bytes:
         """The packed set of the version that another node asks for; empty if this installation has another version."""
         return self._own(body.decode("ascii", "replace"))
 
@@ -49,10 +49,10 @@ class ScriptSources:
 
     async def _ask(self, node: NodeId, version: str) -> bytes:
         asked = version.encode()
-        answer = await ask_once(self._network, node, PATH, asked, DEADLINE_S, answer_bytes_max=REQUEST_BYTES_MAX)
-        if answer is None or answer.refusal or not answer.body:
+        response = await ask_once(self._network, node, PATH, asked, DEADLINE_S, answer_bytes_max=REQUEST_BYTES_MAX)
+        if response is None or response.refusal or not response.body:
             return b""
         try:
-            return answer.body if bundle.unpack(answer.body).version == version else b""
+            return response.body if bundle.unpack(response.body).version == version else b""
         except BundleError:
             return b""

@@ -82,9 +82,7 @@ class EarlierLeases:
             record.load_after_reboot(self._leases, self._started_at)
             return
         if record is not None:
-            log.warning(
-                "%s is from an earlier boot and may be stale: recovering as after a crash", self._path
-            )
+            log.warning("%s is from an earlier boot and may be stale: recovering as after a crash", self._path)
         self._leases.forget(self._started_at + found.lease_ms / 1000 * DRIFT_FACTOR)
 
     def _position(self) -> LogPosition | None:

@@ -38,27 +38,27 @@ class ForcedReleases:
         index = known[1].result().get("index") if known is not None else None
         if index is None:
             return None
-        for one in self._machine.state.forced:
-            if one.index == index:
-                return one
+        for forced in self._machine.state.forced:
+            if forced.index == index:
+                return forced
         raise NoSuchHold(resource=resource, named="those whom this request_id named first")
 
     def reason(self, resource: str, owner: str, token: int | None) -> str | None:
         """Why an operator ended this hold, or the owner's latest one if no token is given. None if no operator ended
         it, or if that is too long ago."""
-        for one in reversed(self._machine.state.forced):
-            if one.resource == resource and any(
-                holder == owner and token in (None, ended) for holder, ended in one.holds
+        for forced in reversed(self._machine.state.forced):
+            if forced.resource == resource and any(
+                holder == owner and token in (None, ended) for holder, ended in forced.holds
             ):
-                return one.reason
+                return forced.reason
         return None
 
     def _follow(self) -> None:
         """Removes leases that an operator ended, so that nobody waits for them."""
-        for one in self._machine.state.forced:
-            if one.index > self._followed_to:
-                name = one.resource.encode()
+        for forced in self._machine.state.forced:
+            if forced.index > self._followed_to:
+                name = forced.resource.encode()
                 lock = self._keys.partition_of(name).lock + name
-                for owner, token in one.holds:
+                for owner, token in forced.holds:
                     self._leases.ended(lock, owner.encode(), token)
-                self._followed_to = one.index
+                self._followed_to = forced.index

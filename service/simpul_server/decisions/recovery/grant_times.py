@@ -13,7 +13,7 @@ from simpul_server.runtime.clock import steady_s
 
 KEPT_MAX = 256
 """Number of samples kept for each partition."""
-INEXACT_MOST = 0.2
+AGE_ERROR_MAX = 0.2
 """The fraction by which an age may be underestimated, so that few samples cover a long time."""
 
 
@@ -22,7 +22,7 @@ class GrantTimes:
         self._seen: list[list[tuple[int, float]]] = [[] for _ in range(PARTITIONS)]
         """For each partition: tokens in rising order, and when this node first knew them as the highest."""
 
-    def look(self, highest: Iterable[int]) -> None:
+    def sample(self, highest: Iterable[int]) -> None:
         """Record the highest tokens of all partitions, in the order of partitions."""
         now = steady_s()
         for seen, token in zip(self._seen, highest, strict=True):
@@ -44,6 +44,6 @@ def _thinned(seen: list[tuple[int, float]], now: float) -> list[tuple[int, float
     kept = [seen[-1]]
     for moment, (_, older_at) in zip(seen[-2:0:-1], seen[-3::-1], strict=True):
         newer_at = kept[-1][1]
-        if newer_at - older_at > INEXACT_MOST * (now - older_at):
+        if newer_at - older_at > AGE_ERROR_MAX * (now - older_at):
             kept.append(moment)
     return [seen[0], *reversed(kept)]

@@ -32,7 +32,7 @@ class HighestTokens:
         """Add the result of `all` from another node. It is empty if that node has an earlier release."""
         for number, token in enumerate(numbers):
             self._numbers[number] = max(self._numbers[number], token)
-        self.grant_times.look(self._numbers)
+        self.grant_times.sample(self._numbers)
 
     def all(self) -> tuple[int, ...]:
         """The highest tokens in the order of partitions."""

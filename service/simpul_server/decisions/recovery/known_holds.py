@@ -38,7 +38,7 @@ class Page(msgspec.Struct, array_like=True, frozen=True):
 
 
 _encode = msgspec.msgpack.Encoder().encode
-_decode_question = msgspec.msgpack.Decoder(Question).decode
+_decode_request = msgspec.msgpack.Decoder(Question).decode
 _decode_page = msgspec.msgpack.Decoder(Page).decode
 
 
@@ -59,14 +59,14 @@ class KnownHolds:
         connection = Connection(self._member.network, node, PAGE_BYTES_MAX)
         try:
             while not pages or len(pages[-1][1].holds) == PAGE_HOLDS:
-                question = Question(generation, len(pages))
+                request = Question(generation, len(pages))
                 if node == self._member.id:
-                    page = await self._page(node, question)
+                    page = await self._page(node, request)
                 else:
-                    answer = await connection.post(PATH, _encode(question), DEADLINE_S)
-                    if answer.refusal:
+                    response = await connection.post(PATH, _encode(request), DEADLINE_S)
+                    if response.refusal:
                         return []
-                    page = _decode_page(answer.body)
+                    page = _decode_page(response.body)
                 pages.append((steady_s(), page))
         except (Unreachable, NotCommitted, msgspec.DecodeError):
             return []
@@ -74,28 +74,28 @@ class KnownHolds:
             connection.close()
         return pages
 
-    async def answer(self, asking: NodeId, body: bytes) -> bytes:
+    async def handle(self, requester: NodeId, body: bytes) -> bytes:
         """Handle the leader's request. Raises RaftMessageInvalid or NotCommitted."""
         try:
-            question = _decode_question(body)
+            request = _decode_request(body)
         except msgspec.DecodeError as error:
             raise RaftMessageInvalid(reason=f"not a valid request for holds: {error}") from None
-        return _encode(await self._page(asking, question))
+        return _encode(await self._page(requester, request))
 
-    async def _page(self, asking: NodeId, question: Question) -> Page:
-        if self._member.machine.state.generation < question.generation:
+    async def _page(self, requester: NodeId, request: Question) -> Page:
+        if self._member.machine.state.generation < request.generation:
             await self._member.decisions.confirm_read(DEADLINE_S)
         # From here on, this node grants nothing under an older generation.
-        if self._member.machine.state.generation != question.generation or not self._is_settled():
+        if self._member.machine.state.generation != request.generation or not self._is_settled():
             raise NotCommitted(reason="this node does not yet know all leases that it granted before that generation")
-        expected, unread = self._reading.pop(asking, (None, iter(())))
-        if question.page == 0:
+        expected, unread = self._reading.pop(requester, (None, iter(())))
+        if request.page == 0:
             unread = self._leases.known()
-        elif question != expected:
+        elif request != expected:
             raise NotCommitted(reason="pages must be requested in order")
         holds = list(islice(unread, PAGE_HOLDS))
         if len(holds) == PAGE_HOLDS:
-            self._reading[asking] = Question(question.generation, question.page + 1), unread
+            self._reading[requester] = Question(request.generation, request.page + 1), unread
         now = steady_s()
         left_ms = max(0, ceil((self._leases.forgotten_end_at - now) * 1000))
         return Page(holds, left_ms, int((now - self._leases.forgot_at) * 1000) if left_ms else 0)

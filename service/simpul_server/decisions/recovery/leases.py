@@ -177,7 +177,7 @@ class Leases:
             self.forget(running.pop(next(iter(running))).ends_at)
 
     def ended(self, lock: bytes, owner: bytes, token: int, exits: int = ENDED) -> None:
-        """Record that Redis has ended the hold with this token, at its release number `exits`. A later grant to the same
+        """Record that Redis has ended the hold with this token, at release number `exits`. A later grant to the same
         owner stays, because the two replies may arrive in any order. So does a hold that was taken more often than
         that: it was restored without this node, with too low a count."""
         found, mode = self._running.get((lock, owner)), ""
@@ -187,7 +187,7 @@ class Leases:
         self._released.append((lock, owner, token, mode, exits, b"", 0))
 
     def released_once(self, lock: bytes, owner: bytes, token: int, left: HoldDetails) -> None:
-        """Record a release of a re-entrant hold that its owner still has. The exits may include those of entries that no
+        """Record a release of a re-entrant hold that its owner still has. The exits may belong to entries that no
         node knows of, so the entries are recorded with them."""
         if left.exits:  # see UNCOUNTED
             self._released.append((lock, owner, token, "", left.exits, left.last_release, left.entries))
@@ -224,16 +224,23 @@ class Leases:
 
     def inherit(self, holds: Iterable[KnownHold], known_at: float) -> None:
         """Take over what an earlier process of this node knew at `known_at`."""
-        for one in holds:
-            which = one.lock, one.owner
-            if not one.ttl_ms:
-                self._released.append((*which, one.token, one.mode, one.exits, one.last_release, one.entries))
+        for hold in holds:
+            which = hold.lock, hold.owner
+            if not hold.ttl_ms:
+                self._released.append((*which, hold.token, hold.mode, hold.exits, hold.last_release, hold.entries))
                 continue
-            fixed = one.permits, one.limit, one.hold_left_ms, one.first_token
-            details = HoldDetails(one.entries - one.exits, *fixed, one.exits, one.last_release)
-            ends_at, certain_until = known_at + one.left_ms / 1000, known_at + one.certain_ms / 1000
+            fixed = hold.permits, hold.limit, hold.hold_left_ms, hold.first_token
+            details = HoldDetails(hold.entries - hold.exits, *fixed, hold.exits, hold.last_release)
+            ends_at, certain_until = known_at + hold.left_ms / 1000, known_at + hold.certain_ms / 1000
             self._running[which] = _Granted(
-                one.token, one.mode, one.ttl_ms, ends_at, certain_until, ends_at + KEPT_BEYOND_END_S, known_at, details
+                hold.token,
+                hold.mode,
+                hold.ttl_ms,
+                ends_at,
+                certain_until,
+                ends_at + KEPT_BEYOND_END_S,
+                known_at,
+                details,
             )
         self.forgot_at = steady_s()  # the times of the requests are not known, so these records prove nothing
 

@@ -28,7 +28,11 @@ def decision_metrics(authority: Authority) -> Iterator[Metric]:
             "Remaining time in which no lock is granted after a loss of data. 0 on all nodes except the leader.",
             authority.reconciler.quarantine_left_s(),
         ),
-        ("simpul_partitions_owned", "Partitions for which this node runs the background tasks.", len(authority.owned())),
+        (
+            "simpul_partitions_owned",
+            "Partitions for which this node runs the background tasks.",
+            len(authority.owned()),
+        ),
     )
     member = authority.member
     yield from _gauges(member)

@@ -18,7 +18,7 @@ from simpul_server.runtime.throttled_call import ThrottledCall
 from simpul_server.store.connection.link import Link
 from simpul_server.store.topology.primaries import Primaries
 
-REDIS_ANSWERS_S = 0.5
+REDIS_TIMEOUT_S = 0.5
 """How many seconds to wait for Redis."""
 REPAIR_S = 0.5
 """How many seconds to wait for the repair of a lost counter. A longer wait could make a readiness probe time out."""
@@ -56,7 +56,7 @@ class NodeHealth(NamedTuple):
         return len(self.partitions.astray) == PARTITIONS
 
 
-class _Look(NamedTuple):
+class _Probe(NamedTuple):
     """The state of one primary: the error with which it refuses requests, if any, and its data about its partitions."""
 
     refusal: SimpulError | None
@@ -80,19 +80,19 @@ class ProbedHealth:
 
 async def check(primaries: Primaries, authority: Authority) -> NodeHealth:
     """Probe Redis now, without modifying it."""
-    looks, shown = await _look(primaries, authority)
+    probes, shown = await _probe_all(primaries, authority)
     astray = _astray(shown)
-    damaged = [*astray, *(number for one in looks for number in (*one.lost_tokens, *one.lost_versions))]
+    damaged = [*astray, *(number for probe in probes for number in (*probe.lost_tokens, *probe.lost_versions))]
     if damaged and await _ask_for_repair(authority, damaged, None if astray else REPAIR_S):
-        looks, shown = await _look(primaries, authority)
-    refusals = [(one.refusal, one.partitions) for one in looks if one.refusal is not None and one.partitions]
+        probes, shown = await _probe_all(primaries, authority)
+    refusals = [(probe.refusal, probe.partitions) for probe in probes if probe.refusal is not None and probe.partitions]
     if unfenced := _refusal_for_lost(authority, _astray(shown)):
         refusals.append((unfenced, len(shown.astray)))
     store, concerned = max(refusals, key=lambda refusal: refusal[1], default=(None, 0))
     full = [link.memory.refusal for link in primaries.table if link.memory.refusal is not None]
     storing, concerned_of_storing = (store, concerned) if store or not full else (full[0], len(full))
-    locks = store or _refusal_of_locks(authority, looks, shown)
-    caches = _refusal_for_lost(authority, [number for one in looks for number in one.lost_versions])
+    locks = store or _refusal_of_locks(authority, probes, shown)
+    caches = _refusal_for_lost(authority, [number for probe in probes for number in probe.lost_versions])
     is_stranded = concerned == PARTITIONS and steady_s() - authority.delegation.heard_at_s > LEADERLESS_S
     return NodeHealth(store, concerned, locks, storing, concerned_of_storing, caches, shown, is_stranded)
 
@@ -114,23 +114,23 @@ async def _ask_for_repair(authority: Authority, partitions: list[int], within_s:
         return False
 
 
-async def _look(primaries: Primaries, authority: Authority) -> tuple[list[_Look], PartitionsView]:
-    looks = await asyncio.gather(*(_look_at(link, primaries, authority) for link in dict.fromkeys(primaries.table)))
-    found = {number: keys for one in looks for number, keys in one.keys.items()}
-    return looks, inspection.partitions(found, authority.fence)
+async def _probe_all(primaries: Primaries, authority: Authority) -> tuple[list[_Probe], PartitionsView]:
+    probes = await asyncio.gather(*(_probe(link, primaries, authority) for link in dict.fromkeys(primaries.table)))
+    found = {number: keys for probe in probes for number, keys in probe.keys.items()}
+    return probes, inspection.partitions(found, authority.fence)
 
 
-async def _look_at(link: Link, primaries: Primaries, authority: Authority) -> _Look:
+async def _probe(link: Link, primaries: Primaries, authority: Authority) -> _Probe:
     partitions = primaries.partitions_of(link)
     keys: dict[int, PartitionKeys] = {}
     refusal = link.barrier.refusal if link.barrier else None
     if not link.is_up:
-        return _Look(link.refusal, len(partitions), keys)
+        return _Probe(link.refusal, len(partitions), keys)
     # These are captured before Redis is read, because a token that is issued in between is higher than the counter.
     generation = authority.fence.generation
     floors = {p.number: authority.fence.tokens.floor(p, generation) for p in partitions}
     try:
-        async with asyncio.timeout(REDIS_ANSWERS_S):
+        async with asyncio.timeout(REDIS_TIMEOUT_S):
             keys = await inspection.read_partitions(primaries, link)
             if partitions:
                 await authority.fence_scripts.try_write(link, partitions[0], authority.fence.text)
@@ -139,19 +139,19 @@ async def _look_at(link: Link, primaries: Primaries, authority: Authority) -> _L
     except SimpulError as error:
         refusal = error
     except TimeoutError:
-        refusal = OutcomeUnknown(reason=f"Redis did not respond within {REDIS_ANSWERS_S:g} s")
+        refusal = OutcomeUnknown(reason=f"Redis did not respond within {REDIS_TIMEOUT_S:g} s")
     first_version = generation << COUNTER_BITS
     lost_tokens = tuple(number for number, found in keys.items() if found.next_token <= floors.get(number, 0))
     lost_versions = tuple(number for number, found in keys.items() if found.last_version < first_version)
-    return _Look(refusal, len(partitions), keys, lost_tokens, lost_versions)
+    return _Probe(refusal, len(partitions), keys, lost_tokens, lost_versions)
 
 
-def _refusal_of_locks(authority: Authority, looks: list[_Look], shown: PartitionsView) -> SimpulError | None:
+def _refusal_of_locks(authority: Authority, probes: list[_Probe], shown: PartitionsView) -> SimpulError | None:
     try:
         authority.delegation.check()
     except NoDelegation as error:
         return error
-    if lost := _refusal_for_lost(authority, [number for one in looks for number in one.lost_tokens]):
+    if lost := _refusal_for_lost(authority, [number for probe in probes for number in probe.lost_tokens]):
         return lost
     return LocksHeldBack(left_ms=shown.quarantine_left_ms) if shown.quarantine_left_ms > 0 else None
 

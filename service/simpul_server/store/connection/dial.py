@@ -20,7 +20,7 @@ from simpul_server.runtime.host_lookup import look_up
 from simpul_server.runtime.shielding import shielded
 from simpul_server.settings.redis_url import Server
 from simpul_server.store.connection import tls
-from simpul_server.store.connection.redis_error_texts import own_words
+from simpul_server.store.connection.redis_error_texts import explain_error
 from simpul_server.store.connection.redis_permissions import refused_command
 
 HANDSHAKE_S_MAX = 10.0
@@ -32,7 +32,7 @@ class DialError(Exception):
 
 
 class Line:
-    """An established connection. `let_go` ends its use by redis-py."""
+    """An established connection. `detach` ends its use by redis-py."""
 
     def __init__(self, connection: Any, server: Server) -> None:
         self._connection = connection
@@ -49,7 +49,7 @@ class Line:
         with _translated_errors(self._server):
             return await self._connection.read_response()
 
-    def let_go(self) -> asyncio.Transport:
+    def detach(self) -> asyncio.Transport:
         """Take the connection from redis-py. It must get another protocol in the same event-loop iteration. Raises
         DialError if the connection has ended: the event loop has already notified redis-py, and would never notify the
         new protocol."""
@@ -125,16 +125,16 @@ async def _finish_despite_cancel(line: Line, handshake: Coroutine[Any, Any, None
 
 @contextmanager
 def _translated_errors(server: Server) -> Iterator[None]:
-    """Turns the errors of redis-py and of the event loop into ours."""
+    """Translates the errors of redis-py and of the event loop."""
     try:
         yield
     except NoPermissionError as error:
-        raise refused_command(server, str(error)) or DialError(own_words(f"NOPERM {error}")) from error
+        raise refused_command(server, str(error)) or DialError(explain_error(f"NOPERM {error}")) from error
     except (AuthenticationError, ResponseError) as error:
         # redis-py has removed the word that identifies the error.
         word = "WRONGPASS" if urlsplit(server.url).password else "NOAUTH"
         text = f"{word} {error}" if isinstance(error, AuthenticationError) else str(error)
-        raise DialError(own_words(text)) from error
+        raise DialError(explain_error(text)) from error
     except (RedisError, OSError) as error:
         raise DialError(str(error)) from error
     except RuntimeError as error:

@@ -26,22 +26,22 @@ from simpul_server.error_registry import (
     StoreUnsettled,
 )
 from simpul_server.errors import SimpulError
-from simpul_server.store.connection.redis_error_texts import own_words
+from simpul_server.store.connection.redis_error_texts import explain_error
 
 ErrorFactory = Callable[[str, str], SimpulError]
 """Creates the error for the caller, from the text of the reply and the server's address."""
 
 
 def _read_only(text: str, _: str) -> SimpulError:
-    return StoreReadOnly(reason=own_words(text))
+    return StoreReadOnly(reason=explain_error(text))
 
 
 def _unsettled(text: str, _: str) -> SimpulError:
-    return StoreUnsettled(reason=own_words(text))
+    return StoreUnsettled(reason=explain_error(text))
 
 
 def _refused(text: str, address: str) -> SimpulError:
-    return StoreRefused(reason=f"{own_words(text)} ({address})")
+    return StoreRefused(reason=f"{explain_error(text)} ({address})")
 
 
 _AT_THE_FIRST_WRITE: dict[str, ErrorFactory] = {
@@ -55,7 +55,7 @@ _AT_THE_FIRST_WRITE: dict[str, ErrorFactory] = {
 _BEFORE_THE_SCRIPT: dict[str, ErrorFactory] = {
     "LOADING": lambda _, __: StoreLoading(),
     "MASTERDOWN": _read_only,
-    "BUSY": lambda text, address: StoreUnavailable(address=address, reason=own_words(text)),
+    "BUSY": lambda text, address: StoreUnavailable(address=address, reason=explain_error(text)),
     "MOVED": _unsettled,
     "ASK": _unsettled,
     "TRYAGAIN": _unsettled,
@@ -82,7 +82,7 @@ def typed_error(text: str, address: str) -> SimpulError:
     if meaning is None and _PLACE not in text:
         meaning = _BEFORE_THE_SCRIPT.get(word)
     if meaning is None:
-        return OutcomeUnknown(reason=f"Redis aborted it, possibly after some of its writes: {own_words(bare)}")
+        return OutcomeUnknown(reason=f"Redis aborted it, possibly after some of its writes: {explain_error(bare)}")
     return meaning(bare, address)
 
 

@@ -22,7 +22,7 @@ async def read_info(line: Line, timeout_s: float) -> bytes:
     async with asyncio.timeout(timeout_s):
         info = await line.execute("INFO")
     if not isinstance(info, bytes):
-        raise DialError("it does not answer INFO as Redis does")
+        raise DialError("its reply to INFO is not that of a Redis server")
     return info
 
 

@@ -264,7 +264,7 @@ class Link(background.Daemon, work="redis link"):
         try:
             info = await read_info(line, settings.timeout_s)
             found = identity.parse(info)
-            multiplexer.attach(line.let_go())
+            multiplexer.attach(line.detach())
             await self._examine(lambda *words: multiplexer.send(hiredis.pack_command(words)), server, info)
             if not found.is_complete and found == self._last_admitted:
                 # It may have restarted or failed over, and only the token counters can show that. A grant through

@@ -3,7 +3,7 @@
 The memory that publishes and puts leave free is for locks and consumers. The memory that long leases leave free is for
 short ones, which free it within a minute. So a client that takes very many locks for a day does not block the others.
 
-Evictable cache values give way before anything is refused. With the default limit of 85 %, they are evicted from 75 %
+Cache values are evicted before anything is refused. With the default limit of 85 %, evictable ones go from 75 %
 down to 73 %, and writes of them are skipped from 80 %. So they never take the memory that a publish needs.
 
 At `maxmemory`, Redis refuses every write, even one that would later free memory. So a node refuses requests that make
@@ -88,7 +88,7 @@ class MemoryLimit:
 
     @contextmanager
     def writing_evictable(self, size: int) -> Iterator[None]:
-        """Count an evictable write during its call and afterwards. A poll that is answered in between may not show
+        """Count an evictable write during its call and afterwards. A poll that completes in between may not show
         it."""
         self._evictable_in_flight += size
         try:

@@ -212,7 +212,7 @@ class Multiplexer(asyncio.Protocol):
         if self._transport is None:
             return
         now_s = self._loop.time()
-        if self._waiting and not self._has_answer():
+        if self._waiting and not self._is_readable():
             self._silent_from_s = self._silent_from_s or now_s
             self._silent_until_s = now_s
         is_silent = self._silent_until_s - self._silent_from_s > LONG_ROUND_S
@@ -223,7 +223,7 @@ class Multiplexer(asyncio.Protocol):
         if self._held or (self._was_long and self._waiting):
             self._schedule_poll()
 
-    def _has_answer(self) -> bool:
+    def _is_readable(self) -> bool:
         """Whether the socket has data from Redis."""
         assert self._transport is not None  # noqa: S101 - see `_poll_redis`
         poll = system_calls.poll()
@@ -291,7 +291,7 @@ class Multiplexer(asyncio.Protocol):
             return
         is_late = self._loop.time() - self._progress_at > self._timeout_s
         if is_late and suspicious:
-            self.close(f"Redis did not answer for {self._timeout_s:g} s")
+            self.close(f"Redis did not respond for {self._timeout_s:g} s")
             return
         if not is_late:
             self._sent_by_watch.append(self._replies + len(self._waiting))
@@ -305,7 +305,7 @@ class Multiplexer(asyncio.Protocol):
     def _time_out_overdue(self) -> None:
         for future in islice(self._waiting, self._pending_since(checks=self._sent_by_watch.maxlen or 1)):
             if not future.done() and future not in self._own:
-                future.set_exception(OutcomeUnknown(reason=f"Redis did not answer it within {self._timeout_s:g} s"))
+                future.set_exception(OutcomeUnknown(reason=f"Redis did not respond within {self._timeout_s:g} s"))
 
     def _watch_in(self, pause_s: float, *, suspicious: bool = False) -> None:
         self._watchdog = self._loop.call_later(pause_s, lambda: self._watch(suspicious=suspicious))

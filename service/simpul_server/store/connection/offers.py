@@ -36,7 +36,7 @@ class Promise(Enum):
     ONE_HOLDER = "a lock has one holder"
     NOTHING_EVICTED = "leases, outcomes of requests and cached values last as long as they should"
     MESSAGES_KEPT = "an acknowledged message is kept"
-    ROOM_FOR_LOCKS = "locks and consumers go on when publishes and puts have filled Redis"
+    ROOM_FOR_LOCKS = "locks and consumers keep working when publishes and puts have filled Redis"
 
 
 _BY_EVICTION = (Promise.ONE_HOLDER, Promise.NOTHING_EVICTED, Promise.MESSAGES_KEPT)

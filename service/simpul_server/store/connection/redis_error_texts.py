@@ -20,7 +20,7 @@ _MEANINGS = {
     "MISCONF": "it cannot save its data to disk",
     "MOVED": "a cluster slot has moved to another server",
     "NOAUTH": "it requires a password, and REDIS_URL has none",
-    "NOPERM": "the user of REDIS_URL lacks a right",
+    "NOPERM": "the user of REDIS_URL lacks a permission",
     "NOREPLICAS": "too few replicas are connected to it",
     "OOM": "it is out of memory",
     "READONLY": "it is a replica",
@@ -40,7 +40,7 @@ _PHRASES = {
 _logged: dict[str, float] = {}
 
 
-def own_words(text: str) -> str:
+def explain_error(text: str) -> str:
     """An explanation that continues a sentence about Redis, "it ...". The original text is logged, each one at most
     once a minute.
     """
@@ -53,4 +53,4 @@ def own_words(text: str) -> str:
     known = next((meaning for word, meaning in _MEANINGS.items() if word in text.split()), "")
     plain = text.lower().replace("`", "'")
     known = known or next((meaning for phrase, meaning in _PHRASES.items() if phrase in plain), "")
-    return known or "it met an error that the log of this node shows"
+    return known or "it returned an error; see this node's log"

@@ -1,8 +1,8 @@
 """Receives what scripts publish. It uses one connection, and passes messages directly from hiredis to the handlers:
 every put sends a message to every node, so a message may cost only microseconds.
 
-Redis does not store publications for a subscriber that is not connected. So parts that must not miss a message start
-over: `on_up` runs each time when every channel is subscribed again. A part that needs to know more precisely since when
+Redis does not store publications for a disconnected subscriber. So components that must not miss a message start
+over: `on_up` runs whenever all channels are subscribed again. A component that needs to know exactly since when
 its own channel is subscribed gives `hear` a function for that.
 """
 
@@ -160,7 +160,7 @@ class Subscriber(background.Daemon, work="redis subscriber"):
             if self._validate is not None:
                 self._is_current = await self._validate(server, line)
                 self.follow()
-            transport = line.let_go()
+            transport = line.detach()
             transport.set_protocol(protocol)
             subscribed_to = dict.fromkeys(self._handlers)
             parts: Any = (b"SUBSCRIBE", *subscribed_to)

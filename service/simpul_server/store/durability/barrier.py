@@ -43,7 +43,7 @@ _pack: Callable[[tuple[Any, ...]], bytes] = hiredis.pack_command
 _INFO = _pack(("INFO", "replication"))
 _WAIT_FOR_FSYNC = _pack(("WAITAOF", 1, 0, FSYNC_WAIT_MS))
 _WRITE = "redis.call('DEL', KEYS[1]) redis.call('SET', KEYS[1], '') return redis.call('DEL', KEYS[1])"
-"""It leaves no key. A full Redis lets a script go on that has begun with DEL."""
+"""It leaves no key. A full Redis lets a script continue if it began with DEL."""
 
 
 class Copies(NamedTuple):
@@ -281,7 +281,7 @@ class Barrier:
                 raise DialError("another server is at that address")
             timeout_s = self._timeout_s + (WAIT_MS + FSYNC_WAIT_MS * self.copies.is_on_disk) / 1000
             multiplexer = Multiplexer(address=server.address, in_flight_max=100, timeout_s=timeout_s, on_lost=forget)
-            multiplexer.attach(line.let_go())
+            multiplexer.attach(line.detach())
         except BaseException:
             line.close()
             raise

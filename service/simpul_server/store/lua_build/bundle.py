@@ -113,7 +113,7 @@ def _layouts(path: Path) -> tuple[int, tuple[int, ...]]:
     document = tomllib.loads(path.read_text(encoding="utf-8"))
     writes, reads = document.get("writes", 0), document.get("reads")
     if not isinstance(reads, list) or not all(isinstance(layout, int) for layout in reads) or writes not in reads:
-        raise BundleError(f"{path}: says 'writes = N' and 'reads = [N, ...]', N among them")
+        raise BundleError(f"{path}: must have 'writes = N' and 'reads = [N, ...]', N among them")
     return int(writes), tuple(reads)
 
 
@@ -221,7 +221,7 @@ class _NameResolver:
         if code is not None:
             return code if code in _TABLES else f'"{code.lower()}"'
         if by_number:
-            raise BundleError(f"{self._header.name}: {found[0]} has a name in the header: say {by_number}.name")
+            raise BundleError(f"{self._header.name}: {found[0]} has a name in the header: use {by_number}.name")
         if table == "FIRST":
             return str(self._first(name))
         if table == "KEYS" and name in self._groups:

@@ -247,7 +247,7 @@ def _read_module(name: str, text: str) -> Module:
         values = _VALUE.findall(_own_comment(statement).partition(" = ")[2])
         if len(values) != len(defined):
             raise BundleError(f"{name}: {defined[0]} is neither a function nor a number or a text")
-        definitions.update({one: Definition(name, "", value) for one, value in zip(defined, values, strict=True)})
+        definitions.update({word: Definition(name, "", value) for word, value in zip(defined, values, strict=True)})
     return Module(uses, {reply.code: reply for reply in replies_of(name, _replies_in(code))}, definitions, code)
 
 

@@ -26,7 +26,7 @@ class Changes:
         self.are_made = are_made
 
     def note(self) -> None:
-        """Note that a call has changed something."""
+        """Record that a call has changed something."""
         self.are_made = True
 
     def __enter__(self) -> Changes:

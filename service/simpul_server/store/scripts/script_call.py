@@ -15,7 +15,7 @@ from simpul_server.store.scripts.script_reply import ReadReply, Unfit, readers_o
 
 _NOT_USED = (b"", "", b"0", "0", 0)
 """Values that can be left out if a script has no such argument."""
-_SENT_BY_ITSELF = {
+_IMPLICIT = {
     "fence": "_fence",
     "fingerprint": "_request.fingerprint",
     "keep_ms": "(_request.keep_ms or _cluster.keep_ms)",
@@ -32,9 +32,9 @@ class Script(NamedTuple):
     """Whether Redis stores what is sent. Such a call is refused while Redis is nearly full."""
     rank: Rank = Rank.OWN
     is_relied_on: bool = False
-    """Whether the answer of this read-only script waits for the replicas, as that of every other script does."""
+    """Whether the response of this read-only script waits for the replicas, as that of every other script does."""
     is_sent_at_once: bool = False
-    """Whether a call is worth a write of its own, and does not wait for the end of the event loop's turn."""
+    """Whether a call is flushed immediately instead of at the end of the event-loop iteration."""
 
 
 class Place(Protocol):
@@ -98,14 +98,14 @@ def commands_of(own: LuaScript, active: LuaScript) -> Commands:
 
 
 def _made(own: LuaScript, active: LuaScript, *, all_keys: bool) -> MakeCommand:
-    given = [one for one in own.args if not one.repeats and not _is_sent_by_itself(one, own)]
-    parameters = [one.name if one.default is None else f"{one.name}={one.default or repr(b'')}" for one in given]
+    given = [arg for arg in own.args if not arg.repeats and not _is_implicit(arg, own)]
+    parameters = [arg.name if arg.default is None else f"{arg.name}={arg.default or repr(b'')}" for arg in given]
     keys, count = _keys(active, all_keys=all_keys)
-    wanted = {one.name for one in active.args}
-    left_out = [f"*unused({one.name!r}, {one.name})" for one in given if one.name not in wanted]
-    arguments = _arguments(active, {one.name for one in given})
+    wanted = {arg.name for arg in active.args}
+    left_out = [f"*unused({arg.name!r}, {arg.name})" for arg in given if arg.name not in wanted]
+    arguments = _arguments(active, {arg.name for arg in given})
     parts = ["'EVALSHA'", repr(active.sha), count, *keys, "*_keys", *arguments, *left_out, "*_items"]
-    head = "lambda _of, _name, _request, _cluster, _fence, _keys, _items, *" + "".join(f", {one}" for one in parameters)
+    head = "lambda _of, _name, _request, _cluster, _fence, _keys, _items, *" + "".join(f", {arg}" for arg in parameters)
     source = f"{head if parameters else head.removesuffix(', *')}: ({', '.join(parts)})"
     made: MakeCommand = eval(source, {"unused": _unused, "_MARK": SUBSCRIPTION_MARK})  # noqa: S307 - made of checked names
     return made
@@ -113,9 +113,9 @@ def _made(own: LuaScript, active: LuaScript, *, all_keys: bool) -> MakeCommand:
 
 def _keys(script: LuaScript, *, all_keys: bool) -> tuple[list[str], str]:
     """Python source for the keys that do not repeat, and for the total number of keys."""
-    keys = [one for one in script.keys if not one.repeats]
+    keys = [arg for arg in script.keys if not arg.repeats]
     if not all_keys:
-        keys = [one for one in keys if not one.is_optional or one.name == "outcome"]
+        keys = [arg for arg in keys if not arg.is_optional or arg.name == "outcome"]
     found, count, always = [], "len(_keys)", 0
     for key in keys:
         form = key_form(key.name)
@@ -136,18 +136,18 @@ def _keys(script: LuaScript, *, all_keys: bool) -> tuple[list[str], str]:
 def _arguments(script: LuaScript, given: Collection[str]) -> list[str]:
     """Python source for the arguments that do not repeat. The last ones are not sent if they have no value."""
     sources, conditions = [], []
-    for one in script.args:
-        if one.repeats:
+    for arg in script.args:
+        if arg.repeats:
             continue
-        if one.name in given:
-            sources.append(one.name)
+        if arg.name in given:
+            sources.append(arg.name)
             # For a text, 0 is a value.
-            conditions.append(one.name if one.default else f"({one.name} or {one.name} == 0)")
-        elif _is_sent_by_itself(one, script):
-            sources.append(_SENT_BY_ITSELF[one.name])
+            conditions.append(arg.name if arg.default else f"({arg.name} or {arg.name} == 0)")
+        elif _is_implicit(arg, script):
+            sources.append(_IMPLICIT[arg.name])
             conditions.append("_request.fingerprint")
         else:
-            sources.append(repr((one.default or "").encode()))
+            sources.append(repr((arg.default or "").encode()))
             conditions.append("False")
     first = len(sources) - may_be_missing(script.args)
     cases = [
@@ -156,14 +156,14 @@ def _arguments(script: LuaScript, given: Collection[str]) -> list[str]:
     return [*sources[:first], f"*({' '.join(cases)} ())"] if cases else sources
 
 
-def _is_sent_by_itself(argument: Argument, script: LuaScript) -> bool:
+def _is_implicit(argument: Argument, script: LuaScript) -> bool:
     """Whether an argument is sent independently of a request id. `keep_ms` belongs to the request if there is also a
     fingerprint; elsewhere it is an ordinary argument.
     """
     is_of_request = argument.name != "keep_ms" or any(
-        one.name in ("fingerprint", "fingerprints") for one in script.args
+        arg.name in ("fingerprint", "fingerprints") for arg in script.args
     )
-    return argument.name in _SENT_BY_ITSELF and is_of_request
+    return argument.name in _IMPLICIT and is_of_request
 
 
 def _unused(name: str, value: object) -> tuple[()]:
@@ -176,6 +176,6 @@ def _check_items(kind: str, sent: Iterable[Argument], wanted: Iterable[Argument]
     """Checks that repeated arguments are the same in both scripts, because a call does not mark where one item ends.
     Raises Unfit.
     """
-    sends, repeats = ([one.name for one in side if one.repeats] for side in (sent, wanted))
+    sends, repeats = ([arg.name for arg in side if arg.repeats] for side in (sent, wanted))
     if sends != repeats:
         raise Unfit(f"the repeated {kind} {', '.join(repeats or sends)}")

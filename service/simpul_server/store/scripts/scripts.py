@@ -24,7 +24,7 @@ from simpul_server.runtime.histogram import LatencyHistogram
 from simpul_server.store.connection.error_replies import is_lack_of_rights, refusal, typed_error
 from simpul_server.store.connection.link import Link
 from simpul_server.store.connection.memory_limit import LOCK_BYTES, MemoryLimit
-from simpul_server.store.connection.redis_error_texts import own_words
+from simpul_server.store.connection.redis_error_texts import explain_error
 from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet, shipped
 from simpul_server.store.scripts.script_call import ClusterValues, Commands, Place, Request, Script, commands_of
 from simpul_server.store.scripts.script_reply import Reply, Unfit
@@ -48,7 +48,7 @@ class _Call:
     """Those of the script to which it was last sent. Another one may be active when the reply arrives."""
 
 
-_SENT_AGAIN_AT_MOST = 2
+_RESENDS_MAX = 2
 """Two, because a new generation may begin while a call is repeated due to the previous one."""
 
 
@@ -89,8 +89,8 @@ class Scripts:
             self._active, self._commands = script_set.scripts, {}
         self._version, self.generation, self._fence = script_set.version, generation, fence
 
-    def are_on_one_server(self, one: Partition, other: Partition) -> bool:
-        return self._links[one.number] is self._links[other.number]
+    def are_on_one_server(self, first: Partition, other: Partition) -> bool:
+        return self._links[first.number] is self._links[other.number]
 
     def is_nearly_full(self, partition: Partition) -> bool:
         """Whether calls that need memory are refused there now."""
@@ -101,7 +101,7 @@ class Scripts:
         return self._links[partition.number].memory
 
     def is_prompt(self, script: Script, partition: Partition) -> bool:
-        """Whether a call would be sent now, and its answer would wait for no replica or disk."""
+        """Whether a call would be sent now, and its response would wait for no replica or disk."""
         link = self._links[partition.number]
         return link.barrier is None and link.has_room(script.rank)
 
@@ -116,7 +116,7 @@ class Scripts:
     def accepts(self, script: Script, argument: str) -> bool:
         """Whether the active script has this argument. During an upgrade, it may be that of an earlier release."""
         active = self._active.get(script.name)
-        return active is not None and any(one.name == argument for one in active.args)
+        return active is not None and any(arg.name == argument for arg in active.args)
 
     def require(self, script: Script, feature: str) -> None:
         """Check that the active set has the script with which a feature came. Raises the same errors as a call."""
@@ -206,20 +206,20 @@ class Scripts:
 
     async def _recover(self, call: _Call, link: Link, reply: Any) -> Reply:
         """Sends the call again after the fence was brought up to date. The refused call had changed nothing."""
-        for _ in range(_SENT_AGAIN_AT_MOST):
-            reply = await self._despite_errors(call, link, reply)
+        for _ in range(_RESENDS_MAX):
+            reply = await self._resend_after_errors(call, link, reply)
             if reply[0] not in FENCE_REFUSALS:
                 return call.commands.readers[reply[0]](reply)
             if not await self._fences.refused(reply[1] if len(reply) > 1 else None, call.place.partition.number):
                 raise self._fence_error(call.place.partition, reply)
             link = self._links[call.place.partition.number]
             reply = await link.send(self._packed(call))
-        reply = await self._despite_errors(call, link, reply)
+        reply = await self._resend_after_errors(call, link, reply)
         if reply[0] in FENCE_REFUSALS:
             raise self._fence_error(call.place.partition, reply)
         return call.commands.readers[reply[0]](reply)
 
-    async def _despite_errors(self, call: _Call, link: Link, reply: Any) -> Any:
+    async def _resend_after_errors(self, call: _Call, link: Link, reply: Any) -> Any:
         """Sends the call again as long as errors say that it did not run and that the cause can be solved.
 
         An unknown script is loaded, once for every primary on the way. Errors of a cluster say where to send the call.
@@ -250,7 +250,7 @@ class Scripts:
         sha = await link.execute("SCRIPT", "LOAD", self._active_script(name).source)
         if isinstance(sha, hiredis.ReplyError):
             raise self._typed(sha, link, may_have_written=False)
-        log.info("%s loaded again: Redis at %s had forgotten it", name, link.address)
+        log.info("%s reloaded: it was missing from the script cache of Redis at %s", name, link.address)
 
     def _fence_error(self, partition: Partition, reply: list[Any]) -> SimpulError:
         if (refusal := self._fences.refusal_of(partition.number)) is not None:
@@ -263,7 +263,7 @@ class Scripts:
         error = (typed_error if may_have_written else refusal)(str(reply), link.address)
         if isinstance(error, StoreReadOnly):
             # The primary became a replica. The new primary must be identified before it gets traffic.
-            link.reconnect(own_words(str(reply)))
+            link.reconnect(explain_error(str(reply)))
         elif is_lack_of_rights(str(reply)):
             link.doubt_rights()
         return error

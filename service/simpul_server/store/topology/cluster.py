@@ -15,7 +15,7 @@ from simpul_server.runtime import background
 from simpul_server.settings.redis_url import RedisUrl, Server, join, split
 from simpul_server.store.connection.dial import DialError, dial
 from simpul_server.store.connection.link import Link
-from simpul_server.store.connection.redis_error_texts import own_words
+from simpul_server.store.connection.redis_error_texts import explain_error
 from simpul_server.store.topology.ask_majority import survey
 from simpul_server.store.topology.cluster_map import View, owners, slot_of, view
 from simpul_server.store.topology.routes import GUEST_KEEP_S, Routes
@@ -64,7 +64,7 @@ class Redirection:
         if kind in ("MOVED", "ASK"):
             self._redirections += 1
             if self._redirections > REDIRECTIONS_MAX:
-                raise StoreUnsettled(reason=f"{own_words(error)}, after {REDIRECTIONS_MAX} redirections")
+                raise StoreUnsettled(reason=f"{explain_error(error)}, after {REDIRECTIONS_MAX} redirections")
             address = _target(rest, refused_by)
             if kind == "ASK":
                 return Hop(await self._wait_until_up(self._routes.guest(address), error), True)
@@ -72,7 +72,7 @@ class Redirection:
         elif kind in ("TRYAGAIN", "CLUSTERDOWN"):
             self._redirections = 0
             if kind == "CLUSTERDOWN":
-                self._cluster.look_again()
+                self._cluster.request_refresh()
             await self._pause(error)
         else:
             return None
@@ -81,7 +81,7 @@ class Redirection:
     async def _follow_moved(self, refused_by: Link, address: str, error: str) -> None:
         """Follows a MOVED. If the primary is connected already, this happens at once. Otherwise the map is read first,
         so that the new connection is admitted for all partitions of that primary."""
-        self._cluster.look_again()
+        self._cluster.request_refresh()
         if self._routes.knows(address):
             self._routes.point(dict.fromkeys(self._cluster.sharing_slot(self._partition), address))
             return
@@ -114,7 +114,7 @@ class Redirection:
     def _check_deadline(self, error: str) -> float:
         left_s = self._deadline - asyncio.get_running_loop().time()
         if left_s <= 0:
-            raise StoreUnsettled(reason=own_words(error))
+            raise StoreUnsettled(reason=explain_error(error))
         return left_s
 
 
@@ -139,7 +139,7 @@ class Cluster(background.Daemon, work="redis cluster map"):
         slot = self._slots[partition.number]
         return [number for number, other in self._slots.items() if other == slot]
 
-    def look_again(self) -> None:
+    def request_refresh(self) -> None:
         self._outdated.set()
 
     async def _run(self) -> None:

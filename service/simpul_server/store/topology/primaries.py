@@ -116,10 +116,10 @@ class Primaries(Routes):
         return Redirection(self.finder, partition) if isinstance(self.finder, Cluster) else None
 
     def heed(self, error: str) -> None:
-        """Handle an error reply that another part received. If it says that the map is outdated, the map is read again.
+        """Handle an error reply that another component received. Refreshes the map if the error shows it is stale.
         Other calls may be waiting for this one's work, and would not notice the change themselves."""
         if isinstance(self.finder, Cluster) and error.startswith(("MOVED", "CLUSTERDOWN")):
-            self.finder.look_again()
+            self.finder.request_refresh()
 
     def start(self) -> None:
         super().start()
@@ -173,7 +173,7 @@ def _clustered(url: RedisUrl, keys: Keys, settings: LinkSettings, rights: Rights
         def changed() -> None:
             primaries.settle()
             if not link.is_up:
-                cluster.look_again()
+                cluster.request_refresh()
 
         link = Link(locate, address, settings, rights, changed, server_at=url.server)
         return link

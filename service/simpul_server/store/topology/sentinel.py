@@ -99,6 +99,6 @@ class Sentinels:
         except DialError as error:
             raise DialError(f"{sentinel.address}: {error}") from error
         except (ValueError, KeyError, TypeError) as error:
-            raise DialError(f"{sentinel.address} did not answer as a sentinel does") from error
+            raise DialError(f"{sentinel.address} did not return a valid Sentinel reply") from error
         finally:
             line.close()

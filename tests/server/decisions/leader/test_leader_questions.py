@@ -14,7 +14,7 @@ from simpul_server.decisions.leader.leader_requests import (
 from simpul_server.decisions.leader.lost_disks import SILENT_MS, LostDisks
 from simpul_server.decisions.leader.node_status import NodeStatuses
 from simpul_server.decisions.node import leader_connection
-from simpul_server.decisions.node.leader_connection import LeaderConnection, NotAsked
+from simpul_server.decisions.node.leader_connection import LeaderConnection, NotDelivered
 from simpul_server.decisions.node.reports import Report
 from simpul_server.decisions.replicated.commands import RegisterNode
 from simpul_server.error_registry import DecisionUnknown, DiskInUse, DiskNotRegistered, NotCommitted, RaftMessageInvalid
@@ -48,7 +48,7 @@ class Leader:
         self.requests = LeaderRequests(runner, reconciler, LostDisks(runner, self.log.machine, decisions))
         self.soft_state = SimpleNamespace(leader=A)
         network: Any = None
-        connection = LeaderConnection(A, runner, network, {"/raft/office": self.requests.answer})
+        connection = LeaderConnection(A, runner, network, {"/raft/office": self.requests.handle})
         self.client = LeaderClient(connection, self.nobody)
 
     def leads(self) -> bool:
@@ -91,15 +91,15 @@ async def test_each_question_reaches_the_part_that_answers_it(leader: Leader) ->
 
 async def test_only_a_leader_answers_and_only_questions(leader: Leader) -> None:
     with pytest.raises(RaftMessageInvalid):
-        await leader.requests.answer(B, b"?")
+        await leader.requests.handle(B, b"?")
     leader.is_leading = False
-    with pytest.raises(NotCommitted, match="does not lead"):
+    with pytest.raises(NotCommitted, match="is not the leader"):
         await leader.client.activate("v", None, by="")
     assert leader.asked == []
 
 
 async def test_the_state_of_nodes_is_as_old_as_their_last_reports(leader: Leader) -> None:
-    leader.statuses.hear(Report(B, 3, 3_000, False, "set", {"set": ""}, {"redis": "up"}), leader.log.machine.state)
+    leader.statuses.record(Report(B, 3, 3_000, False, "set", {"set": ""}, {"redis": "up"}), leader.log.machine.state)
     for passed_ms, left_ms in ((2_000, 1_000), (4_000, 0)):
         await asyncio.sleep(2)
         shown = (await leader.client.nodes())[B]
@@ -156,7 +156,7 @@ async def test_a_node_that_was_moved_asks_the_leader_of_the_others() -> None:
     async def elsewhere() -> str:
         return A
 
-    silent = Silent(NotAsked("no leader"))
+    silent = Silent(NotDelivered("no leader"))
     connection: Any = silent
     client = LeaderClient(connection, elsewhere)
     for change, asked in ((client.move_member(B, A), A), (client.change_member("remove", B), None)):
@@ -168,7 +168,7 @@ async def test_a_node_that_was_moved_asks_the_leader_of_the_others() -> None:
 
 @pytest.mark.parametrize(
     ("leader", "answer", "error"),
-    [(None, None, "no leader is known"), (B, Answer("raft_stranger", b"a reason"), "refuses: a reason")],
+    [(None, None, "no leader is known"), (B, Answer("raft_stranger", b"a reason"), "refused the request: a reason")],
 )
 async def test_a_question_that_was_refused_was_not_asked(
     leader: str | None, answer: Answer | None, error: str, monkeypatch: pytest.MonkeyPatch
@@ -179,13 +179,13 @@ async def test_a_question_that_was_refused_was_not_asked(
     monkeypatch.setattr(leader_connection, "Connection", lambda *_: SimpleNamespace(post=post))
     runner: Any = SimpleNamespace(soft_state=SimpleNamespace(leader=leader))
     network: Any = None
-    with pytest.raises(NotAsked, match=error):
+    with pytest.raises(NotDelivered, match=error):
         await LeaderConnection(A, runner, network, {}).ask("/raft/office", b"", 1)
 
 
 @pytest.mark.parametrize(
     ("error", "of_nodes", "of_changes"),
-    [(NotAsked("no leader"), NotCommitted, NotCommitted), (Unreachable("lost"), NotCommitted, DecisionUnknown)],
+    [(NotDelivered("no leader"), NotCommitted, NotCommitted), (Unreachable("lost"), NotCommitted, DecisionUnknown)],
 )
 async def test_without_an_answer_a_change_is_in_doubt_only_if_a_leader_may_have_heard_of_it(
     error: Exception, of_nodes: Any, of_changes: Any

@@ -133,7 +133,7 @@ async def test_a_leader_that_is_to_lose_its_vote_hands_over_and_the_next_one_tak
     cluster: Cluster, change: str
 ) -> None:
     former = cluster.lead.id
-    assert await cluster.change(change, former) == f"{former} led, and has handed over"
+    assert await cluster.change(change, former) == f"{former} was the leader, and has transferred leadership"
     cluster.lead = await cluster.leader()
     assert await cluster.change(change, former) == "done"
     assert cluster.voters == {A, B, C} - {former}
@@ -178,7 +178,7 @@ class TestReplacing:
         await cluster.join(f"{cluster.one}#new")
         cluster.cut_off.clear()
         await asyncio.sleep(1)
-        assert await cluster.change("replace", cluster.one, cluster.one) == "it answers the leader"
+        assert await cluster.change("replace", cluster.one, cluster.one) == "it still responds to the leader"
         assert cluster.voters == {A, B, C}
 
     async def test_a_voter_that_answers_can_take_the_place_of_one_that_does_not(self, cluster: Cluster) -> None:
@@ -188,14 +188,14 @@ class TestReplacing:
 
     async def test_nothing_else_is_replaced(self, cluster: Cluster) -> None:
         await cluster.join(D)
-        assert await cluster.change("replace", cluster.one, AT_D) == "it answers the leader"
-        assert await cluster.change("replace", AT_D, cluster.one) == "it has no vote"
+        assert await cluster.change("replace", cluster.one, AT_D) == "it still responds to the leader"
+        assert await cluster.change("replace", AT_D, cluster.one) == "it is not a voter"
         assert await cluster.change("replace", "http://e", AT_D) == "member_unknown"
         assert await cluster.change("replace", cluster.one, "http://e") == "member_unknown"
         cluster.cut_off.add(cluster.one)
         assert await cluster.change("replace", cluster.one, cluster.one) == "member_behind"
         follower = cluster.all[cluster.other]
-        assert await cluster.change("replace", cluster.one, AT_D, at=follower) == "this node does not lead any more"
+        assert await cluster.change("replace", cluster.one, AT_D, at=follower) == "this node is no longer the leader"
         assert cluster.voters == {A, B, C}
 
     async def test_a_leader_that_stood_still_does_not_take_a_dead_node_for_the_new_one(self, cluster: Cluster) -> None:

@@ -37,7 +37,7 @@ class Leader:
 
     def hear(self, node: str, log_version: int) -> None:
         report = Report(node, 1, 0, False, "set", {NEW: ""}, {}, log_version=log_version)
-        self.statuses.hear(report, self.machine.state)
+        self.statuses.record(report, self.machine.state)
 
     async def refusal(self) -> type[SimpulError]:
         """Why nothing is moved. `MemberUnknown` comes after the check of the releases."""

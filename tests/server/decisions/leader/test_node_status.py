@@ -41,8 +41,8 @@ def report(node: str, generation: int = 2, old_leases_ms: int = 0, shipped: str 
 def test_nodes_that_have_said_count_with_what_they_said() -> None:
     clock, state = Clock(), state_of()
     node_statuses = NodeStatuses(clock)
-    node_statuses.hear(report(ONE, old_leases_ms=3_000), state)
-    node_statuses.hear(report(TWO, old_leases_ms=0), state)
+    node_statuses.record(report(ONE, old_leases_ms=3_000), state)
+    node_statuses.record(report(TWO, old_leases_ms=0), state)
     assert node_statuses.old_leases_left_ms(state) == 3_000
     clock.now += 2
     assert node_statuses.old_leases_left_ms(state) == 1_000
@@ -53,7 +53,7 @@ def test_nodes_that_have_said_count_with_what_they_said() -> None:
 def test_a_node_never_heard_counts_with_delegation_and_cover_from_when_the_office_was_taken() -> None:
     clock, state = Clock(), state_of()
     node_statuses = NodeStatuses(clock)
-    node_statuses.hear(report(ONE), state)
+    node_statuses.record(report(ONE), state)
     assert node_statuses.old_leases_left_ms(state) == WORST_MS
     clock.now += 5
     assert node_statuses.old_leases_left_ms(state) == WORST_MS - 5_000
@@ -63,11 +63,11 @@ def test_a_node_that_fell_silent_counts_from_when_it_was_heard_last() -> None:
     clock, state = Clock(), state_of(generation=1)
     node_statuses = NodeStatuses(clock)
     for node in (ONE, TWO):
-        node_statuses.hear(report(node, generation=1), state)
+        node_statuses.record(report(node, generation=1), state)
     clock.now += 60
-    node_statuses.hear(report(TWO, generation=1), state)
+    node_statuses.record(report(TWO, generation=1), state)
     later = state_of(generation=2)
-    node_statuses.hear(report(ONE), later)
+    node_statuses.record(report(ONE), later)
     assert node_statuses.old_leases_left_ms(later) == WORST_MS
 
 
@@ -75,11 +75,11 @@ def test_reports_under_an_older_generation_extend_nothing() -> None:
     """Or a node that cannot catch up would hold locks back for as long as it tries."""
     clock, state = Clock(), state_of(generation=1)
     node_statuses = NodeStatuses(clock)
-    node_statuses.hear(report(ONE, generation=1), state)
+    node_statuses.record(report(ONE, generation=1), state)
     later = state_of(generation=2)
-    node_statuses.hear(report(TWO), later)
+    node_statuses.record(report(TWO), later)
     clock.now += 30
-    node_statuses.hear(report(ONE, generation=1), later)
+    node_statuses.record(report(ONE, generation=1), later)
     assert node_statuses.old_leases_left_ms(later) == WORST_MS - 30_000
 
 
@@ -89,7 +89,7 @@ def test_a_new_leader_counts_reports_under_a_generation_that_its_log_has_not_com
     node_statuses = NodeStatuses(clock)
     clock.now += 1
     for node in (ONE, TWO):
-        node_statuses.hear(report(node), before)
+        node_statuses.record(report(node), before)
     assert node_statuses.old_leases_left_ms(state) == WORST_MS
 
 
@@ -97,7 +97,7 @@ def test_a_longer_announced_lease_is_reckoned_with() -> None:
     state = state_of()
     state.covers[TWO] = Cover(600_000, 7)
     node_statuses = NodeStatuses(Clock())
-    node_statuses.hear(report(ONE), state)
+    node_statuses.record(report(ONE), state)
     assert node_statuses.old_leases_left_ms(state) == DELEGATION_MS + 600_000
 
 
@@ -129,7 +129,7 @@ def test_the_leases_of_a_former_member_are_over_after_delegation_and_announced_l
     clock, state = Clock(), state_of()
     node_statuses = NodeStatuses(clock)
     clock.now += 5
-    node_statuses.hear(report(ONE), state)
+    node_statuses.record(report(ONE), state)
     clock.now += WORST_MS / 1000
     assert not node_statuses.has_outlived_leases(ONE, state)
     assert node_statuses.has_outlived_leases(TWO, state), "it was never heard"
@@ -141,7 +141,7 @@ def test_a_new_office_forgets_what_an_earlier_one_heard() -> None:
     clock, state = Clock(), state_of()
     node_statuses = NodeStatuses(clock)
     for node in (ONE, TWO):
-        node_statuses.hear(report(node), state)
+        node_statuses.record(report(node), state)
     assert node_statuses.old_leases_left_ms(state) == 0
     clock.now += 100
     node_statuses.take_over()
@@ -153,22 +153,22 @@ def test_leases_of_a_cluster_whose_data_was_taken_over_hold_back_for_their_time(
     node_statuses = NodeStatuses(clock)
     clock.now += 100
     for node in (ONE, TWO):
-        node_statuses.hear(report(node), state)
+        node_statuses.record(report(node), state)
     assert node_statuses.old_leases_left_ms(state) == 20_000
     clock.now += 15
     assert node_statuses.old_leases_left_ms(state) == 5_000
     node_statuses.take_over()
     for node in (ONE, TWO):
-        node_statuses.hear(report(node), state)
+        node_statuses.record(report(node), state)
     assert node_statuses.old_leases_left_ms(state) == 20_000, "each term counts from its own beginning"
 
 
 def test_nodes_heard_lately_are_live() -> None:
     clock, state = Clock(), state_of()
     node_statuses = NodeStatuses(clock)
-    node_statuses.hear(report(ONE), state)
+    node_statuses.record(report(ONE), state)
     clock.now += CLUSTER_SETTINGS["owner_silent_ms"].default / 1000
-    node_statuses.hear(report(TWO), state)
+    node_statuses.record(report(TWO), state)
     assert node_statuses.live(state) == (ONE, TWO)
     clock.now += 0.001
     assert node_statuses.live(state) == (TWO,)
@@ -181,7 +181,7 @@ def test_a_node_that_misses_a_redis_which_another_reaches_does_no_duties_after_a
 
     def able(*reaching: str) -> tuple[str, ...]:
         for node in (ONE, TWO):
-            node_statuses.hear(connected(node, *(["r"] if node in reaching else ["other"])), state)
+            node_statuses.record(connected(node, *(["r"] if node in reaching else ["other"])), state)
         return node_statuses.able_owners(state)
 
     assert able() == (ONE, TWO), "nobody would do better"
@@ -206,8 +206,8 @@ def test_a_node_that_misses_one_of_several_primaries_does_no_duties_unless_all_d
 
     def able(of_one: str, of_two: str) -> tuple[str, ...]:
         for _ in range(2):
-            node_statuses.hear(connected(ONE, *of_one), state)
-            node_statuses.hear(connected(TWO, *of_two), state)
+            node_statuses.record(connected(ONE, *of_one), state)
+            node_statuses.record(connected(TWO, *of_two), state)
             found = node_statuses.able_owners(state)
             clock.now += 4
         return found
@@ -220,19 +220,19 @@ def test_a_node_that_misses_one_of_several_primaries_does_no_duties_unless_all_d
 
 def test_a_stranger_is_not_live() -> None:
     node_statuses, state = NodeStatuses(Clock()), state_of()
-    node_statuses.hear(report("http://stranger"), state)
+    node_statuses.record(report("http://stranger"), state)
     assert node_statuses.live(state) == ()
 
 
 def test_a_live_node_that_is_connected_to_redis_is_found() -> None:
     clock, state = Clock(), state_of()
     node_statuses = NodeStatuses(clock)
-    node_statuses.hear(report(ONE), state)
+    node_statuses.record(report(ONE), state)
     assert node_statuses.reaches_redis(state, blessed=False) is None
-    node_statuses.hear(connected(TWO, "other"), state)
+    node_statuses.record(connected(TWO, "other"), state)
     assert node_statuses.reaches_redis(state, blessed=False) == TWO
     assert node_statuses.reaches_redis(state, blessed=True) is None
-    node_statuses.hear(connected(TWO, "r"), state)
+    node_statuses.record(connected(TWO, "r"), state)
     assert node_statuses.reaches_redis(state, blessed=True) == TWO
     clock.now += 60
     assert node_statuses.reaches_redis(state, blessed=True) is None
@@ -246,30 +246,30 @@ def test_a_new_redis_is_taken_up_once_more_nodes_reach_it_than_the_old_one() -> 
     state = state_of()
     state.nodes["http://three"] = Node("three", "d3")
     node_statuses = NodeStatuses(Clock())
-    node_statuses.hear(connected(ONE, "new"), state)
+    node_statuses.record(connected(ONE, "new"), state)
     assert node_statuses.outvotes("new", ["new"], state) == (), "nobody speaks for the old one"
-    node_statuses.hear(connected(TWO, "r"), state)
+    node_statuses.record(connected(TWO, "r"), state)
     assert node_statuses.outvotes("new", ["new"], state) == (TWO,), "one against one"
-    node_statuses.hear(connected("http://three", "r"), state)
+    node_statuses.record(connected("http://three", "r"), state)
     assert node_statuses.outvotes("new", ["new"], state) == (TWO, "http://three")
-    node_statuses.hear(connected("http://three", "new"), state)
+    node_statuses.record(connected("http://three", "new"), state)
     assert node_statuses.outvotes("new", ["new"], state) == ()
 
 
 def test_a_primary_of_several_that_the_leader_reaches_itself_speaks_for_nothing() -> None:
     state = state_of()
     node_statuses = NodeStatuses(Clock())
-    node_statuses.hear(connected(ONE, "r", "new"), state)
-    node_statuses.hear(connected(TWO, "r"), state)
+    node_statuses.record(connected(ONE, "r", "new"), state)
+    node_statuses.record(connected(TWO, "r"), state)
     assert node_statuses.outvotes("new", ["r", "new"], state) == ()
 
 
 def test_nothing_is_concluded_before_every_node_had_the_time_to_report() -> None:
     clock, state = Clock(), state_of()
     node_statuses = NodeStatuses(clock)
-    node_statuses.hear(report(ONE), state)
+    node_statuses.record(report(ONE), state)
     assert not node_statuses.is_settled(state)
-    node_statuses.hear(report(TWO), state)
+    node_statuses.record(report(TWO), state)
     assert node_statuses.is_settled(state)
     node_statuses.take_over()
     clock.now += CLUSTER_SETTINGS["owner_silent_ms"].default / 1000
@@ -280,6 +280,6 @@ def test_nothing_is_concluded_before_every_node_had_the_time_to_report() -> None
 
 def test_only_a_report_that_differs_is_news() -> None:
     node_statuses, state = NodeStatuses(Clock()), state_of()
-    assert node_statuses.hear(report(ONE), state)
-    assert not node_statuses.hear(report(ONE, old_leases_ms=5), state)
-    assert node_statuses.hear(report(ONE, shipped="other"), state)
+    assert node_statuses.record(report(ONE), state)
+    assert not node_statuses.record(report(ONE, old_leases_ms=5), state)
+    assert node_statuses.record(report(ONE, shipped="other"), state)

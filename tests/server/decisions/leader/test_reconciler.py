@@ -16,7 +16,7 @@ from simpul_server.decisions.leader.restoration import Restoration
 from simpul_server.decisions.leader.rollout import Rollout
 from simpul_server.decisions.leader.suspensions import Suspensions
 from simpul_server.decisions.node.fence_scripts import Refused
-from simpul_server.decisions.node.reports import Answer, Report, answer_decoder, encoder
+from simpul_server.decisions.node.reports import Answer, Report, encoder, response_decoder
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
 from simpul_server.decisions.replicated.commands import Blessed, ChangeSetting, CoverLeases, RaiseGeneration
 from simpul_server.error_registry import NotCommitted, RaftMessageInvalid, StoreReadOnly, StoreUnavailable
@@ -126,7 +126,7 @@ class Leader:
         usual = {"old_leases_ms": 0, "is_troubled": False, "shipped": "", "loaded": {}, "redis": {}}
         usual |= {"generation": self.member.machine.state.generation}
         answer = await self.reconciler.receive(node, encoder.encode(Report(node, **{**usual, **about})))
-        return answer_decoder.decode(answer)
+        return response_decoder.decode(answer)
 
 
 class Cluster(Members):
@@ -173,7 +173,7 @@ class TestReports:
         follower = next(one for one in cluster.parts.values() if one is not cluster.lead)
         cluster.cut_off.add(follower.member.id)
         began_s = asyncio.get_running_loop().time()
-        with pytest.raises(NotCommitted, match="does not lead"):
+        with pytest.raises(NotCommitted, match="is not the leader"):
             await follower.report()
         assert asyncio.get_running_loop().time() == began_s
 
@@ -182,7 +182,7 @@ class TestReports:
         answer = asyncio.create_task(lead.report())
         await asyncio.sleep(0)
         assert await lead.member.runner.hand_over(1)
-        with pytest.raises(NotCommitted, match="does not lead"):
+        with pytest.raises(NotCommitted, match="is not the leader"):
             await answer
 
     async def test_nor_does_one_that_no_majority_hears(self, cluster: Cluster) -> None:
@@ -229,7 +229,7 @@ class TestReports:
     async def test_a_troubled_node_is_refused_if_redis_does_not_answer_the_leader(self, lead: Leader) -> None:
         await lead.report()
         lead.redis.takes_s = reconciler.PASS_S + 1
-        with pytest.raises(NotCommitted, match="Redis does not answer the leader"):
+        with pytest.raises(NotCommitted, match="Redis does not respond to the leader"):
             await lead.report(is_troubled=True)
 
 
@@ -295,14 +295,14 @@ class TestTrouble:
         caplog.set_level("INFO", "simpul.decisions")
 
         def said() -> list[str]:
-            found = [one.getMessage() for one in caplog.records if "as decided" in one.msg or "again" in one.msg]
+            found = [one.getMessage() for one in caplog.records if "does not match" in one.msg or "again" in one.msg]
             caplog.clear()
             return found
 
         for _ in range(2):
             lead.redis.trouble = Refused(READ_ONLY)
             await asyncio.sleep(3)
-            assert said() == [f"not as decided: {READ_ONLY.detail}"]
+            assert said() == [f"Redis does not match the cluster state: {READ_ONLY.detail}"]
             lead.redis.trouble = None
             await asyncio.sleep(3)
             assert said() == ["Redis accepts the generation again"]
@@ -323,7 +323,7 @@ class TestTerms:
         assert await other.runner.hand_over(1, lead.member.id)
         await until(lambda: lead.redis.terms == terms + 1, 2)
         await until(lambda: lead.reconciler.trouble, 1)
-        assert lead.statuses.heard == {}
+        assert lead.statuses.latest == {}
         assert lead.reconciler.refusal is None
         assert lead.reconciler.quarantine_left_s() == 0
 
@@ -346,7 +346,7 @@ class TestTerms:
         await asyncio.sleep(0.1)
         assert await lead.member.runner.hand_over(1)
         began_s = asyncio.get_running_loop().time()
-        with pytest.raises(NotCommitted, match="does not lead"):
+        with pytest.raises(NotCommitted, match="is not the leader"):
             await waiting
         assert asyncio.get_running_loop().time() - began_s < 1
 
@@ -417,7 +417,7 @@ class TestBlindness:
         for is_reached in (False, True, False):
             lead.redis.is_reached = is_reached
             self.sees(lead, better, "run")
-            await asyncio.sleep(reconciler.BLIND_S - 0.5)
+            await asyncio.sleep(reconciler.WITHOUT_REDIS_S - 0.5)
         assert lead.member.runner.leads()
 
     async def test_a_leader_that_nobody_relieves_does_not_ask_all_the_time(

@@ -39,7 +39,7 @@ class Leader:
     def hear(self, node: str, ships: Any, **why_not: str) -> None:
         """It has loaded both sets, or says why not."""
         loaded = {OLD.version: "", NEW.version: why_not.get("new", "")}
-        self.statuses.hear(Report(node, 1, 0, False, ships.version, loaded, {}), self.log.machine.state)
+        self.statuses.record(Report(node, 1, 0, False, ships.version, loaded, {}), self.log.machine.state)
 
     @property
     def active(self) -> str:

@@ -61,7 +61,7 @@ class Node:
         self.changes: list[int] = []
         self.news = 0
         self.fence.on_generation(lambda: self.changes.append(self.fence.generation))
-        self.fence.on_news(self.hear_news)
+        self.fence.on_scripts_loaded(self.hear_news)
 
     def hear_news(self) -> None:
         self.news += 1
@@ -128,11 +128,11 @@ class TestAdmission:
     @pytest.mark.parametrize(
         ("answer", "why"),
         [
-            (None, "no leader is there to accept it"),
+            (None, "there is no leader to accept it"),
             (Answer(0, 0, "theirs", "foreign"), "theirs"),
             (Answer(0, 0, "", "", refused(READ_ONLY)), READ_ONLY.detail),
             (Answer(0, 0, "", "a reason"), "a reason"),
-            (Answer(0, 0, "", ""), "the leader reaches another Redis"),
+            (Answer(0, 0, "", ""), "the leader reaches a different Redis"),
         ],
     )
     async def test_a_process_that_the_cluster_does_not_accept_is_refused_with_the_reason(
@@ -155,13 +155,13 @@ class TestAdmission:
         node.log.decide(raised(1, ACCEPTED))
         node.connect()
         node.fence.tokens.note(node.redis.keys.partitions[7], (1 << COUNTER_BITS) + 9)
-        assert "the leader reaches another Redis" in await node.admit()
+        assert "the leader reaches a different Redis" in await node.admit()
 
     async def test_a_redis_that_cannot_load_the_active_scripts_is_refused(self, node: Node) -> None:
         node.log.decide(raised(1, ACCEPTED))
         node.connect()
         node.link.errors["SCRIPT"] = "NOPERM this user has no permissions to run the 'script|load' command"
-        assert "lacks a right" in await node.admit()
+        assert "lacks a permission" in await node.admit()
         assert "cache.get at redis1" in node.fence.loaded()[SET.version]
         node.link.errors["SCRIPT"] = StoreUnavailable(address="redis1", reason="it is lost")
         assert "it is lost" in await node.admit()
@@ -198,7 +198,7 @@ class TestFollowing:
         node.log.decide(raised(2, ACCEPTED))
         assert node.link.ended == []
         node.log.decide(raised(3, Blessed("other", "data")))
-        assert node.link.ended == ["the cluster works with another Redis now"]
+        assert node.link.ended == ["the cluster now uses a different Redis"]
 
     async def test_a_staged_set_is_loaded_at_once_and_the_leader_is_told(self, node: Node) -> None:
         node.log.decide(raised(1, ACCEPTED))

@@ -9,7 +9,7 @@ import pytest
 from simpul_server.decisions.node import script_sources
 from simpul_server.decisions.node.script_sources import ScriptSources
 from simpul_server.decisions.recovery import ended_leases
-from simpul_server.decisions.recovery.ended_leases import TELL_EVERY_S, EndedLeases
+from simpul_server.decisions.recovery.ended_leases import NOTIFY_EVERY_S, EndedLeases
 from simpul_server.decisions.recovery.leases import Leases
 from simpul_server.error_registry import RaftMessageInvalid, ScriptSetNotInstalled
 from simpul_server.raft.peers.channel import Answer
@@ -47,7 +47,7 @@ class Others:
                 raise answer
             if not answer.refusal:
                 network: Any = self
-                await EndedLeases(self.leases[node], network).answer("", body)
+                await EndedLeases(self.leases[node], network).handle("", body)
             return answer
 
         return SimpleNamespace(post=post, close=lambda: self.closed.append(node))
@@ -72,10 +72,10 @@ class TestEndedLeases:
         others.answers = {A: Unreachable("lost"), B: Answer("raft_stranger", b"")}
         ended.note(b"lock", b"alice", 7, 1)
         ended.start()
-        await asyncio.sleep(3 * TELL_EVERY_S)
+        await asyncio.sleep(3 * NOTIFY_EVERY_S)
         assert (others.told.count(A), others.told.count(B)) == (3, 3)
         others.answers.clear()
-        await asyncio.sleep(5 * TELL_EVERY_S)
+        await asyncio.sleep(5 * NOTIFY_EVERY_S)
         assert (others.told.count(A), others.told.count(B)) == (4, 4)
         assert [leases.left_ms() for leases in others.leases.values()] == [0, 0]
         await ended.stop()
@@ -86,30 +86,30 @@ class TestEndedLeases:
         others.answers = {A: Unreachable("lost"), B: Unreachable("lost")}
         ended.note(b"lock", b"alice", 7, 1)
         ended.start()
-        await asyncio.sleep(1.5 * TELL_EVERY_S)
+        await asyncio.sleep(1.5 * NOTIFY_EVERY_S)
         others.others = (A,)
         others.told.clear()
-        await asyncio.sleep(2 * TELL_EVERY_S)
+        await asyncio.sleep(2 * NOTIFY_EVERY_S)
         assert (others.told, others.closed) == ([A, A], [B])
         await ended.stop()
 
     async def test_of_too_many_the_oldest_end_with_their_time(
         self, others: Others, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        monkeypatch.setattr(ended_leases, "UNTOLD_MAX", 2)
+        monkeypatch.setattr(ended_leases, "PENDING_MAX", 2)
         for token in (1, 2, 3):
             others.leases[A].granted(b"%d" % token, b"alice", token, "exclusive", 600_000, sent_at=steady_s())
         ended = self.releasing(others)
         for token in (1, 2, 3):
             ended.note(b"%d" % token, b"alice", token, 1)
         ended.start()
-        await asyncio.sleep(1.5 * TELL_EVERY_S)
+        await asyncio.sleep(1.5 * NOTIFY_EVERY_S)
         assert [others.leases[A].token_of(b"%d" % token, b"alice") for token in (1, 2, 3)] == [1, 0, 0]
         await ended.stop()
 
     async def test_only_a_list_of_leases_is_taken(self, others: Others) -> None:
         with pytest.raises(RaftMessageInvalid):
-            await self.releasing(others).answer(A, b"?")
+            await self.releasing(others).handle(A, b"?")
 
 
 class TestScriptSources:
@@ -149,5 +149,5 @@ class TestScriptSources:
     async def test_a_node_gives_away_only_what_it_was_installed_with(self) -> None:
         nothing: Any = None
         sources = ScriptSources(self.OWN, Log().machine, nothing, nothing)
-        assert await sources.answer(A, self.OWN.version.encode()) == pack(self.OWN)
-        assert await sources.answer(A, self.OTHER.version.encode()) == b""
+        assert await sources.handle(A, self.OWN.version.encode()) == pack(self.OWN)
+        assert await sources.handle(A, self.OTHER.version.encode()) == b""

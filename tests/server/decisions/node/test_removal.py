@@ -26,7 +26,7 @@ class Watched:
         self.member = member
         self.told: list[str] = []
         self.watch = RemovalWatch(member, self.hear)
-        wire.more_answers[member.id] = {removal.PATH: self.watch.answer}
+        wire.more_answers[member.id] = {removal.PATH: self.watch.handle}
 
     def hear(self, refusal: SimpulError | None) -> None:
         self.told.append(refusal.code if refusal else "")

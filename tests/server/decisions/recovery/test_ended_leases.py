@@ -20,7 +20,7 @@ async def release_elsewhere(*, token: int) -> int:
 
     async def answer(sender: NodeId, body: bytes) -> bytes:
         told.set()
-        return await EndedLeases(granted, there).answer(sender, body)
+        return await EndedLeases(granted, there).handle(sender, body)
 
     listener = await listen(at, there, {PATH: answer})
     releasing = EndedLeases(Leases(), network("me", granting))

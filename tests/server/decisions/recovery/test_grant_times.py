@@ -3,7 +3,7 @@
 import pytest
 
 from simpul_server.decisions.recovery import grant_times
-from simpul_server.decisions.recovery.grant_times import INEXACT_MOST, KEPT_MAX, GrantTimes
+from simpul_server.decisions.recovery.grant_times import AGE_ERROR_MAX, KEPT_MAX, GrantTimes
 from simpul_server.keys import PARTITIONS, Keys
 
 PARTITION = Keys("simpul").partitions[3]
@@ -22,7 +22,7 @@ def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
 
 
 def look(times: GrantTimes, token: int) -> None:
-    times.look([token if number == PARTITION.number else 0 for number in range(PARTITIONS)])
+    times.sample([token if number == PARTITION.number else 0 for number in range(PARTITIONS)])
 
 
 def test_a_grant_is_as_old_as_the_moment_at_which_its_token_was_seen(clock: Clock) -> None:
@@ -45,4 +45,4 @@ def test_after_two_days_of_grants_each_second_ages_are_still_nearly_right(clock:
     assert sum(map(len, times._seen)) <= KEPT_MAX
     for age_s in (1, 60, 300, 3_600, 86_400):
         told_s = times.age_ms(PARTITION, days_s - age_s) / 1000
-        assert (1 - INEXACT_MOST) * age_s <= told_s + 1 <= age_s + 1, "never older than it is"
+        assert (1 - AGE_ERROR_MAX) * age_s <= told_s + 1 <= age_s + 1, "never older than it is"

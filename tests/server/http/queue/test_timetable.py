@@ -144,7 +144,7 @@ def test_schedules_that_a_node_cannot_use_wait_and_the_others_publish(node: Node
     node.ok("/queue/schedule", topic=topic, name="usable", every_ms=1_000, data="tick")
     for _ in range(2):
         assert node.ok("/queue/consume", topic=topic, wait_ms=10_000)["message"]["data"] == "tick"
-    assert node.log.read_text().count("cannot tell its ticks") == 1
+    assert node.log.read_text().count("cannot compute its ticks") == 1
     for one in (*unusable, "usable"):
         node.ok("/queue/unschedule", topic=topic, name=one)
 

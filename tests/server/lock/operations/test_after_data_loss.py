@@ -151,7 +151,7 @@ class TestWhatNodesRemember:
         token = await hold(one, ttl_ms=3_600_000)
         assert one.redis.log.machine.state.cover(one.id).lease_ms == 3_600_000
         await two.ask("release", resource="r", owner="alice", token=token)
-        assert [ended.token for ended in two.locks.ended_leases._untold[one.id]] == [token]
+        assert [ended.token for ended in two.locks.ended_leases._pending[one.id]] == [token]
 
     async def test_a_lease_counts_until_its_last_entry_is_released(self, one: LockNode) -> None:
         for _ in range(2):
@@ -255,7 +255,7 @@ class TestCounts:
         redis.begin_generation(HELD_BACK_MS)
         redis.restore(one)
         await one.ask("release", **self.ALICE)
-        await two.locks.ended_leases.answer(one.id, msgspec.msgpack.encode([*one.locks.ended_leases._untold[two.id]]))
+        await two.locks.ended_leases.handle(one.id, msgspec.msgpack.encode([*one.locks.ended_leases._pending[two.id]]))
         redis.restore(one, two)
         assert (await one.refusal("acquire", resource="r", owner="bob", timeout=0)).code == "lock_held"
 

@@ -67,24 +67,24 @@ def test_a_connection_that_is_reset_while_it_is_made_is_refused(run: Run, answer
 
 
 def test_a_connection_that_has_ended_is_not_given_away(run: Run) -> None:
-    async def let_go() -> None:
+    async def detach() -> None:
         async with server(answers=5) as there:
             line = await dial(there, client_name="test", timeout_s=5)
             with suppress(DialError):
                 while True:
                     await line.execute("PING")
             with pytest.raises(DialError):
-                line.let_go()
+                line.detach()
             line.close()
 
-    run(let_go())
+    run(detach())
 
 
 def test_a_call_on_a_connection_that_is_closed_is_refused(run: Run) -> None:
     async def call() -> None:
         async with server(answers=5) as there:
             line = await dial(there, client_name="test", timeout_s=5)
-            line.let_go().abort()
+            line.detach().abort()
             with pytest.raises(DialError):
                 await line.execute("PING")
             line.close()

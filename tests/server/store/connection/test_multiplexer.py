@@ -104,7 +104,7 @@ async def test_a_lost_connection_fails_every_call_in_flight_as_outcome_unknown_a
 
 async def test_a_server_that_does_not_answer_is_given_up_after_the_timeout() -> None:
     async with connected(silence, timeout_s=0.1) as (shared, lost):
-        with pytest.raises(OutcomeUnknown, match=r"did not answer for 0\.1 s"):
+        with pytest.raises(OutcomeUnknown, match=r"did not respond for 0\.1 s"):
             await shared.send(call(1))
         assert len(lost) == 1
 

@@ -24,7 +24,7 @@ class ModelRedis:
     def __init__(self, distance_s):
         self.call_s, self._distance_s, self._free_at_s = 0.00002, distance_s, 0.0
         self.shared = Multiplexer(address="here", in_flight_max=10_000, timeout_s=2.0, on_lost=lambda _: None)
-        self.shared._has_answer = lambda: False
+        self.shared._is_readable = lambda: False
         self.shared.attach(self)
 
     def set_protocol(self, _): ...

@@ -293,5 +293,5 @@ def test_the_data_layouts_are_read_and_are_part_of_the_version(root: Path) -> No
 @pytest.mark.parametrize("layouts", ["", "writes = 1\n", "writes = 3\nreads = [1, 2]\n", 'writes = 1\nreads = ["1"]\n'])
 def test_a_set_that_cannot_read_what_it_writes_is_refused(root: Path, layouts: str) -> None:
     change(root, LAYOUT, layouts, "layout.toml")
-    with pytest.raises(BundleError, match=r"layout\.toml: says"):
+    with pytest.raises(BundleError, match=r"layout\.toml: must have"):
         bundle.build(root)

@@ -295,7 +295,7 @@ async def test_keys_of_two_slots_are_a_defect_and_not_sent_again() -> None:
     async with served(1) as (node,):
         node.answer = scripted(owned_by(node), error("CROSSSLOT Keys in request don't hash to the same slot"))
         async with linked(cluster_url(node)) as primaries:
-            with pytest.raises(StoreRefused, match="the log of this node"):
+            with pytest.raises(StoreRefused, match="see this node's log"):
                 await get(await up(primaries))
         assert node.calls() == [b"EVALSHA"]
 
@@ -332,7 +332,7 @@ async def test_a_link_is_closed_only_after_its_last_call_was_answered() -> None:
 
             await eventually(lambda: old.calls() == [b"EVALSHA"], "the call to be sent")
             old.answer = scripted(owned_by(new, epoch=2), HOLD)
-            primaries.finder.look_again()  # type: ignore[union-attr]
+            primaries.finder.request_refresh()  # type: ignore[union-attr]
 
             await eventually(
                 lambda: [link.address for link in primaries.links] == [new.address], "the partitions to move"
@@ -405,7 +405,9 @@ async def test_a_server_that_answers_unlike_redis_carries_no_traffic_and_is_told
     async with served(1) as (node,):
         node.answer = lambda command: b":1\r\n" if command[0] == b"INFO" else None
         async with linked(f"redis://{node.address}") as primaries:
-            await eventually(lambda: "does not answer INFO as Redis does" in primaries.refusal.detail, "the reason")
+            await eventually(
+                lambda: "reply to INFO is not that of a Redis server" in primaries.refusal.detail, "the reason"
+            )
             node.answer = lambda _: None
             await eventually(lambda: primaries.is_up, "the link to try again")
 
@@ -414,7 +416,7 @@ async def test_a_server_that_answers_unlike_redis_carries_no_traffic_and_is_told
 async def test_a_server_that_answers_unlike_a_sentinel_names_no_primary(answer: bytes) -> None:
     async with served(1) as (node,):
         node.answer = lambda command: answer if command[0] == b"SENTINEL" else None
-        with pytest.raises(DialError, match="did not answer as a sentinel does"):
+        with pytest.raises(DialError, match="did not return a valid Sentinel reply"):
             await sentinels(node).primary()
 
 
@@ -456,6 +458,6 @@ async def test_an_accepted_redis_that_refuses_the_scripts_is_not_called_another(
         async with linked(f"redis://{node.address}", fence) as primaries:
             fence.connect(primaries, Scripts(primaries, fence, KEYS, outcome_keep_ms=60_000), Leader())
             await eventually(lambda: isinstance(primaries.refusal, StoreRefused), "the refusal")
-            assert "the log of this node" in primaries.refusal.detail
+            assert "see this node's log" in primaries.refusal.detail
             node.answer = lambda _: None
             await eventually(lambda: primaries.is_up, "the scripts to be loaded")
