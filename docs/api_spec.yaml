@@ -16506,7 +16506,7 @@ components:
       - in_sync
     PartitionsView:
       type: object
-      description: The state of the partitions in Redis. Partitions whose primary does not answer are left out.
+      description: The state of the partitions in Redis. Partitions whose primary does not respond are left out.
       properties:
         fences:
           type: object
@@ -16692,7 +16692,7 @@ components:
       properties:
         self:
           type: boolean
-          description: Whether it is the node that answers.
+          description: Whether it is the node that served this request.
         name:
           type: string
           description: Name of the node.
@@ -16721,7 +16721,7 @@ components:
           - integer
           - 'null'
           format: int64
-          description: Milliseconds since this node last heard from it; null before the first time.
+          description: Milliseconds since this node's last contact with it; null before the first contact.
       required:
       - self
       - name
