@@ -139,7 +139,7 @@ def test_a_node_with_the_url_of_a_running_learner_does_not_join(cluster: TimedCl
 def test_a_node_with_the_name_of_another_logs_a_warning(cluster: TimedCluster) -> None:
     first = cluster.nodes[0]
     namesake = cluster.add(first, NODE_ID="n1")
-    cluster.wait_until(lambda: namesake.logged(f"the node at {first.url} is called n1, too"), "the warning")
+    cluster.wait_until(lambda: namesake.logged(f"the node at {first.url} is also named n1"), "the warning")
 
 
 @on_virtual_time
