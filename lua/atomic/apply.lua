@@ -16,7 +16,7 @@
 --   LOCK_LOST index: no current hold has this token (and owner); index counts operations from 0
 --   LOCK_IS_SHARED index mode:text: the lock is held in this mode, in which a hold cannot be found by its token alone
 --   LOCK_QUARANTINE index left_ms: Redis lost data, and the token is older than the loss and not proven
---   RECEIPT_EXPIRED index: the visibility timeout passed, or the delivery was given back
+--   RECEIPT_EXPIRED index: the visibility timeout passed, or the delivery was requeued
 --   RECEIPT_SUPERSEDED index: the message was delivered again, or Redis lost data
 --   ALREADY_ACKED index: there is no such message
 --   TOPIC_SUBSCRIBED index: the topic has subscriptions; an atomic group cannot publish to such a topic
@@ -31,9 +31,9 @@
 --- @use lib/idempotency, lib/tokens, lock/lib/hold, queue/lib/ending, queue/lib/queue, queue/lib/receipt, queue/lib/record
 --- @use queue/lib/store, queue/lib/waiting_consumers
 local found = redis.call("MGET", KEYS.fence, KEYS.versions)
-local answer = refuse_fence(found[1], ARGV.fence) or find_outcome(KEYS.outcome, ARGV.fingerprint)
-if answer then
-  return answer
+local early_reply = refuse_fence(found[1], ARGV.fence) or find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
 end
 local counted, now_ms, current = found[2], redis_now_ms(), generation_of(ARGV.fence)
 
@@ -58,18 +58,18 @@ local forms = {
 }
 
 local function parse_operation(text, payload)
-  local act, part, rest = string.match(text, "^(%l+) (%d+) ?(.*)$")
+  local action, part, rest = string.match(text, "^(%l+) (%d+) ?(.*)$")
   local keep_ms
-  if act == "job" then
-    act, keep_ms, rest = "publish", string.match(rest, "^(%d+) (.*)$")
+  if action == "job" then
+    action, keep_ms, rest = "publish", string.match(rest, "^(%d+) (.*)$")
   end
-  local operation, form = { act = act, part = tonumber(part), payload = payload }, forms[act]
+  local operation, form = { action = action, part = tonumber(part), payload = payload }, forms[action]
   local values = { string.match(rest, form[1]) }
   for at = 2, #form do
     operation[form[at]] = values[at - 1]
   end
   operation.ttl_ms = tonumber(operation.ttl_ms)
-  if act == "publish" then
+  if action == "publish" then
     local key_ends_at = tonumber(operation.key_bytes)
     local headers_end_at = key_ends_at + operation.headers_bytes
     local key, headers = string.sub(operation.id, 1, key_ends_at), string.sub(operation.id, key_ends_at + 1, headers_end_at)
@@ -100,9 +100,9 @@ end
 for at = FIRST.operation, #ARGV, 2 do
   local operation = parse_operation(ARGV[at], ARGV[at + 1])
   operations[#operations + 1] = operation
-  if operation.act == "ack" then
+  if operation.action == "ack" then
     table.insert(group_of(operation).acks, operation)
-  elseif operation.act == "publish" then
+  elseif operation.action == "publish" then
     table.insert(group_of(operation).publishes, operation)
   end
 end
@@ -174,13 +174,13 @@ end
 
 local counts_versions = false
 for number, operation in ipairs(operations) do
-  local check = checks[operation.act]
+  local check = checks[operation.action]
   local refusal = check and check(operation)
   if refusal then
     table.insert(refusal, 2, number - 1)
     return refusal
   end
-  counts_versions = counts_versions or operation.stored or operation.act == "invalidate"
+  counts_versions = counts_versions or operation.stored or operation.action == "invalidate"
 end
 if counts_versions and is_counter_lost(counted, ARGV.fence) then
   return { FENCE_MISSING }
@@ -227,7 +227,7 @@ local reply = { OK }
 for number, operation in ipairs(operations) do
   if operation.stored then
     operation.result = store_value(operation)
-  elseif operation.act == "invalidate" then
+  elseif operation.action == "invalidate" then
     operation.result = remove_entry(KEYS[operation.part], KEYS.versions, ARGV.channel)
   end
   reply[number + 1] = operation.result or 1

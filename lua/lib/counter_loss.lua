@@ -1,4 +1,4 @@
--- Fencing tokens and cache versions of a partition are counted upwards for ever. The counters of a generation start at its
+-- Fencing tokens and cache versions of a partition increase monotonically. The counters of a generation start at its
 -- number times 2^36, so numbers after a loss of data are higher than all numbers before it.
 local counts_per_generation = 68719476736
 
@@ -6,8 +6,8 @@ local function first_count(fence)
   return string.match(fence, "^%d+") * counts_per_generation
 end
 
--- True if the counter is missing, or is below the first number of this generation. Then it was evicted or deleted, and counting
--- on from it would give out numbers twice.
+-- True if the counter is missing, or is below the first number of this generation. Then it was evicted or deleted, and incrementing
+-- it would issue numbers twice.
 local function is_counter_lost(counted, fence)
   return not counted or counted - first_count(fence) < 0
 end

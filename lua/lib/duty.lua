@@ -1,12 +1,12 @@
--- Duties: work that only the owner of a partition does.
+-- Guards the background tasks that only the partition owner runs. The key `duty` names the current owner.
 -- Replies:
---   DUTY_STALE duty:text: a newer assignment has taken over the duties
+--   DUTY_STALE duty:text: a newer assignment has taken over the partition
 
--- Returns a refusal if the node is no longer the owner. The first call of a newer assignment takes the duties over from the
+-- Returns a refusal if the node is no longer the owner. The first call of a newer assignment takes the partition over from the
 -- previous owner.
 local function refuse_duty(duty, assignment, node)
-  local on_duty = redis.call("GET", duty) or "0 "
-  if on_duty ~= assignment .. " " .. node and tonumber(string.match(on_duty, "^%d+")) >= tonumber(assignment) then
-    return { DUTY_STALE, on_duty }
+  local current_owner = redis.call("GET", duty) or "0 "
+  if current_owner ~= assignment .. " " .. node and tonumber(string.match(current_owner, "^%d+")) >= tonumber(assignment) then
+    return { DUTY_STALE, current_owner }
   end
 end

@@ -4,15 +4,15 @@
 --- @use lib/fence
 
 -- The first reply to this request id, if there was one. The second value is true for a refusal: the id belongs to another
--- request. The fingerprint covers the whole request, so it tells them apart.
+-- request. The fingerprint covers the whole request, so it distinguishes them.
 local function find_outcome(outcome, fingerprint)
-  local kept = fingerprint ~= "" and redis.call("GET", outcome)
-  if kept then
-    kept = cmsgpack.unpack(kept)
-    if kept[1] ~= fingerprint then
+  local stored = fingerprint ~= "" and redis.call("GET", outcome)
+  if stored then
+    stored = cmsgpack.unpack(stored)
+    if stored[1] ~= fingerprint then
       return { REQUEST_ID_REUSED }, true
     end
-    return kept[2]
+    return stored[2]
   end
 end
 

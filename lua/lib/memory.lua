@@ -1,4 +1,4 @@
--- Lets work that keeps or frees something go on while Redis is above `maxmemory`.
+-- Lets renewals and releases proceed while Redis is above `maxmemory`.
 --
 -- Redis refuses a command that may need memory only if it is the script's first write. After any write, the script runs to its end.
 --- @use limits

@@ -1,4 +1,4 @@
---- lock.acquire: grant leases on one or more locks of a partition, all or none, or say who holds one of them.
+--- lock.acquire: grant leases on one or more locks of a partition, all or none, or report who holds one of them.
 -- Promises: while a lease runs by Redis time, a lock has either one exclusive holder, or only shared holders, or semaphore
 --   holders whose permits do not exceed the limit. Every grant has a higher token than all earlier ones of this partition,
 --   except when a re-entrant hold is taken again. While requests wait in the queue, no other request is granted the lock.
@@ -9,7 +9,7 @@
 --   highest_token: highest token of this partition that the caller knows, or the first number of the generation
 --   mode?: shared or semaphore, empty = exclusive
 --   detail?: further options (see lock/lib/grant), empty = a plain lock
---   caller?: caller that gets the grant and may give it back, hexadecimal; empty without a request id
+--   caller?: caller that gets the grant and may withdraw it, hexadecimal; empty without a request id
 --   guard=0: 1 = Redis may evict keys, so the holds are guarded (see lock/lib/guard)
 --   proven=0: generation in whose quarantine the owner's hold may be taken again (see is_proven in lib/tokens)
 -- Replies:
@@ -33,9 +33,9 @@ if ARGV.fingerprint ~= "" then
   end
 end
 
--- The fast paths grant plain locks that are free, and refuse a lock that has a plain hold. They stand before the functions that
--- the other cases need, because to create those costs more than a whole fast path. Numbers with equally many digits are compared
--- as texts, which is cheaper.
+-- The fast paths grant plain locks that are free, and refuse a lock that has a plain hold. They precede the functions that the
+-- other cases need, because defining those costs more than a whole fast path. Numbers with equally many digits are compared
+-- as strings, which is cheaper.
 local highest, ttl_ms = ARGV.highest_token, ARGV.ttl_ms
 local may_grant = counted and #counted == #highest and counted > highest
 local is_plain = may_grant and not first_outcome and ARGV.mode == "" and ARGV.detail == "" and ARGV.guard == "0"

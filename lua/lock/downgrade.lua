@@ -1,4 +1,4 @@
---- lock.downgrade: turn an exclusive hold into a shared one, and let in the readers whose turn it is.
+--- lock.downgrade: convert an exclusive hold to a shared one, and notify the readers at the head of the queue.
 -- Promises: the lock is held without a gap. The hold keeps its token and the remaining time of its lease.
 -- KEYS: fence wait_queue lock_events outcome?
 -- ARGV:

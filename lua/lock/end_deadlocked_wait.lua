@@ -1,4 +1,4 @@
---- lock.end_deadlocked_wait: end one wait that is part of a deadlock, and tell its node why.
+--- lock.end_deadlocked_wait: end one wait that is part of a deadlock, and send the reason to its node.
 -- Promises: a wait ends only if it is still at the same place in the queue, behind the same hold or waiting request that
 --   blocked it. A request that was granted meanwhile is never ended. The next request in the queue gets the lock if there is
 --   room.
@@ -16,11 +16,11 @@
 local lock, now_ms = KEYS.wait_queue, redis_now_ms()
 local waiter, place, blocker, token, why, wake_channel =
   ARGV.waiter, ARGV.place, ARGV.blocker, ARGV.token, ARGV.why, ARGV.wake_channel
-local function is_waiting(one)
-  local info = redis.call("HGET", lock.waiter_info, one)
+local function is_waiting(waiter_id)
+  local info = redis.call("HGET", lock.waiter_info, waiter_id)
   return info and tonumber(redis.call("ZSCORE", lock.sessions, (parse_waiter(info))) or 0) > now_ms
 end
-local stands_at = redis.call("ZSCORE", lock.waiters, waiter)
+local current_place = redis.call("ZSCORE", lock.waiters, waiter)
 local because_of, is_blocked = blocker
 if token == "" then
   local ahead = redis.call("ZSCORE", lock.waiters, blocker)
@@ -30,7 +30,7 @@ else
   local held = find_hold(lock, blocker)
   is_blocked = held and held.token == token
 end
-if not (is_blocked and stands_at and tonumber(stands_at) == tonumber(place) and is_waiting(waiter)) then
+if not (is_blocked and current_place and tonumber(current_place) == tonumber(place) and is_waiting(waiter)) then
   return { OK, -1 }
 end
 

@@ -1,4 +1,4 @@
---- lock.end_quarantine: end a quarantine whose time is over, and wake waiting requests; a duty of the partition's owner.
+--- lock.end_quarantine: end a quarantine whose time is over, and wake waiting requests; run by the partition owner.
 -- Promises: grants nothing, and ends no quarantine before its time. Nodes get "*" and the prefix of the partition's keys.
 -- KEYS: fence duty tokens
 -- Replies:

@@ -1,5 +1,5 @@
---- lock.hand_over: after a hold has ended, notify the next request in the queue, or say how long the lock is still held.
--- Promises: the same as lock.release, but it ends no hold. Nodes that would check the lock only after it becomes free are told
+--- lock.hand_over: after a hold has ended, notify the next request in the queue, or report how long the lock is still held.
+-- Promises: the same as lock.release, but it ends no hold. Nodes that would check the lock only after it becomes free are notified
 --   to check earlier.
 -- KEYS: fence wait_queue
 -- Replies:
@@ -14,16 +14,16 @@ if not begins_in_ms then
 end
 ignore_maxmemory(KEYS.tokens)
 local now_ms = redis_now_ms()
-local told, sooner_at = 0, nil
+local notified, sooner_at = 0, nil
 if begins_in_ms == 0 then
-  told, sooner_at = hand_over(lock, now_ms, wake_channel)
+  notified, sooner_at = hand_over(lock, now_ms, wake_channel)
 end
 local ends_at = math.max(sooner_at or held_until(lock, now_ms), now_ms + begins_in_ms)
 local waiting = redis.call("ZCARD", lock.waiters)
 if waiting > 0 then
   -- A turn that was announced just now ends early only if its node is gone. Other nodes notice that when they renew their
   -- session.
-  if told == 0 and begins_in_ms == 0 then
+  if notified == 0 and begins_in_ms == 0 then
     wake_if_sooner(lock, wake_channel, ends_at)
   end
   record_next_check(lock, ends_at)

@@ -10,15 +10,15 @@
 -- Complexity: O(1)
 -- Retry: read-only
 local lock_events, before = KEYS.lock_events, ARGV.before
-local most, looked_at_max = tonumber(ARGV.most), 256
+local most, scanned_max = tonumber(ARGV.most), 256
 local oldest = redis.call("XRANGE", lock_events, "-", "+", "COUNT", 1)[1]
-local found = redis.call("XREVRANGE", lock_events, before == "" and "+" or "(" .. before, "-", "COUNT", looked_at_max)
+local found = redis.call("XREVRANGE", lock_events, before == "" and "+" or "(" .. before, "-", "COUNT", scanned_max)
 local out = { OK, "", oldest and oldest[1] or "" }
 for at, entry in ipairs(found) do
   if entry[2][4] == KEYS.hold then
     out[#out + 1] = entry
   end
-  if #out - 3 == most or at == looked_at_max then
+  if #out - 3 == most or at == scanned_max then
     out[2] = entry[1]
     break
   end

@@ -37,14 +37,14 @@ if not hold and not KEYS[FIRST.other_hold] then
   return { OK, 0, 0, 0, LOCK_NOT_HELD, -1, "" }
 end
 
--- The fast paths for plain holds: of one lock, or of several that nobody waits for. They stand before the functions that the other
--- cases need, because to create those costs more than a whole fast path.
+-- The fast paths for plain holds: of one lock, or of several that nobody waits for. They precede the functions that the other cases
+-- need, because defining those costs more than a whole fast path.
 local token, ttl_ms, holder = string.match(hold or "", "^x(%d+) (%d+) 0 (.*)$")
 local is_plain = holder == owner and redis.call("EXISTS", KEYS.waiters, KEYS.lock_events) == 0
 local is_long = holder == owner and ttl_ms - lease_ms_short > 0
-local is_one = holder == owner and not KEYS[FIRST.other_hold] and (ARGV.tokens == "" or ARGV.tokens == token)
-if is_one and (is_plain or redis.call("EXISTS", KEYS.lock_events, KEYS.ended_holds) == 0) then
-  redis.call("DEL", KEYS.hold) -- a full Redis lets a script go on that has begun with this
+local is_single = holder == owner and not KEYS[FIRST.other_hold] and (ARGV.tokens == "" or ARGV.tokens == token)
+if is_single and (is_plain or redis.call("EXISTS", KEYS.lock_events, KEYS.ended_holds) == 0) then
+  redis.call("DEL", KEYS.hold) -- a full Redis lets a script continue if this is its first write
   if not is_plain then
     -- In a quarantine, the counter is no number.
     local may_grant = (tonumber(redis.call("GET", KEYS.tokens) or nil) or 0) > first_count(fence)

@@ -29,8 +29,8 @@ if ARGV.fingerprint ~= "" then
   end
 end
 
--- The fast path for one plain hold of this generation. It stands before the functions that the other cases need, because to
--- create those costs more than the whole fast path.
+-- The fast path for one plain hold of this generation. It precedes the functions that the other cases need, because defining those
+-- costs more than the whole fast path.
 local token, longest_ms, holder = string.match(found[2] or "", "^x(%d+) (%d+) 0 (.*)$")
 local wanted_ms = ARGV.ttl_ms == "" and longest_ms or ARGV.ttl_ms
 local is_plain = token == ARGV.tokens and holder == owner and not first_outcome and not KEYS[FIRST.other_hold]

@@ -1,4 +1,4 @@
---- lock.upgrade: turn a shared hold into the exclusive one, or wait for that at the head of the queue.
+--- lock.upgrade: convert a shared hold to an exclusive one, or wait for that at the head of the queue.
 -- Promises: the exclusive hold has a new token, higher than all earlier ones, and ends no sooner than the shared one would
 --   have. Until the upgrade, the shared hold stays, and no further reader gets in. Only one upgrade of a lock can wait at a
 --   time: two would wait for each other.
@@ -64,7 +64,7 @@ if not has_token(own, ARGV.token) then
   return { TOKEN_STALE }
 end
 if own.mode == "exclusive" and own.token ~= ARGV.token then
-  -- It was upgraded by an earlier request whose answer its owner may not have heard.
+  -- It was upgraded by an earlier request whose response its owner may not have received.
   if place then
     forget_notice(lock, waiter)
     leave_queue(lock, waiter, "upgrade")
@@ -105,7 +105,7 @@ if others > 0 then
         join_queue(lock, waiter)
       end
     end
-    write_waiter(lock, waiter, session, "upgrade", 0, not_told, ARGV.fingerprint, owner)
+    write_waiter(lock, waiter, session, "upgrade", 0, not_notified, ARGV.fingerprint, owner)
     keep_queue(lock, session_ms + ARGV.wait_ms)
   end
   return refuse_with_holders(lock, 1, now_ms)

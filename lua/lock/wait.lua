@@ -13,7 +13,7 @@
 --   highest_token: highest token of this partition that the caller knows, or the first number of the generation
 --   mode?: shared or semaphore, empty = exclusive
 --   detail?: further options (see lock/lib/grant), empty = a plain lock
---   caller?: caller that gets the grant and may give it back, hexadecimal; empty without a request id
+--   caller?: caller that gets the grant and may withdraw it, hexadecimal; empty without a request id
 --   guard=0: 1 = Redis may evict keys, so the holds are guarded (see lock/lib/guard)
 -- Replies:
 --   LOCK_HELD places[position left_ms behind?:bytes]: the request waits in all queues. For each lock: position, from 1; left_ms,
@@ -34,9 +34,9 @@ if refusal then
 end
 ignore_maxmemory_if_short(KEYS.tokens, ARGV.ttl_ms)
 
--- The fast paths for one plain lock: the request takes it in its turn, or joins the queue. They stand before the functions that
--- the other cases need, because to create those costs more than a whole fast path. The counter is compared as in
--- lock.acquire, as a text; in a quarantine it is longer.
+-- The fast paths for one plain lock: the request takes it in its turn, or joins the queue. They precede the functions that the
+-- other cases need, because defining those costs more than a whole fast path. The counter is compared as in
+-- lock.acquire, as a string; in a quarantine it is longer.
 local counted, is_plain = found[2], not first_outcome and ARGV.mode == "" and ARGV.detail == "" and ARGV.guard == "0"
 is_plain = is_plain and counted and #counted == #ARGV.highest_token and counted > ARGV.highest_token
 if is_plain and not KEYS[FIRST.other_hold] and redis.call("EXISTS", KEYS.lock_events, KEYS.ended_holds) == 0 then
@@ -58,7 +58,7 @@ if is_plain and not KEYS[FIRST.other_hold] and redis.call("EXISTS", KEYS.lock_ev
     if ends_at then
       forget_notice(lock, waiter)
       local behind = join_queue(lock, waiter)
-      write_waiter(lock, waiter, ARGV.session, "exclusive", "0", not_told, ARGV.fingerprint, ARGV.owner)
+      write_waiter(lock, waiter, ARGV.session, "exclusive", "0", not_notified, ARGV.fingerprint, ARGV.owner)
       keep_queue(lock, ARGV.session_ms + ARGV.wait_ms)
       record_next_check(lock, ends_at)
       return { LOCK_HELD, ahead + 1, ends_at - now_ms, behind }
@@ -116,7 +116,7 @@ if not is_turn then
       local _, waiting = waiting_limit(lock)
       redis.call("HSET", lock.waiter_info, "limit", options.limit .. " " .. waiting + 1)
     end
-    write_place(lock, not_told)
+    write_place(lock, not_notified)
     keep_queue(lock, session_ms + ARGV.wait_ms)
   end
   for number, lock in ipairs(locks) do
@@ -133,7 +133,7 @@ if not is_turn then
       if ends_at[number] then
         record_next_check(lock, ends_at[number])
       else
-        write_place(lock, has_come)
+        write_place(lock, has_responded)
         wake_if_sooner(lock, wake_channel, now_ms + session_ms)
       end
       reply[#reply + 1] = redis.call("ZRANK", lock.waiters, waiter) + 1

@@ -10,7 +10,7 @@
 --   session: session of the node, hexadecimal
 --   tokens?: token of each granted hold, separated by spaces; empty = they are not known
 --   holds=0: how often the owner had a re-entrant hold with this request; needed only without a request id
---   caller?: caller that may have received the grant and has left, hexadecimal; empty without a request id
+--   caller?: caller that may have received the grant and has disconnected, hexadecimal; empty without a request id
 -- Replies:
 --   OK locks[position outcome:text holds long_token:digits]: for each lock: the place that the request had, from 1, 0 = none;
 --     and the result for its hold as in lock.release, LOCK_NOT_HELD when there was none, LOCK_HELD when it stays

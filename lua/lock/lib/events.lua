@@ -1,5 +1,5 @@
 -- Records what happens to a partition's locks in one bounded stream. Events are written only while the stream exists;
--- lock.record_events creates it. In a partition without a stream, this costs at most one look-up. It costs acquire and release
+-- lock.record_events creates it. In a partition without a stream, this costs at most one lookup. It costs acquire and release
 -- nothing, because they check whether keys exist anyway. After each event, its lock is published on the channel that has the
 -- name of the stream. Fields of an entry: event, lock (its key), owner, token, mode, then further fields of that event.
 --- @use limits

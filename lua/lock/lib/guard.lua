@@ -21,7 +21,7 @@ local function evicted_until(lock, now_ms)
   return ends_at and ends_at > now_ms and count_keys(lock) < score % 4 and ends_at or nil
 end
 
--- Notes when the last hold of a lock ends; 0 = it is free. Also removes up to two locks whose holds have ended by themselves.
+-- Records when the last hold of a lock ends; 0 = it is free. Also removes up to two locks whose holds have ended by themselves.
 local function write_guard(lock, ends_at, now_ms, is_evicted)
   local ended = redis.pcall("ZRANGEBYSCORE", lock.ended_holds, "-inf", string.format("%.0f", now_ms * 4), "LIMIT", 0, 2)
   if ended.err then

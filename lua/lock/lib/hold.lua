@@ -22,7 +22,7 @@
 local first_token_of = "\1"
 
 -- A re-entrant hold that was released has "<exits> <last_release>" under this byte: how often it was released, and the
--- fingerprint of the request that did so last. Unlike `holds`, these only rise, so they tell which of two states is the later.
+-- fingerprint of the request that did so last. Unlike `holds`, these only increase, so they show which of two states is newer.
 local exits_of = "\2"
 
 -- Reads an owner's fields in reader_holds into `own`, and returns its record.

@@ -1,6 +1,6 @@
 -- How long a lease runs, for its holder and for Redis, and for how long a hold may be renewed. Each clock may run up to 1 %
--- too slow or too fast (CLOCK_DRIFT_MAX in simpul_server/limits.py). A holder measures its lease by its own clock, which may be slow
--- while that of Redis is fast. So Redis keeps a lease longer than the time that its holder was given.
+-- too slow or too fast (CLOCK_DRIFT_MAX in simpul_server/limits.py). A holder measures its lease by its own clock, which may be
+-- slow while that of Redis is fast. So Redis keeps a lease longer than the time that its holder was given.
 local slow, fast = 99, 101
 
 -- How long Redis keeps a lease that lasts ttl_ms for its holder.

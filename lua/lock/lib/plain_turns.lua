@@ -12,12 +12,12 @@ local function plain_turn(lock, now_ms, wake_channel)
   if mode ~= "exclusive" then
     return
   end
-  local ends_at = turn_ends_at == not_told and now_ms + turn_ms or turn_ends_at + 0
+  local ends_at = turn_ends_at == not_notified and now_ms + turn_ms or turn_ends_at + 0
   ends_at = math.min(ends_at, redis.call("ZSCORE", lock.sessions, session) or 0)
-  if ends_at <= now_ms then -- also for has_come
+  if ends_at <= now_ms then -- also for has_responded
     return
   end
-  if turn_ends_at == not_told then
+  if turn_ends_at == not_notified then
     write_waiter(lock, waiter, session, mode, permits, string.format("%.0f", ends_at), fingerprint, owner)
     notify(lock, waiter, session, "", now_ms, wake_channel)
   end

@@ -3,7 +3,7 @@
 
 -- Ends an owner's hold and passes the lock on. `token`: of the hold (see has_token), nil = any hold of this owner. A re-entrant
 -- hold is only released once, unless `is_whole`; `fingerprint` is for release_once. Returns a result code, how often the owner
--- still holds the lock (-1 unless the hold is re-entrant), and, if nodes must be told of it, the token that the hold had: its
+-- still holds the lock (-1 unless the hold is re-entrant), and, if nodes must be notified, the token that the hold had: its
 -- lease was long, or the caller knows an earlier token. Otherwise that is an empty text. After OK, the fourth value is the hold.
 local function release_hold(lock, owner, token, is_whole, fence, wake_channel, events, fingerprint)
   local own = find_hold(lock, owner)
@@ -21,6 +21,6 @@ local function release_hold(lock, owner, token, is_whole, fence, wake_channel, e
   own.exits = (own.exits or 0) + 1
   record_event(events, "released", lock.hold, owner, own.token, own.mode)
   pass_on(lock, own.mode, fence, wake_channel)
-  local must_tell = own.ttl_ms - lease_ms_short > 0 or token and token ~= own.token
-  return OK, own.details and own.details.holds > 0 and 0 or -1, must_tell and own.token or "", own
+  local must_notify = own.ttl_ms - lease_ms_short > 0 or token and token ~= own.token
+  return OK, own.details and own.details.holds > 0 and 0 or -1, must_notify and own.token or "", own
 end

@@ -1,6 +1,7 @@
--- The callers that received a grant, in one string, separated by spaces. A grant is taken back only when all of them have left.
+-- The callers that received a grant, in one string, separated by spaces. A grant is revoked only when all of them have
+-- disconnected.
 
--- If the callers do not fit into this many bytes, or one of them has no name, the grant is never taken back.
+-- If the callers do not fit into this many bytes, or one of them has no name, the grant is never revoked.
 local callers_bytes_max = 1000
 
 local function add_caller(callers, caller)
@@ -10,7 +11,7 @@ local function add_caller(callers, caller)
   return callers .. " " .. (caller ~= "" and #callers < callers_bytes_max and caller or "others")
 end
 
--- Removes a caller that has left from the string; returns nothing if it was not there.
+-- Removes a disconnected caller from the string; returns nothing if it was not there.
 local function remove_caller(callers, caller)
   local from, to = string.find(callers, caller, 1, true)
   return from and string.sub(callers, 1, from - 1) .. string.sub(callers, to + 1)
@@ -18,25 +19,25 @@ end
 
 -- Adds the caller of a repeated request to the stored outcome (see keep_outcome).
 local function record_caller(outcome, caller)
-  local kept = cmsgpack.unpack(redis.call("GET", outcome))
-  kept[3] = add_caller(kept[3] or "others", caller)
-  redis.call("SET", outcome, cmsgpack.pack(kept), "KEEPTTL")
+  local stored = cmsgpack.unpack(redis.call("GET", outcome))
+  stored[3] = add_caller(stored[3] or "others", caller)
+  redis.call("SET", outcome, cmsgpack.pack(stored), "KEEPTTL")
 end
 
 -- Removes a caller from the stored outcome of a request. If no other caller received the grant, returns the grant and deletes
 -- the outcome, so that a repeat is a new request.
 local function remove_recipient(outcome, fingerprint, caller)
-  local kept = fingerprint ~= "" and redis.call("GET", outcome)
-  if not kept then
+  local stored = fingerprint ~= "" and redis.call("GET", outcome)
+  if not stored then
     return
   end
-  kept = cmsgpack.unpack(kept)
-  local others = kept[1] == fingerprint and remove_caller(kept[3] or "others", caller)
+  stored = cmsgpack.unpack(stored)
+  local others = stored[1] == fingerprint and remove_caller(stored[3] or "others", caller)
   if others and not string.find(others, "%S") then
     redis.call("DEL", outcome)
-    return kept[2]
+    return stored[2]
   elseif others then
-    kept[3] = others
-    redis.call("SET", outcome, cmsgpack.pack(kept), "KEEPTTL")
+    stored[3] = others
+    redis.call("SET", outcome, cmsgpack.pack(stored), "KEEPTTL")
   end
 end

@@ -1,4 +1,5 @@
--- Whose turn it is in the wait queue of a lock, and when the nodes with waiting requests check the lock again.
+-- Turns in the wait queue of a lock, and when the nodes with waiting requests check the lock again. A turn reserves the lock for a
+-- notified request until it acquires the lock or `turn_ms` have passed.
 --- @use lib/clock, lib/counter_loss, lib/tokens, lock/lib/grant, lock/lib/hold, lock/lib/wait_queue
 
 -- Whether the shared holder that waits for an upgrade is the last one; if not, also returns when it may be. True also when
@@ -12,30 +13,30 @@ local function is_last_reader(lock, state, owner, now_ms)
   return false, math.min(own_ends_at, tonumber(last[3] == owner and last[2] or last[4]))
 end
 
--- Counts a request whose turn it is as a holder of the lock, so that room is kept for it.
-local function keep_room(lock, state, mode, permits)
+-- Counts a request whose turn it is as a holder of the lock, which reserves capacity for it.
+local function reserve_capacity(lock, state, mode, permits)
   if not state.mode and mode == "semaphore" then
     redis.call("UNLINK", lock.hold, lock.readers, lock.reader_holds) -- holds that ended
     state.taken, state.limit = 0, waiting_limit(lock)
   end
   state.mode, state.live = mode == "upgrade" and "exclusive" or mode, state.live + 1
-  state.kept = (state.kept or 0) + permits
+  state.reserved = (state.reserved or 0) + permits
 end
 
 -- Notifies the requests whose turn it is: the first in the queue, all readers at its head together, or as many requests as a
 -- semaphore has permits for. Their nodes then take the lock with lock.wait. No request overtakes the first one, so none
 -- starves: no reader passes a waiting writer, and no request for few permits passes one for many. Requests whose session ended,
--- or that did not respond in time, are removed. `asking`: the waiting request that made this call, if any; it needs no notice.
+-- or that did not respond in time, are removed. `requester`: the waiting request that made this call, if any; it needs no notice.
 -- Returns three values: how many requests were notified; when to check again, if that is before the last hold ends; whether it
--- is the turn of `asking`. One call notifies at most 100 requests and removes at most 1000.
-local function hand_over(lock, now_ms, wake_channel, asking)
-  local state, at, told, removed, sooner_at = state_of(lock, now_ms), 0, 0, 0, nil
+-- is the turn of `requester`. One call notifies at most 100 requests and removes at most 1000.
+local function hand_over(lock, now_ms, wake_channel, requester)
+  local state, at, notified, removed, sooner_at = state_of(lock, now_ms), 0, 0, 0, nil
   while state.mode ~= "exclusive" and at < 1000 do
     local waiter = redis.call("ZRANGE", lock.waiters, at, at)[1]
     if not waiter then
       break
     end
-    if told == 100 or removed == 1000 then
+    if notified == 100 or removed == 1000 then
       sooner_at = now_ms -- there is more to do: check again at once
       break
     end
@@ -43,7 +44,7 @@ local function hand_over(lock, now_ms, wake_channel, asking)
     local info = redis.call("HGET", lock.waiter_info, waiter) or "0 exclusive 0 0  "
     local session, mode, permits, turn_ends_at, fingerprint, owner = parse_waiter(info)
     local ends_at = tonumber(redis.call("ZSCORE", lock.sessions, session) or 0)
-    if turn_ends_at ~= not_told and turn_ends_at ~= has_come then
+    if turn_ends_at ~= not_notified and turn_ends_at ~= has_responded then
       ends_at = math.min(ends_at, tonumber(turn_ends_at))
     end
     if ends_at <= now_ms then
@@ -54,30 +55,30 @@ local function hand_over(lock, now_ms, wake_channel, asking)
       if mode == "upgrade" then
         has_room, room_at = is_last_reader(lock, state, owner, now_ms)
       else
-        has_room, room_at = has_room_for(lock, state, mode, permits + (state.kept or 0), owner, now_ms)
+        has_room, room_at = has_room_for(lock, state, mode, permits + (state.reserved or 0), owner, now_ms)
       end
       if not has_room then
         sooner_at = sooner_at or room_at
         break
       end
-      if waiter == asking then
-        return told, nil, true
+      if waiter == requester then
+        return notified, nil, true
       end
-      if turn_ends_at == not_told then
+      if turn_ends_at == not_notified then
         ends_at = math.min(ends_at, now_ms + turn_ms)
         write_waiter(lock, waiter, session, mode, permits, string.format("%.0f", ends_at), fingerprint, owner)
         notify(lock, waiter, session, "", now_ms, wake_channel)
-        told = told + 1
+        notified = notified + 1
       end
       sooner_at = math.min(sooner_at or ends_at, ends_at)
-      keep_room(lock, state, mode, permits)
+      reserve_capacity(lock, state, mode, permits)
       at = at + 1
     end
   end
   if removed > 0 then
     forget_empty_queue(lock)
   end
-  return told, sooner_at, false
+  return notified, sooner_at, false
 end
 
 -- When the last node checks a lock again (see parse_waiter). Differences below the slack are ignored, so that small differences
@@ -110,8 +111,8 @@ local function pass_on(lock, ended_mode, fence, wake_channel)
     return
   end
   local now_ms = redis_now_ms()
-  local told, sooner_at = hand_over(lock, now_ms, wake_channel)
-  if sooner_at == now_ms or told == 0 and ended_mode ~= "semaphore" then
+  local notified, sooner_at = hand_over(lock, now_ms, wake_channel)
+  if sooner_at == now_ms or notified == 0 and ended_mode ~= "semaphore" then
     wake_if_sooner(lock, wake_channel, sooner_at or held_until(lock, now_ms))
   end
 end

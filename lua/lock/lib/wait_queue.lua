@@ -4,9 +4,9 @@
 -- How long a turn may stay unused, and how long the notice of it is kept for the node.
 local turn_ms, notice_keep_ms = 2000, 60000
 
--- Values that can stand in place of the end of a turn. not_told: the request has not been told of a turn yet. has_come: it has
+-- Sentinel values of turn_ends_at. not_notified: the request has not been notified of a turn yet. has_responded: it has
 -- responded, and waits for its turn in the queues of other locks, for as long as its session lasts.
-local not_told, has_come = "0", "1"
+local not_notified, has_responded = "0", "1"
 
 -- A waiting request. Its score in the sorted set `waiters` is its place in the queue. The hash `waiter_info` has, under its id:
 --   <session> <mode> <permits> <turn_ends_at> <fingerprint> <owner>
