@@ -3,12 +3,12 @@ openapi: 3.1.0
 info:
   title: Simpul
   version: 0.5.0
-  description: "Locks, queues and caches. Any node answers any request.\n\n* A request with an unknown field, or with a value\
+  description: "Locks, queues and caches. Any node handles any request.\n\n* A request with an unknown field, or with a value\
     \ outside its range, is refused.\n* A null in a request means the same as a missing field. Only `changeTopicSettings`\
     \ uses it, to reset a setting.\n* An empty list means none.\n* A refusal is a `Problem`. Its `retry` says whether to send\
-    \ the request again.\n* Later releases may add fields to answers.\n* A request body is plain JSON of at most 4194304 bytes,\
-    \ not compressed.\n* Long answers are compressed if the client accepts that.\n* Requests from pages of other sites are\
-    \ refused, and no CORS headers are sent. Call the API from a program, or from a\n  page that the same host serves.\n"
+    \ the request again.\n* Later releases may add fields to responses.\n* A request body is plain JSON of at most 4194304\
+    \ bytes, not compressed.\n* Long responses are compressed if the client accepts that.\n* Requests from pages of other\
+    \ sites are refused, and no CORS headers are sent. Call the API from a program, or from a\n  page that the same host serves.\n"
   contact:
     name: Whoever runs this cluster
 servers:
@@ -202,7 +202,7 @@ paths:
   /lock/downgrade:
     post:
       operationId: downgradeLock
-      summary: Turn an exclusive hold into a shared one. It keeps its token and its lease.
+      summary: Convert an exclusive hold to a shared one. It keeps its token and its lease.
       description: 'You hold the lock until *the time you sent this request* + `waited_ms` + `ttl_ms`, by your own clock.
 
 
@@ -733,7 +733,7 @@ paths:
   /lock/upgrade:
     post:
       operationId: upgradeLock
-      summary: Turn a shared hold into an exclusive one, waiting up to `timeout` seconds for the other readers.
+      summary: Convert a shared hold to an exclusive one, waiting up to `timeout` seconds for the other readers.
       description: 'You hold the lock until *the time you sent this request* + `waited_ms` + `ttl_ms`, by your own clock.
 
 
@@ -864,7 +864,7 @@ paths:
     get:
       operationId: getLock
       summary: Show who holds a lock now, who waits for it, and its recent events.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `lock:read` for `resource`.'
@@ -988,7 +988,7 @@ paths:
     get:
       operationId: listLocks
       summary: List the locks that are held or waited for, page by page.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `lock:read`, and shows the names that it covers.'
@@ -1114,7 +1114,7 @@ paths:
       operationId: listLockWaits
       summary: List who waits for which lock, and who blocks them. The leader knows the waits, and Redis has their current
         state.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `lock:read`, and shows the names that it covers.'
@@ -1489,7 +1489,7 @@ paths:
     post:
       operationId: buryMessage
       summary: 'Give up on a delivery: its message becomes a dead letter, unless its cancellation was requested.'
-      description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:consume` for `topic`.'
@@ -1616,7 +1616,7 @@ paths:
     post:
       operationId: cancelMessage
       summary: End a message in any state. One that is in flight is never delivered again.
-      description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:manage` for `topic`.'
@@ -1738,8 +1738,8 @@ paths:
       operationId: consumeMessages
       summary: Take the next messages, or wait for one. Each stays hidden from other consumers for `visibility_ms`.
       description: 'Nobody else gets the message before *the time you sent this request first* + `visibility_ms`, by the clock
-        of Redis, unless you give it back with `/queue/nack` or `/queue/bury`. A later `/queue/extend` never shortens it.
-        This holds while Redis keeps its data.
+        of Redis, unless you release it with `/queue/nack` or `/queue/bury`. A later `/queue/extend` never shortens it. This
+        holds while Redis keeps its data.
 
 
         Needs the scope `queue:consume` for `topic`.'
@@ -1868,7 +1868,7 @@ paths:
     post:
       operationId: groupDeadLetters
       summary: Group the dead letters of a topic by their error.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `queue:read` for `topic`.'
@@ -1996,7 +1996,7 @@ paths:
     post:
       operationId: deleteTopic
       summary: Remove a topic with all its messages and settings.
-      description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:manage` for `topic`.'
@@ -2120,7 +2120,7 @@ paths:
     post:
       operationId: exportMessages
       summary: Show all messages with all their fields, page by page.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `queue:read` for `topic`.'
@@ -2245,8 +2245,8 @@ paths:
       operationId: extendDelivery
       summary: Extend the visibility timeout of a delivery, and report its progress.
       description: 'Nobody else gets the message before *the time you sent this request first* + `visibility_ms`, by the clock
-        of Redis, unless you give it back with `/queue/nack` or `/queue/bury`. A later `/queue/extend` never shortens it.
-        This holds while Redis keeps its data.
+        of Redis, unless you release it with `/queue/nack` or `/queue/bury`. A later `/queue/extend` never shortens it. This
+        holds while Redis keeps its data.
 
 
         Needs the scope `queue:consume` for `topic`.'
@@ -2374,7 +2374,7 @@ paths:
     post:
       operationId: findMessage
       summary: Find a message with its position, progress or result, or wait for its end.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `queue:read` for `topic`.'
@@ -2506,7 +2506,7 @@ paths:
     post:
       operationId: findBatch
       summary: Count the members of a batch that are pending or have failed.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `queue:read` for `topic`.'
@@ -2629,7 +2629,7 @@ paths:
     post:
       operationId: sendHeartbeat
       summary: List a worker for `wait_ms` and 15 seconds more, and learn which of its messages are being cancelled.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `queue:consume` for `topics`.'
@@ -2883,7 +2883,7 @@ paths:
     post:
       operationId: kickMessages
       summary: Make delayed messages ready now.
-      description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:manage` for `topic`.'
@@ -3004,7 +3004,7 @@ paths:
     post:
       operationId: getDeliveryLeft
       summary: Time that a delivery has left.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `queue:consume` for `topic`.'
@@ -3129,7 +3129,7 @@ paths:
     post:
       operationId: nackMessage
       summary: Reject a delivery, so that its message is delivered again now or after `delay_ms`.
-      description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:consume` for `topic`.'
@@ -3256,7 +3256,7 @@ paths:
     post:
       operationId: pauseTopic
       summary: Pause or resume publishing to a topic and consuming from it.
-      description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:manage` for `topic`.'
@@ -3397,7 +3397,7 @@ paths:
     post:
       operationId: peekMessages
       summary: Show the messages in one state, page by page.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `queue:read` for `topic`.'
@@ -3667,7 +3667,7 @@ paths:
     post:
       operationId: purgeMessages
       summary: Remove messages permanently.
-      description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:manage` for `topic`.'
@@ -4045,7 +4045,7 @@ paths:
     post:
       operationId: scheduleMessage
       summary: Publish a message repeatedly, by a cron expression or an interval.
-      description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:publish` for `topic`.'
@@ -4173,7 +4173,7 @@ paths:
     post:
       operationId: changeTopicSettings
       summary: Change settings of a topic. Settings that are not named stay as they are, and null resets one to its default.
-      description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:manage` for `topic`, `queue:publish` for `dead_letter_topic`.'
@@ -4321,7 +4321,7 @@ paths:
     post:
       operationId: createSubscription
       summary: Create a subscription, which gets every message published to the topic from now on.
-      description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:consume` for `topic`.'
@@ -4443,7 +4443,7 @@ paths:
       operationId: undeliverMessages
       summary: Requeue messages that you have not started. Each is ready again at its old position, and the delivery does
         not count as an attempt.
-      description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:consume` for `topic`.'
@@ -4562,7 +4562,7 @@ paths:
     post:
       operationId: unscheduleMessage
       summary: Remove a schedule.
-      description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:publish` for `topic`.'
@@ -4676,7 +4676,7 @@ paths:
     post:
       operationId: deleteSubscription
       summary: Remove a subscription with all its messages.
-      description: 'It is done. The answer says what was changed. This holds while Redis keeps its data.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
 
 
         Needs the scope `queue:manage` for `topic`.'
@@ -4803,7 +4803,7 @@ paths:
     get:
       operationId: getTopic
       summary: State of a topic or a subscription, with its message counts and settings.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `queue:read` for `topic`.'
@@ -4956,7 +4956,7 @@ paths:
     get:
       operationId: listTopics
       summary: List all topics and subscriptions with their message counts, page by page.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `queue:read`, and shows the names that it covers.'
@@ -5099,7 +5099,7 @@ paths:
     get:
       operationId: getTopicHistory
       summary: Show the depth and the rates of a topic during the last 24 hours, minute by minute.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `queue:read` for `topic`.'
@@ -5210,7 +5210,7 @@ paths:
     get:
       operationId: listSchedules
       summary: The schedules of a topic, page by page.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `queue:read` for `topic`.'
@@ -5332,7 +5332,7 @@ paths:
     get:
       operationId: listNextSchedules
       summary: List the schedules of all topics, the next one first.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `queue:read`, and shows the names that it covers.'
@@ -5440,7 +5440,7 @@ paths:
     get:
       operationId: listWorkers
       summary: Workers that send heartbeats, with their topics and the messages that they are running.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `queue:read`, and shows the names that it covers.'
@@ -5570,7 +5570,7 @@ paths:
     get:
       operationId: watchEvents
       summary: Stream the events of locks or topics as they happen.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `lock:read` for `lock`, `lock:read` for `lock_prefix`, `queue:read` for `topic`.'
@@ -6845,7 +6845,7 @@ paths:
     get:
       operationId: listCacheKeys
       summary: List the keys of the cache that begin with a prefix, page by page.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `cache:read` for `prefix`.'
@@ -7093,7 +7093,7 @@ paths:
     get:
       operationId: auditCache
       summary: Check copies in this node's near cache against Redis now.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `cluster:read`.'
@@ -7198,7 +7198,7 @@ paths:
     post:
       operationId: runAtomically
       summary: 'Check locks, acknowledge and publish messages, and store, add to and remove values: all together, or nothing.'
-      description: 'All of its operations are done. Each result counts as the answer of that operation.
+      description: 'All of its operations are done. Each result counts as the response of that operation.
 
 
         Needs the scope what each of `operations` needs alone.'
@@ -7350,7 +7350,7 @@ paths:
     post:
       operationId: adoptData
       summary: Take over the data in Redis of another cluster that is permanently lost.
-      description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
+      description: 'The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.
         This holds while a majority of the nodes keeps its disk.
 
 
@@ -7468,7 +7468,7 @@ paths:
       operationId: demoteNode
       summary: Turn a voter into a learner. The node continues to serve requests. If it is the leader, it hands over leadership
         first.
-      description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
+      description: 'The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.
         This holds while a majority of the nodes keeps its disk.
 
 
@@ -7587,7 +7587,7 @@ paths:
     post:
       operationId: moveNode
       summary: Change the address of a node. It keeps its folder, its vote and its locks. Stop it at its old address first.
-      description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
+      description: 'The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.
         This holds while a majority of the nodes keeps its disk.
 
 
@@ -7707,7 +7707,7 @@ paths:
     post:
       operationId: promoteNode
       summary: Turn a learner into a voter. Has no effect on a voter.
-      description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
+      description: 'The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.
         This holds while a majority of the nodes keeps its disk.
 
 
@@ -7826,7 +7826,7 @@ paths:
     post:
       operationId: removeNode
       summary: Remove a node from the cluster, even if it is permanently lost. If it still runs, stop it first.
-      description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
+      description: 'The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.
         This holds while a majority of the nodes keeps its disk.
 
 
@@ -7945,7 +7945,7 @@ paths:
     post:
       operationId: replaceDisk
       summary: Declare the disk of a node permanently lost, so that the node may return with an empty one.
-      description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
+      description: 'The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.
         This holds while a majority of the nodes keeps its disk.
 
 
@@ -8067,7 +8067,7 @@ paths:
     post:
       operationId: changeClusterSetting
       summary: Change a setting of the whole cluster, on all nodes at once, without a restart.
-      description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
+      description: 'The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.
         This holds while a majority of the nodes keeps its disk.
 
 
@@ -8184,7 +8184,7 @@ paths:
     post:
       operationId: activateScripts
       summary: Make every node use the scripts of a staged set from now on.
-      description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
+      description: 'The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.
         This holds while a majority of the nodes keeps its disk.
 
 
@@ -8311,7 +8311,7 @@ paths:
     post:
       operationId: rollBackScripts
       summary: Return to the script set that was active before.
-      description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
+      description: 'The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.
         This holds while a majority of the nodes keeps its disk.
 
 
@@ -8437,7 +8437,7 @@ paths:
     post:
       operationId: stageScripts
       summary: Make a script set known to the cluster. Every node loads it into Redis, but no node uses it yet.
-      description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
+      description: 'The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.
         This holds while a majority of the nodes keeps its disk.
 
 
@@ -8559,7 +8559,7 @@ paths:
       operationId: getCluster
       summary: Show the cluster state, as far as this node knows it. With `strong`, wait until the node has applied every
         change that was committed earlier.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `cluster:read`.'
@@ -8692,7 +8692,7 @@ paths:
       operationId: getLastEmptying
       summary: Show when Redis was last emptied. If `generation` has risen, declare your subscriptions, schedules and settings
         again. The node responds from memory, so clients may poll often.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs no key.'
@@ -8750,7 +8750,7 @@ paths:
     get:
       operationId: listNodes
       summary: List all nodes of the cluster, for clients that want to use them.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs no key.'
@@ -8817,7 +8817,7 @@ paths:
     get:
       operationId: getRaftState
       summary: Show role, term and leader, as far as this node knows them.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs no key.'
@@ -8899,7 +8899,7 @@ paths:
     get:
       operationId: listScriptSets
       summary: The script sets of the cluster, and the fence it works with.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `cluster:read`.'
@@ -8983,7 +8983,7 @@ paths:
     get:
       operationId: getScriptSet
       summary: The sources of one script set.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `cluster:read`.'
@@ -9080,7 +9080,7 @@ paths:
     post:
       operationId: createKey
       summary: Create a key for a client, with the given scopes. A repeat with the same digest does not create a second key.
-      description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
+      description: 'The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.
         This holds while a majority of the nodes keeps its disk.
 
 
@@ -9210,7 +9210,7 @@ paths:
     post:
       operationId: enforceKeys
       summary: Require a key for every request from now on, or stop requiring it.
-      description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
+      description: 'The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.
         This holds while a majority of the nodes keeps its disk.
 
 
@@ -9330,7 +9330,7 @@ paths:
     post:
       operationId: removeTenant
       summary: Remove a tenant that has no keys any more. Its locks, messages and values stay.
-      description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
+      description: 'The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.
         This holds while a majority of the nodes keeps its disk.
 
 
@@ -9457,7 +9457,7 @@ paths:
     post:
       operationId: revokeKey
       summary: Revoke a key. Every connected node refuses it within a second.
-      description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
+      description: 'The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.
         This holds while a majority of the nodes keeps its disk.
 
 
@@ -9584,7 +9584,7 @@ paths:
     post:
       operationId: rotateKey
       summary: Give a client a new key with the same scopes as its old one. Both are valid until the old one expires.
-      description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
+      description: 'The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.
         This holds while a majority of the nodes keeps its disk.
 
 
@@ -9712,7 +9712,7 @@ paths:
     post:
       operationId: setTenant
       summary: Create a tenant, or change its quotas.
-      description: 'The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.
+      description: 'The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.
         This holds while a majority of the nodes keeps its disk.
 
 
@@ -9834,7 +9834,7 @@ paths:
     get:
       operationId: listKeys
       summary: List all keys of the cluster, and the clients that still use this node without a key.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `cluster:read`.'
@@ -9916,7 +9916,7 @@ paths:
     get:
       operationId: listAudit
       summary: List recent actions on the cluster, and requests whose keys were refused.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `cluster:read`.'
@@ -9994,7 +9994,7 @@ paths:
     get:
       operationId: listTenants
       summary: List all tenants with their quotas and their use of this node.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `cluster:read`.'
@@ -10068,7 +10068,7 @@ paths:
     get:
       operationId: getHealth
       summary: Check that the node responds. This does not check Redis.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs no key.'
@@ -10127,7 +10127,7 @@ paths:
     get:
       operationId: getHistory
       summary: Show the last 24 hours of this node, minute by minute.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `cluster:read`.'
@@ -10206,7 +10206,7 @@ paths:
     get:
       operationId: getLiveness
       summary: Check that the process runs. Restart it if this fails.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs no key.'
@@ -10264,7 +10264,7 @@ paths:
     get:
       operationId: getMetrics
       summary: Return all metrics as Prometheus text.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs the scope `cluster:read`.'
@@ -10333,7 +10333,7 @@ paths:
     get:
       operationId: explainError
       summary: What an error code means and what to do.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs no key.'
@@ -10411,7 +10411,7 @@ paths:
     get:
       operationId: getReadiness
       summary: Check whether the node can serve requests. If so, send it traffic.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs no key.'
@@ -10510,7 +10510,7 @@ paths:
     get:
       operationId: getApiDocument
       summary: This document.
-      description: 'It was so at some moment between your request and the answer. It may have changed since.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
 
 
         Needs no key.'
@@ -10842,7 +10842,7 @@ components:
           minimum: 1
           maximum: 9007199254740991
           format: int64
-          description: Fencing token of the hold, from the answer to acquire.
+          description: Fencing token of the hold, from the response to acquire.
         ttl_ms:
           type: integer
           minimum: 50
@@ -10890,7 +10890,7 @@ components:
             minimum: 1
             maximum: 9007199254740991
             format: int64
-          description: Fencing token of each hold by name of the lock, from the answer to acquire.
+          description: Fencing token of each hold by name of the lock, from the response to acquire.
         ttl_ms:
           type: integer
           minimum: 50
@@ -12816,7 +12816,7 @@ components:
                 cache.increment: '#/components/schemas/IncrementValue'
                 cache.invalidate: '#/components/schemas/InvalidateKey'
           maxItems: 16
-          description: Operations to carry out together. No two may concern the same lock, message or key.
+          description: Operations to execute atomically. No two may concern the same lock, message or key.
         request_id:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string
@@ -15247,7 +15247,7 @@ components:
       - key_id
     KeysEnforced:
       type: object
-      description: The decision is made.
+      description: The change is committed.
       properties:
         enforce:
           type: boolean
@@ -15572,7 +15572,7 @@ components:
       properties:
         leader:
           type: string
-          description: URL of the leader, which gave this answer.
+          description: URL of the leader, which produced this response.
         term:
           type: integer
           format: int64
@@ -17003,7 +17003,7 @@ components:
           type: array
           items:
             type: string
-          description: Nodes that did not answer. Their entries are missing.
+          description: Nodes that did not respond. Their entries are missing.
       required:
       - entries
       - silent
@@ -17272,7 +17272,7 @@ components:
         status:
           type: integer
           format: int64
-          description: HTTP status of the answer.
+          description: HTTP status of the response.
         code:
           type: string
           description: Code of the error, for programs.

@@ -81,7 +81,7 @@ def _forgets() -> None:
 
 @_known_bug("a lease counts though a generation began meanwhile")
 def _any_generation() -> None:
-    def record(context: Any, owner: bytes, answer: hold.Answer, asked_ms: int = 0) -> bool:
+    def record(context: Any, owner: bytes, answer: hold.LeaseResult, asked_ms: int = 0) -> bool:
         return bool(real(context, owner, answer._replace(generation=context.scripts.generation), asked_ms))
 
     real = replace(hold, "_record_leases", record)

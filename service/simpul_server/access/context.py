@@ -29,9 +29,9 @@ class AccessContext:
         return self.authority.member.machine.state
 
     async def decide(self, command: Command, request_id: str | None, by: str) -> dict[str, Any]:
-        """Have the cluster decide on a command, and wait until the nodes that answer have applied it.
+        """Commit a command through Raft, and wait until all reachable nodes have applied it.
 
-        `by` is the id of the caller's key. Raises NodeOutdated, and what a decision raises.
+        `by` is the id of the caller's key. Raises NodeOutdated, and the errors of a Raft proposal.
         """
         if not self.state.access_index:
             # Only needed before the first such decision. After it, every node is known to understand them, even one
@@ -46,6 +46,6 @@ class AccessContext:
         nodes = await self.authority.leader.nodes()
         silent_ms = self.authority.member.machine.setting("owner_silent_ms")
         for member in self.authority.member.members.names:
-            heard = nodes.get(member)
-            if heard is None or heard.heard_ms > silent_ms or heard.log_version < KEYS_SINCE:
+            status = nodes.get(member)
+            if status is None or status.heard_ms > silent_ms or status.log_version < KEYS_SINCE:
                 raise NodeOutdated(node=self.authority.member.name_of(member))

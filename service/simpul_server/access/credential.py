@@ -10,7 +10,7 @@ from typing import NamedTuple
 from simpul_server.api.scope import ROOT_ID, key_id_of
 from simpul_server.runtime import system_calls
 
-KEY_BEGINS = b"simpul_"
+KEY_PREFIX = b"simpul_"
 _SECRET_BYTES = 24
 _FORM = re.compile(r"simpul_([0-9a-z]{1,32})_([0-9a-f]{48})")
 _ROOT_PURPOSE = b"simpul root key"

@@ -21,7 +21,7 @@ class EnforceKeysRequest(msgspec.Struct, forbid_unknown_fields=True):
 
 
 class KeysEnforced(msgspec.Struct):
-    """The decision is made."""
+    """The change is committed."""
 
     enforce: bool
     """Whether every request needs a key."""

@@ -1,4 +1,4 @@
-"""Fields that several requests about keys have."""
+"""Fields shared by the requests about keys."""
 
 from typing import Annotated
 

@@ -5,7 +5,7 @@ import msgspec
 from simpul_server.runtime.clock import steady_s
 
 ADDRESSES_MAX = 100
-"""Number of addresses that are remembered. A new address replaces the one that was silent for longest."""
+"""Number of addresses that are remembered. A new address replaces the least recently seen one."""
 
 
 class Keyless(msgspec.Struct):

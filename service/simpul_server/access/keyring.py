@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable
 from datetime import UTC, datetime
 from typing import Protocol
 
-from simpul_server.access.credential import KEY_BEGINS, Credential, credential_in
+from simpul_server.access.credential import KEY_PREFIX, Credential, credential_in
 from simpul_server.access.keyless import KeylessClients
 from simpul_server.api.scope import ANYBODY, EVERYTHING, ROOT_ID, Access, Scope
 from simpul_server.decisions.replicated.machine import DecisionMachine
@@ -20,9 +20,9 @@ from simpul_server.errors import SimpulError
 from simpul_server.runtime.clock import steady_s, wall_s
 
 SILENT_S_MAX = 600.0
-"""Time without news of a leader after which a node accepts only the root key, because other keys may have been
+"""Time without contact to a leader after which a node accepts only the root key, because other keys may have been
 revoked."""
-_REMEMBERED_MAX = 10_000
+_CACHED_MAX = 10_000
 _HEADER_BYTES_MAX = 128
 """Longer headers are not cached. With spaces around a key, they could fill the memory."""
 _FOREVER_S = float("inf")
@@ -33,7 +33,7 @@ class Leader(Protocol):
 
     @property
     def heard_at_s(self) -> float:
-        """Time when the last report was sent that a leader answered."""
+        """Send time of the last report that a leader acknowledged."""
 
 
 class Keyring:
@@ -58,7 +58,7 @@ class Keyring:
         self.must_check = self._is_check_needed()
         """Whether a request without headers must be checked. It is stored and not computed, because every request reads
         it."""
-        machine.on_change(self._decided)
+        machine.on_change(self._on_state_change)
 
     @property
     def is_open(self) -> bool:
@@ -105,7 +105,7 @@ class Keyring:
         left_s = access.expires_at_s - wall_s()
         timer = None if left_s == _FOREVER_S else get_running_loop().call_later(left_s, end, _expired(access))
         self._waits[end] = access.key_id, timer
-        # The key may have ended after the request came.
+        # The key may have expired or been revoked after the request arrived.
         if access.key_id not in self._machine.state.access_keys:
             end(KeyUnknown())
         elif left_s <= 0:
@@ -119,7 +119,7 @@ class Keyring:
     def _find(self, authorization: bytes) -> Access:
         credential = credential_in(authorization)
         if credential is None:
-            if KEY_BEGINS in authorization:
+            if KEY_PREFIX in authorization:
                 raise KeyUnknown
             if not self.is_open:
                 raise KeyMissing
@@ -133,13 +133,13 @@ class Keyring:
             if key is None or not hmac.compare_digest(credential.digest, key.digest):
                 raise KeyUnknown
             access = _access_with(credential.key_id, key)
-        if len(self._known) >= _REMEMBERED_MAX:
+        if len(self._known) >= _CACHED_MAX:
             self._known.clear()
         if len(authorization) <= _HEADER_BYTES_MAX:
             self._known[authorization] = access
         return access
 
-    def _decided(self) -> None:
+    def _on_state_change(self) -> None:
         if self._machine.state.access_index != self._known_at:
             self._known_at = self._machine.state.access_index
             self._known.clear()

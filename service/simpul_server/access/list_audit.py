@@ -14,7 +14,7 @@ class AuditPage(msgspec.Struct):
     entries: list[AuditEntry]
     """Entries since the start of each node, newest first. The logs themselves have more."""
     silent: list[str]
-    """Nodes that did not answer. Their entries are missing."""
+    """Nodes that did not respond. Their entries are missing."""
 
 
 _PURGE = AuditEntry(

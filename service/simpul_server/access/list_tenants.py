@@ -44,12 +44,12 @@ async def list_tenants(access: AccessContext) -> TenantList:
         [
             TenantAbout(
                 name,
-                one.prefix,
-                one.requests_per_s or None,
-                one.parked_max or None,
+                tenant.prefix,
+                tenant.requests_per_s or None,
+                tenant.parked_max or None,
                 access.quotas.of(name).parked["requests"],
                 access.quotas.of(name).refused,
             )
-            for name, one in sorted(access.state.tenants.items())
+            for name, tenant in sorted(access.state.tenants.items())
         ]
     )

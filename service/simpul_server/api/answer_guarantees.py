@@ -1,4 +1,4 @@
-"""What a client may rely on after an answer. Each operation has one of these kinds; docs/reference/answers.md lists
+"""What a client may rely on after a response. Each operation has one of these kinds; docs/reference/answers.md lists
 them.
 """
 
@@ -6,10 +6,10 @@ from typing import NamedTuple
 
 
 class Guarantee(NamedTuple):
-    """One row of the table. `holds_while` is the condition under which a client may rely on the answer."""
+    """One row of the table. `holds_while` is the condition under which a client may rely on the response."""
 
     name: str
-    may_count_on: str
+    promise: str
     holds_while: str
 
 
@@ -35,7 +35,7 @@ PUBLISHED = Guarantee(
 DELIVERED = Guarantee(
     "delivered, extended",
     "Nobody else gets the message before *the time you sent this request first* + `visibility_ms`, by the clock of "
-    "Redis, unless you give it back with `/queue/nack` or `/queue/bury`. A later `/queue/extend` never shortens it.",
+    "Redis, unless you release it with `/queue/nack` or `/queue/bury`. A later `/queue/extend` never shortens it.",
     REDIS_KEEPS_DATA,
 )
 ACKNOWLEDGED = Guarantee(
@@ -54,22 +54,22 @@ READ = Guarantee(
     "read",
     "`strong`: nobody had overwritten the value when the read began. `local`: nobody had overwritten it more than "
     "`SIMPUL_NEAR_STALE_MS` (1 s) before the read began.",
-    "[Near cache](../internals.md#the-near-cache) says it",
+    "the conditions in [Near cache](../internals.md#the-near-cache) are met",
 )
-CHANGED = Guarantee("changed", "It is done. The answer says what was changed.", REDIS_KEEPS_DATA)
+CHANGED = Guarantee("changed", "The change is applied. The response says what was changed.", REDIS_KEEPS_DATA)
 GROUP = Guarantee(
     "a group is done",
-    "All of its operations are done. Each result counts as the answer of that operation.",
-    "the answer of each operation says it",
+    "All of its operations are done. Each result counts as the response of that operation.",
+    "the condition of each operation is met",
 )
 DECIDED = Guarantee(
     "decided",
-    "The decision is on the disks of a majority of the nodes. Each node follows it as soon as it hears of it.",
+    "The decision is on the disks of a majority of the nodes. Each node applies it as soon as it receives it.",
     "a majority of the nodes keeps its disk",
 )
 SHOWN = Guarantee(
     "shown",
-    "It was so at some moment between your request and the answer. It may have changed since.",
+    "The state was current at some moment between your request and the response. It may have changed since.",
     "always",
 )
 
@@ -80,8 +80,8 @@ REFUSED = Guarantee(
     "always",
 )
 UNKNOWN = Guarantee(
-    "refused with `retry` = `same-id`, or no answer",
-    "The request may have been carried out, or not. Send it again with the same `request_id` to find out.",
+    "refused with `retry` = `same-id`, or no response",
+    "The request may or may not have taken effect. Send it again with the same `request_id` to find out.",
     "Redis keeps its data, for `SIMPUL_OUTCOME_KEEP_MS` (10 minutes)",
 )
 

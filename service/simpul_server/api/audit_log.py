@@ -1,8 +1,8 @@
 """Audit log of the cluster: who did what, and which keys were refused. Each line is a JSON object.
 
 No line contains a secret. Each key may write only a few megabytes a day, and the rest is counted. So no key can push
-the lines of others out of the files. Refusals can be caused by strangers, so they are also limited in number per second
-and in length, and go into files of their own.
+the lines of others out of the files. Refusals can be caused by unauthenticated clients, so they are also limited in
+number per second and in length, and go into files of their own.
 """
 
 import logging
@@ -57,7 +57,7 @@ class AuditEntry(msgspec.Struct):
     """Contents of the request, or the reason for the refusal."""
 
 
-class _Share:
+class _WriteBudget:
     """What one key may write."""
 
     def __init__(self) -> None:
@@ -73,7 +73,7 @@ class AuditLog:
         self._node = node
         self._handlers = {"did": _handler(path), "refused": _handler(path, "-refused")}
         self._latest = {kind: LatestEntries[AuditEntry](LATEST_BYTES_MAX) for kind in self._handlers}
-        self._shares: defaultdict[tuple[str, str], _Share] = defaultdict(_Share)
+        self._budgets: defaultdict[tuple[str, str], _WriteBudget] = defaultdict(_WriteBudget)
         """By kind of entry and key."""
         self._second = 0
         self._refusals = 0
@@ -89,7 +89,7 @@ class AuditLog:
     def performed(self, key_id: str, address: str, action: str, request: msgspec.Struct, *, is_certain: bool) -> None:
         """Record an action with the fields of its request."""
         given = msgspec.to_builtins(request, builtin_types=(msgspec.Raw,))
-        fields = {name: _brief(value) for name, value in given.items() if value is not None}
+        fields = {name: _abbreviated(value) for name, value in given.items() if value is not None}
         self.did(key_id, address, action, {"request": fields}, is_certain=is_certain)
 
     def refused(self, key_id: str, address: str, action: str, about: dict[str, Any]) -> None:
@@ -98,9 +98,9 @@ class AuditLog:
             self._second, self._refusals = second, 0
         self._refusals += 1
         if self._refusals > REFUSALS_PER_S:
-            self._shares["refused", key_id].left_out[action] += 1
+            self._budgets["refused", key_id].left_out[action] += 1
             return
-        about = {name: _beginning(value) for name, value in about.items()}
+        about = {name: _truncated(value) for name, value in about.items()}
         self._write("refused", key_id, address, action, about)
 
     def _write(self, outcome: str, key_id: str, address: str, action: str, about: dict[str, Any]) -> None:
@@ -109,13 +109,13 @@ class AuditLog:
         line = {"at": at, "outcome": outcome, "key": key_id or None, "address": address, "action": action, **about}
         size_bytes = len(_encode(line))
         self._latest[log].add(AuditEntry(self._node, at, outcome, key_id or None, address, action, about), size_bytes)
-        share = self._shares[log, key_id]
-        if not share.rate.allows(steady_s(), KEY_BYTES_PER_DAY / DAY_S / size_bytes):
-            share.left_out[action] += 1
+        budget = self._budgets[log, key_id]
+        if not budget.rate.allows(steady_s(), KEY_BYTES_PER_DAY / DAY_S / size_bytes):
+            budget.left_out[action] += 1
             return
-        if share.left_out:
-            line["left_out"] = share.left_out
-            share.left_out = Counter()
+        if budget.left_out:
+            line["left_out"] = budget.left_out
+            budget.left_out = Counter()
         self._handlers[log].handle(logging.makeLogRecord({"msg": _encode(line).decode()}))
 
     def close(self) -> None:
@@ -131,17 +131,17 @@ def _handler(path: str, suffix: str = "") -> logging.Handler:
     return RotatingFileHandler(file, maxBytes=FILE_BYTES_MAX, backupCount=FILES_KEPT, delay=True)
 
 
-def _beginning(value: Any) -> Any:
+def _truncated(value: Any) -> Any:
     is_long = isinstance(value, str) and len(value) > REFUSED_NAME_CHARS
     return f"{value[:REFUSED_NAME_CHARS]}..." if is_long else value
 
 
-def _brief(value: Any) -> Any:
+def _abbreviated(value: Any) -> Any:
     """Shortens a list. Entries with a thousand ids, or with ten long ones, would soon push all others
     out of the log. Of a message only the id is written.
     """
     if not isinstance(value, list):
         return value
-    named = (one["id"] if isinstance(one, dict) and "data" in one else one for one in value[:LISTED_MAX])
-    listed = [one[:LISTED_CHARS_MAX] if isinstance(one, str) else one for one in named]
+    named = (item["id"] if isinstance(item, dict) and "data" in item else item for item in value[:LISTED_MAX])
+    listed = [item[:LISTED_CHARS_MAX] if isinstance(item, str) else item for item in named]
     return [*listed, f"and {len(value) - LISTED_MAX} others"] if len(value) > LISTED_MAX else listed

@@ -1,7 +1,7 @@
 """The caller of an operation.
 
-An answer may give the caller a lock or a message. If the answer does not reach the caller, this is taken back at once.
-An operation that gives something says how to undo this, with `Caller.on_unheard`.
+A response may grant a lock or deliver a message. If it does not reach the caller, that is rolled back immediately.
+Such an operation registers its rollback with `Caller.on_unheard`.
 """
 
 import asyncio
@@ -14,15 +14,15 @@ from simpul_server.runtime import background
 
 Result = TypeVar("Result")
 WaitKind = Literal["requests", "heartbeats"]
-"""The quota of waiting requests applies to each kind by itself, so a worker's heartbeat never keeps its consume out."""
+"""The quota of waiting requests applies to each kind by itself, so a worker's heartbeat never blocks its consume."""
 
-TAKE_BACK_S_MAX = 1.0
-"""How many seconds a stopping node continues to take back what it gave to callers that have left."""
+ROLLBACK_S_MAX = 1.0
+"""How many seconds a stopping node waits for the rollbacks of disconnected callers."""
 UNCOUNTED = nullcontext()
 
 
 class Caller:
-    """A caller that stays until it has its answer. A `RemoteCaller` may leave earlier."""
+    """A caller that never disconnects before its response. A `RemoteCaller` may."""
 
     __slots__ = ()
     access: Access = ANYBODY
@@ -45,12 +45,12 @@ class Caller:
         return True
 
     async def while_there(self, waiting: Coroutine[Any, Any, Result]) -> Result:
-        """Run something, and cancel it if the caller leaves or its key becomes invalid. Then raises CallerGone,
+        """Run a coroutine, and cancel it if the caller disconnects or its key becomes invalid. Then raises CallerGone,
         KeyUnknown or KeyExpired."""
         return await waiting
 
     def on_unheard(self, take_back: Callable[[], None]) -> None:
-        """Register `take_back`, which undoes what the answer gives. It is called if the answer does not reach the
+        """Register `take_back`, which undoes what the response grants. It is called if the response does not reach the
         caller.
         """
 
@@ -59,17 +59,17 @@ PRESENT = Caller()
 
 
 class TakeBacks:
-    """Work that continues after its caller has left."""
+    """Background tasks that continue after their caller has disconnected."""
 
     def __init__(self) -> None:
         self._tasks: set[asyncio.Task[object]] = set()
 
     def start(self, work: Coroutine[Any, Any, object]) -> None:
-        task = background.finite(work, "taking back what a caller that left was given")
+        task = background.finite(work, "rolling back the request of a disconnected caller")
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
 
     async def stop(self) -> None:
-        """Wait for the remaining work when the node stops, for at most TAKE_BACK_S_MAX seconds."""
+        """Wait for the remaining work when the node stops, for at most ROLLBACK_S_MAX seconds."""
         if self._tasks:
-            await asyncio.wait(self._tasks, timeout=TAKE_BACK_S_MAX)
+            await asyncio.wait(self._tasks, timeout=ROLLBACK_S_MAX)

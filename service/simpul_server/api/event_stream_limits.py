@@ -9,7 +9,7 @@ import msgspec
 from simpul_server.error_registry import NodeStopping, WatchersFull
 
 QUIET_S = 10.0
-"""How many seconds a stream may be quiet. Then the client gets a sign that it is still open."""
+"""How many seconds a stream may be idle before the client gets a keep-alive comment."""
 
 
 class EventStreams:

@@ -1,6 +1,6 @@
-"""The one way into every operation and read: quotas, scopes, request ids, the audit log and metrics.
+"""The single entry point of every operation and read: quotas, scopes, request ids, the audit log and metrics.
 
-Nothing here knows how a request travels. A transport brings a `Request` and a `RemoteCaller`, and encodes the reply.
+It is independent of the transport, which supplies a `Request` and a `RemoteCaller`, and encodes the reply.
 """
 
 import logging
@@ -31,7 +31,7 @@ log = logging.getLogger("simpul.http")
 AUDITED = ("lock:force", "queue:manage", "cluster:operate")
 """Requests that need one of these permissions are recorded in the audit log."""
 PROBES = ("/health", "/livez", "/readyz")
-"""Reads that no quota delays: the operator's tools end a node if these fail."""
+"""Reads that no quota delays: orchestrators kill a node if these fail."""
 
 
 class Guards(NamedTuple):
@@ -64,7 +64,7 @@ class BoundOperation:
         # Monitoring does not count itself, and a stream has no end to measure.
         is_counted = isinstance(declared, Operation) or (self.is_for_clients and declared.reply is not EventStream)
         self.in_flight_step = int(is_counted)
-        self.answers = self.traffic.answers[self.path] if is_counted else defaultdict[int, int](int)
+        self.responses = self.traffic.responses[self.path] if is_counted else defaultdict[int, int](int)
         self.latency = self.traffic.latency[self.path] if is_counted else LatencyHistogram()
 
     async def perform_audited(self, perform: Perform, request: Any, caller: Any) -> Any:
@@ -81,8 +81,8 @@ class BoundOperation:
 
     def note_refusal(self, error: Exception, caller: RemoteCaller) -> SimpulError:
         """Count and record an error. Returns the refusal for the caller."""
-        refusal = error if isinstance(error, SimpulError) else unforeseen(error, self.path)
-        self.answers[refusal.status] += 1
+        refusal = error if isinstance(error, SimpulError) else internal_error(error, self.path)
+        self.responses[refusal.status] += 1
         self.traffic.limits_met.count_error(refusal)
         if self.needs_key and isinstance(refusal, ACCESS_REFUSALS):
             about = {"code": refusal.code, **refusal.fields}
@@ -94,29 +94,29 @@ class BoundOperation:
 async def invoke(operation: BoundOperation, request: Request, caller: RemoteCaller) -> Any:
     """Perform a request, and return its reply. Raises CallerGone, and a SimpulError for every other failure.
 
-    The request is decoded only when its key is accepted and its turn has come, so a flood costs the node little.
+    The request is decoded only when its key is accepted and the rate limit admits it, so a flood costs the node little.
     """
     traffic, started_s = operation.traffic, 0.0
     try:
         access = caller.authenticate(operation.path, needs_key=operation.needs_key)
         if access.tenant and operation.path not in PROBES:
             use = caller.tenant_use = operation.guards.quotas.of(access.tenant)
-            if use.requests_per_s and (turn := use.turn(caller, is_upkeep=is_upkeep(operation.path, request))):
-                await turn
+            if use.requests_per_s and (admission := use.admit(caller, is_upkeep=is_upkeep(operation.path, request))):
+                await admission
                 # The key may have been revoked while the request waited.
                 access = caller.authenticate(operation.path, needs_key=operation.needs_key)
         started_s = perf_counter()
         traffic.in_flight += operation.in_flight_step
         try:
-            asked = await request.decode()
-            perform = operation.performs[type(asked)]
+            decoded = await request.decode()
+            perform = operation.performs[type(decoded)]
             if access is not ANYBODY:
-                operation.checks[type(asked)](access, asked)
-                if access.client and operation.takes_request_id and asked.request_id is not None:
+                operation.checks[type(decoded)](access, decoded)
+                if access.client and operation.takes_request_id and decoded.request_id is not None:
                     perform = partial(_perform_with_own_id, perform, access.client)
             if operation.is_audited:
                 perform = partial(operation.perform_audited, perform)
-            reply = await perform(asked, caller)
+            reply = await perform(decoded, caller)
         finally:
             traffic.in_flight -= operation.in_flight_step
     except CallerGone:
@@ -126,23 +126,23 @@ async def invoke(operation: BoundOperation, request: Request, caller: RemoteCall
             operation.latency.observe(perf_counter() - started_s)
         refusal = operation.note_refusal(error, caller)
         if isinstance(refusal, ACCESS_REFUSALS):
-            await caller.wait_for_turn(operation.guards.refusals.next())
+            await caller.wait_for_admission(operation.guards.refusals.next())
         if refusal is error:
             raise
         raise refusal from None
-    operation.answers[200] += 1
+    operation.responses[200] += 1
     operation.latency.observe(perf_counter() - started_s)
     return reply
 
 
 async def admit_other(guards: Guards, caller: RemoteCaller) -> None:
-    """Wait for the turn of a request that is for no operation, because it counts against a quota, too. Raises
+    """Rate-limit a request that matches no operation, because it counts against the quota too. Raises
     QuotaExceeded or CallerGone.
     """
     if tenant := caller.authenticate("", needs_key=False).tenant:
         use = guards.quotas.of(tenant)
-        if use.requests_per_s and (turn := use.turn(caller, is_upkeep=False)):
-            await turn
+        if use.requests_per_s and (admission := use.admit(caller, is_upkeep=False)):
+            await admission
 
 
 async def _perform_with_own_id(perform: Perform, client_name: str, request: Any, caller: Caller) -> Any:
@@ -159,8 +159,8 @@ async def _perform_with_own_id(perform: Perform, client_name: str, request: Any,
         request.request_id = given
 
 
-def unforeseen(error: Exception, where: str) -> InternalError:
+def internal_error(error: Exception, where: str) -> InternalError:
     """The refusal for an unexpected error. The caller gets a reference, and the log has all details."""
     reference = system_calls.token(6)
-    log.error("defect %s in %s", reference, where, exc_info=error)
+    log.error("internal error %s in %s", reference, where, exc_info=error)
     return InternalError(reference=reference)

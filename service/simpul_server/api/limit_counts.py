@@ -47,16 +47,16 @@ BODY_TIME = Limit("body_time", "SIMPUL_BODY_MS", "time until the body of a reque
 STALL = Limit(
     "stall",
     "SIMPUL_STALL_MS",
-    "time in which a client reads nothing of its answer",
+    "time in which a client reads nothing of its response",
     otherwise="the connection is closed",
 )
 BUFFERS = Limit(
     "buffers",
     "SIMPUL_BUFFER_BYTES",
-    "memory for incomplete requests and unread answers of all clients together. The slowest clients "
-    "go first, if they hold more than an equal share",
+    "memory for incomplete requests and unread responses of all clients together. The slowest clients "
+    "are disconnected first, if they hold more than an equal share",
     "buffers_full",
-    "if the answer has begun, the connection is closed",
+    "if the response has begun, the connection is closed",
 )
 CONNECTIONS = Limit(
     "connections",
@@ -64,19 +64,19 @@ CONNECTIONS = Limit(
     "connected clients. 0 means as many as the limit for open files allows",
     "connections_full",
     "before that, the connections that have been idle longest are closed, then those whose client has sent nothing "
-    "more of its request for 1 s, or read nothing of its answer",
+    "more of its request for 1 s, or read nothing of its response",
 )
 PIPELINE = Limit(
     "pipeline",
     "SIMPUL_PIPELINE_BYTES",
-    "bytes that a client sends behind a request that waits. The node must read them to notice when the client leaves",
+    "bytes that a client sends behind a request that waits. The node must read them to notice a disconnect",
     otherwise="the connection is closed",
 )
 FILL_WAITERS = Limit(
     "fill_waiters",
     "SIMPUL_PARKED",
-    "requests that wait until another caller has made a cache value, or until one changes",
-    otherwise="a get is answered at once, as if its `wait_ms` were over; "
+    "requests that wait until another caller has computed a cache value, or until one changes",
+    otherwise="a get returns immediately, as if its `wait_ms` were over; "
     "`/cache/wait` gets 429 [readers_full](errors.md#readers_full)",
 )
 HOST = Limit("host", "SIMPUL_HOSTS", "host names of this node", "host_unknown")
@@ -114,22 +114,22 @@ ALL = (
     ),
     *(HOST, ORIGIN, MALFORMED),
 )
-OF_ERROR = {one.code: one for one in ALL}
+OF_ERROR = {limit.code: limit for limit in ALL}
 """By error code."""
 
 
 class LimitCounts:
     def __init__(self) -> None:
         self.counts = Counter({limit.name: 0 for limit in ALL})
-        self._untold: Counter[str] = Counter()
-        self._told_at_s = -LOG_EVERY_S
+        self._unlogged: Counter[str] = Counter()
+        self._logged_at_s = -LOG_EVERY_S
         self._last = ""
 
     def count(self, limit: Limit, who: str = "") -> None:
         self.counts[limit.name] += 1
-        self._untold[limit.name] += 1
+        self._unlogged[limit.name] += 1
         self._last = who
-        self.tell()
+        self.log_if_due()
 
     def count_error(self, error: SimpulError) -> None:
         """Count an error, if it is about a limit."""
@@ -137,13 +137,13 @@ class LimitCounts:
         if limit is not None:
             self.count(limit)
 
-    def tell(self) -> None:
-        """Log the new counts if the last line is at least a minute old. Call this from time to time."""
+    def log_if_due(self) -> None:
+        """Log the new counts if the last line is at least a minute old. Call this periodically."""
         now_s = steady_s()
-        if not self._untold or now_s - self._told_at_s < LOG_EVERY_S:
+        if not self._unlogged or now_s - self._logged_at_s < LOG_EVERY_S:
             return
-        numbers = ", ".join(f"{name} {number}" for name, number in self._untold.items())
+        numbers = ", ".join(f"{name} {number}" for name, number in self._unlogged.items())
         last = f"; the last was {self._last}" if self._last else ""
-        log.warning("clients met limits and were refused or disconnected: %s%s", numbers, last)
-        self._untold.clear()
-        self._told_at_s = now_s
+        log.warning("clients exceeded limits and were refused or disconnected: %s%s", numbers, last)
+        self._unlogged.clear()
+        self._logged_at_s = now_s

@@ -36,9 +36,9 @@ def encode_name(field: str, name: str) -> bytes:
     try:
         encoded = name.encode()
     except UnicodeEncodeError:
-        raise FieldInvalid(field=field, reason="holds half of a surrogate pair, which is no character") from None
+        raise FieldInvalid(field=field, reason="contains an unpaired surrogate") from None
     if not name.isprintable() and _CONTROL.search(name):
-        raise FieldInvalid(field=field, reason="holds a control character")
+        raise FieldInvalid(field=field, reason="contains a control character")
     if not 0 < len(encoded) <= NAME_BYTES_MAX:
         raise FieldInvalid(field=field, reason=f"has {len(encoded)} bytes, a name has 1 to {NAME_BYTES_MAX}")
     return encoded
@@ -71,14 +71,14 @@ NOT_REPEATED = RequestIdentity()
 """For requests without a request id."""
 
 
-_OURS = b"\x01"
+_GENERATED_ID_PREFIX = b"\x01"
 """The prefix of ids that the node gives to requests without one. No name begins with it."""
 
 
 def own_identity(keep_ms: int) -> RequestIdentity:
-    """An id for a request without one, so that a call whose answer was lost can be sent again."""
+    """An id for a request without one, so that a call whose response was lost can be sent again."""
     token = system_calls.token().encode()
-    return RequestIdentity(_OURS + token, token, keep_ms)
+    return RequestIdentity(_GENERATED_ID_PREFIX + token, token, keep_ms)
 
 
 def request_id_of(client: str, request_id: str) -> str:
@@ -91,8 +91,8 @@ def request_id_of(client: str, request_id: str) -> str:
 def identity_of(operation: str, request: msgspec.Struct, request_id: str | None) -> RequestIdentity:
     """Raises FieldInvalid.
 
-    The fingerprint covers defaults, too. A field that is added to a request must default to UNSET, or a repeat of what
-    an earlier release answered would count as another request.
+    The fingerprint covers defaults, too. A field that is added to a request must default to UNSET, or a repeat of a
+    request that an earlier release handled would count as another request.
     """
     if request_id is None:
         return NOT_REPEATED

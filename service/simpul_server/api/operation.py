@@ -94,7 +94,7 @@ class Operation(Declared):
     """One POST operation of the API."""
 
     answer: Guarantee
-    """What the caller may rely on after a successful answer."""
+    """What the caller may rely on after a successful response."""
     _: KW_ONLY
     name: str
     """The name of the method in generated clients."""
@@ -102,7 +102,7 @@ class Operation(Declared):
     """The path. By default, it consists of the names of the folder and of the function, with hyphens."""
     errors: tuple[type[SimpulError], ...] = ()
     refusal: Mapping[str, Any] = field(default_factory=dict)
-    """Fields in a 409 or 412 that clients of the original API expect, such as granted: false."""
+    """Extra fields of a 409 or 412, such as granted: false, kept for compatibility with clients that read them."""
     payload_field: str = "body"
     """The field of the request with JSON of any depth."""
     examples: tuple[Example, ...] = ()
@@ -132,14 +132,14 @@ def declared_in(package: str, kind: type[Kind]) -> list[Kind]:
     root = importlib.import_module(package)
     for module in pkgutil.walk_packages(root.__path__, f"{package}."):
         importlib.import_module(module.name)
-    return [one for one in _declared if one.package == package and isinstance(one, kind)]
+    return [declared for declared in _declared if declared.package == package and isinstance(declared, kind)]
 
 
 def operations_in(package: str) -> tuple[Operation, ...]:
     """All operations in the files of a package."""
-    by_path = {one.path: one for one in declared_in(package, Operation)}
+    by_path = {declared.path: declared for declared in declared_in(package, Operation)}
     for variant in declared_in(package, Variant):
-        one = by_path[variant.path]
-        if one.variant is None:
-            one.variant, one.replies = variant, (*one.replies, *variant.replies)
-    return tuple(one for _, one in sorted(by_path.items()))
+        declared = by_path[variant.path]
+        if declared.variant is None:
+            declared.variant, declared.replies = variant, (*declared.replies, *variant.replies)
+    return tuple(declared for _, declared in sorted(by_path.items()))

@@ -30,16 +30,16 @@ def check_payload(field: str, raw: msgspec.Raw, limit_bytes: int = PAYLOAD_BYTES
     if len(payload) > limit_bytes:
         raise PayloadTooLarge(field=field, size_bytes=len(payload), limit_bytes=limit_bytes)
     try:
-        if len(payload) <= _PARSED_BYTES_MAX or not _is_plainly_valid(payload):
+        if len(payload) <= _PARSED_BYTES_MAX or not _is_certainly_valid(payload):
             orjson.loads(payload)
     except orjson.JSONDecodeError as error:
         raise FieldInvalid(field=field, reason=f"is not JSON that every reader accepts ({error.msg})") from None
-    if len(payload) > 2 * PAYLOAD_DEPTH_MAX and _opens(payload) > PAYLOAD_DEPTH_MAX < _depth(payload):
+    if len(payload) > 2 * PAYLOAD_DEPTH_MAX and _count_opening_brackets(payload) > PAYLOAD_DEPTH_MAX < _depth(payload):
         raise FieldInvalid(field=field, reason=f"is nested deeper than {PAYLOAD_DEPTH_MAX} levels")
     return payload
 
 
-def _is_plainly_valid(payload: bytes) -> bool:
+def _is_certainly_valid(payload: bytes) -> bool:
     """Whether orjson would certainly accept the payload. If this returns False, orjson has to decide.
 
     This check creates no objects. A hundred thousand small lists would block the event loop for too long. msgspec skips
@@ -54,7 +54,7 @@ def _is_plainly_valid(payload: bytes) -> bool:
     return _LARGE_EXPONENT not in numbers and _MANY_DIGITS not in numbers
 
 
-def _opens(payload: bytes) -> int:
+def _count_opening_brackets(payload: bytes) -> int:
     """An upper bound of the depth that is fast to compute."""
     return payload.count(b"[") + payload.count(b"{")
 

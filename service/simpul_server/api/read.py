@@ -1,4 +1,4 @@
-"""Reads of the API: the GET endpoints. Each is declared in the file that answers it, like an operation."""
+"""Reads of the API: the GET endpoints. Each is declared in the file that handles it, like an operation."""
 
 from collections.abc import AsyncGenerator, Callable
 from dataclasses import KW_ONLY, dataclass
@@ -20,11 +20,11 @@ class Read(Declared):
     name: str
     """The name of the method in generated clients."""
     example: Any
-    """An example answer; None for a stream of events."""
+    """An example response; None for a stream of events."""
     errors: tuple[type[SimpulError], ...] = ()
     """Its own errors, not counting those for an invalid URL."""
     answer: Guarantee = SHOWN
-    """What the caller may rely on after a successful answer."""
+    """What the caller may rely on after a successful response."""
     asks_redis: bool = True
     is_brief: bool = False
     """Whether it takes the node no longer than an operation. Only a few longer reads begin at once."""
@@ -72,4 +72,4 @@ read = Read
 
 def reads_in(package: str) -> tuple[Read, ...]:
     """All reads in the files of a package."""
-    return tuple(sorted(declared_in(package, Read), key=lambda one: one.path))
+    return tuple(sorted(declared_in(package, Read), key=lambda declared: declared.path))

@@ -1,4 +1,4 @@
-"""A caller in another process. It may have a key, and may leave before it has its answer."""
+"""A caller in another process. It may have a key, and may disconnect before it has its response."""
 
 import asyncio
 from collections.abc import Awaitable, Callable, Coroutine
@@ -14,14 +14,14 @@ ACCESS_REFUSALS = (KeyMissing, KeyUnknown, KeyExpired, KeysUnconfirmed, ScopeMis
 
 
 class CallerGone(Exception):
-    """The caller has left, so nobody is there to get an answer."""
+    """The caller has disconnected, so no response can be sent."""
 
 
-class Line(Protocol):
+class CallerConnection(Protocol):
     """The connection to a caller."""
 
-    is_waiting_for_turn: bool
-    """Whether a quota or the pace of refusals delays its request. Such a connection is closed if its room is needed."""
+    is_throttled: bool
+    """Whether a quota or the refusal rate limit delays its request. Such a connection may be closed to free a slot."""
 
     @property
     def address(self) -> str: ...
@@ -31,12 +31,12 @@ class Line(Protocol):
 
 
 class RemoteCaller(Caller):
-    """A subclass knows the transport: how it carries a key, and how it tells of a departure."""
+    """A subclass knows the transport: how it carries a key, and how it reports a disconnect."""
 
-    line: Line
+    connection: CallerConnection
     tenant_use: TenantUse | None = None
     take_back: Callable[[], None] | None = None
-    """Undoes what the answer gives. The transport calls it if the answer does not reach the caller."""
+    """Undoes what the response grants. The transport calls it if the response does not reach the caller."""
 
     def authenticate(self, path: str, *, needs_key: bool) -> Access:
         """The caller's permissions at this moment, which are also stored in `access`. With `needs_key`, raises
@@ -45,8 +45,8 @@ class RemoteCaller(Caller):
         raise NotImplementedError
 
     def watch(self, end: Callable[[Exception], None]) -> None:
-        """Until `unwatch`, `end` gets CallerGone when the caller has left, and the refusal when its key is no longer
-        valid."""
+        """Until `unwatch`, `end` gets CallerGone when the caller has disconnected, and the refusal when its key is no
+        longer valid."""
         raise NotImplementedError
 
     def unwatch(self, end: Callable[[Exception], None]) -> None:
@@ -54,33 +54,33 @@ class RemoteCaller(Caller):
 
     @property
     def address(self) -> str:
-        return self.line.address
+        return self.connection.address
 
     @property
     def is_abandoned(self) -> bool:
-        return self.line.is_abandoned
+        return self.connection.is_abandoned
 
     def on_unheard(self, take_back: Callable[[], None]) -> None:
         self.take_back = take_back
 
-    async def wait_for_turn(self, turn: Awaitable[object]) -> None:
+    async def wait_for_admission(self, admission: Awaitable[object]) -> None:
         """Wait until the request may begin or be refused. Raises CallerGone."""
-        self.line.is_waiting_for_turn = True
+        self.connection.is_throttled = True
         try:
-            await turn
+            await admission
         finally:
-            self.line.is_waiting_for_turn = False
+            self.connection.is_throttled = False
         if self.is_abandoned:
             raise CallerGone
 
     def parked(self, kind: WaitKind = "requests", /) -> AbstractContextManager[None]:
-        return UNCOUNTED if self.tenant_use is None else self.tenant_use.one_more_parked(kind)
+        return UNCOUNTED if self.tenant_use is None else self.tenant_use.track_parked(kind)
 
     def may_park(self) -> bool:
         return self.tenant_use is None or self.tenant_use.may_park("requests")
 
     async def while_there(self, waiting: Coroutine[Any, Any, Result]) -> Result:
-        # The work runs in the request's own task, so its result is answered in the same turn of the event loop.
+        # The work runs in the request's own task, so its result is sent in the same event-loop iteration.
         task = cast("asyncio.Task[Any]", asyncio.current_task())
         reasons: list[Exception] = []
         is_waiting, is_interrupted = True, False

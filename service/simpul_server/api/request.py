@@ -8,7 +8,7 @@ Fields = TypeVar("Fields")
 
 class Request(Protocol):
     def decode(self) -> Awaitable[Any]:
-        """The request struct of one of the operation's forms. Raises a refusal that names the mistake."""
+        """The request struct of one of the operation's forms. Raises a refusal that names the invalid field."""
 
     def peek(self, kind: type[Fields]) -> Fields | None:
         """Only the fields of this struct; None if they do not fit it."""

@@ -14,7 +14,7 @@ VERBS = {
     "lock:force": "end the holds of other owners",
     "queue:read": "see topics, their settings, schedules and messages",
     "queue:publish": "publish messages, and schedule them",
-    "queue:consume": "consume, acknowledge and give back messages",
+    "queue:consume": "consume, acknowledge and requeue messages",
     "queue:manage": "change, pause, purge and delete topics, and move their messages",
     "cache:read": "read values",
     "cache:write": "store and remove values, and read them",
@@ -26,7 +26,7 @@ ROOT_ID = "root"
 """The id of the key that is derived from the cluster secret and allows everything."""
 _INCLUDED = {"cache:write": ("cache:read",), "cluster:operate": ("cluster:read",)}
 _ONCE_RECORDS = "simpul:done:{"
-"""What stands before the name of a lock in the cache keys in which clients record that its work was done (`once`).
+"""The prefix of a lock's name in the cache keys in which clients record that its work was done (`once`).
 No scope within a tenant can name these keys, so they go with its locks."""
 _EXAMPLES = "lock:use:reports/, queue:publish:orders/ or cluster:read"
 
@@ -51,11 +51,11 @@ class Scope(NamedTuple):
         verb, colon, prefix = rest.partition(":")
         scope = cls(f"{noun}:{verb}", prefix)
         if scope.verb not in VERBS:
-            raise ScopeInvalid(f"{text!r} begins with none of {', '.join(VERBS)}")
+            raise ScopeInvalid(f"{text!r} does not begin with one of {', '.join(VERBS)}")
         if noun == "cluster" and colon:
-            raise ScopeInvalid(f"{text!r} has a prefix, and {scope.verb} concerns no names")
+            raise ScopeInvalid(f"{text!r} has a prefix, but {scope.verb} takes none")
         if noun != "cluster" and not colon:
-            raise ScopeInvalid(f"{text!r} does not say for which names: {text}:reports/ is for some, {text}: for all")
+            raise ScopeInvalid(f"{text!r} needs a name prefix: use {text}:reports/ for some names, or {text}: for all")
         return scope
 
     @property

@@ -1,4 +1,4 @@
-"""Carry out a group of operations in one script call, all or none."""
+"""Execute a group of operations in one script call, all or none."""
 
 from collections.abc import Iterator
 from functools import partial
@@ -103,13 +103,13 @@ async def apply(services: AtomicContext, request: AtomicRequest) -> AtomicDone:
     if not request.operations:
         return AtomicDone([])
     queues, caches, _ = services
-    messages = [one for one in request.operations if isinstance(one, PublishMessage)]
+    messages = [message for message in request.operations if isinstance(message, PublishMessage)]
     queues.require_fields_of(messages)
     ids = queues.ids_of(messages, request.request_id)
     plan = Plan(caches.keys, request, ids, queues.topics.get)
     turn = Turn()
-    for number, one in enumerate(request.operations):
-        plan.add(number, one)
+    for number, item in enumerate(request.operations):
+        plan.add(number, item)
         if turn.is_over:
             await turn.pass_on()
     of = plan.partition
@@ -136,13 +136,13 @@ async def apply(services: AtomicContext, request: AtomicRequest) -> AtomicDone:
         raise _refused(request.operations, reply)
     named = iter(ids)
     done = zip(request.operations, reply.results, strict=True)
-    return AtomicDone([_result(services, of, one, result, named) for one, result in done])
+    return AtomicDone([_result(services, of, item, result, named) for item, result in done])
 
 
-def _stores(one: GroupOperation) -> bool:
-    if isinstance(one, AckMessage):
-        return isinstance(one.result, msgspec.Raw) and len(one.result) > SMALL_RESULT_BYTES_MAX
-    return isinstance(one, PublishMessage | PutValue | IncrementValue)
+def _stores(item: GroupOperation) -> bool:
+    if isinstance(item, AckMessage):
+        return isinstance(item.result, msgspec.Raw) and len(item.result) > SMALL_RESULT_BYTES_MAX
+    return isinstance(item, PublishMessage | PutValue | IncrementValue)
 
 
 def _drop_results_without_room(queues: QueueContext, plan: Plan, operations: list[GroupOperation]) -> None:
@@ -157,10 +157,10 @@ def _are_proven(services: AtomicContext, of: Partition, operations: list[GroupOp
     """Whether Redis has the latest state of each checked hold although a quarantine runs, as a renewal requires."""
     scripts = services.queues.scripts
     return scripts.accepts(APPLY, "proven") and all(
-        one.owner is not None
-        and services.leases.is_proven(of.lock + one.resource.encode(), one.owner.encode(), scripts.generation)
-        for one in operations
-        if isinstance(one, CheckLock) and one.token >> COUNTER_BITS < scripts.generation
+        item.owner is not None
+        and services.leases.is_proven(of.lock + item.resource.encode(), item.owner.encode(), scripts.generation)
+        for item in operations
+        if isinstance(item, CheckLock) and item.token >> COUNTER_BITS < scripts.generation
     )
 
 

@@ -1,4 +1,4 @@
-"""Requests and answers of groups. The text below a field goes into the API document."""
+"""Requests and responses of groups. The text below a field goes into the API document."""
 
 from typing import Annotated, ClassVar, Literal
 
@@ -94,7 +94,7 @@ class AtomicRequest(msgspec.Struct, forbid_unknown_fields=True):
     """A group of operations. All names in it share the same part in braces."""
 
     operations: Annotated[list[GroupOperation], Meta(max_length=ATOMIC_OPERATIONS_MAX)]
-    """Operations to carry out together. No two may concern the same lock, message or key."""
+    """Operations to execute atomically. No two may concern the same lock, message or key."""
     request_id: RequestId | None = None
 
 

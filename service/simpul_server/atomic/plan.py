@@ -1,4 +1,4 @@
-"""Turns a group of operations into the keys and arguments of one script call. Redis is not called here."""
+"""Converts a group of operations into the keys and arguments of one script call. Redis is not called here."""
 
 from collections.abc import Callable
 from typing import Any
@@ -28,7 +28,7 @@ from simpul_server.queue.topics import Topic
 
 _SHARED_KEYS = 6
 """Number of keys that come before those of the operations."""
-_FOR_EVER_MS = 0
+_NO_TTL_MS = 0
 _KEYS_OF_HOLD = 3
 """Number of keys of a lock that describe its holders. They are the first ones."""
 
@@ -46,7 +46,7 @@ class Plan:
         self._ids = iter(ids)
         self._topic_named = topic_named
         self._first: tuple[str, bytes] | None = None
-        self._things: dict[tuple[str, ...], int] = {}
+        self._targets: dict[tuple[str, ...], int] = {}
         self._places: dict[bytes, str] = {}
         self.keys: list[bytes] = []
         self.args: list[Any] = []
@@ -80,7 +80,7 @@ class Plan:
 
     def _check(self, at: str, number: int, operation: CheckLock) -> Packed:
         self._share_tag(f"{at}.resource", operation.resource)
-        self._once(f"{at}.resource", number, "lock", operation.resource)
+        self._require_unique(f"{at}.resource", number, "lock", operation.resource)
         owner = operation.owner or ""
         if operation.owner is not None:
             encode_name(f"{at}.owner", owner)
@@ -90,7 +90,7 @@ class Plan:
     def _ack(self, at: str, number: int, operation: AckMessage) -> Packed:
         part = self._topic_part(at, operation.topic)
         named = receipt_format.parse(f"{at}.receipt", operation.receipt)
-        self._once(f"{at}.receipt", number, "message", operation.topic, named.id)
+        self._require_unique(f"{at}.receipt", number, "message", operation.topic, named.id)
         return f"ack {part} {named.delivery} {named.generation} {named.id}", checked_result(
             f"{at}.result", operation.result
         )
@@ -100,15 +100,15 @@ class Plan:
         message_id = next(self._ids)
         if operation.id is not None:
             encode_name(f"{at}.id", operation.id)
-        self._once(f"{at}.id", number, "message", operation.topic, message_id)
+        self._require_unique(f"{at}.id", number, "message", operation.topic, message_id)
         options = outgoing.options_of(f"{at}.", operation) or outgoing.PublishOptions()
         sizes = f"{len(options.key.encode())} {len(options.headers.encode())}"
         act = f"publish {part}" if options.keep_ms is None else f"job {part} {options.keep_ms}"
         delay_ms = outgoing.delay_of(f"{at}.", operation)
-        asked = (
+        text = (
             f"{act} {delay_ms} {options.priority} {options.ttl_ms} {sizes} {options.key}{options.headers}{message_id}"
         )
-        return asked, check_payload(f"{at}.data", operation.data)
+        return text, check_payload(f"{at}.data", operation.data)
 
     def _put(self, at: str, number: int, operation: PutValue) -> Packed:
         if_version = "" if operation.if_version is None else operation.if_version
@@ -123,7 +123,7 @@ class Plan:
         tag_keys = tuple(dict.fromkeys(named))
         part = self._part((of.cache + key, of.names, *tag_keys))
         act = "put" if isinstance(operation, PutValue) else "increment"
-        return f"{act} {part} {operation.ttl_ms or _FOR_EVER_MS} {given} {len(tag_keys)} {operation.key}"
+        return f"{act} {part} {operation.ttl_ms or _NO_TTL_MS} {given} {len(tag_keys)} {operation.key}"
 
     def _invalidate(self, at: str, number: int, operation: InvalidateKey) -> Packed:
         key = self._cache_key(at, number, operation.key)
@@ -131,7 +131,7 @@ class Plan:
 
     def _cache_key(self, at: str, number: int, name: str) -> bytes:
         key = self._share_tag(f"{at}.key", name)
-        self._once(f"{at}.key", number, "key", name)
+        self._require_unique(f"{at}.key", number, "key", name)
         return key
 
     def _topic_part(self, at: str, name: str) -> str:
@@ -165,12 +165,12 @@ class Plan:
             )
         return encoded
 
-    def _once(self, field: str, number: int, *thing: str) -> None:
-        """Check that no earlier operation concerns the same thing. All operations happen at one moment, so none can
+    def _require_unique(self, field: str, number: int, *target: str) -> None:
+        """Check that no earlier operation has the same target. All operations happen at one moment, so none can
         build on another."""
-        before = self._things.setdefault(thing, number)
+        before = self._targets.setdefault(target, number)
         if before != number:
-            raise FieldInvalid(field=field, reason=f"names the same {thing[0]} as operations[{before}]")
+            raise FieldInvalid(field=field, reason=f"names the same {target[0]} as operations[{before}]")
 
 
 def _payload_of(operation: GroupOperation) -> Raw | bytes:

@@ -53,7 +53,7 @@ async def watch(streams: EventStreams, locks: Watching, topics: WatchedTopics, r
         events = partial(lock_events, locks, WatchedLocks(request.lock, request.lock_prefix))
         return EventStream(partial(_counted, streams, watched, events))
     if len(watched) > len(request.topic):
-        raise FieldInvalid(field="topic", reason="is not watched together with locks: open a second stream")
+        raise FieldInvalid(field="topic", reason="cannot be watched together with locks: open a second stream")
     return EventStream(partial(_counted, streams, watched, partial(topic_states, topics, request.topic)))
 
 
@@ -65,5 +65,5 @@ async def _counted(
 ) -> AsyncGenerator[bytes, None]:
     with streams.one_more(watched):
         async with aclosing(events(last_event_id)) as found:
-            async for some in found:
-                yield some
+            async for chunk in found:
+                yield chunk

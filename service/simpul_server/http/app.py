@@ -1,4 +1,4 @@
-"""The application: it answers operations and reads itself, and leaves the rest to Starlette."""
+"""The application: it handles operations and reads itself, and leaves the rest to Starlette."""
 
 from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import AbstractAsyncContextManager, asynccontextmanager
@@ -11,7 +11,7 @@ from starlette.types import Receive, Scope, Send
 
 from simpul_server import console
 from simpul_server.access.keyring import Keyring
-from simpul_server.api.invoke import Guards, admit_other, unforeseen
+from simpul_server.api.invoke import Guards, admit_other, internal_error
 from simpul_server.api.operation import Operation, Services
 from simpul_server.api.read import EventStream, Read
 from simpul_server.api.remote_caller import CallerGone
@@ -19,7 +19,7 @@ from simpul_server.api.traffic import Traffic
 from simpul_server.error_registry import MethodNotAllowed, QuotaExceeded
 from simpul_server.errors import SimpulError
 from simpul_server.http.connection_limits import Clients
-from simpul_server.http.endpoint import send_answer
+from simpul_server.http.endpoint import send_response
 from simpul_server.http.event_stream import StreamEndpoint
 from simpul_server.http.http_caller import AsgiCaller
 from simpul_server.http.operation_endpoint import OperationEndpoint
@@ -32,8 +32,8 @@ from simpul_server.runtime import background
 from simpul_server.runtime.loop_turns import SharedTurns
 from simpul_server.settings.config import Config
 
-LONG_PER_TURN = 4
-"""How many long reads and requests for unknown paths may begin in one turn of the event loop. Some take 5 ms, and many
+LONG_REQUESTS_PER_ITERATION = 4
+"""How many long reads and requests for unknown paths may begin in one event-loop iteration. Some take 5 ms, and many
 may arrive at once."""
 
 Lifetime = Callable[[], AbstractAsyncContextManager[None]]
@@ -51,12 +51,12 @@ class Application(Starlette):
         endpoint: type[OperationEndpoint] = OperationEndpoint,
     ) -> None:
         self.services = services
-        self._turns = SharedTurns(LONG_PER_TURN)
+        self._turns = SharedTurns(LONG_REQUESTS_PER_ITERATION)
         self.endpoints = Routes(
             (endpoint(operation, services) for operation in operations),
             (
-                (StreamEndpoint if issubclass(one.reply, EventStream) else ReadEndpoint)(one, services, self._turns)
-                for one in reads
+                (StreamEndpoint if issubclass(read.reply, EventStream) else ReadEndpoint)(read, services, self._turns)
+                for read in reads
             ),
         )
         self.operation_paths = tuple(operation.path for operation in operations)
@@ -75,7 +75,7 @@ class Application(Starlette):
 
         super().__init__(
             routes=console.ROUTES,
-            exception_handlers={HTTPException: _nothing_there, Exception: _defect},
+            exception_handlers={HTTPException: _not_found, Exception: _internal_error},
             lifespan=lifespan,
         )
 
@@ -90,7 +90,7 @@ class Application(Starlette):
             try:
                 await admit_other(self.services[Guards], AsgiCaller(self.services[Keyring], scope, receive))
             except QuotaExceeded as refusal:
-                await send_answer(send, *problem(refusal))
+                await send_response(send, *problem(refusal))
                 return
             except CallerGone:
                 return
@@ -98,7 +98,7 @@ class Application(Starlette):
         await super().__call__(scope, receive, send)
 
 
-async def _nothing_there(request: Request, _: Exception) -> Response:
+async def _not_found(request: Request, _: Exception) -> Response:
     app, path, method = request.app, request.scope["path"], request.method
     allowed, read = app.endpoints.methods_at(path), app.endpoints.find_read(path)
     # A misspelt path such as POST /lock/aquire must not count as a request for a lock with that name.
@@ -107,8 +107,8 @@ async def _nothing_there(request: Request, _: Exception) -> Response:
     return _refuse(not_found(path, app.operation_paths if method == "POST" else app.read_paths))
 
 
-async def _defect(request: Request, error: Exception) -> Response:
-    return _refuse(unforeseen(error, request.url.path))
+async def _internal_error(request: Request, error: Exception) -> Response:
+    return _refuse(internal_error(error, request.url.path))
 
 
 def _refuse(error: SimpulError) -> Response:

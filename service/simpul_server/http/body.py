@@ -114,7 +114,7 @@ def _why_not_json(body: bytes, error: Exception) -> str:
 
 
 def finder(*names: str) -> Callable[[bytes], list[str]]:
-    """Returns a function that tells which of these fields a JSON object has. For other JSON, the result is empty."""
+    """Returns a function that reports which of these fields a JSON object has. For other JSON, the result is empty."""
     kind = msgspec.defstruct("Fields", [(name, msgspec.Raw | msgspec.UnsetType, msgspec.UNSET) for name in names])
     decoder = msgspec.json.Decoder(kind)
 

@@ -35,9 +35,11 @@ def condition_of(headers: Iterable[tuple[bytes, bytes]]) -> int | None:
         raise FieldInvalid(field="If-Match", reason="and If-None-Match are one condition: send one of them, once")
     if name == b"if-none-match":
         if value != b"*":
-            raise FieldInvalid(field="If-None-Match", reason="is * for a write: only if the key does not exist")
+            raise FieldInvalid(
+                field="If-None-Match", reason="must be * for a write, which then requires that the key does not exist"
+            )
         return 0
     version = _VERSION.fullmatch(value)
     if version is None or int(version[1]) > INTEGER_MAX:
-        raise FieldInvalid(field="If-Match", reason='is the ETag of one value, a version in quotes, such as "7"')
+        raise FieldInvalid(field="If-Match", reason='must be one ETag: a version in quotes, such as "7"')
     return int(version[1])

@@ -1,8 +1,9 @@
-"""One client's connection: it takes one request at a time, and ends in order.
+"""One client's connection: it handles one request at a time, and closes gracefully.
 
-* The next request is parsed only when the last one is answered and its answer is on the way. Bytes that arrive earlier
-  are kept unparsed. So answers are in order, there is at most one unfinished answer, and a departure is noticed.
-* A client that exceeds a limit is told which one, and the connection ends.
+* The next request is parsed only when the previous response has been written. Bytes that arrive earlier
+  are buffered unparsed. So responses are in order, there is at most one unfinished response, and a disconnect is
+  noticed.
+* A client that exceeds a limit gets an error that names it, and the connection is closed.
 """
 
 import asyncio
@@ -22,15 +23,15 @@ from simpul_server.http.connection_limits import LONG_BYTES, Clients, State, Ste
 from simpul_server.http.exchange import Exchange
 from simpul_server.http.heads import Heads
 from simpul_server.http.problem import Headers, closing, problem
-from simpul_server.http.request_parser import TURN_BYTES, RequestParser
+from simpul_server.http.request_parser import BYTES_PER_ITERATION, RequestParser
 from simpul_server.settings.config import Config
 
-LEAVE_S = 1.0
+TLS_CLOSE_TIMEOUT_S = 1.0
 _IDLE, _HEAD, _BODY = Step.IDLE, Step.HEAD, Step.BODY
 
 
 class Connection(HttpToolsProtocol):
-    """A subclass answers the requests, and sets the four attributes below."""
+    """A subclass handles the requests, and sets the four attributes below."""
 
     limits: Config
     clients: Clients
@@ -38,8 +39,8 @@ class Connection(HttpToolsProtocol):
     heads: Heads
 
     cycle: Any
-    """The latest whole request: an Exchange, or uvicorn's own object if the application answers it."""
-    is_waiting_for_turn = False
+    """The latest whole request: an Exchange, or uvicorn's own object if the application handles it."""
+    is_throttled = False
     _requests = 0
     _parser: RequestParser
     _is_open = False
@@ -54,7 +55,7 @@ class Connection(HttpToolsProtocol):
         raise NotImplementedError
 
     def on_request(self, exchange: Exchange) -> None:
-        """Set `cycle` and `_is_busy`, and begin to answer. `on_response_complete` is called at the end."""
+        """Set `cycle` and `_is_busy`, and start handling the request. `on_response_complete` is called at the end."""
         raise NotImplementedError
 
     # -- called by the transport
@@ -79,34 +80,35 @@ class Connection(HttpToolsProtocol):
         self._parser = RequestParser(self.heads, self.limits, self.on_head, self.on_request)
         self._is_open = True
         self._is_busy = False
-        """Whether a request is being answered, or its answer is still being sent. Bytes that arrive now are kept until
-        then."""
-        self._kept = b""
-        self._kept_from = 0
-        self._is_deaf = False
-        """Whether reading is paused because too many bytes are kept."""
+        """Whether a request is being handled, or its response is still being sent. Bytes that arrive now are buffered
+        until then."""
+        self._buffer = b""
+        self._buffer_offset = 0
+        self._is_reading_paused = False
+        """Whether reading is paused because too many bytes are buffered."""
         self._refusal: SimpulError | None = None
         """The refusal that this client gets last."""
-        self._is_told = False
+        self._is_refusal_sent = False
         if self.scheme == "http":
             self.accepted(transport)
 
     def eof_received(self) -> bool:  # type: ignore[override]
-        """The client has left. Thousands may leave at the same moment, so their connections are closed a few at a time.
+        """The client has disconnected. Thousands may disconnect at the same moment, so their connections are closed a
+        few at a time.
 
         With TLS, a connection cannot stay half open."""
         if self.scheme == "https":
             return False
-        self.clients.departures.call(self.close)
+        self.clients.disconnects.call(self.close)
         return True
 
     def connection_lost(self, exc: Exception | None) -> None:
         if self.cycle is not None:
             self.cycle.disconnected = True
         # The remaining work is the larger part if a request is waiting.
-        self.clients.departures.call(partial(self._leave, exc))
+        self.clients.disconnects.call(partial(self._clean_up, exc))
 
-    def _leave(self, exc: Exception | None) -> None:
+    def _clean_up(self, exc: Exception | None) -> None:
         super().connection_lost(exc)
         if self._refusal is None:
             self._parser.close()
@@ -120,19 +122,19 @@ class Connection(HttpToolsProtocol):
             return
         self.transport.close()
         if self.scheme == "https":
-            self.loop.call_later(LEAVE_S, self._leave_tls)
+            self.loop.call_later(TLS_CLOSE_TIMEOUT_S, self._finish_tls_close)
 
-    def _leave_tls(self) -> None:
-        """Ends a TLS connection whose client does not say goodbye. A closed connection waits for that, and some clients
-        never do it.
+    def _finish_tls_close(self) -> None:
+        """Ends a TLS connection whose client sends no close_notify. A closed connection waits for that, and some
+        clients never do it.
         """
         if self in self.connections and self._unsent_bytes():
-            self.loop.call_later(LEAVE_S, self._leave_tls)
+            self.loop.call_later(TLS_CLOSE_TIMEOUT_S, self._finish_tls_close)
         else:
             self._wire.abort()
 
     def _unsent_bytes(self) -> int:
-        """Bytes of answers that have not left this node yet."""
+        """Bytes of responses that have not left this node yet."""
         size = self._wire.get_write_buffer_size()
         return size if self._wire is self.transport else size + self.transport.get_write_buffer_size()
 
@@ -142,59 +144,59 @@ class Connection(HttpToolsProtocol):
 
     def resume_writing(self) -> None:
         super().resume_writing()
-        if self._is_busy and not self._is_answering():
-            self.loop.call_soon(self._go_on)
+        if self._is_busy and not self._is_responding():
+            self.loop.call_soon(self._parse_buffered)
 
     def data_received(self, data: bytes) -> None:
         if self._refusal is not None:
             return
-        if not self._is_busy and not self._kept and self._parser.step is _IDLE:
+        if not self._is_busy and not self._buffer and self._parser.step is _IDLE:
             try:
                 if self._parser.parse_short(data):
                     return
             except SimpulError as refusal:
                 self._refuse_unparsed(refusal)
                 return
-        self._kept, self._kept_from = self._kept[self._kept_from :] + data, 0
+        self._buffer, self._buffer_offset = self._buffer[self._buffer_offset :] + data, 0
         if self._is_busy:
-            self._keep_within_limit()
+            self._enforce_buffer_limit()
         else:
             self._is_busy = True
-            self.clients.parsing.call(self._go_on)
+            self.clients.parsing.call(self._parse_buffered)
 
     # -- one request at a time
 
-    def _keep_within_limit(self) -> None:
-        if len(self._kept) > LONG_BYTES:
+    def _enforce_buffer_limit(self) -> None:
+        if len(self._buffer) > LONG_BYTES:
             self.clients.note_long(self)
-        if len(self._kept) > self.limits.pipeline_bytes_max and not self._is_deaf:
-            self._is_deaf = True
+        if len(self._buffer) > self.limits.pipeline_bytes_max and not self._is_reading_paused:
+            self._is_reading_paused = True
             self.transport.pause_reading()
-            if type(self.cycle) is Exchange and self.cycle.on_departure is not None:
-                self._check_hearing()
+            if type(self.cycle) is Exchange and self.cycle.on_disconnect is not None:
+                self._abort_if_reading_paused()
 
-    def _go_on(self) -> None:
-        """Parses the kept bytes up to the end of one request, but no more than one turn may take."""
+    def _parse_buffered(self) -> None:
+        """Parses the buffered bytes up to the end of one request, within the budget of one event-loop iteration."""
         if self.transport.is_closing():
             return
         if self._refusal is not None:
-            self._tell_refusal()
+            self._send_refusal()
             return
-        data, at, cost_bytes = self._kept, self._kept_from, 0
+        data, at, cost_bytes = self._buffer, self._buffer_offset, 0
         self._is_busy = False
         try:
             while not self._is_busy and (end := self._parser.end_of_piece(data, at)) > at:
-                if cost_bytes > TURN_BYTES:
+                if cost_bytes > BYTES_PER_ITERATION:
                     self._is_busy = True
-                    self.loop.call_soon(self.clients.parsing.call, self._go_on)
+                    self.loop.call_soon(self.clients.parsing.call, self._parse_buffered)
                     break
                 cost_bytes += self._parser.parse_piece(data[at:end])
                 at = end
         except SimpulError as refusal:
             self._refuse_unparsed(refusal)
-        self._kept, self._kept_from = (data, at) if at < len(data) and self._refusal is None else (b"", 0)
-        if self._is_deaf and len(self._kept) - self._kept_from <= self.limits.pipeline_bytes_max:
-            self._is_deaf = False
+        self._buffer, self._buffer_offset = (data, at) if at < len(data) and self._refusal is None else (b"", 0)
+        if self._is_reading_paused and len(self._buffer) - self._buffer_offset <= self.limits.pipeline_bytes_max:
+            self._is_reading_paused = False
             self.transport.resume_reading()
         if self.held_bytes() > LONG_BYTES:
             self.clients.note_long(self)
@@ -203,13 +205,13 @@ class Connection(HttpToolsProtocol):
         self.server_state.total_requests += 1
         self._requests += 1
         if self.flow.write_paused:
-            return  # wait until the answer is on its way: see resume_writing
-        if self._kept or self._refusal is not None:
-            self.loop.call_soon(self._go_on)
+            return  # wait until the response is flushed: see resume_writing
+        if self._buffer or self._refusal is not None:
+            self.loop.call_soon(self._parse_buffered)
         else:
             self._is_busy = False
 
-    # -- how it ends
+    # -- closing
 
     def _refuse_unparsed(self, error: SimpulError) -> None:
         has_many_headers = isinstance(error, HeadTooLarge) and error.fields["unit"] == "headers"
@@ -218,25 +220,25 @@ class Connection(HttpToolsProtocol):
         self._refuse(error, limit_counts.HEADERS if has_many_headers else limit)
 
     def _refuse(self, error: SimpulError, limit: Limit | None) -> None:
-        """Refuses a request and ends the connection, once the previous request is answered."""
+        """Refuses a request and ends the connection, once the previous response is sent."""
         if self._refusal is not None:
             return
         if limit is not None:
             self.limits_met.count(limit, self.address)
         self._refusal = error.with_traceback(None)
-        self._kept, self._kept_from = b"", 0
+        self._buffer, self._buffer_offset = b"", 0
         self._parser.close()
-        if not self._is_answering():
-            self._tell_refusal()
+        if not self._is_responding():
+            self._send_refusal()
         self._is_busy = True
 
-    def _tell_refusal(self) -> None:
-        if self._is_told or self._refusal is None or self.transport.is_closing():
+    def _send_refusal(self) -> None:
+        if self._is_refusal_sent or self._refusal is None or self.transport.is_closing():
             return
-        self._is_told = True
+        self._is_refusal_sent = True
         status, headers, body = problem(self._refusal)
-        self.write_answer(status, closing(headers), body)
-        if self._is_deaf:
+        self.write_response(status, closing(headers), body)
+        if self._is_reading_paused:
             self.transport.resume_reading()
         # The connection is closed only after the client has stopped sending. Otherwise the refusal might not reach it.
         if self.transport.can_write_eof():
@@ -244,47 +246,47 @@ class Connection(HttpToolsProtocol):
         else:
             self.close()
 
-    def write_answer(self, status: int, headers: Headers, body: bytes) -> None:
+    def write_response(self, status: int, headers: Headers, body: bytes) -> None:
         self.transport.write(b"%b%b%b\r\n%b" % (STATUS_LINE[status], self.default_lines(), lines_of(headers), body))
 
     def default_lines(self) -> bytes:
-        """The header lines of every answer. uvicorn replaces them once a second, because of the date."""
+        """The header lines of every response. uvicorn replaces them once a second, because of the date."""
         defaults = self.server_state.default_headers
         if Connection._default_headers is not defaults:
             Connection._default_headers, Connection._default_lines = defaults, lines_of(defaults)
         return Connection._default_lines
 
-    def _cut(self, limit: Limit) -> None:
+    def _abort_for_limit(self, limit: Limit) -> None:
         self.limits_met.count(limit, self.address)
         if self.cycle is not None:
             self.cycle.disconnected = True
             self.cycle.message_event.set()
         self.transport.abort()
 
-    def watch_departure(self, end: Callable[[Exception], None] | None) -> None:
-        """`end` gets CallerGone when the client has left; None ends the watch. The raw request is released, because its
-        answer may take long.
+    def watch_disconnect(self, end: Callable[[Exception], None] | None) -> None:
+        """`end` gets CallerGone when the client has disconnected; None ends the watch. The raw request is released,
+        because its response may take long.
         """
         exchange = self.cycle
         if exchange is not None:
-            exchange.on_departure = end
+            exchange.on_disconnect = end
         if end is None:
             return
         if exchange is None or exchange.disconnected:
             end(CallerGone())
             return
         exchange.forget_request()
-        self._kept, self._kept_from = self._kept[self._kept_from :], 0
-        self._check_hearing()
+        self._buffer, self._buffer_offset = self._buffer[self._buffer_offset :], 0
+        self._abort_if_reading_paused()
 
-    def _check_hearing(self) -> None:
-        """Ends the connection if it is not being read, because the departure of its client would not be noticed."""
-        if self._is_deaf:
-            self._cut(limit_counts.PIPELINE)
+    def _abort_if_reading_paused(self) -> None:
+        """Ends the connection if it is not being read, because a disconnect of its client would not be noticed."""
+        if self._is_reading_paused:
+            self._abort_for_limit(limit_counts.PIPELINE)
 
     def shutdown(self) -> None:
         """The node stops: the current request is the last one on this connection."""
-        if self._is_answering():
+        if self._is_responding():
             self.cycle.keep_alive = False
         else:
             self.close()
@@ -303,30 +305,30 @@ class Connection(HttpToolsProtocol):
         unread_bytes = 0
         if not self._is_open:
             step = Step.SILENT
-        elif self._is_told:
+        elif self._is_refusal_sent:
             step = Step.REFUSED
         elif self.flow.write_paused or self.transport.is_closing():
             step, unread_bytes = Step.UNREAD, self._unsent_bytes()
-        elif self._is_answering():
-            step = Step.IDLE if self.is_waiting_for_turn else Step.ANSWERING
-        elif self._parser.step is _IDLE and not self._kept:
+        elif self._is_responding():
+            step = Step.IDLE if self.is_throttled else Step.RESPONDING
+        elif self._parser.step is _IDLE and not self._buffer:
             step = Step.IDLE if self._requests else Step.SILENT
         else:
             step = _BODY if self._parser.step is _BODY else _HEAD
         return State(step, self._requests, unread_bytes)
 
     def held_bytes(self) -> int:
-        body_bytes = len(self.cycle.body) if type(self.cycle) is Exchange and self._is_answering() else 0
-        return len(self._kept) + self._parser.held_bytes + body_bytes + self._unsent_bytes()
+        body_bytes = len(self.cycle.body) if type(self.cycle) is Exchange and self._is_responding() else 0
+        return len(self._buffer) + self._parser.held_bytes + body_bytes + self._unsent_bytes()
 
-    def give_up(self, step: Step) -> None:
+    def time_out(self, step: Step) -> None:
         limits = self.limits
         if step is _HEAD:
             self._refuse(RequestTimeout(part="head", limit_ms=limits.head_ms_max), limit_counts.HEAD_TIME)
         elif step is _BODY:
             self._refuse(RequestTimeout(part="body", limit_ms=limits.body_ms_max), limit_counts.BODY_TIME)
         elif step is Step.UNREAD:
-            self._cut(limit_counts.STALL)
+            self._abort_for_limit(limit_counts.STALL)
         elif step is Step.REFUSED:
             self.transport.abort()
         else:
@@ -334,16 +336,16 @@ class Connection(HttpToolsProtocol):
                 self.limits_met.count(limit_counts.HEAD_TIME, self.address)
             self.close()
 
-    def make_way(self) -> None:
+    def evict(self) -> None:
         if self._parser.step is _BODY:
             self._refuse(BuffersFull(limit_bytes=self.limits.buffer_bytes_max), limit_counts.BUFFERS)
         else:
-            self._cut(limit_counts.BUFFERS)
+            self._abort_for_limit(limit_counts.BUFFERS)
 
     def abort(self) -> None:
         self._wire.abort()
 
-    def _is_answering(self) -> bool:
+    def _is_responding(self) -> bool:
         return self.cycle is not None and not self.cycle.response_complete
 
 

@@ -17,34 +17,34 @@ from simpul_server.runtime import background
 from simpul_server.runtime.loop_turns import SharedTurns
 from simpul_server.settings.config import Config
 
-LOOK_EVERY_S = 1.0
-LOOKED_AT_ONCE = 20
+CHECK_INTERVAL_S = 1.0
+CHECK_BATCH_SIZE = 20
 """How many connections are checked at once. This takes less than 0.1 ms."""
-HEARD_OUT_S = 2.0
+LINGER_S = 2.0
 """How many seconds a refused client may continue to send. If the connection were closed earlier, the refusal might not
 reach the client."""
 LONG_BYTES = 64 * 1024
-"""Longer requests and answers are added up at once, shorter ones only at the next check."""
+"""Longer requests and responses are added up at once, shorter ones only at the next check."""
 OPEN_FILES_MAX = 65_536
 """How many open files a node asks the system for."""
-OPEN_FILES_KEPT = 48
+OPEN_FILES_RESERVED = 48
 """At least this many open files are reserved for Redis, the other nodes and the disk. The reserve is an eighth of all
 files if that is more."""
 SEARCHED_MAX = 4_096
 """How many connections are examined to make room for new ones."""
-SEARCHED_PER_LOOK_MAX = 50_000
+SEARCHED_PER_CHECK_MAX = 50_000
 """How many connections are examined between two checks in total. Beyond that, new ones are refused, so that the search
 does not take too much of the node's time."""
 BACKLOG_MAX = 2_048
 """Connections that the system keeps until they are accepted. Half of the reserved files must be enough for them."""
-DEPARTURES_PER_TURN = 32
-"""How many ended connections are cleaned up in one turn of the event loop, together with their waiting requests."""
-PARSED_PER_TURN = 8
-"""How many connections have long or split requests parsed in one turn."""
+DISCONNECTS_PER_ITERATION = 32
+"""How many ended connections are cleaned up in one event-loop iteration, together with their waiting requests."""
+PARSED_PER_ITERATION = 8
+"""How many connections have long or split requests parsed in one event-loop iteration."""
 
 
 class Step(IntEnum):
-    """The state of a connection. When there is no room left, connections in the first three states are closed first,
+    """The state of a connection. At the connection limit, connections in the first three states are closed first,
     then those in HEAD, BODY and UNREAD that make no progress."""
 
     REFUSED = 1
@@ -52,16 +52,16 @@ class Step(IntEnum):
     SILENT = 2
     """It is new, and nothing has arrived."""
     IDLE = 3
-    """It is between two requests, or its request waits for its turn. So a tenant at its quota blocks no other
+    """It is between two requests, or its request is throttled. So a tenant at its quota blocks no other
     clients."""
     HEAD = 4
     BODY = 5
-    ANSWERING = 6
+    RESPONDING = 6
     UNREAD = 7
-    """An answer waits for the client to read it."""
+    """A response waits for the client to read it."""
 
 
-_HOLDING = (Step.HEAD, Step.BODY, Step.ANSWERING, Step.UNREAD)
+_HOLDING = (Step.HEAD, Step.BODY, Step.RESPONDING, Step.UNREAD)
 
 
 class State(NamedTuple):
@@ -81,12 +81,12 @@ class Client(Protocol):
     def state(self) -> State: ...
 
     def held_bytes(self) -> int:
-        """Bytes of requests that are not decoded yet, and of an answer that the client has not read yet."""
+        """Bytes of requests that are not decoded yet, and of a response that the client has not read yet."""
 
-    def give_up(self, step: Step) -> None:
+    def time_out(self, step: Step) -> None:
         """End the connection, because this step takes too long."""
 
-    def make_way(self) -> None:
+    def evict(self) -> None:
         """End the connection, because its memory is needed."""
 
     def abort(self) -> None: ...
@@ -102,34 +102,35 @@ class Clients:
 
     def __init__(self, config: Config, traffic: Traffic) -> None:
         self.most = clients_max(config)
-        self.backlog = min(BACKLOG_MAX, _kept_files() // 2)
+        self.backlog = min(BACKLOG_MAX, _reserved_files() // 2)
         self._traffic = traffic
         self._held_bytes_max = config.buffer_bytes_max
-        self._patience_s = {
-            Step.REFUSED: HEARD_OUT_S,
+        self._timeout_s = {
+            Step.REFUSED: LINGER_S,
             Step.SILENT: config.head_ms_max / 1000,
             Step.IDLE: config.idle_ms_max / 1000,
             Step.HEAD: config.head_ms_max / 1000,
             Step.BODY: config.body_ms_max / 1000,
-            Step.ANSWERING: float("inf"),
+            Step.RESPONDING: float("inf"),
             Step.UNREAD: config.stall_ms_max / 1000,
         }
         self._open: dict[Client, _Seen] = {}
         self._long: dict[Client, int] = {}
-        """Clients with a long request or answer, with the number of that request, in the order in which these began."""
-        self._will_add_up = False
+        """Clients with a long request or response, with the number of that request, in the order in which these
+        began."""
+        self._is_memory_check_scheduled = False
         self._is_stopping = False
         self._searched = 0
-        self.departures = SharedTurns(DEPARTURES_PER_TURN)
-        self.parsing = SharedTurns(PARSED_PER_TURN)
+        self.disconnects = SharedTurns(DISCONNECTS_PER_ITERATION)
+        self.parsing = SharedTurns(PARSED_PER_ITERATION)
 
     async def watch(self) -> None:
-        """Check all connections regularly, without an end."""
+        """Check all connections periodically, until cancelled."""
         while True:
-            await asyncio.sleep(background.until_beat_s(LOOK_EVERY_S))
+            await asyncio.sleep(background.until_beat_s(CHECK_INTERVAL_S))
             self._searched = 0
-            await self._look()
-            self._traffic.limits_met.tell()
+            await self._check_all()
+            self._traffic.limits_met.log_if_due()
 
     def opened(self, client: Client) -> bool:
         """Add a connection. Returns False if there is no room because all others are busy."""
@@ -138,8 +139,8 @@ class Clients:
             return True
         now_s = asyncio.get_running_loop().time()
         if len(self._open) >= self.most:
-            if self._searched < SEARCHED_PER_LOOK_MAX:
-                self._make_room(now_s)
+            if self._searched < SEARCHED_PER_CHECK_MAX:
+                self._evict_idle(now_s)
             if len(self._open) >= self.most:
                 return False
         self._open[client] = _Seen(client.state(), now_s)
@@ -164,43 +165,43 @@ class Clients:
             client.abort()
 
     def note_long(self, client: Client) -> None:
-        """Note that a client's request or answer is long. The total is added up before the next turn of the event
-        loop.
+        """Note that a client's request or response is long. The total is added up before the next event-loop
+        iteration.
         """
         number = client.state().requests
         if self._long.get(client) != number:
             self._long.pop(client, None)
             self._long[client] = number
-        if not self._will_add_up:
-            self._will_add_up = True
-            asyncio.get_running_loop().call_soon(self._add_up)
+        if not self._is_memory_check_scheduled:
+            self._is_memory_check_scheduled = True
+            asyncio.get_running_loop().call_soon(self._enforce_memory_limit)
 
-    async def _look(self) -> None:
+    async def _check_all(self) -> None:
         """Checks a few connections at a time, spread over half the time until the next check, so that no request waits
         for thousands of checks.
         """
         held: dict[Client, int] = {}
         clients = list(self._open)
-        parts = range(0, len(clients), LOOKED_AT_ONCE)
+        parts = range(0, len(clients), CHECK_BATCH_SIZE)
         for first in parts:
             now_s = asyncio.get_running_loop().time()
-            for client in clients[first : first + LOOKED_AT_ONCE]:
+            for client in clients[first : first + CHECK_BATCH_SIZE]:
                 if client in self._open:
-                    self._look_at(client, now_s, held)
-            await asyncio.sleep(LOOK_EVERY_S / 2 / len(parts))
+                    self._check(client, now_s, held)
+            await asyncio.sleep(CHECK_INTERVAL_S / 2 / len(parts))
         self._end_slowest(held)
 
-    def _look_at(self, client: Client, now_s: float, held: dict[Client, int]) -> None:
+    def _check(self, client: Client, now_s: float, held: dict[Client, int]) -> None:
         before, since_s = self._open[client]
         state = client.state()
         if state != before:
             self._open[client] = _Seen(state, now_s)
-        elif now_s - since_s >= self._patience_s[state.step]:
-            client.give_up(state.step)
+        elif now_s - since_s >= self._timeout_s[state.step]:
+            client.time_out(state.step)
         if state.step in _HOLDING:
             held[client] = client.held_bytes()
 
-    def _make_room(self, now_s: float) -> None:
+    def _evict_idle(self, now_s: float) -> None:
         """Closes some of the connections that have been idle or without progress longest. The next search examines
         others.
         """
@@ -212,19 +213,19 @@ class Clients:
             self._open[client] = seen
             state = client.state()
             idle_s = now_s - seen.since_s if state == seen.state else 0.0
-            is_new = idle_s < LOOK_EVERY_S
+            is_new = idle_s < CHECK_INTERVAL_S
             # A new connection will probably send something soon. A request that has begun may also need only a moment,
-            # and so may a client that reads its answer.
-            if state.step <= Step.IDLE or (state.step is not Step.ANSWERING and not is_new):
+            # and so may a client that reads its response.
+            if state.step <= Step.IDLE or (state.step is not Step.RESPONDING and not is_new):
                 free.append((is_new, state.step, -idle_s, id(client), client))
         for *_, client in nsmallest(1 + len(free) // 16, free):
             self._traffic.limits_met.count(CONNECTIONS, client.address)
             self.closed(client)
             client.abort()
 
-    def _add_up(self) -> None:
+    def _enforce_memory_limit(self) -> None:
         """Ends the connections that have used much memory for longest, until the others are within the limit."""
-        self._will_add_up = False
+        self._is_memory_check_scheduled = False
         held = {client: client.held_bytes() for client in self._long}
         for client, size in held.items():
             if size < LONG_BYTES:
@@ -235,26 +236,26 @@ class Clients:
         """Ends connections in this order until the others are within the limit. A connection with no more than an equal
         share stays.
         """
-        too_much = sum(held.values()) - self._held_bytes_max
+        excess_bytes = sum(held.values()) - self._held_bytes_max
         for client, size in held.items():
-            if too_much <= 0:
+            if excess_bytes <= 0:
                 break
             if size * len(held) > self._held_bytes_max and client in self._open:
-                too_much -= size
+                excess_bytes -= size
                 self._long.pop(client, None)
-                client.make_way()
+                client.evict()
 
 
 def clients_max(config: Config) -> int:
     """How many clients may be connected at once: the configured number, or fewer if this process may not open enough
     files.
     """
-    room = max(1, _open_files() - _kept_files())
+    room = max(1, _open_files() - _reserved_files())
     return min(config.connections_max or room, room)
 
 
-def _kept_files() -> int:
-    return max(OPEN_FILES_KEPT, _open_files() // 8)
+def _reserved_files() -> int:
+    return max(OPEN_FILES_RESERVED, _open_files() // 8)
 
 
 def _open_files() -> int:

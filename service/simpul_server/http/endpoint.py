@@ -23,7 +23,7 @@ class Endpoint:
         self.operation = operation = BoundOperation(declared, services)
         path = declared.path
         self.paths = (path, f"{path}/") if operation.is_for_clients or path in PROBES else (path,)
-        """Where the endpoint answers. One for operators has a single path, so that a proxy can forbid it."""
+        """The paths of the endpoint. One for operators has a single path, so that a proxy can forbid it."""
         self._keyring: Keyring = services[Keyring]
         self._body_bytes_max: int = services[Config].body_bytes_max
 
@@ -32,7 +32,7 @@ class Endpoint:
         raise NotImplementedError
 
     async def decode(self, exchange: Exchange, /) -> Any:
-        """The request struct. Raises a refusal that names the mistake."""
+        """The request struct. Raises a refusal that names the invalid field."""
         raise NotImplementedError
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
@@ -46,15 +46,15 @@ class Endpoint:
             return
 
     async def _respond(self, _: Scope, exchange: Exchange, caller: AsgiCaller, send: Send, /) -> None:
-        answer = await self.answer(exchange, caller)
-        if caller.take_back is not None and await caller.has_left():
+        response = await self.answer(exchange, caller)
+        if caller.take_back is not None and await caller.has_disconnected():
             caller.take_back()
         else:
-            await send_answer(send, *answer)
+            await send_response(send, *response)
 
 
-async def send_answer(send: Send, status: int, headers: Headers | None, reply: bytes) -> None:
-    """Send an answer through ASGI. Without headers, it gets those of a plain 200."""
+async def send_response(send: Send, status: int, headers: Headers | None, reply: bytes) -> None:
+    """Send a response through ASGI. Without headers, it gets those of a plain 200."""
     headers = headers_of(reply) if headers is None else headers
     await send({"type": "http.response.start", "status": status, "headers": headers})
     await send({"type": "http.response.body", "body": reply})

@@ -11,7 +11,7 @@ from simpul_server.api.invoke import invoke
 from simpul_server.api.read import EventStream
 from simpul_server.error_registry import KeyExpired, KeyUnknown
 from simpul_server.errors import SimpulError
-from simpul_server.http.endpoint import send_answer
+from simpul_server.http.endpoint import send_response
 from simpul_server.http.exchange import Exchange
 from simpul_server.http.http_caller import CONNECTION, AsgiCaller
 from simpul_server.http.problem import problem
@@ -29,7 +29,7 @@ _HEARTBEAT = b": still here\n\n"
 
 
 class StreamEndpoint(ReadEndpoint):
-    """A read that answers with a stream of events."""
+    """A read that responds with a stream of events."""
 
     is_streamed = True
 
@@ -37,44 +37,44 @@ class StreamEndpoint(ReadEndpoint):
         try:
             stream: EventStream = await invoke(self.operation, exchange, caller)
         except SimpulError as refusal:
-            await send_answer(send, *problem(refusal))
+            await send_response(send, *problem(refusal))
             return
         if scope["method"] == "HEAD":
-            await send_answer(send, 200, _HEADERS, b"")
+            await send_response(send, 200, _HEADERS, b"")
             return
         async with AsyncExitStack() as stream_open:
             try:
                 stream_open.enter_context(caller.parked())
                 last_id = dict(scope["headers"]).get(b"last-event-id", b"").decode("latin-1")
                 events = await stream_open.enter_async_context(aclosing(stream.events(last_id)))
-                beginning = await anext(events)
+                first_events = await anext(events)
             except Exception as error:
-                await send_answer(send, *problem(self.operation.note_refusal(error, caller)))
+                await send_response(send, *problem(self.operation.note_refusal(error, caller)))
                 return
             await send({"type": "http.response.start", "status": 200, "headers": _HEADERS})
             try:
-                await caller.while_there(_send_all(_OPENING + beginning, _while_admitted(events, caller), send))
+                await caller.while_there(_send_all(_OPENING + first_events, _while_admitted(events, caller), send))
             except (KeyExpired, KeyUnknown):
                 await _send(send, b"", is_last=True)
             except TimeoutError:
-                log.info("a client took nothing of its events for %g s and is cut off", SEND_S_MAX)
+                log.info("disconnecting a client that read no events for %g s", SEND_S_MAX)
                 if connection := scope.get("extensions", {}).get(CONNECTION):
                     connection.transport.abort()  # a client that reads nothing cannot be sent a message
 
 
 async def _while_admitted(events: AsyncIterator[bytes], caller: AsgiCaller) -> AsyncIterator[bytes]:
     """Yields events until the key of the client is no longer valid."""
-    async for some in events:
+    async for chunk in events:
         if not caller.is_still_admitted():
             return
-        yield some
+        yield chunk
 
 
-async def _send_all(beginning: bytes, events: AsyncIterator[bytes], send: Send) -> None:
+async def _send_all(first_events: bytes, events: AsyncIterator[bytes], send: Send) -> None:
     """Sends all events. Raises TimeoutError if the client accepts no data."""
-    await _send(send, beginning)
-    async for some in events:
-        await _send(send, some or _HEARTBEAT)
+    await _send(send, first_events)
+    async for chunk in events:
+        await _send(send, chunk or _HEARTBEAT)
     await _send(send, b"", is_last=True)
 
 

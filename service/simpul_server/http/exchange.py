@@ -1,4 +1,4 @@
-"""One request on its way through a connection."""
+"""One in-flight request of a connection."""
 
 from collections.abc import Callable, Mapping
 from typing import Any, Protocol
@@ -16,7 +16,7 @@ from simpul_server.http.problem import Answer, Headers
 _FOR_FIELDS = frozenset((b"idempotency-key", b"if-match", b"if-none-match"))
 
 
-class Answering(Protocol):
+class RequestHandler(Protocol):
     """An endpoint, as a connection sees it."""
 
     operation: BoundOperation
@@ -29,8 +29,8 @@ class Answering(Protocol):
 class Head(msgspec.Struct):
     """What the head of a request says. Requests with the same bytes in their heads may share one."""
 
-    endpoint: Answering | None
-    """None if the application answers."""
+    endpoint: RequestHandler | None
+    """None if the application handles the request."""
     target: bytes
     """The path and the query."""
     headers: Headers
@@ -39,13 +39,15 @@ class Head(msgspec.Struct):
     takes_gzip: bool = False
     has_fields: bool = False
     """Whether a header stands for a field of the request."""
-    asks_first: bool = False
+    expects_continue: bool = False
     """Whether the client waits for a `100 Continue` before it sends the body."""
     scope: dict[str, Any] | None = None
-    """The request's own part of the ASGI scope, if the application answers."""
+    """The request's own part of the ASGI scope, if the application handles the request."""
 
     @classmethod
-    def of(cls, endpoint: Answering | None, target: bytes, headers: Headers, names: Mapping[bytes, bytes]) -> "Head":
+    def of(
+        cls, endpoint: RequestHandler | None, target: bytes, headers: Headers, names: Mapping[bytes, bytes]
+    ) -> "Head":
         """`names`: the headers by name."""
         return cls(
             endpoint,
@@ -59,7 +61,7 @@ class Head(msgspec.Struct):
 
     @property
     def declared_bytes(self) -> int | None:
-        """The length of the body, if the head tells it."""
+        """The length of the body, if the head declares it."""
         declared = next((value for name, value in self.headers if name == b"content-length"), None)
         return None if declared is None else int(declared.lstrip(b"0") or b"0")
 
@@ -68,13 +70,13 @@ _FORGOTTEN = Head(None, b"", [])
 
 
 class Exchange:
-    """A request and the state of its answer. uvicorn's protocol uses it like its own RequestResponseCycle."""
+    """A request and the state of its response. uvicorn's protocol uses it like its own RequestResponseCycle."""
 
     disconnected = response_complete = False
     task: Any = None
     refusal: SimpulError | None = None
     """Why its key was not accepted. Then its body is not kept."""
-    on_departure: Callable[[Exception], None] | None = None
+    on_disconnect: Callable[[Exception], None] | None = None
     """Set while the request waits."""
 
     def __init__(self, head: Head, body: bytes = b"") -> None:
@@ -100,9 +102,9 @@ class Exchange:
         return self
 
     def set(self) -> None:
-        """Called by uvicorn, through `message_event`, when the client has left."""
-        if self.on_departure is not None:
-            self.on_departure(CallerGone())
+        """Called by uvicorn, through `message_event`, when the client has disconnected."""
+        if self.on_disconnect is not None:
+            self.on_disconnect(CallerGone())
 
 
 def key_in(headers: Headers) -> bytes | None:

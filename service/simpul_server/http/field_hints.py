@@ -1,4 +1,4 @@
-"""Adds to the refusal of a field what its sender may have meant."""
+"""Adds a "did you mean" suggestion to the refusal of a field."""
 
 import re
 from collections.abc import Iterator
@@ -23,7 +23,7 @@ _SYNONYMS = (
     ("visibility", "visibilitytimeout"),
     ("requestid", "idempotencykey"),
 )
-"""Words that other locks, queues and caches have for one thing, as `stem_of` writes them."""
+"""Synonyms from other locks, queues and caches, as `stem_of` writes them."""
 _NO_CHOICE = "Invalid enum value "
 
 
@@ -42,10 +42,10 @@ class FieldHints:
             self._add("", types.type_info(request))
 
     def _add(self, place: str, kind: types.Type) -> None:
-        for one in alternatives(kind):
-            if isinstance(one, types.ListType):
-                self._add(place, one.item_type)
-            for field in one.fields if isinstance(one, types.StructType) else ():
+        for member in alternatives(kind):
+            if isinstance(member, types.ListType):
+                self._add(place, member.item_type)
+            for field in member.fields if isinstance(member, types.StructType) else ():
                 self._fields.setdefault(place, {}).setdefault(field.encode_name, []).extend(_choices(field.type))
                 self._add(f"{place}.{field.encode_name}".lstrip("."), field.type)
 
@@ -54,8 +54,8 @@ class FieldHints:
         field = str(error.fields["field"])
         place, _, name = re.sub(r"\[\d+\]", "", field).rpartition(".")
         known = self._fields.get(place, {})
-        if isinstance(error, FieldUnknown) and name not in known and (meant := _meant(name, list(known))):
-            return FieldMisspelt(field=field, nearest=meant)
+        if isinstance(error, FieldUnknown) and name not in known and (suggestion := _suggestion(name, list(known))):
+            return FieldMisspelt(field=field, nearest=suggestion)
         reason = str(error.fields.get("reason", ""))
         if reason.startswith(_NO_CHOICE) and (choices := known.get(name)):
             given = reason.removeprefix(_NO_CHOICE)
@@ -64,12 +64,12 @@ class FieldHints:
 
 
 def _choices(kind: types.Type) -> Iterator[str]:
-    for one in alternatives(kind):
-        if isinstance(one, types.LiteralType):
-            yield from map(str, one.values)
+    for member in alternatives(kind):
+        if isinstance(member, types.LiteralType):
+            yield from map(str, member.values)
 
 
-def _meant(name: str, known: list[str]) -> str | None:
-    stem, by_stem = stem_of(name), {stem_of(one): one for one in known}
+def _suggestion(name: str, known: list[str]) -> str | None:
+    stem, by_stem = stem_of(name), {stem_of(field): field for field in known}
     alike = (stem, *(word for words in _SYNONYMS if stem in words for word in words))
     return next((by_stem[word] for word in alike if word in by_stem), None) or nearest(name, known, likeness=0.65)

@@ -7,14 +7,14 @@ import httptools
 
 from simpul_server.api.invoke import PROBES
 from simpul_server.error_registry import HeadTooLarge, MethodNotAllowed, RequestMalformed
-from simpul_server.http.exchange import Answering, Head
+from simpul_server.http.exchange import Head, RequestHandler
 from simpul_server.http.known_heads import HEAD_END, KnownHeads
 from simpul_server.http.problem import Headers
 from simpul_server.http.routes import Routes
 from simpul_server.http.trusted_hosts import TrustedHosts
 from simpul_server.settings.config import Config
 
-_OFFERS = (b"upgrade", b"http2-settings")
+_UPGRADE_HEADERS = (b"upgrade", b"http2-settings")
 _SENT_BY_BROWSERS = frozenset((b"origin", b"sec-fetch-site"))
 
 
@@ -41,11 +41,11 @@ class Heads:
             version = parser.get_http_version()
             if version not in ("1.1", "1.0"):
                 raise RequestMalformed(reason=f"its version is HTTP/{version}")
-            # With HTTP/1.0, the connection is kept only if the answer says so, too.
+            # With HTTP/1.0, the connection is kept only if the response says so, too.
             keep_alive = keep_alive and version == "1.1"
         method = parser.get_method()
         scope: dict[str, Any] | None = None
-        endpoint: Answering | None = self._routes.operations.get(url) if method == b"POST" else None
+        endpoint: RequestHandler | None = self._routes.operations.get(url) if method == b"POST" else None
         if endpoint is None:
             url = self._target(url)
             path, _, query = url.partition(b"?")
@@ -55,7 +55,7 @@ class Heads:
                 scope |= {"path": path.decode("ascii"), "raw_path": path, "query_string": query, "headers": headers}
         head = Head.of(endpoint, url, headers, names)
         head.keep_alive, head.scope = keep_alive, scope
-        head.asks_first = b"expect" in names and names[b"expect"].lower() == b"100-continue"
+        head.expects_continue = b"expect" in names and names[b"expect"].lower() == b"100-continue"
         return head
 
     def _check(self, url: bytes, version: str, headers: Headers, names: Mapping[bytes, bytes]) -> None:
@@ -66,7 +66,7 @@ class Heads:
                 raise RequestMalformed(reason=f"it has more than one {once.decode()} header")
         if b"host" not in names and version == "1.1":
             raise RequestMalformed(reason="it has no host header")
-        if url.decode("latin-1") not in PROBES:  # these are answered for any host name
+        if url.decode("latin-1") not in PROBES:  # these are served for any host name
             self._hosts.check(names)
 
     def _target(self, url: bytes) -> bytes:
@@ -81,15 +81,15 @@ class Heads:
         return b"/" + path + mark + query
 
 
-def without_offer(parser: httptools.HttpRequestParser, url: bytes, headers: Headers) -> bytes:
-    """The bytes of a head without its offer of another protocol (RFC 9110, section 7.8). Raises MethodNotAllowed."""
+def without_upgrade(parser: httptools.HttpRequestParser, url: bytes, headers: Headers) -> bytes:
+    """The bytes of a head without its protocol upgrade (RFC 9110, section 7.8). Raises MethodNotAllowed."""
     method = parser.get_method()
     if method == b"CONNECT":
         raise MethodNotAllowed(path=url.decode("latin-1"), method="CONNECT", allowed="GET, POST")
     lines = [b"%b %b HTTP/%b" % (method, url, parser.get_http_version().encode())]
     for name, value in headers:
         tokens = value.split(b",")
-        kept = (token for token in tokens if name != b"connection" or token.strip().lower() not in _OFFERS)
-        if name not in _OFFERS:
+        kept = (token for token in tokens if name != b"connection" or token.strip().lower() not in _UPGRADE_HEADERS)
+        if name not in _UPGRADE_HEADERS:
             lines.append(b"%b: %b" % (name, b",".join(kept)))
     return b"\r\n".join(lines) + HEAD_END

@@ -8,7 +8,7 @@ from typing import Protocol
 from starlette.types import Receive, Scope
 
 from simpul_server.access.keyring import Keyring
-from simpul_server.api.remote_caller import CallerGone, Line, RemoteCaller
+from simpul_server.api.remote_caller import CallerConnection, CallerGone, RemoteCaller
 from simpul_server.api.scope import ANYBODY, Access
 from simpul_server.errors import SimpulError
 from simpul_server.http.exchange import key_in
@@ -17,26 +17,26 @@ CONNECTION = "simpul.connection"
 """The name of the connection in the extensions of an ASGI scope."""
 
 
-class WatchedLine(Line, Protocol):
-    def watch_departure(self, end: Callable[[Exception], None] | None) -> None: ...
+class WatchedConnection(CallerConnection, Protocol):
+    def watch_disconnect(self, end: Callable[[Exception], None] | None) -> None: ...
 
 
 @dataclass
-class _ForeignLine:
-    """A connection of another ASGI server, which tells only its address."""
+class _ForeignConnection:
+    """A connection of another ASGI server, which exposes only its address."""
 
     address: str
-    is_abandoned = is_waiting_for_turn = False
+    is_abandoned = is_throttled = False
 
 
 class HttpCaller(RemoteCaller):
     refusal: SimpulError | None = None
     """Why its key was not accepted when the head of its request arrived. Then the body was not kept."""
 
-    def __init__(self, keyring: Keyring, authorization: bytes | None, line: Line) -> None:
+    def __init__(self, keyring: Keyring, authorization: bytes | None, connection: CallerConnection) -> None:
         self._keyring = keyring
         self._authorization = authorization
-        self.line = line
+        self.connection = connection
 
     def authenticate(self, path: str, *, needs_key: bool) -> Access:
         keyring = self._keyring
@@ -61,48 +61,50 @@ class HttpCaller(RemoteCaller):
 
     def watch(self, end: Callable[[Exception], None]) -> None:
         self._keyring.watch(self.access, end)
-        self._watch_departure(end)
+        self._watch_disconnect(end)
 
     def unwatch(self, end: Callable[[Exception], None]) -> None:
         self._keyring.unwatch(end)
-        self._watch_departure(None)
+        self._watch_disconnect(None)
 
-    def _watch_departure(self, end: Callable[[Exception], None] | None) -> None:
-        """`end` gets CallerGone when the client has left. None ends the watch."""
+    def _watch_disconnect(self, end: Callable[[Exception], None] | None) -> None:
+        """`end` gets CallerGone when the client has disconnected. None ends the watch."""
         raise NotImplementedError
 
 
 class ConnectedCaller(HttpCaller):
-    """The client of a request that its connection answers."""
+    """The client of a request that its connection handles."""
 
-    line: WatchedLine
+    connection: WatchedConnection
 
-    def _watch_departure(self, end: Callable[[Exception], None] | None) -> None:
-        self.line.watch_departure(end)
+    def _watch_disconnect(self, end: Callable[[Exception], None] | None) -> None:
+        self.connection.watch_disconnect(end)
 
 
 class AsgiCaller(HttpCaller):
     """The client of an ASGI application."""
 
-    _leaving: "asyncio.Task[None]"
+    _disconnect_task: "asyncio.Task[None]"
 
     def __init__(self, keyring: Keyring, scope: Scope, receive: Receive) -> None:
-        line = scope.get("extensions", {}).get(CONNECTION) or _ForeignLine((scope.get("client") or ("",))[0])
-        super().__init__(keyring, key_in(scope["headers"]), line)
+        connection = scope.get("extensions", {}).get(CONNECTION) or _ForeignConnection(
+            (scope.get("client") or ("",))[0]
+        )
+        super().__init__(keyring, key_in(scope["headers"]), connection)
         self._receive = receive
 
-    async def has_left(self) -> bool:
-        leaving = asyncio.create_task(self._departure(lambda _: None))
+    async def has_disconnected(self) -> bool:
+        disconnect_task = asyncio.create_task(self._wait_for_disconnect(lambda _: None))
         await asyncio.sleep(0)
-        return not leaving.cancel()
+        return not disconnect_task.cancel()
 
-    def _watch_departure(self, end: Callable[[Exception], None] | None) -> None:
+    def _watch_disconnect(self, end: Callable[[Exception], None] | None) -> None:
         if end is None:
-            self._leaving.cancel()
+            self._disconnect_task.cancel()
         else:
-            self._leaving = asyncio.create_task(self._departure(end))
+            self._disconnect_task = asyncio.create_task(self._wait_for_disconnect(end))
 
-    async def _departure(self, end: Callable[[Exception], None]) -> None:
+    async def _wait_for_disconnect(self, end: Callable[[Exception], None]) -> None:
         while (await self._receive())["type"] != "http.disconnect":
             continue
         end(CallerGone())

@@ -18,7 +18,7 @@ HEAD_BYTES_MAX = 1_024
 """Longer heads are not stored."""
 _NAMED = re.compile(rb"GET ((/[a-z]+/)[\w%&+,./:=?@{}~-]+)( HTTP/1\.1\r\n.*)", re.DOTALL)
 """The target of a read, its part before the name, and the rest of the head. A name with other characters is parsed."""
-_STEADY = frozenset(
+_CONSTANT_HEADERS = frozenset(
     (
         b"accept",
         b"accept-encoding",
@@ -50,12 +50,12 @@ class KnownHeads:
         return head and msgspec.structs.replace(head, target=found[1])
 
     def keep(self, sent: bytes, head: Head, body_bytes: int) -> None:
-        """Store a head, if an endpoint answers it and the connection stays open."""
+        """Store a head, if an endpoint handles it and the connection stays open."""
         if (
             head.endpoint
             and head.keep_alive
             and len(sent) <= self._bytes_max
-            and _STEADY.issuperset(dict(head.headers))
+            and _CONSTANT_HEADERS.issuperset(dict(head.headers))
         ):
             if len(self.whole) >= HEADS_MAX:
                 self.whole.clear()

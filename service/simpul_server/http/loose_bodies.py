@@ -60,14 +60,14 @@ def _json_type(kind: types.Type, integer: Any) -> Any:
     if isinstance(kind, types.Metadata):
         return _json_type(kind.type, integer)
     if isinstance(kind, types.UnionType):
-        return reduce(operator.or_, (_json_type(one, integer) for one in kind.types))
+        return reduce(operator.or_, (_json_type(member, integer) for member in kind.types))
     if isinstance(kind, types.ListType):
         return list.__class_getitem__(_json_type(kind.item_type, integer))
     if isinstance(kind, types.DictType):
         return dict.__class_getitem__((str, _json_type(kind.value_type, integer)))
     if isinstance(kind, types.StructType):
-        fields = [(one.name, _json_type(one.type, integer), UNSET) for one in kind.fields]
-        names = {one.name: one.encode_name for one in kind.fields}
+        fields = [(field.name, _json_type(field.type, integer), UNSET) for field in kind.fields]
+        names = {field.name: field.encode_name for field in kind.fields}
         return msgspec.defstruct(kind.cls.__name__, fields, rename=names, tag=kind.tag, tag_field=kind.tag_field)
     plain = {**_PLAIN, types.IntType: integer}
     return type(kind.values[0]) if isinstance(kind, types.LiteralType) else plain.get(type(kind), Raw)
@@ -100,7 +100,7 @@ class LooseFields:
         kind = msgspec.defstruct("Fields", shape, rename=self._names, forbid_unknown_fields=True)
         self._decoder = msgspec.json.Decoder(kind)
 
-    def tidied(self, body: bytes) -> bytes:
+    def normalized(self, body: bytes) -> bytes:
         """The same request without nulls that have no meaning, and with choices in lower case. Raises the errors of
         `decode` for fields that no form has."""
         if _NULL not in body and not self._choices:
@@ -116,7 +116,7 @@ class LooseFields:
 
 
 def _is_choice(kind: types.Type) -> bool:
-    return any(isinstance(one, types.LiteralType) for one in alternatives(kind))
+    return any(isinstance(member, types.LiteralType) for member in alternatives(kind))
 
 
 def _takes_null(kind: types.Type) -> bool:

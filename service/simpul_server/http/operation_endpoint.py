@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from simpul_server.api.invoke import invoke, unforeseen
+from simpul_server.api.invoke import internal_error, invoke
 from simpul_server.api.operation import Operation, Services, Variant
 from simpul_server.api.remote_caller import CallerGone, RemoteCaller
 from simpul_server.error_registry import BodyNotJson, BodyTooLarge, FieldInvalid
@@ -33,8 +33,8 @@ from simpul_server.http.problem import Answer, Headers, headers_of, problem
 from simpul_server.http.text_count import TextCount
 
 LONG_BYTES = 256 * 1024
-"""A longer body may take too long to decode in one turn of the event loop. A longer answer is encoded in one turn and
-sent in the next."""
+"""A longer body may take too long to decode in one event-loop iteration. A longer response is encoded in one iteration
+and sent in the next."""
 
 
 class _OtherForm:
@@ -45,13 +45,13 @@ class _OtherForm:
         self._fields_in = finder(variant.field, variant.instead_of)
         self.decoder = msgspec.json.Decoder(variant.request)
 
-    def is_meant(self, body: bytes) -> bool:
+    def matches(self, body: bytes) -> bool:
         """Whether a body has this form. Raises FieldInvalid if it has fields of both forms."""
         found = self._fields_in(body)
         if self._variant.field not in found:
             return False
         if self._variant.instead_of in found:
-            reason = f"stands instead of {self._variant.instead_of}, not beside it"
+            reason = f"cannot be combined with {self._variant.instead_of}"
             raise FieldInvalid(field=self._variant.field, reason=reason)
         return True
 
@@ -63,7 +63,7 @@ class TypeChecks(NamedTuple):
     loose: LooseFields
     hints: FieldHints
     may_be_long: bool
-    """Whether an answer may be long enough for compression."""
+    """Whether a response may be long enough for compression."""
 
 
 @cache
@@ -92,7 +92,7 @@ class OperationEndpoint(Endpoint):
         except CallerGone:
             raise
         except Exception as error:
-            return problem(unforeseen(error, self._declared.path))
+            return problem(internal_error(error, self._declared.path))
 
     async def decode(self, exchange: Exchange) -> Any:
         head, body = exchange.head, exchange.body
@@ -125,7 +125,7 @@ class OperationEndpoint(Endpoint):
         try:
             return decode(self._decoder, body, self._declared.payload_field)
         except FIELD_ERRORS:
-            if self._variant is None or not self._variant.is_meant(body):
+            if self._variant is None or not self._variant.matches(body):
                 raise
             return decode(self._variant.decoder, body, "body")
 
@@ -133,14 +133,14 @@ class OperationEndpoint(Endpoint):
         """Reads a body that `_read` has refused: see `loose_bodies`. Raises the errors of `decode`."""
         try:
             await _pause_after(body)
-            body = self._loose.tidied(in_utf8(body))
+            body = self._loose.normalized(in_utf8(body))
             await _pause_after(body)
             try:
                 return self._read(body)
             except FieldInvalid as error:
                 if not str(error.fields["reason"]).endswith(GOT_A_FRACTION):
                     raise
-            strict = self._variant.decoder if self._variant and self._variant.is_meant(body) else self._decoder
+            strict = self._variant.decoder if self._variant and self._variant.matches(body) else self._decoder
             for decoder in decoders_of_whole_numbers(strict):
                 await _pause_after(body)
                 request = decode(decoder, body, self._declared.payload_field)

@@ -34,7 +34,7 @@ def headers_of(body: bytes, content_type: str = JSON) -> Headers:
 
 
 def closing(headers: Headers) -> Headers:
-    """The headers of the last answer on a connection."""
+    """The headers of the last response on a connection."""
     return headers if CLOSE in headers else [*headers, CLOSE]
 
 
@@ -42,7 +42,7 @@ def problem(error: SimpulError, extra: dict[str, Any] | None = None) -> tuple[in
     """Status, headers and body of a refusal. `type` is a path at which every node explains the error.
 
     Releases the frames that the error passed. They refer to the request, and the request may refer to the error. Only a
-    garbage collection would free such a circle.
+    garbage collection would free such a reference cycle.
     """
     error.__traceback__ = error.__context__ = None
     document = {

@@ -1,9 +1,9 @@
-"""The fast path for operations and reads: it takes a parsed request and writes the answer at once.
+"""The fast path for operations and reads: it takes a parsed request and writes the response at once.
 
-An answer through ASGI takes two writes. uvloop passes each one to the kernel separately, and the second system call
+A response through ASGI takes two writes. uvloop passes each one to the kernel separately, and the second system call
 costs a third of a request's CPU time. ASGI's scope, events and header checks cost as much as the Lua call. So this
-module answers POST requests to operations and GET requests to reads itself. The application answers all other requests,
-as in uvicorn. If an operation or read reaches the application after all, the same endpoint answers it: the two ways
+module handles POST requests to operations and GET requests to reads itself. The application handles all other requests,
+as in uvicorn. If an operation or read reaches the application after all, the same endpoint handles it: the two ways
 differ only in cost. tests/server/http/protocol/test_fuzz.py checks this.
 """
 
@@ -23,7 +23,7 @@ from simpul_server.api.traffic import Traffic
 from simpul_server.error_registry import BodyTooLarge
 from simpul_server.http.app import Application
 from simpul_server.http.connection import Connection
-from simpul_server.http.exchange import Answering, Exchange
+from simpul_server.http.exchange import Exchange, RequestHandler
 from simpul_server.http.heads import Heads
 from simpul_server.http.http_caller import CONNECTION, ConnectedCaller, refusal_of_key
 from simpul_server.http.operation_endpoint import LONG_BYTES
@@ -34,7 +34,7 @@ from simpul_server.settings.config import Config
 
 _PLAIN_200 = STATUS_LINE[200] + b"%bcontent-type: application/json\r\ncontent-length: %d\r\n\r\n%b"
 METRICS = "/metrics"
-"""METRICS_PORT answers with this path, whatever the requested one."""
+"""METRICS_PORT serves this path, whatever the requested one."""
 
 
 class OperationsProtocol(Connection):
@@ -44,9 +44,9 @@ class OperationsProtocol(Connection):
     heads_for_metrics: Heads
 
     _is_cut_short = False
-    """Whether the connection was lost before the last answer had left this node completely."""
+    """Whether the connection was lost before the last response had left this node completely."""
     _hang_up: Callable[[], object] | None = None
-    """Tells whether the client has closed its side."""
+    """Returns whether the client has closed its side."""
 
     def connection_made(self, transport: asyncio.Transport) -> None:  # type: ignore[override]
         address = get_local_addr(transport)
@@ -59,7 +59,7 @@ class OperationsProtocol(Connection):
         head = exchange.head
         if head.authorization is not None or self.keyring.must_check:
             exchange.refusal = refusal_of_key(self.keyring, head.authorization)
-        if not head.asks_first:
+        if not head.expects_continue:
             return
         if exchange.refusal and head.endpoint and (operation := head.endpoint.operation).needs_key:
             # The body may be among the bytes that are being parsed.
@@ -70,7 +70,7 @@ class OperationsProtocol(Connection):
             self.transport.write(b"HTTP/1.1 100 Continue\r\n\r\n")
 
     def _refuse_without_body(self, exchange: Exchange, operation: BoundOperation) -> None:
-        """Refuses a key, unless the client has sent the body without waiting for an answer."""
+        """Refuses a key, unless the client has sent the body without waiting for a response."""
         if exchange is self._parser.arriving and exchange.refusal and not self.is_abandoned:
             caller = ConnectedCaller(self.keyring, exchange.head.authorization, self)
             self._refuse(operation.note_refusal(exchange.refusal, caller), None)
@@ -79,14 +79,14 @@ class OperationsProtocol(Connection):
         self._is_busy = True
         endpoint = exchange.head.endpoint
         if endpoint is None:
-            self._answer_by_application(exchange)
+            self._pass_to_application(exchange)
             return
         self.cycle = exchange
         # `create_task` would make up a name for each task.
         exchange.task = asyncio.Task(self._serve(exchange, endpoint), loop=self.loop, name="request")
         self.tasks.add(exchange.task)
 
-    async def _serve(self, exchange: Exchange, endpoint: Answering) -> None:
+    async def _serve(self, exchange: Exchange, endpoint: RequestHandler) -> None:
         caller = ConnectedCaller(self.keyring, exchange.head.authorization, self)
         caller.refusal = exchange.refusal
         try:
@@ -105,13 +105,13 @@ class OperationsProtocol(Connection):
         except CallerGone:
             return
         except Exception:
-            self.abort()  # after a defect here, the client must not wait for ever
+            self.abort()  # after an internal error, the client must not wait forever
             raise
         finally:
             self.tasks.discard(exchange.task)
 
-    def _answer_by_application(self, exchange: Exchange) -> None:
-        """Lets the application answer, like uvicorn does, except that the whole body is already here."""
+    def _pass_to_application(self, exchange: Exchange) -> None:
+        """Passes the request to the application, like uvicorn does, except that the whole body is already here."""
         scope = {
             **(exchange.head.scope or {}),
             "type": "http",
@@ -152,7 +152,7 @@ class OperationsProtocol(Connection):
         else:
             headers = headers_of(body) if headers is None else headers
             is_last = not exchange.keep_alive or CLOSE in headers
-            self.write_answer(status, closing(headers) if is_last else headers, body)
+            self.write_response(status, closing(headers) if is_last else headers, body)
             if is_last:
                 self.close()
         self.on_response_complete()

@@ -1,10 +1,10 @@
-"""The endpoint of a read: it makes the request from the URL, and answers with JSON, text or a versioned value."""
+"""The endpoint of a read: it makes the request from the URL, and responds with JSON, text or a versioned value."""
 
 from typing import Any
 
 import msgspec
 
-from simpul_server.api.invoke import invoke, unforeseen
+from simpul_server.api.invoke import internal_error, invoke
 from simpul_server.api.operation import Services
 from simpul_server.api.read import Read, Text, Versioned
 from simpul_server.api.remote_caller import CallerGone, RemoteCaller
@@ -22,7 +22,7 @@ _encode = msgspec.json.Encoder().encode
 
 class ReadEndpoint(Endpoint):
     is_streamed = False
-    """Whether only the ASGI application can answer."""
+    """Whether only the ASGI application can handle it."""
 
     def __init__(self, read: Read, services: Services, turns: SharedTurns) -> None:
         super().__init__(read, services)
@@ -45,7 +45,7 @@ class ReadEndpoint(Endpoint):
         except CallerGone:
             raise
         except Exception as error:
-            return problem(unforeseen(error, self.read.path))
+            return problem(internal_error(error, self.read.path))
 
     async def decode(self, exchange: Exchange) -> Any:
         if self._turns is not None:
@@ -55,7 +55,7 @@ class ReadEndpoint(Endpoint):
 
 
 def _unless_known(found: Versioned, headers: Headers) -> Answer:
-    """Answers with a value, unless the client already has this version. The value is not compressed, because the ETag
+    """Responds with a value, unless the client already has this version. The value is not compressed, because the ETag
     identifies these exact bytes. Raises FieldInvalid.
     """
     # no-cache: an HTTP cache may store the value, but must ask before each use.

@@ -1,7 +1,7 @@
-"""Turns the bytes of one connection into whole requests, within the limits for heads and bodies.
+"""Parses the bytes of one connection into complete requests, within the limits for heads and bodies.
 
-An offer to change to another protocol is ignored, and the request is read without it. Otherwise httptools would take
-the body of such a request for the next request. Java's HttpClient and `curl --http2` send such offers.
+A protocol upgrade is ignored, and the request is read without it. Otherwise httptools would take
+the body of such a request for the next request. Java's HttpClient and `curl --http2` ask for such upgrades.
 """
 
 from collections.abc import Callable
@@ -9,18 +9,18 @@ from typing import Any
 
 import httptools
 
-from simpul_server.api.invoke import unforeseen
+from simpul_server.api.invoke import internal_error
 from simpul_server.error_registry import BodyTooLarge, HeadTooLarge, RequestMalformed
 from simpul_server.errors import SimpulError
 from simpul_server.http.connection_limits import Step
 from simpul_server.http.exchange import Exchange
-from simpul_server.http.heads import Heads, without_offer
+from simpul_server.http.heads import Heads, without_upgrade
 from simpul_server.http.known_heads import HEAD_END
 from simpul_server.http.problem import Headers
 from simpul_server.settings.config import Config
 
-TURN_BYTES = 64 * 1024
-"""How many bytes of one connection are parsed in one turn of the event loop."""
+BYTES_PER_ITERATION = 64 * 1024
+"""How many bytes of one connection are parsed in one event-loop iteration."""
 PIECE_COST_BYTES = 64
 """Each piece, and each chunk in it, counts as this many additional bytes."""
 CHUNKED_PIECE_BYTES = 4 * 1024
@@ -28,7 +28,7 @@ CHUNKED_PIECE_BYTES = 4 * 1024
 
 _IDLE, _HEAD, _BODY = Step.IDLE, Step.HEAD, Step.BODY
 _SPACE = 0x20
-Heard = Callable[[Exchange], None]
+ExchangeCallback = Callable[[Exchange], None]
 
 
 class RequestParser:
@@ -37,7 +37,7 @@ class RequestParser:
     arriving: Any = None
     """The Exchange whose body is arriving, while `step` is BODY."""
 
-    def __init__(self, heads: Heads, limits: Config, on_head: Heard, on_request: Heard) -> None:
+    def __init__(self, heads: Heads, limits: Config, on_head: ExchangeCallback, on_request: ExchangeCallback) -> None:
         self._heads, self._limits, self._on_head, self._on_request = heads, limits, on_head, on_request
         self.step = _IDLE
         self.body_bytes = self._chunks = 0
@@ -91,7 +91,7 @@ class RequestParser:
         declared_bytes: int | None = self.arriving.head.declared_bytes if self.step is _BODY else None
         if declared_bytes is not None:
             return min(len(data), at + declared_bytes - self.body_bytes)
-        until = min(len(data), at + (CHUNKED_PIECE_BYTES if self.step is _BODY else TURN_BYTES))
+        until = min(len(data), at + (CHUNKED_PIECE_BYTES if self.step is _BODY else BYTES_PER_ITERATION))
         found = data.find(HEAD_END, at, until)
         return found + len(HEAD_END) if found >= 0 else max(at, until - len(HEAD_END) + 1)
 
@@ -122,12 +122,12 @@ class RequestParser:
             if isinstance(cause, SimpulError):
                 raise cause from None
             if isinstance(cause, Exception) and not isinstance(cause, httptools.HttpParserError | UnicodeError):
-                raise unforeseen(cause, "a request") from None
+                raise internal_error(cause, "a request") from None
             raise RequestMalformed(reason=str(cause or error).rstrip(".")) from None
         else:
             completed, self._completed = self._completed, None
             return completed
-        head = without_offer(self._parser, self._url, self._headers)
+        head = without_upgrade(self._parser, self._url, self._headers)
         self._parser = self._new_parser()
         return self._parse(head + rest)
 
@@ -150,7 +150,9 @@ class RequestParser:
     def on_chunk_header(self) -> None:
         self._chunks += 1
         headers = () if self.body_bytes else self.arriving.head.headers
-        if headers and (b"transfer-encoding", b"chunked") not in [(name, one.strip().lower()) for name, one in headers]:
+        if headers and (b"transfer-encoding", b"chunked") not in [
+            (name, value.strip().lower()) for name, value in headers
+        ]:
             raise RequestMalformed(reason="its Transfer-Encoding is not chunked")
 
     def on_body(self, body: bytes) -> None:
@@ -161,7 +163,7 @@ class RequestParser:
             self._body += body
 
     def on_message_complete(self) -> None:
-        if self.step is _BODY:  # otherwise it has an offer, and is parsed again
+        if self.step is _BODY:  # otherwise it asks for an upgrade, and is parsed again
             exchange = self._completed = self.arriving
             self.step, self.arriving, exchange.body = _IDLE, None, bytes(self._body)
             self._body.clear()

@@ -1,6 +1,6 @@
 """Finds the endpoint of a request by its method and its path.
 
-Operations are POST and reads are GET, so the path of an operation takes no name away: `GET /cache/touch` reads the
+Operations are POST and reads are GET, so the path of an operation shadows no name: `GET /cache/touch` reads the
 value with the key `touch`.
 """
 
@@ -14,27 +14,27 @@ class Routes:
     def __init__(self, operations: Iterable[OperationEndpoint] = (), reads: Iterable[ReadEndpoint] = ()) -> None:
         """Raises ValueError if one read would hide a name from another."""
         self.operations: dict[bytes, OperationEndpoint] = {}
-        """By each path at which they answer."""
+        """By each of their paths."""
         self._reads: dict[str, ReadEndpoint] = {}
         self._named: dict[str, ReadEndpoint] = {}
-        """Reads with a name at the end of their path, by what stands before it."""
+        """Reads with a name at the end of their path, by the prefix of the path."""
         for operation in operations:
             self.operations |= {path.encode(): operation for path in operation.paths}
-        for one in reads:
-            if one.read.name_field:
-                self._named[one.read.before_name] = one
+        for endpoint in reads:
+            if endpoint.read.name_field:
+                self._named[endpoint.read.before_name] = endpoint
             else:
-                self._reads |= dict.fromkeys(one.paths, one)
+                self._reads |= dict.fromkeys(endpoint.paths, endpoint)
         for path in self._reads:
             if hidden := self._named.get(_first_part(path)):
-                raise ValueError(f"GET {path} takes a name away from GET {hidden.read.path}: choose another path")
+                raise ValueError(f"GET {path} shadows a name of GET {hidden.read.path}: choose another path")
 
     def find_read(self, path: str) -> ReadEndpoint | None:
         """The read for this path. A name at the end of a path may contain slashes."""
         return self._reads.get(path) or self._named.get(_first_part(path))
 
     def find_direct(self, method: bytes, path: bytes) -> OperationEndpoint | ReadEndpoint | None:
-        """The endpoint, if it can answer without ASGI. Raises UnicodeDecodeError."""
+        """The endpoint, if it can respond without ASGI. Raises UnicodeDecodeError."""
         if method == b"POST":
             return self.operations.get(path)
         read = self.find_read(path.decode("ascii")) if method == b"GET" else None

@@ -1,7 +1,7 @@
 """Counts the texts in a long request, without those in payloads, before any of them is created.
 
 The decoder creates a complete list or object before it compares its length with the limit. A body of 4 MiB can contain
-half a million texts, and the node would answer nobody else while it creates them. Payloads are not decoded, so they may
+half a million texts, and the node would serve nobody else while it creates them. Payloads are not decoded, so they may
 contain any number of texts.
 """
 
@@ -42,11 +42,13 @@ def _only_payloads(kinds: tuple[types.Type, ...]) -> type[msgspec.Struct]:
     fields: dict[str, Any] = {}
     for kind in kinds:
         for field in kind.fields if isinstance(kind, types.StructType) else ():
-            for one in alternatives(field.type):
-                if isinstance(one, types.RawType):
+            for member in alternatives(field.type):
+                if isinstance(member, types.RawType):
                     fields[field.encode_name] = Raw | UnsetType
-                elif isinstance(one, types.ListType) and (items := _structs(one.item_type)):
-                    fields[field.encode_name] = _list_of(_only_payloads(items), one.max_length or 0) | UnsetType | None
+                elif isinstance(member, types.ListType) and (items := _structs(member.item_type)):
+                    fields[field.encode_name] = (
+                        _list_of(_only_payloads(items), member.max_length or 0) | UnsetType | None
+                    )
     return msgspec.defstruct("Payloads", [(name, kind, UNSET) for name, kind in fields.items()])
 
 
@@ -58,7 +60,7 @@ def _list_of(item: type[msgspec.Struct], most: int) -> type[msgspec.Struct]:
 
 
 def _structs(kind: types.Type) -> tuple[types.Type, ...]:
-    return tuple(one for one in alternatives(kind) if isinstance(one, types.StructType))
+    return tuple(member for member in alternatives(kind) if isinstance(member, types.StructType))
 
 
 def alternatives(kind: types.Type) -> Iterator[types.Type]:
@@ -66,8 +68,8 @@ def alternatives(kind: types.Type) -> Iterator[types.Type]:
     if isinstance(kind, types.Metadata):
         yield from alternatives(kind.type)
     elif isinstance(kind, types.UnionType):
-        for one in kind.types:
-            yield from alternatives(one)
+        for member in kind.types:
+            yield from alternatives(member)
     else:
         yield kind
 

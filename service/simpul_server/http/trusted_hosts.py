@@ -2,13 +2,13 @@
 sites.
 
 A browser sends requests to this node for any page that asks it to, even from inside a private network. Three headers
-tell about this, and a page cannot forge them:
+reveal this, and a page cannot forge them:
 
 * `Host` is the site that the browser believes it is talking to. An attacker can point a name of their own to this
   node's address (DNS rebinding). So only names that are known to belong to this node are served. An address is safe.
 * `Origin` is the site of the page that sent the request. It must be the site to which the request goes.
 * `Sec-Fetch-Site` says whether this is so, even where a browser leaves `Origin` out, as for images and frames. Only a
-  user who follows a link may come from another site, because the page with the link cannot read the answer.
+  user who follows a link may come from another site, because the page with the link cannot read the response.
 
 Programs do not send the last two headers. `Content-Type` says nothing about the sender.
 """
@@ -86,7 +86,7 @@ def _name_in(host: bytes) -> str:
     except ValueError:
         name = None
     if name is None or parts.netloc.encode() != host or "@" in parts.netloc:
-        raise RequestMalformed(reason="its Host header is no host name")
+        raise RequestMalformed(reason="its Host header is not a valid host name")
     return name.removesuffix(".")
 
 

@@ -164,7 +164,7 @@ _TOKENS = {"r1": 68_719_476_737, "r2": 68_719_476_738}
 async def acquire(locks: LockContext, request: AcquireRequest, caller: Caller = PRESENT) -> Granted:
     """Acquire a lease on a resource, waiting up to `timeout` seconds.
 
-    A caller that disconnects before it gets the answer holds nothing. Raises also OutcomeUnknown, RequestIdReused,
+    A caller that disconnects before it gets the response holds nothing. Raises also OutcomeUnknown, RequestIdReused,
     FieldInvalid, FieldMissing.
     """
     detail = _encode_options(request)  # fills in the mode, which is part of the identity
@@ -252,7 +252,7 @@ def _check_semaphore(request: AcquireRequest) -> None:
         if request.mode == "semaphore":
             raise FieldMissing(field="limit")
         if permits is not UNSET:
-            raise FieldInvalid(field="permits", reason="needs limit, how many there are in all")
+            raise FieldInvalid(field="permits", reason="needs limit, the total number of permits")
     elif request.mode != "semaphore":
         raise FieldInvalid(field="limit", reason=f"is for the mode semaphore, not for {request.mode}")
     elif permits is not UNSET and permits > limit:

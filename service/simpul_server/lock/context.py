@@ -33,7 +33,7 @@ class LockContext:
     def is_proven(self, script: Script, locks: Group, owner: bytes) -> bool:
         """Whether the script may work on these holds of an older generation although a quarantine runs."""
         generation = self.scripts.generation
-        is_proven = all(self.leases.is_proven(one.lock, owner, generation) for one in locks)
+        is_proven = all(self.leases.is_proven(keys.lock, owner, generation) for keys in locks)
         return is_proven and self.scripts.accepts(script, "proven")
 
     def refuse_if_forced(self, lock: bytes, resource: str, owner: str, token: int) -> None:

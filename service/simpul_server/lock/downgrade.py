@@ -1,4 +1,4 @@
-"""Turn an exclusive hold into a shared one."""
+"""Convert an exclusive hold to a shared one."""
 
 from typing import Literal
 
@@ -65,10 +65,10 @@ _TOKEN = 68_719_476_737
     ),
 )
 async def downgrade(locks: LockContext, request: DowngradeRequest) -> Downgraded:
-    """Turn an exclusive hold into a shared one. It keeps its token and its lease."""
+    """Convert an exclusive hold to a shared one. It keeps its token and its lease."""
     change = ModeChange(locks, request, identity_of("lock.downgrade", request, request.request_id))
-    answer = await change.ask(DOWNGRADE)
-    if not answer.is_ok:
-        raise change.refusal(answer.reply, "exclusive")
-    (hold,) = answer.holds
+    result = await change.call(DOWNGRADE)
+    if not result.is_ok:
+        raise change.refusal(result.reply, "exclusive")
+    (hold,) = result.holds
     return Downgraded(resource=request.resource, owner=request.owner, token=hold.token, ttl_ms=hold.ttl_ms)

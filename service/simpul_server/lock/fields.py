@@ -1,4 +1,4 @@
-"""Fields that several lock operations have."""
+"""Fields shared by several lock operations."""
 
 from collections.abc import Mapping, Sequence
 from typing import Annotated, Any, Literal
@@ -49,18 +49,18 @@ ANSWER_TEXTS = {
     "permits": "Number of permits that are held. Only for a semaphore.",
     "limit": "Total number of permits of the semaphore.",
 }
-"""Meaning of a field in every request or answer that has it, unless the field has its own description."""
+"""Meaning of a field in every request or response that has it, unless the field has its own description."""
 
 
 def check_tokens(resources: Sequence[str], tokens: Mapping[str, int]) -> None:
     """Check that there is exactly one token for each resource. Raises FieldInvalid."""
     wanted = set(resources)
-    strange = next((name for name in tokens if name not in wanted), None)
-    if strange is not None:
-        raise FieldInvalid(field="tokens", reason=f"names {strange}, which is not among the resources")
+    unknown = next((name for name in tokens if name not in wanted), None)
+    if unknown is not None:
+        raise FieldInvalid(field="tokens", reason=f"names {unknown}, which is not among the resources")
     absent = next((name for name in resources if name not in tokens), None)
     if absent is not None:
-        raise FieldInvalid(field="tokens", reason=f"has none for {absent}")
+        raise FieldInvalid(field="tokens", reason=f"has no token for {absent}")
 
 
 def identity_without_timeout(operation: str, request: Any) -> RequestIdentity:
@@ -69,5 +69,5 @@ def identity_without_timeout(operation: str, request: Any) -> RequestIdentity:
     A repeat may have another `timeout`. So a caller can wait for the rest of its time at another node, or learn with a
     timeout of 0 whether it got the lock meanwhile.
     """
-    asked = msgspec.structs.replace(request, timeout=LOCK_WAIT_S_DEFAULT) if request.request_id else request
-    return identity_of(operation, asked, request.request_id)
+    normalized = msgspec.structs.replace(request, timeout=LOCK_WAIT_S_DEFAULT) if request.request_id else request
+    return identity_of(operation, normalized, request.request_id)

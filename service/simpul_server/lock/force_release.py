@@ -1,6 +1,6 @@
 """End holds of other owners, for operators. The cluster decides it first, and then Redis ends the holds.
 
-The decision names the exact holds, by owner and token, that existed when it was requested. So it can be carried out
+The decision names the exact holds, by owner and token, that existed when it was requested. So it can be applied
 repeatedly without ending later holds. If a node dies between decision and release, a repeat of the request completes
 it.
 """
@@ -85,7 +85,7 @@ async def force_release(locks: LockContext, request: ForceReleaseRequest, caller
 
     Ends all holds of the lock, 100 at a time, or those of `owner`, or the one with `token`.
 
-    Raises what the store raises if nothing was decided yet. Raises OutcomeUnknown if it was decided but not completed.
+    Raises store errors if nothing was decided yet. Raises OutcomeUnknown if it was decided but not completed.
     A repeat with the same request id then completes it.
     """
     place = LockKeys(locks.keys, request.resource)
@@ -112,19 +112,21 @@ async def force_release(locks: LockContext, request: ForceReleaseRequest, caller
             holds = tuple({**dict(holds), **dict(upgraded)}.items())
     except SimpulError as error:
         # It was decided, so no node renews these holds any more, whatever Redis has.
-        raise OutcomeUnknown(reason=f"it was decided, and then ending the hold failed: {error.code}") from error
+        raise OutcomeUnknown(
+            reason=f"the force-release was committed, but ending the hold failed: {error.code}"
+        ) from error
     if known is None and request.token is not None and not ended and not _is_old(locks, request.token):
         raise _no_such_hold(request)
-    return ForceReleased(resource=request.resource, holds=[EndedHold(*one) for one in holds], more=more)
+    return ForceReleased(resource=request.resource, holds=[EndedHold(*hold) for hold in holds], more=more)
 
 
 async def _holds_to_end(locks: LockContext, request: ForceReleaseRequest) -> tuple[Holds, bool]:
     """The holds that the request names, and whether there are more. Raises NoSuchHold."""
     state = await state_of(locks, request.resource)
     holds = tuple(
-        (one.owner, one.token)
-        for one in state.holders
-        if request.owner in (None, one.owner) and request.token in (None, one.token)
+        (hold.owner, hold.token)
+        for hold in state.holders
+        if request.owner in (None, hold.owner) and request.token in (None, hold.token)
     )
     if holds:
         return holds, state.more and request.token is None
@@ -155,4 +157,4 @@ async def _end(locks: LockContext, place: LockKeys, holds: Holds, reason: str) -
     reply: Reply = await locks.scripts.call(
         FORCE_RELEASE, place, items=[word for hold in owners for word in hold], reason=reason.encode()
     )
-    return reply.ended, tuple((one.owner, one.token) for one in reply.upgraded)
+    return reply.ended, tuple((hold.owner, hold.token) for hold in reply.upgraded)

@@ -1,7 +1,7 @@
 """For how long locks may have holders that Redis forgot.
 
-After a loss of data, a lock that Redis does not know may still have a holder, until the quarantine ends. Whoever looks
-at locks must not take it for free.
+After a loss of data, a lock that Redis does not know may still have a holder, until the quarantine ends. Callers that
+inspect locks must not treat it as free.
 """
 
 import asyncio
@@ -11,7 +11,7 @@ from simpul_server.store.topology.primaries import Primaries
 
 
 async def forgotten_for_ms(primaries: Primaries) -> int:
-    """The remaining time of the longest quarantine, in milliseconds; 0 if there is none. Raises what the store
-    raises."""
+    """The remaining time of the longest quarantine, in milliseconds; 0 if there is none. Raises store
+    errors."""
     found = await asyncio.gather(*(read_partitions(primaries, link) for link in primaries.links))
-    return max((0, *(one.quarantine_left_ms for some in found for one in some.values())))
+    return max((0, *(partition.quarantine_left_ms for partitions in found for partition in partitions.values())))

@@ -33,13 +33,13 @@ class LockHolder(msgspec.Struct):
     started counts from then on. Not in refusals."""
 
 
-def read_holders(mode: LockMode, told: Iterable[Record]) -> list[LockHolder]:
+def read_holders(mode: LockMode, records: Iterable[Record]) -> list[LockHolder]:
     """Decode the holders that lua/lock/lib/describe_holders returns."""
     found = []
-    for one in told:
-        holder = LockHolder(one.owner, mode, one.token, one.expires_in_ms)
-        if one.about:
-            *numbers, metadata = one.about.split(b" ", 3)
+    for record in records:
+        holder = LockHolder(record.owner, mode, record.token, record.expires_in_ms)
+        if record.about:
+            *numbers, metadata = record.about.split(b" ", 3)
             holds, permits, hold_left_ms = map(int, numbers)
             holder.holds, holder.permits, holder.hold_left_ms = holds or UNSET, permits or UNSET, hold_left_ms or UNSET
             holder.metadata = msgspec.Raw(metadata) if metadata else UNSET

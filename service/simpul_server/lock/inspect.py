@@ -68,7 +68,10 @@ async def state_of(locks: LockContext, resource: str, *, is_brief: bool = False)
         holders,
         more=reply.count > len(holders),
         waiter_count=reply.waiting,
-        waiters=[LockWaiter(one.owner, one.mode, place, one.waits_ms) for place, one in enumerate(reply.waiters, 1)],
+        waiters=[
+            LockWaiter(waiter.owner, waiter.mode, place, waiter.waits_ms)
+            for place, waiter in enumerate(reply.waiters, 1)
+        ],
         limit=reply.limit or UNSET,
         forgotten_ms=reply.forgotten_ms or UNSET,
     )
@@ -81,7 +84,7 @@ async def _history(locks: LockContext, resource: str, most: int) -> LockHistory:
     before: bytes = b""
     for _ in range(HISTORY_CALLS_MAX):
         reply: Reply = await locks.scripts.call(HISTORY, keys, before=before, most=most - len(found))
-        entries, before = (read_entry(one, keys.partition.lock) for one in reply.entries), reply.before
+        entries, before = (read_entry(raw, keys.partition.lock) for raw in reply.entries), reply.before
         found += [entry.event for entry in entries if entry.event]
         if not before or len(found) >= most:
             break

@@ -26,7 +26,7 @@ from simpul_server.lock.inspect import state_of
 from simpul_server.store.scan_cursor import Cursor, literal_pattern
 from simpul_server.store.topology.primaries import Primaries
 
-KEYS_LOOKED_AT_MAX = 5_000
+KEYS_SCANNED_MAX = 5_000
 """Number of keys examined for one page. The last call of SCAN may exceed it."""
 SCAN_COUNT_MIN = 16
 CURSOR_CHARS_MAX = 4_096
@@ -84,40 +84,40 @@ class LockListing:
         self._primaries = primaries
         self._keys = keys = locks.keys
         self._locks = locks
-        self._beginnings = {one for partition in keys.partitions for one in (partition.lock, partition.waiters)}
-        self._lengths = {len(one) for one in self._beginnings}
+        self._key_prefixes = {start for partition in keys.partitions for start in (partition.lock, partition.waiters)}
+        self._lengths = {len(start) for start in self._key_prefixes}
 
     async def page(self, prefix: str, limit: int, cursor: str, visible: tuple[bytes, ...]) -> LockList:
         """One page of the locks whose names begin with one of `visible`. The names in the cursor are filtered too.
 
-        Raises FieldInvalid, and what the store raises.
+        Raises FieldInvalid, and store errors.
         """
-        begins = encode_name("prefix", prefix) if prefix else b""
+        name_prefix = encode_name("prefix", prefix) if prefix else b""
         at = Cursor.decode(cursor) if cursor else Cursor.first(self._primaries)
-        pattern = self._keys.pattern + literal_pattern(begins) + b"*"
-        names, looked_at = [name for name in at.found if name.startswith(visible)], 0
-        while at.scan is not None and len(names) < limit and looked_at < KEYS_LOOKED_AT_MAX:
+        pattern = self._keys.pattern + literal_pattern(name_prefix) + b"*"
+        names, scanned = [name for name in at.found if name.startswith(visible)], 0
+        while at.scan is not None and len(names) < limit and scanned < KEYS_SCANNED_MAX:
             count = max(SCAN_COUNT_MIN, limit - len(names))
-            looked_at += count
+            scanned += count
             keys, at = await at.scan_next(self._primaries, pattern, count)
-            found = self._lock_names(keys, begins)
+            found = self._lock_names(keys, name_prefix)
             names += [name for name in found if name.startswith(visible) and name not in names]
         shown = min(limit, len(names))
-        go_on = msgspec.structs.replace(at, found=tuple(names[shown:])).encode()
-        while len(go_on) > CURSOR_CHARS_MAX:
+        next_cursor = msgspec.structs.replace(at, found=tuple(names[shown:])).encode()
+        while len(next_cursor) > CURSOR_CHARS_MAX:
             shown += 1  # several of the longest names: a longer page is better than a cursor that does not fit in a URL
-            go_on = msgspec.structs.replace(at, found=tuple(names[shown:])).encode()
-        told = await asyncio.gather(*map(self._listed_lock, names[:shown]))
+            next_cursor = msgspec.structs.replace(at, found=tuple(names[shown:])).encode()
+        listed = await asyncio.gather(*map(self._listed_lock, names[:shown]))
         is_last = at.scan is None and shown == len(names)
         forgotten_ms = await forgotten_for_ms(self._primaries) or UNSET
-        return LockList([one for one in told if one is not None], None if is_last else go_on, forgotten_ms)
+        return LockList([lock for lock in listed if lock is not None], None if is_last else next_cursor, forgotten_ms)
 
-    def _lock_names(self, keys: list[bytes], begins: bytes) -> list[bytes]:
+    def _lock_names(self, keys: list[bytes], name_prefix: bytes) -> list[bytes]:
         """The names of the locks that these Redis keys belong to, each once."""
         names: dict[bytes, None] = {}
         for key in keys:
             for length in self._lengths:
-                if key[:length] in self._beginnings and key.startswith(begins, length):
+                if key[:length] in self._key_prefixes and key.startswith(name_prefix, length):
                     names[key[length:]] = None
         return list(names)
 

@@ -32,7 +32,7 @@ class RenewRequest(msgspec.Struct, forbid_unknown_fields=True):
     resource: Name
     owner: Name
     token: Token
-    """Fencing token of the hold, from the answer to acquire."""
+    """Fencing token of the hold, from the response to acquire."""
     ttl_ms: LeaseMs | None = None
     """New length of the lease in milliseconds, from now on. Without it: the longest length that it was granted or
     renewed for."""
@@ -57,7 +57,7 @@ class RenewAllRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Names of the locks."""
     owner: Name
     tokens: Tokens
-    """Fencing token of each hold by name of the lock, from the answer to acquire."""
+    """Fencing token of each hold by name of the lock, from the response to acquire."""
     ttl_ms: LeaseMs | None = None
     """New length of each lease in milliseconds, from now on. Without it: the longest length that each was granted or
     renewed for."""
@@ -146,7 +146,8 @@ async def renew_all(locks: LockContext, request: RenewAllRequest) -> RenewedAll:
                 token = tokens[resource]
                 raise _refusal(locks, found[resource], request.owner, resource, token, outcomes=outcomes)
     return RenewedAll(
-        ttl_ms=min(one.ttl_ms for one in found.values()), tokens={name: found[name].token for name in request.resources}
+        ttl_ms=min(renewal.ttl_ms for renewal in found.values()),
+        tokens={name: found[name].token for name in request.resources},
     )
 
 
@@ -176,7 +177,7 @@ class _Renewing:
             return ended
         renewals = await self._renew(locks, tokens)
         # An operator may have ended one while Redis worked, or after an upgrade that gave it another token.
-        present = [one.token or token for one, token in zip(renewals, tokens, strict=True)]
+        present = [renewal.token or token for renewal, token in zip(renewals, tokens, strict=True)]
         return self._ended_by_force(locks, present) or renewals
 
     def _ended_by_force(self, locks: Group, tokens: Sequence[int]) -> list[Renewal]:
@@ -185,10 +186,10 @@ class _Renewing:
         Redis may still have the ended hold: see ForcedReleases.
         """
         ended = [self._context.forced.has_ended(lock.lock, token) for lock, token in zip(locks, tokens, strict=True)]
-        return [Renewal("lock_lost" if one else "held") for one in ended] if any(ended) else []
+        return [Renewal("lock_lost" if is_ended else "held") for is_ended in ended] if any(ended) else []
 
     async def _renew(self, locks: Group, tokens: Sequence[int]) -> list[Renewal]:
-        answer = await call_and_record_leases(
+        result = await call_and_record_leases(
             self._context,
             RENEW,
             locks,
@@ -198,12 +199,12 @@ class _Renewing:
             owner=self._owner,
             ttl_ms=self._ttl_ms or b"",
         )
-        reply = answer.reply
-        if answer.is_ok:
-            return [Renewal("renewed", hold.ttl_ms, hold.token) for hold in answer.holds]
+        reply = result.reply
+        if result.is_ok:
+            return [Renewal("renewed", hold.ttl_ms, hold.token) for hold in result.holds]
         if reply.code == "lock_quarantine":
             raise LeaseUnproven(owner=self._owner.decode(), resource=locks[0].resource, token=tokens[0])
         if reply.code == "request_id_reused":
             raise RequestIdReused(request_id=self._identity.key_suffix.decode())
         left_ms = reply.left_ms if reply.code == "lock_hold_exceeded" else 0
-        return [Renewal("held" if one == OK else one, left_ms) for one in reply.codes]
+        return [Renewal("held" if code == OK else code, left_ms) for code in reply.codes]

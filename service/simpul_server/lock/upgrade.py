@@ -1,4 +1,4 @@
-"""Turn a shared hold into an exclusive one."""
+"""Convert a shared hold to an exclusive one."""
 
 import asyncio
 from functools import partial
@@ -31,7 +31,7 @@ from simpul_server.limits import LOCK_WAIT_S_DEFAULT, LOCK_WAIT_S_MAX
 from simpul_server.lock.context import LockContext
 from simpul_server.lock.fields import LeaseMs, Token, identity_without_timeout
 from simpul_server.lock.holds.endings import leave_queues
-from simpul_server.lock.holds.hold import Answer, client_ms
+from simpul_server.lock.holds.hold import LeaseResult, client_ms
 from simpul_server.lock.holds.mode_change import ModeChange
 from simpul_server.lock.waiting.parked_requests import SESSION_MS
 from simpul_server.lock.waiting.queued_request import WAITS, QueuedRequest
@@ -107,7 +107,7 @@ _TOKEN = 68_719_476_737
     ),
 )
 async def upgrade(locks: LockContext, request: UpgradeRequest, caller: Caller = PRESENT) -> Upgraded:
-    """Turn a shared hold into an exclusive one, waiting up to `timeout` seconds for the other readers.
+    """Convert a shared hold to an exclusive one, waiting up to `timeout` seconds for the other readers.
 
     If the upgrade is not granted, the shared hold stays. If the caller has disconnected when it is granted, the
     exclusive hold stays until its lease ends.
@@ -130,23 +130,23 @@ class _Upgrade:
         self._waiting_since: float | None = None
 
     async def run(self, caller: Caller) -> Upgraded:
-        answer = await self._ask(0)
-        if answer.reply.code == WAITS and self._request.timeout > 0:
-            answer = await caller.wait(self._wait(caller.access))
-        if not answer.is_ok:
-            raise self._change.refusal(answer.reply, "shared")
-        request, (hold,) = self._request, answer.holds
+        result = await self._call(0)
+        if result.reply.code == WAITS and self._request.timeout > 0:
+            result = await caller.wait(self._wait(caller.access))
+        if not result.is_ok:
+            raise self._change.refusal(result.reply, "shared")
+        request, (hold,) = self._request, result.holds
         return Upgraded(
             resource=request.resource,
             owner=request.owner,
             token=hold.token,
             ttl_ms=hold.ttl_ms,
-            waited_ms=0 if self._waiting_since is None else client_ms(answer.sent_at - self._waiting_since),
+            waited_ms=0 if self._waiting_since is None else client_ms(result.sent_at - self._waiting_since),
         )
 
-    async def _ask(self, wait_ms: int) -> Answer:
-        """Call the script that upgrades the hold. Raises what `ModeChange.ask` raises."""
-        return await self._change.ask(
+    async def _call(self, wait_ms: int) -> LeaseResult:
+        """Call the script that upgrades the hold. Raises what `ModeChange.call` raises."""
+        return await self._change.call(
             UPGRADE,
             has_new_token=True,
             ttl_ms=self._request.ttl_ms or b"",
@@ -156,21 +156,21 @@ class _Upgrade:
             wait_ms=wait_ms,
         )
 
-    async def _wait(self, access: Access) -> Answer:
-        """Wait for the other readers. Raises what `_ask` raises, LockWaitersFull, NodeStopping."""
+    async def _wait(self, access: Access) -> LeaseResult:
+        """Wait for the other readers. Raises what `_call` raises, LockWaitersFull, NodeStopping."""
         context, locks = self._context, (self._change.keys,)
         self._waiting_since = steady_s()
         deadline = asyncio.get_running_loop().time() + self._request.timeout
         who = {"owner": self._change.owner, "waiter": self._waiter}
-        queued = QueuedRequest(context.waiting, locks, self._ask, deadline, **who, access=access)
+        queued = QueuedRequest(context.waiting, locks, self._call, deadline, **who, access=access)
         leaving = partial(leave_queues, context, locks, **who)
         try:
-            answer = await queued.answered(deadline)
+            result = await queued.wait_for_result(deadline)
         except BaseException:
             if queued.leave():
                 context.waiting.take_backs.start(leaving())
             raise
         # A script that refuses does not remove the place in the queue, for example if the hold ended during the wait.
-        if queued.leave() and (answer is None or not answer.is_ok):
+        if queued.leave() and (result is None or not result.is_ok):
             await leaving()
-        return answer or await self._ask(0)
+        return result or await self._call(0)

@@ -6,7 +6,7 @@ import pytest
 import uvloop
 
 from simpul_server.api.quotas.refusal_pace import RefusalPace
-from simpul_server.api.quotas.request_pace import STEPS_PER_TURN, RequestPace
+from simpul_server.api.quotas.request_pace import STEPS_PER_ITERATION, RequestPace
 from simpul_server.runtime.clock import steady_s
 from tests.harness.virtual_time import VIRTUAL_TIME, Backend
 
@@ -71,12 +71,12 @@ async def test_who_has_left_takes_no_turn_from_the_others() -> None:
 
 
 async def test_a_burst_of_one_tenant_leaves_room_for_others_in_each_turn_of_the_loop() -> None:
-    pace, sent = RequestPace(100_000), [Sent() for _ in range(3 * STEPS_PER_TURN)]
+    pace, sent = RequestPace(100_000), [Sent() for _ in range(3 * STEPS_PER_ITERATION)]
     for one in sent:
         _send(one, pace)
-    assert sum(one.answered.is_set() for one in sent) == STEPS_PER_TURN
+    assert sum(one.answered.is_set() for one in sent) == STEPS_PER_ITERATION
     await asyncio.sleep(0)
-    assert sum(one.answered.is_set() for one in sent) == 2 * STEPS_PER_TURN
+    assert sum(one.answered.is_set() for one in sent) == 2 * STEPS_PER_ITERATION
 
 
 async def test_those_that_wait_when_the_quota_falls_wait_for_no_longer_than_a_newcomer() -> None:
@@ -94,9 +94,9 @@ def test_the_loop_sleeps_between_thousands_of_refusals() -> None:
     looks = []
 
     class Watched(RefusalPace):
-        def _go_on(self) -> None:
+        def _send_due(self) -> None:
             looks.append(1)
-            super()._go_on()
+            super()._send_due()
 
     async def refuse() -> None:
         pace, last = Watched(), asyncio.Event()

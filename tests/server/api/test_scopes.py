@@ -18,11 +18,11 @@ def test_a_scope_reads_as_it_was_written(text: str) -> None:
 @pytest.mark.parametrize(
     ("text", "says"),
     [
-        ("lock:use", "does not say for which names"),
-        ("lock:steal:a", "begins with none of"),
-        ("cluster:read:a", "concerns no names"),
-        ("", "begins with none of"),
-        ("lock", "begins with none of"),
+        ("lock:use", "needs a name prefix"),
+        ("lock:steal:a", "does not begin with one of"),
+        ("cluster:read:a", "takes none"),
+        ("", "does not begin with one of"),
+        ("lock", "does not begin with one of"),
     ],
 )
 def test_what_is_no_scope_is_refused_with_what_is_wrong(text: str, says: str) -> None:

@@ -88,7 +88,7 @@ def test_a_tenant_at_its_quota_keeps_no_newcomer_out(limited: LoopNode, tenant: 
 
 
 def are_at_work(node: LoopNode, number: int) -> bool:
-    return sum(one.state().step is Step.ANSWERING for one in node.connections()) >= number
+    return sum(one.state().step is Step.RESPONDING for one in node.connections()) >= number
 
 
 def test_a_key_that_has_ended_uses_no_quota(limited: LoopNode, tenant: Callable[..., str]) -> None:
@@ -113,7 +113,7 @@ def test_a_tenant_beyond_its_quota_keeps_its_locks_and_deliveries(
     limited.in_loop(lambda: setattr(limited.context.access.quotas.of(shop)._pace._rate, "next_at_s", math.inf))
     with limited.connected() as waiting, limited.connected() as wire:
         waiting.send(post("/queue/consume", {"topic": topic}, key))
-        wait_until(lambda: any(one.is_waiting_for_turn for one in limited.connections()), "a request to wait")
+        wait_until(lambda: any(one.is_throttled for one in limited.connections()), "a request to wait")
         for path, body, status in (
             ("/lock/acquire", {"resource": f"{shop}/b", "owner": "o"}, 429),
             ("/lock/renew", hold, 200),
@@ -146,7 +146,7 @@ def test_a_tenant_beyond_its_quota_finishes_its_work_and_does_nothing_else(
             limited.ok("/access/set-tenant", tenant=shop, prefix=f"{shop}/", requests_per_s=1)
             limited.in_loop(lambda: setattr(limited.context.access.quotas.of(shop)._pace._rate, "next_at_s", math.inf))
             waiting.send(post("/queue/consume", {"topic": topic}, key))
-            wait_until(lambda: any(one.is_waiting_for_turn for one in limited.connections()), "a request to wait")
+            wait_until(lambda: any(one.is_throttled for one in limited.connections()), "a request to wait")
             with message.finish() as done:
                 done.put(f"{topic}:state", "paid")
         with pytest.raises(AlreadyDone), operator.lock(f"{shop}/job", once=1):
@@ -243,7 +243,7 @@ def test_the_refusal_of_a_head_request_has_no_body(limited: LoopNode, tenant: Ca
     with ExitStack() as stack:
         for _ in range(3):
             stack.enter_context(limited.connected()).send(request)
-        wait_until(lambda: any(one.is_waiting_for_turn for one in limited.connections()), "a request to wait")
+        wait_until(lambda: any(one.is_throttled for one in limited.connections()), "a request to wait")
         wire = stack.enter_context(limited.connected())
         wire.send(request.replace(b"GET", b"HEAD") + get("/health"))
         assert wire.answer(has_body=False).status == 429

@@ -1,1 +1,1 @@
-"""Quotas of tenants, and the pace at which requests begin or are refused."""
+"""Quotas of tenants, and rate limiting of requests and refusals."""

@@ -10,11 +10,11 @@ from simpul_server.runtime.loop_turns import SharedTurns
 from simpul_server.runtime.rate import Rate
 
 REFUSED_PER_S_MIN = 200
-BEAT_S = 0.002
-"""Shortest time between two looks at what is due. uvloop runs a timer of less than half a millisecond at once, so the
-loop would never sleep."""
-STEPS_PER_TURN = 4
-"""Number of refusals in one turn of the event loop, so that other requests are served in between."""
+TICK_S = 0.002
+"""Shortest time between two checks for due refusals. uvloop runs a timer of less than half a millisecond at once, so
+the loop would never sleep."""
+STEPS_PER_ITERATION = 4
+"""Number of refusals in one event-loop iteration, so that other requests are served in between."""
 
 
 class RefusalPace:
@@ -24,7 +24,7 @@ class RefusalPace:
         """Refusals per second. This is at least the number that were due at once, so that each is sent within a
         second."""
         self._rate = Rate()
-        self._turns = SharedTurns(STEPS_PER_TURN)
+        self._turns = SharedTurns(STEPS_PER_ITERATION)
 
     def call(self, refuse: Callable[[], object]) -> None:
         """Send a refusal, at once if the rate allows it, otherwise later."""
@@ -34,7 +34,7 @@ class RefusalPace:
         self._due.append(refuse)
         self._per_s = max(self._per_s, len(self._due))
         if len(self._due) == 1:
-            self._wait()
+            self._schedule_tick()
 
     async def next(self) -> None:
         """Wait until the caller may send a refusal."""
@@ -42,13 +42,13 @@ class RefusalPace:
         self.call(is_next.set)
         await is_next.wait()
 
-    def _wait(self) -> None:
-        asyncio.get_running_loop().call_later(max(BEAT_S, self._rate.next_at_s - steady_s()), self._go_on)
+    def _schedule_tick(self) -> None:
+        asyncio.get_running_loop().call_later(max(TICK_S, self._rate.next_at_s - steady_s()), self._send_due)
 
-    def _go_on(self) -> None:
+    def _send_due(self) -> None:
         while self._due and self._rate.allows(steady_s(), self._per_s):
             self._turns.call(self._due.popleft())
         if self._due:
-            self._wait()
+            self._schedule_tick()
         else:
             self._per_s = REFUSED_PER_S_MIN

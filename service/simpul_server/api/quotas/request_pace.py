@@ -1,6 +1,6 @@
-"""Lets the requests of one tenant begin at the rate of its quota, however many come.
+"""Admits the requests of one tenant at the rate of its quota.
 
-Requests that come faster are queued. They are refused if they would wait too long.
+Requests that arrive faster are queued. They are refused if they would wait too long.
 """
 
 import asyncio
@@ -13,11 +13,11 @@ from simpul_server.runtime.loop_turns import SharedTurns
 from simpul_server.runtime.rate import Rate
 
 WAIT_S_MAX = 1.0
-"""Longest time that a request waits for its turn. Requests that would wait longer are refused, within a second at
+"""Longest time that a request waits for admission. Requests that would wait longer are refused, within a second at
 most."""
-BEAT_S = 0.002
-STEPS_PER_TURN = 4
-"""Number of one tenant's requests that begin or are refused in one turn of the event loop, so that others are served in
+TICK_S = 0.002
+STEPS_PER_ITERATION = 4
+"""Number of one tenant's requests that begin or are refused in one event-loop iteration, so that others are served in
 between."""
 
 
@@ -41,8 +41,8 @@ class RequestPace:
         self._rate = Rate()
         self._waiting: deque[Request] = deque()
         self._refusals = RefusalPace()
-        self._is_beating = False
-        self._turns = SharedTurns(STEPS_PER_TURN)
+        self._is_tick_scheduled = False
+        self._turns = SharedTurns(STEPS_PER_ITERATION)
 
     def allows(self, request: Request) -> bool:
         """Whether the request may begin now. If not, its function `begin` or `refuse` is called later."""
@@ -52,9 +52,9 @@ class RequestPace:
             self._refuse(request)
             return False
         self._waiting.append(request)
-        if not self._is_beating:
-            self._is_beating = True
-            asyncio.get_running_loop().call_later(BEAT_S, self._beat)
+        if not self._is_tick_scheduled:
+            self._is_tick_scheduled = True
+            asyncio.get_running_loop().call_later(TICK_S, self._tick)
         return False
 
     def change(self, per_s: int) -> None:
@@ -69,11 +69,11 @@ class RequestPace:
         self.refused += 1
         self._refusals.call(request.refuse)
 
-    def _beat(self) -> None:
+    def _tick(self) -> None:
         now_s = steady_s()
         while self._waiting and (self._waiting[0].is_abandoned or self._rate.allows(now_s, self._per_s)):
             request = self._waiting.popleft()
             self._turns.call(request.refuse if request.is_abandoned else request.begin)
-        self._is_beating = bool(self._waiting)
-        if self._is_beating:
-            asyncio.get_running_loop().call_later(BEAT_S, self._beat)
+        self._is_tick_scheduled = bool(self._waiting)
+        if self._is_tick_scheduled:
+            asyncio.get_running_loop().call_later(TICK_S, self._tick)

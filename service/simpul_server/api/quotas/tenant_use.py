@@ -15,7 +15,8 @@ from simpul_server.runtime.prometheus_helpers import counter, gauge
 
 UPKEEP_PER_S_MIN = 1_000
 UPKEEP_PER_REQUEST = 10
-"""Upkeep has a much higher rate of its own, so that a flood of it cannot take the node from other tenants."""
+"""Upkeep requests (see `upkeep`) have their own, much higher rate limit, so that a flood cannot starve other
+tenants."""
 
 
 class Quota(Protocol):
@@ -29,16 +30,16 @@ class Quota(Protocol):
 
 
 class Waiter(Protocol):
-    """The caller of a request that may have to wait for its turn."""
+    """The caller of a request that may have to wait for admission."""
 
     @property
     def is_abandoned(self) -> bool: ...
 
-    async def wait_for_turn(self, turn: Awaitable[object]) -> None: ...
+    async def wait_for_admission(self, admission: Awaitable[object]) -> None: ...
 
 
-class _Turn:
-    """The place of one request in the pace of its tenant."""
+class _Admission:
+    """One request in the rate limiter of its tenant."""
 
     _is_refused = _is_decided = False
     _wake: Callable[[], None] | None = None
@@ -64,7 +65,7 @@ class _Turn:
         if not self._is_decided:
             decided = asyncio.Event()
             self._wake = decided.set
-            await self._waiter.wait_for_turn(decided.wait())
+            await self._waiter.wait_for_admission(decided.wait())
         return self._is_refused
 
 
@@ -91,17 +92,17 @@ class TenantUse:
         """Number of requests beyond a quota."""
         return self._pace.refused + self._upkeep_pace.refused + self._refused_to_wait
 
-    def turn(self, waiter: Waiter, *, is_upkeep: bool) -> Awaitable[None] | None:
+    def admit(self, waiter: Waiter, *, is_upkeep: bool) -> Awaitable[None] | None:
         """What a request must await under a quota of requests; None if it may begin now. Awaiting raises QuotaExceeded
         or CallerGone.
         """
-        turn = _Turn(waiter)
-        if (self._upkeep_pace if is_upkeep else self._pace).allows(turn):
+        admission = _Admission(waiter)
+        if (self._upkeep_pace if is_upkeep else self._pace).allows(admission):
             return None
-        return self._wait(turn, is_upkeep=is_upkeep)
+        return self._wait(admission, is_upkeep=is_upkeep)
 
-    async def _wait(self, turn: _Turn, *, is_upkeep: bool) -> None:
-        if await turn.is_refused() and self.requests_per_s:  # the quota may have ended in the meantime
+    async def _wait(self, admission: _Admission, *, is_upkeep: bool) -> None:
+        if await admission.is_refused() and self.requests_per_s:  # the quota may have ended in the meantime
             limit = self.upkeep_per_s if is_upkeep else self.requests_per_s
             raise QuotaExceeded(tenant=self.tenant, limit=limit, what="requests a second on each node")
 
@@ -109,7 +110,7 @@ class TenantUse:
         return not self._parked_max or self.parked[kind] < self._parked_max
 
     @contextmanager
-    def one_more_parked(self, kind: WaitKind) -> Iterator[None]:
+    def track_parked(self, kind: WaitKind) -> Iterator[None]:
         """Count a request that waits. Raises QuotaExceeded."""
         if not self.may_park(kind):
             self._refused_to_wait += 1

@@ -1,6 +1,6 @@
-"""Which requests keep or end a hold or a delivery.
+"""Identifies upkeep requests: those that renew or end a hold or a delivery.
 
-They do not count against the quota of requests and do not wait behind other requests, because that would take away what
+They do not count against the quota of requests and do not wait behind other requests, because that would revoke what
 the tenant was granted.
 """
 
@@ -15,7 +15,7 @@ UPKEEP = frozenset(
     )
 )
 """Operations that are upkeep whatever their fields say."""
-_ONCE_NOTE = ("simpul:done:{", "}:unfinished")
+_ONCE_MARKER = ("simpul:done:{", "}:unfinished")
 """Beginning and end of the key that a client removes when the work of a lock with `once` is done."""
 
 
@@ -28,7 +28,7 @@ class _Group(msgspec.Struct):
 
     def is_upkeep(self) -> bool:
         """A group whose acknowledgement is refused does nothing, so each delivery lets only one group take effect."""
-        return any(one.op == "queue.ack" for one in self.operations)
+        return any(operation.op == "queue.ack" for operation in self.operations)
 
 
 class _Removal(msgspec.Struct):
@@ -39,7 +39,7 @@ class _Removal(msgspec.Struct):
 
     def is_upkeep(self) -> bool:
         keys = [key for key in (self.key, *(self.keys or ())) if key is not None]
-        return len(keys) == 1 and keys[0].startswith(_ONCE_NOTE[0]) and keys[0].endswith(_ONCE_NOTE[1])
+        return len(keys) == 1 and keys[0].startswith(_ONCE_MARKER[0]) and keys[0].endswith(_ONCE_MARKER[1])
 
 
 _BY_FIELDS: dict[str, type[_Group | _Removal]] = {"/atomic": _Group, "/cache/invalidate": _Removal}
@@ -49,5 +49,5 @@ def is_upkeep(path: str, request: Request) -> bool:
     kind = _BY_FIELDS.get(path)
     if kind is None:
         return path in UPKEEP
-    fields = request.peek(kind)  # a mistake in them is explained when the request has its turn
+    fields = request.peek(kind)  # invalid fields are reported once the request is admitted
     return fields is not None and fields.is_upkeep()

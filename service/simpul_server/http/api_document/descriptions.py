@@ -1,7 +1,7 @@
 """The descriptions of types and fields in the API document. They come from the docstrings below them in the source.
 
 A name has the same meaning everywhere in a topic of the API. So it is described once, and again only where its meaning
-differs. `fields.py` of each topic describes the names that many requests or answers have.
+differs. `fields.py` of each topic describes the names that many requests or responses have.
 """
 
 import inspect
@@ -41,7 +41,7 @@ def choices_in(kinds: list[Struct]) -> Choices:
         if get_origin(value) is Literal and all(isinstance(word, str) for word in get_args(value))
     ]
     found: Choices = {}
-    for name, words in sorted(named, key=lambda one: one[0] != "MessageState"):
+    for name, words in sorted(named, key=lambda item: item[0] != "MessageState"):
         if not any(word in known for known in found for word in words):
             found[tuple(sorted(words))] = (name, _of_words(name))
     return found
@@ -49,8 +49,8 @@ def choices_in(kinds: list[Struct]) -> Choices:
 
 def _of_words(name: str) -> str:
     """The description of a set of values, which may be imported where it is used."""
-    modules = (one for one in sorted(sys.modules) if one.startswith("simpul_server."))
-    return next((texts[name] for one in modules if name in (texts := constant_texts(one))), "")
+    modules = (module for module in sorted(sys.modules) if module.startswith("simpul_server."))
+    return next((texts[name] for module in modules if name in (texts := constant_texts(module))), "")
 
 
 def structs_in(kinds: list[Struct]) -> dict[str, Struct]:
@@ -65,9 +65,9 @@ def structs_in(kinds: list[Struct]) -> dict[str, Struct]:
             for field in kind.fields:
                 visit(field.type)
         inner = [getattr(kind, name, None) for name in ("type", "item_type", "value_type")]
-        for one in (*inner, *getattr(kind, "types", ())):
-            if one is not None:
-                visit(one)
+        for child in (*inner, *getattr(kind, "types", ())):
+            if child is not None:
+                visit(child)
 
     for kind in kinds:
         visit(msgspec.inspect.type_info(kind))
@@ -76,7 +76,7 @@ def structs_in(kinds: list[Struct]) -> dict[str, Struct]:
 
 def _elsewhere(module: str, name: str, *, is_request: bool) -> Iterator[str]:
     """The description of a name from elsewhere: the one for the whole topic, else the first one in the module, else the
-    common one of all other fields with this name. An answer often repeats fields of its request."""
+    common one of all other fields with this name. A response often repeats fields of its request."""
     noun = ".".join(module.split(".")[:2])
     fields = sys.modules.get(f"{noun}.fields")
     yield getattr(fields, "REQUEST_TEXTS" if is_request else "ANSWER_TEXTS", {}).get(name, "")
@@ -90,12 +90,12 @@ def _elsewhere(module: str, name: str, *, is_request: bool) -> Iterator[str]:
 @cache
 def _modules(noun: str) -> frozenset[str]:
     """The modules of a topic. All are imported by then, because operations are declared before the document is made."""
-    return frozenset(one for one in sys.modules if one.startswith(f"{noun}."))
+    return frozenset(module for module in sys.modules if module.startswith(f"{noun}."))
 
 
 @cache
 def _structs(modules: frozenset[str], is_request: bool) -> list[Struct]:
-    """The structs for requests, or those for answers."""
+    """The structs for requests, or those for responses."""
     kinds = [kind for module in sorted(modules) for kind in vars(sys.modules[module]).values() if inspect.isclass(kind)]
     structs = [kind for kind in kinds if issubclass(kind, msgspec.Struct) and kind.__module__ in modules]
     return [kind for kind in structs if kind.__struct_config__.forbid_unknown_fields == is_request]

@@ -23,7 +23,7 @@ from simpul_server.error_registry import (
 )
 from simpul_server.errors import SimpulError
 from simpul_server.http.api_document import descriptions
-from simpul_server.http.api_document.openapi_schemas import REF, Schema, any_answer_of, any_of, components
+from simpul_server.http.api_document.openapi_schemas import REF, Schema, any_of, any_response_of, components
 from simpul_server.http.event_stream import CONTENT_TYPE as EVENT_STREAM
 from simpul_server.http.problem import problem
 from simpul_server.http.query import parameters_of
@@ -45,15 +45,15 @@ _ANY_ERRORS = _errors(
 )
 _REQUEST_ERRORS = _errors("body_not_json encoding_unsupported body_too_large field_invalid field_missing field_unknown")
 
-_ABOUT = f"""Locks, queues and caches. Any node answers any request.
+_ABOUT = f"""Locks, queues and caches. Any node handles any request.
 
 * A request with an unknown field, or with a value outside its range, is refused.
 * A null in a request means the same as a missing field. Only `changeTopicSettings` uses it, to reset a setting.
 * An empty list means none.
 * A refusal is a `Problem`. Its `retry` says whether to send the request again.
-* Later releases may add fields to answers.
+* Later releases may add fields to responses.
 * A request body is plain JSON of at most {BODY_BYTES_MAX} bytes, not compressed.
-* Long answers are compressed if the client accepts that.
+* Long responses are compressed if the client accepts that.
 * Requests from pages of other sites are refused, and no CORS headers are sent. Call the API from a program, or from a
   page that the same host serves.
 """
@@ -74,7 +74,7 @@ _PROBLEM: Schema = {
     "properties": {
         "type": {"type": "string", "description": "Path of a page that explains this code."},
         "title": {"type": "string", "description": "Short name of the error."},
-        "status": {"type": "integer", "format": "int64", "description": "HTTP status of the answer."},
+        "status": {"type": "integer", "format": "int64", "description": "HTTP status of the response."},
         "code": {"type": "string", "description": "Code of the error, for programs."},
         "detail": {"type": "string", "description": "What happened."},
         "action": {"type": "string", "description": "What to do now."},
@@ -139,7 +139,7 @@ _CONDITIONS = (
         "schema": {"type": "string", "pattern": "^\\*$"},
     },
 )
-_SAID_ELSEWHERE = (GROUP.holds_while, READ.holds_while)
+_DOCUMENTED_ELSEWHERE = (GROUP.holds_while, READ.holds_while)
 _LINK = re.compile(r"\[([^\]]+)\]\([^)]+\)")
 
 
@@ -170,13 +170,18 @@ def document(sections: Sequence[Section]) -> dict[str, Any]:
     """The whole document as plain data."""
     operations = [operation for section in sections for operation in section.operations]
     reply_types = [kind for operation in operations for kind in operation.replies]
-    reply_types += [one.reply for section in sections for one in section.reads if issubclass(one.reply, msgspec.Struct)]
+    reply_types += [
+        declared.reply
+        for section in sections
+        for declared in section.reads
+        if issubclass(declared.reply, msgspec.Struct)
+    ]
     schemas = components([kind for operation in operations for kind in operation.requests], reply_types)
     paths: dict[str, Any] = {}
     for section in sections:
         tags = [section.name]
-        paths |= {one.path: {"post": {**_post(one), "tags": tags}} for one in section.operations}
-        paths |= {one.path: {"get": {**_get(one), "tags": tags}} for one in section.reads}
+        paths |= {declared.path: {"post": {**_post(declared), "tags": tags}} for declared in section.operations}
+        paths |= {declared.path: {"get": {**_get(declared), "tags": tags}} for declared in section.reads}
     return {
         "openapi": "3.1.0",
         "info": {
@@ -196,10 +201,10 @@ def document(sections: Sequence[Section]) -> dict[str, Any]:
     }
 
 
-def _what_it_promises(answer: Guarantee, needs: Needs) -> str:
+def _describe_guarantee(guarantee: Guarantee, needs: Needs) -> str:
     """The guarantee of an operation. Its links are removed, because they lead to pages of the reference."""
-    is_said = answer.holds_while not in ("always", *_SAID_ELSEWHERE)
-    promised = _LINK.sub(r"\1", answer.may_count_on) + f" This holds while {answer.holds_while}." * is_said
+    has_condition = guarantee.holds_while not in ("always", *_DOCUMENTED_ELSEWHERE)
+    promised = _LINK.sub(r"\1", guarantee.promise) + f" This holds while {guarantee.holds_while}." * has_condition
     return f"{promised}\n\n{needs_in_words(needs)}"
 
 
@@ -217,7 +222,7 @@ def _post(operation: Operation) -> dict[str, Any]:
     described: dict[str, Any] = {
         "operationId": operation.name,
         "summary": operation.summary,
-        "description": _what_it_promises(operation.answer, operation.needs),
+        "description": _describe_guarantee(operation.answer, operation.needs),
         "requestBody": {
             "required": True,
             "content": {
@@ -235,67 +240,67 @@ def _post(operation: Operation) -> dict[str, Any]:
 
 
 def _json_content(kinds: tuple[type[msgspec.Struct], ...], examples: Iterable[Example]) -> dict[str, Any]:
-    answers = (msgspec.json.decode(msgspec.json.encode(example.answer)) for example in examples)
-    return {"application/json": {"schema": any_answer_of(kinds), "examples": _numbered(answers)}}
+    responses = (msgspec.json.decode(msgspec.json.encode(example.answer)) for example in examples)
+    return {"application/json": {"schema": any_response_of(kinds), "examples": _numbered(responses)}}
 
 
 def _numbered(examples: Iterable[Any]) -> dict[str, Any]:
-    """The examples, with the same number for a request and its answer."""
+    """The examples, with the same number for a request and its response."""
     return {str(number): {"value": value} for number, value in enumerate(examples, 1)}
 
 
-def _get(one: Read) -> dict[str, Any]:
-    in_query = parameters_of(one)
+def _get(declared: Read) -> dict[str, Any]:
+    in_query = parameters_of(declared)
     errors = (
-        *one.errors,
-        *((PathEscaped, PathNotUnicode) if one.name_field else ()),
+        *declared.errors,
+        *((PathEscaped, PathNotUnicode) if declared.name_field else ()),
         *((FieldInvalid, FieldUnknown) if in_query else ()),
         *_ANY_ERRORS,
-        *(_KEY_ERRORS if one.needs else ()),
-        *(_STORE_ERRORS if one.asks_redis else ()),
+        *(_KEY_ERRORS if declared.needs else ()),
+        *(_STORE_ERRORS if declared.asks_redis else ()),
     )
-    fields = {field.name: field.type for field in msgspec.structs.fields(one.request)}
+    fields = {field.name: field.type for field in msgspec.structs.fields(declared.request)}
     described: dict[str, Any] = {
-        "operationId": one.name,
-        "summary": one.summary,
-        "description": _what_it_promises(one.answer, one.needs),
-        "responses": _responses(_content_of(one), errors),
+        "operationId": declared.name,
+        "summary": declared.summary,
+        "description": _describe_guarantee(declared.answer, declared.needs),
+        "responses": _responses(_content_of(declared), errors),
         "parameters": [
             *(
-                _parameter(one, name, "path", msgspec.json.schema(fields[name]))
+                _parameter(declared, name, "path", msgspec.json.schema(fields[name]))
                 for name in fields
-                if name == one.name_field
+                if name == declared.name_field
             ),
-            *(_parameter(one, name, "query", schema) for name, schema in in_query),
+            *(_parameter(declared, name, "query", schema) for name, schema in in_query),
         ],
     }
-    if not one.needs:
+    if not declared.needs:
         described["security"] = []
     if not described["parameters"]:
         del described["parameters"]
-    if one.reply is Versioned:
+    if declared.reply is Versioned:
         described["parameters"].append(_IF_NONE_MATCH)
         described["responses"]["200"]["headers"] = _ETAG
         described["responses"]["304"] = {"description": "The caller already has this version.", "headers": _ETAG}
     return described
 
 
-def _parameter(one: Read, name: str, place: str, schema: Schema) -> dict[str, Any]:
-    text = descriptions.of_field(one.request, name, schema.pop("description", ""))
+def _parameter(declared: Read, name: str, place: str, schema: Schema) -> dict[str, Any]:
+    text = descriptions.of_field(declared.request, name, schema.pop("description", ""))
     return {"name": name, "in": place, "required": place == "path", "description": text, "schema": schema}
 
 
-def _content_of(one: Read) -> dict[str, Any]:
-    if issubclass(one.reply, EventStream):
+def _content_of(declared: Read) -> dict[str, Any]:
+    if issubclass(declared.reply, EventStream):
         return {EVENT_STREAM: {"schema": {"$ref": REF.format(name="ServerSentEvent")}}}
-    if issubclass(one.reply, msgspec.Struct):
-        return _json_content((one.reply,), [Example({}, one.example)])
+    if issubclass(declared.reply, msgspec.Struct):
+        return _json_content((declared.reply,), [Example({}, declared.example)])
     media, schema = {
         Text: ("text/plain", {"type": "string"}),
         Versioned: ("application/json", {}),
         msgspec.Raw: ("application/json", {"type": "object"}),
-    }[one.reply]
-    return {media: {"schema": schema, "examples": _numbered([one.example])}}
+    }[declared.reply]
+    return {media: {"schema": schema, "examples": _numbered([declared.example])}}
 
 
 def _responses(ok: dict[str, Any], errors: Iterable[type[SimpulError]]) -> dict[str, Any]:

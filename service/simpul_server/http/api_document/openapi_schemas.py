@@ -2,9 +2,9 @@
 
 msgspec generates them from the types. They are then changed, for the following reasons:
 
-* every integer is an `int64`, so that Go and Java hold tokens whole;
-* words to choose from have a name (`LockMode`), so that no client calls them `Mode7`;
-* a default is said in words, since TypeScript takes a field with a default for one that is always there;
+* every integer is an `int64`, so that Go and Java do not truncate tokens;
+* enums have a name (`LockMode`), so that no client calls them `Mode7`;
+* a default is given in the description, since TypeScript takes a field with a default for one that is always there;
 * a field of a request that may be left out is not also null, since null means the same;
 * a boolean has no constant value: the Java client would not compile (openapi-generator, issue 9005).
 """
@@ -30,12 +30,12 @@ PAYLOAD_BYTES_MAX = {
 }
 
 
-def components(requests: Iterable[descriptions.Struct], answers: Iterable[descriptions.Struct]) -> dict[str, Schema]:
+def components(requests: Iterable[descriptions.Struct], responses: Iterable[descriptions.Struct]) -> dict[str, Schema]:
     """The schema of each type and of those that it needs, by name."""
     made: dict[str, Schema] = {}
-    requests, answers = list(requests), list(answers)
-    choices = descriptions.choices_in(list(descriptions.structs_in([*requests, *answers]).values()))
-    for kinds, is_request in ((requests, True), (answers, False)):
+    requests, responses = list(requests), list(responses)
+    choices = descriptions.choices_in(list(descriptions.structs_in([*requests, *responses]).values()))
+    for kinds, is_request in ((requests, True), (responses, False)):
         _, found = msgspec.json.schema_components(kinds, ref_template=REF)
         structs = descriptions.structs_in(kinds)
         made |= {name: _of_struct(structs[name], schema, choices, is_request) for name, schema in found.items()}
@@ -54,20 +54,22 @@ def any_of(kinds: Iterable[descriptions.Struct]) -> Schema:
     return refs[0] if len(refs) == 1 else {"anyOf": refs}
 
 
-def any_answer_of(kinds: Iterable[descriptions.Struct]) -> Schema:
-    """A schema for one of these answers. Clients take the first type that fits, so the one with most required fields
+def any_response_of(kinds: Iterable[descriptions.Struct]) -> Schema:
+    """A schema for one of these responses. Clients take the first type that fits, so the one with most required fields
     comes first.
     """
     return any_of(sorted(kinds, key=lambda kind: len(_always_sent(kind)), reverse=True))
 
 
 def _always_sent(kind: descriptions.Struct) -> list[str]:
-    """Fields that are always in an answer: those without a default, and those whose default is sent, too."""
+    """Fields that are always in a response: those without a default, and those whose default is sent, too."""
     config = kind.__struct_config__
     tag = [config.tag_field] if config.tag_field else []
     fields = msgspec.structs.fields(kind)
     has_all = not config.omit_defaults
-    return tag + [one.encode_name for one in fields if one.required or (has_all and one.default is not msgspec.UNSET)]
+    return tag + [
+        field.encode_name for field in fields if field.required or (has_all and field.default is not msgspec.UNSET)
+    ]
 
 
 def _of_struct(kind: descriptions.Struct, schema: Schema, choices: descriptions.Choices, is_request: bool) -> Schema:
@@ -88,9 +90,9 @@ def _described(
     kind: descriptions.Struct, name: str, about: Schema, choices: descriptions.Choices, is_request: bool
 ) -> Schema:
     if name == kind.__struct_config__.tag_field:
-        return {**_tidied(about, choices), "description": "Identifies the operation."}
+        return {**_normalized(about, choices), "description": "Identifies the operation."}
     default = about.get("default")
-    schema = _tidied({key: value for key, value in about.items() if key != "default"}, choices)
+    schema = _normalized({key: value for key, value in about.items() if key != "default"}, choices)
     if is_request and "default" in about and default is None:
         schema = _without_null(schema)
     if schema == _NULL:
@@ -111,15 +113,15 @@ def _without_null(schema: Schema) -> Schema:
     if isinstance(schema.get("type"), list):
         return {**schema, "type": schema["type"][0]}
     if "anyOf" in schema:
-        kept = [one for one in schema["anyOf"] if one != _NULL]
+        kept = [member for member in schema["anyOf"] if member != _NULL]
         return kept[0] if len(kept) == 1 else {**schema, "anyOf": kept}
     return schema
 
 
-def _tidied(schema: Schema, choices: descriptions.Choices) -> Schema:
+def _normalized(schema: Schema, choices: descriptions.Choices) -> Schema:
     """The same values in a form that client generators understand."""
     if "anyOf" in schema:
-        return _tidied_union(schema, choices)
+        return _normalized_union(schema, choices)
     if "enum" in schema:
         words = schema["enum"]
         if isinstance(words[0], bool):
@@ -133,13 +135,13 @@ def _tidied(schema: Schema, choices: descriptions.Choices) -> Schema:
         made["format"] = "int64"
     for key in ("items", "additionalProperties"):
         if isinstance(made.get(key), dict):
-            made[key] = _tidied(made[key], choices)
+            made[key] = _normalized(made[key], choices)
     return made
 
 
-def _tidied_union(schema: Schema, choices: descriptions.Choices) -> Schema:
-    kinds = [_tidied(one, choices) for one in schema["anyOf"]]
-    others = [one for one in kinds if one != _NULL]
+def _normalized_union(schema: Schema, choices: descriptions.Choices) -> Schema:
+    kinds = [_normalized(member, choices) for member in schema["anyOf"]]
+    others = [member for member in kinds if member != _NULL]
     if {} in kinds:
         return {}
     if len(others) == 1 and len(kinds) == 2 and "type" in others[0]:

@@ -18,7 +18,7 @@ from simpul_server.runtime.prometheus_helpers import gauge
 
 log = logging.getLogger("simpul.lock")
 
-READ_WITHIN_S = 0.25
+READ_TIMEOUT_S = 0.25
 """Longest time that a scrape waits for Redis."""
 READ_MAX = 100
 """Number of locks that a scrape reads, those first that seem to be held longest."""
@@ -39,11 +39,11 @@ class BlockedLocks:
         self._held_s: dict[str, float] = {}
 
     async def refresh(self) -> None:
-        """Read who blocks the known waits. If Redis does not answer, no locks are shown instead of old numbers."""
+        """Read who blocks the known waits. If Redis does not respond, no locks are shown instead of old numbers."""
         found: dict[str, float] = {}
         try:
             if self._detector.known_waits:
-                async with asyncio.timeout(READ_WITHIN_S):
+                async with asyncio.timeout(READ_TIMEOUT_S):
                     found = await self._read()
         except (SimpulError, TimeoutError) as error:
             log.debug("blocked locks not read: %s", error)

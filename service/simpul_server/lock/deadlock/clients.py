@@ -13,7 +13,7 @@ from simpul_server.lock.deadlock.graph import Hold, Wait, WaitGraph
 from simpul_server.lock.deadlock.needs import Step
 from simpul_server.lock.deadlock.wait_reports import ReportedWait
 
-One = TypeVar("One", Hold, Wait)
+Entry = TypeVar("Entry", Hold, Wait)
 
 _CLIENT_MARK = b"\1"
 """Separates owner and client. No name contains it."""
@@ -33,7 +33,9 @@ def with_clients(
         return _of(hold, clients.pop() if len(clients) == 1 else "")
 
     def of_wait(wait: Wait) -> Wait:
-        return _of(wait, next((one.client for one in waits_of(wait.owner) if one.waiter == wait.waiter), ""))
+        return _of(
+            wait, next((reported.client for reported in waits_of(wait.owner) if reported.waiter == wait.waiter), "")
+        )
 
     return {
         lock: queue._replace(
@@ -49,9 +51,9 @@ def without_clients(cycle: tuple[Step, ...]) -> tuple[Step, ...]:
     return tuple(Step(step.lock, _as_named(step.wait), _as_named(step.blocker)) for step in cycle)
 
 
-def _of(one: One, client: str) -> One:
-    return one._replace(owner=one.owner + _CLIENT_MARK + client.encode()) if client else one
+def _of(entry: Entry, client: str) -> Entry:
+    return entry._replace(owner=entry.owner + _CLIENT_MARK + client.encode()) if client else entry
 
 
-def _as_named(one: Any) -> Any:
-    return one._replace(owner=one.owner.partition(_CLIENT_MARK)[0])
+def _as_named(entry: Any) -> Any:
+    return entry._replace(owner=entry.owner.partition(_CLIENT_MARK)[0])

@@ -53,10 +53,10 @@ ROUNDS_MAX = 10
 REPORTED_WITHIN_MS = 1_000
 """Time within which a wait is reported. An older unreported wait will stay unreported, because its node cannot reach
 the leader."""
-AGAIN_S = 0.2
-"""Pause before the next attempt if Redis did not answer."""
-_REST = 4
-_REST_S_MAX = 0.2
+RETRY_DELAY_S = 0.2
+"""Pause before the next attempt if Redis did not respond."""
+_PAUSE_FACTOR = 4
+_PAUSE_S_MAX = 0.2
 """After each exploration the leader pauses for four times its duration, but not longer than this. Exploring thus takes
 a fifth of the time, however many waits are reported."""
 
@@ -94,7 +94,7 @@ class DeadlockDetector(background.Daemon, work="exploring waits"):
         try:
             report = wait_reports.decode(body)
         except msgspec.DecodeError as error:
-            raise RaftMessageInvalid(reason=f"it is no report of waits: {error}") from None
+            raise RaftMessageInvalid(reason=f"it is not a valid wait report: {error}") from None
         if report.node != sender:
             raise RaftMessageInvalid(reason=f"it reports waits of {report.node} and came from {sender}")
         self.must_lead(report.term)
@@ -109,7 +109,7 @@ class DeadlockDetector(background.Daemon, work="exploring waits"):
         NotCommitted."""
         state = self._runner.soft_state
         if not self._runner.leads() or term not in (None, state.term):
-            raise NotCommitted(reason="this node does not lead")
+            raise NotCommitted(reason="this node is not the leader")
         if self.reported.term != state.term:
             self.reported.take_over(state.term)
 
@@ -128,9 +128,9 @@ class DeadlockDetector(background.Daemon, work="exploring waits"):
                 except SimpulError as error:
                     log.debug("%d waits could not be explored: %s", len(waits), error.detail)
                     self._new.update((wait.waiter, wait) for wait in waits)
-                    await asyncio.sleep(AGAIN_S)
+                    await asyncio.sleep(RETRY_DELAY_S)
                 else:
-                    await asyncio.sleep(min(_REST_S_MAX, _REST * (steady_s() - began)))
+                    await asyncio.sleep(min(_PAUSE_S_MAX, _PAUSE_FACTOR * (steady_s() - began)))
                 finally:
                     self._exploring = 0
 
@@ -197,15 +197,15 @@ class DeadlockDetector(background.Daemon, work="exploring waits"):
         )
         waited_ms = reply.waited_ms
         if waited_ms < 0:
-            log.info("a deadlock was over before a wait was ended: %s", _in_words(cycle, names))
+            log.info("a deadlock was over before a wait was ended: %s", _describe_cycle(cycle, names))
             return False
         self.ended += 1
         self.seconds.observe(waited_ms / 1000)
-        log.info("deadlock, first wait ended after %d ms: %s", waited_ms, _in_words(cycle, names))
+        log.info("deadlock, first wait ended after %d ms: %s", waited_ms, _describe_cycle(cycle, names))
         return True
 
 
-def _in_words(cycle: Sequence[Step], names: dict[bytes, bytes]) -> str:
+def _describe_cycle(cycle: Sequence[Step], names: dict[bytes, bytes]) -> str:
     steps = [
         f"{step.wait.owner!r} waits for {names[step.lock]!r} because of {step.blocker.owner!r}"
         for step in cycle[:LOCK_CYCLE_SHOWN_MAX]

@@ -205,7 +205,7 @@ class Reduction:
         while (wait := state.next) is not None and self._fits(wait.waiter):
             self.granted.add(wait.waiter)
             for other, place in self.queues_of[wait.waiter]:
-                self._states[other].let_in(place)
+                self._states[other].admit(place)
                 if other != lock:
                     self._due.append(other)
             self._finish_if_done(wait.owner)
@@ -241,7 +241,7 @@ class _LockState:
             return False
         return wait.mode != SEMAPHORE or alike + wait.permits <= self._queue.limit
 
-    def let_in(self, wait: Wait) -> None:
+    def admit(self, wait: Wait) -> None:
         self._served += 1
         self._enter(wait)
 
@@ -249,6 +249,6 @@ class _LockState:
         for mode in list(self._total):
             self._total[mode] -= self._in.pop((owner, mode), 0)
 
-    def _enter(self, one: Hold | Wait) -> None:
-        self._in[one.owner, one.mode] += one.permits
-        self._total[one.mode] += one.permits
+    def _enter(self, entry: Hold | Wait) -> None:
+        self._in[entry.owner, entry.mode] += entry.permits
+        self._total[entry.mode] += entry.permits

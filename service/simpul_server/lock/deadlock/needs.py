@@ -46,7 +46,7 @@ class Needs:
             self._owners[owner] = self.add(*(self._waits[waiter] for waiter in own))
             self.owner_of[self._owners[owner]] = owner
         for queue in reduction.graph.values():
-            self._look_at(queue)
+            self._add_edges(queue)
 
     def add(self, *needed: Node) -> Node:
         """Add a node that needs these nodes."""
@@ -56,14 +56,14 @@ class Needs:
     def is_helper(self, node: Node) -> bool:
         return node not in self.waiter_of and node not in self.owner_of
 
-    def _look_at(self, queue: WaitQueue) -> None:
+    def _add_edges(self, queue: WaitQueue) -> None:
         waits, owners, owners_but_readers = _Ahead(self), _Ahead(self), _Ahead(self)
 
-        def is_ahead(one: Hold | Wait) -> None:
-            if one.owner in self._stuck:
-                owners.append(self._owners[one.owner])
-                if one.mode != SHARED:
-                    owners_but_readers.append(self._owners[one.owner])
+        def is_ahead(entry: Hold | Wait) -> None:
+            if entry.owner in self._stuck:
+                owners.append(self._owners[entry.owner])
+                if entry.mode != SHARED:
+                    owners_but_readers.append(self._owners[entry.owner])
 
         for hold in queue.holds:
             is_ahead(hold)

@@ -64,7 +64,7 @@ class LockWaits(msgspec.Struct, frozen=True):
     """Waits for locks on all nodes, and what blocks them."""
 
     leader: str
-    """URL of the leader, which gave this answer."""
+    """URL of the leader, which produced this response."""
     term: int
     """Term of the leader."""
     told: int
@@ -81,7 +81,7 @@ class LockWaits(msgspec.Struct, frozen=True):
 
 
 _encoder = msgspec.msgpack.Encoder()
-_decode_beginnings = msgspec.msgpack.Decoder(tuple[bytes, ...]).decode
+_decode_prefixes = msgspec.msgpack.Decoder(tuple[bytes, ...]).decode
 _outcome_decoder = msgspec.msgpack.Decoder(Outcome)
 
 
@@ -106,13 +106,13 @@ class Overview:
         """The encoded overview. `visible` has the prefixes of the lock names to show."""
         try:
             self._detector.must_lead()
-            view = await self.view(_decode_beginnings(visible))
+            view = await self.view(_decode_prefixes(visible))
         except SimpulError as error:
             return _encoder.encode(refused(error))
         return _encoder.encode(Outcome("ok", msgspec.to_builtins(view)))
 
     async def view(self, visible: tuple[bytes, ...]) -> LockWaits:
-        """The waits for locks whose names begin with one of these prefixes. Raises what the store raises."""
+        """The waits for locks whose names begin with one of these prefixes. Raises store errors."""
         reported, graph_reader = self._detector.reported, self._graph_reader
         resources = {
             wait.waiter: seen
@@ -136,8 +136,9 @@ class Overview:
             term=state.term,
             told=len(resources),
             deadlocks=self._detector.ended,
-            # Limited because a request may wait for several locks, and another node reads only answers of limited size.
-            waits=sorted(shown, key=lambda one: -one.waits_ms)[:LOCK_WAITERS_SHOWN_MAX],
+            # Limited because a request may wait for several locks, and another node reads only responses of limited
+            # size.
+            waits=sorted(shown, key=lambda wait: -wait.waits_ms)[:LOCK_WAITERS_SHOWN_MAX],
             more=len(resources) > len(known) or len(shown) > LOCK_WAITERS_SHOWN_MAX,
             forgotten_ms=await forgotten_for_ms(self._primaries),
         )
@@ -172,7 +173,7 @@ class OverviewClient:
     async def waits(self, visible: tuple[bytes, ...]) -> LockWaits:
         """Waits for locks whose names begin with one of these prefixes.
 
-        Raises NotCommitted if no leader answers, and what the leader's Redis raises.
+        Raises NotCommitted if no leader responds, and what the leader's Redis raises.
         """
         try:
             outcome = _outcome_decoder.decode(await self._leader.ask(PATH, _encoder.encode(visible), DEADLINE_S))

@@ -88,7 +88,9 @@ class ReportedWaits:
 
     def all(self) -> Iterator[ReportedWait]:
         """All waits, in the order in which they were first reported."""
-        waits = {waiter: wait for one in self._incarnations.values() for waiter, wait in one.waits.items()}
+        waits = {
+            waiter: wait for incarnation in self._incarnations.values() for waiter, wait in incarnation.waits.items()
+        }
         return (waits[waiter] for waiter in self._incarnations_of)
 
 

@@ -30,12 +30,12 @@ class WaitGraphReader:
         return LockKeys(self._keys, resource)
 
     async def read(self, resources: Iterable[str]) -> dict[bytes, WaitQueue]:
-        """The wait queues of these locks, by the key of the lock. Raises what the store raises."""
+        """The wait queues of these locks, by the key of the lock. Raises store errors."""
         queues: dict[bytes, WaitQueue] = {}
         places = [LockKeys(self._keys, resource) for resource in resources]
-        for some in (places[at : at + _READ_AT_ONCE] for at in range(0, len(places), _READ_AT_ONCE)):
-            found = await asyncio.gather(*map(self._read_queue, some))
-            queues.update((place.lock, queue) for place, queue in zip(some, found, strict=True))
+        for batch in (places[at : at + _READ_AT_ONCE] for at in range(0, len(places), _READ_AT_ONCE)):
+            found = await asyncio.gather(*map(self._read_queue, batch))
+            queues.update((place.lock, queue) for place, queue in zip(batch, found, strict=True))
         self.lines_read += len(queues)
         return queues
 
@@ -45,14 +45,14 @@ class WaitGraphReader:
         """Locks for which these owners wait, locks for which their blockers wait, and so on, together with the resource
         of each lock.
 
-        `waits_of` returns the known waits of an owner. Raises what the store raises.
+        `waits_of` returns the known waits of an owner. Raises store errors.
         """
         graph: dict[bytes, WaitQueue] = {}
         locks: dict[str, bytes] = {}
-        asked: set[bytes] = set()
+        visited: set[bytes] = set()
         next_, turn = set(owners), Turn()
         while next_:
-            asked |= next_
+            visited |= next_
             # Sorted, so that the same waits are always read in the same order.
             theirs = sorted({resource for owner in next_ for wait in waits_of(owner) for resource in wait.resources})
             fresh = [resource for resource in theirs if resource not in locks]
@@ -60,10 +60,10 @@ class WaitGraphReader:
             graph.update(await self.read(fresh))
             blockers: set[bytes] = set()
             for resource in theirs:
-                blockers.update(_who_keep_waiting(graph[locks[resource]], next_))
+                blockers.update(_blocking_owners(graph[locks[resource]], next_))
                 if turn.is_over:
                     await turn.pass_on()
-            next_ = {blocker for blocker in blockers - asked if waits_of(blocker)}
+            next_ = {blocker for blocker in blockers - visited if waits_of(blocker)}
         return graph, {lock: resource for resource, lock in locks.items()}
 
     async def _read_queue(self, place: LockKeys) -> WaitQueue:
@@ -73,13 +73,15 @@ class WaitGraphReader:
         while cursor or after:
             reply: Reply = await self._scripts.call(BLOCKERS, place, cursor=cursor, after=after)
             cursor, after, self.now_ms = reply.cursor, reply.after, reply.now_ms
-            holds += (Hold(one.owner, one.token, one.mode, one.permits, one.expires_in_ms) for one in reply.holders)
-            waits += (Wait(one.waiter, one.place, one.owner, one.mode, one.permits) for one in reply.waiters)
+            holds += (
+                Hold(hold.owner, hold.token, hold.mode, hold.permits, hold.expires_in_ms) for hold in reply.holders
+            )
+            waits += (Wait(wait.waiter, wait.place, wait.owner, wait.mode, wait.permits) for wait in reply.waiters)
         # A hash that is read in pages may show a field twice.
         return WaitQueue(tuple({hold.token: hold for hold in holds}.values()), tuple(waits), reply.limit)
 
 
-def _who_keep_waiting(queue: WaitQueue, owners: Collection[bytes]) -> Iterator[bytes]:
+def _blocking_owners(queue: WaitQueue, owners: Collection[bytes]) -> Iterator[bytes]:
     last = max((at for at, wait in enumerate(queue.waits) if wait.owner in owners), default=-1)
     if last >= 0:
         yield from (hold.owner for hold in queue.holds)

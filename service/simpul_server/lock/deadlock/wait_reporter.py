@@ -1,7 +1,7 @@
 """Reports the waits of this node to the leader, which finds deadlocks among them.
 
 Most waits end within milliseconds and are not reported. For a longer wait, its start is reported once, and its end too.
-A wait is reported again only to a new leader, or if the answer to the report was lost.
+A wait is reported again only to a new leader, or if the response to the report was lost.
 """
 
 import asyncio
@@ -29,8 +29,8 @@ _BATCH_S = 0.01
 ENDS_AFTER_S = 1.0
 """Longest time before the end of a wait is reported. A late report costs the leader only memory, because the leader
 checks Redis before it ends a wait."""
-AGAIN_S = 0.1
-"""Pause before a report is sent again to a leader that did not answer."""
+RETRY_DELAY_S = 0.1
+"""Pause before a report is sent again to a leader that did not respond."""
 
 
 class WaitReporter(background.Daemon, work="reporting waits"):
@@ -118,7 +118,7 @@ class WaitReporter(background.Daemon, work="reporting waits"):
                 continue
             self._due.clear()
             if not await self._report(state.term):
-                await background.first_of((self._runner.changed(),), AGAIN_S)
+                await background.first_of((self._runner.changed(),), RETRY_DELAY_S)
 
     def _begin_term(self, leader: NodeId, term: int) -> None:
         """Report all waits anew, because a leader knows only those reported in its own term."""
@@ -138,7 +138,7 @@ class WaitReporter(background.Daemon, work="reporting waits"):
         self._ended.clear()
         for wait in began:
             del self._unreported[wait.waiter]
-        # Noted before the answer arrives: if a wait ends meanwhile, its end must be reported too.
+        # Noted before the response arrives: if a wait ends meanwhile, its end must be reported too.
         self._reported.update(wait.waiter for wait in began)
         self._number += 1
         self.reports_sent += 1

@@ -92,12 +92,12 @@ def verdict(cycle: Sequence[Step], name_of: dict[bytes, bytes]) -> bytes:
     return urlsafe_b64encode(_encode(Verdict(len(cycle), links)))
 
 
-def refusal(said: bytes, access: Access) -> LockDeadlock:
+def refusal(encoded: bytes, access: Access) -> LockDeadlock:
     """The error for the victim's client. It shows only locks that its API key may use or see.
 
-    Raises ValueError if `said` is not a verdict.
+    Raises ValueError if `encoded` is not a verdict.
     """
-    found = _decoder.decode(urlsafe_b64decode(said))
+    found = _decoder.decode(urlsafe_b64decode(encoded))
     victim = found.cycle[0]
     return LockDeadlock(
         owner=victim.owner.decode(),

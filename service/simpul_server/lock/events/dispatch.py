@@ -31,10 +31,10 @@ from simpul_server.store.scripts.scripts import Scripts
 
 STATE_READS_MAX = 3
 """Largest number of times that the state of a lock is read again because the lock changed during the read."""
-READERS_PER_TURN = 4
-"""Number of readers and reconnected clients that process recorded events in one turn of the event loop."""
-STREAMS_PER_TURN = 32
-"""Number of streams that are written to in one turn of the event loop."""
+READERS_PER_ITERATION = 4
+"""Number of readers and reconnected clients that process recorded events in one event-loop iteration."""
+STREAMS_PER_ITERATION = 32
+"""Number of streams that are written to in one event-loop iteration."""
 
 
 class Subscriptions(Protocol):
@@ -68,8 +68,8 @@ class Watching:
         self._positions: dict[tuple[Partition, ...], bytes] = {}
         """Encoded positions of watchers that have got all events, by their partitions. Valid until the next event is
         read."""
-        self._reading = SharedTurns(READERS_PER_TURN)
-        self._sending = SharedTurns(STREAMS_PER_TURN)
+        self._reading = SharedTurns(READERS_PER_ITERATION)
+        self._sending = SharedTurns(STREAMS_PER_ITERATION)
 
     @property
     def watchers(self) -> int:
@@ -85,7 +85,7 @@ class Watching:
         """Open a stream. Returns it with its first events: the state of each lock, or nothing if the stream continues
         an earlier one.
 
-        Raises FieldInvalid, and what the store raises.
+        Raises FieldInvalid, and store errors.
         """
         position = Position.decode(last_event_id) if last_event_id else None
         watcher = Watcher(watched, self._keys, self._sending)
@@ -115,7 +115,7 @@ class Watching:
         watcher.replay = None
         self._index.add(watcher, watcher.names, watcher.prefixes)
         for partition in watcher.partitions:
-            self._readers[partition].look_at_holds()
+            self._readers[partition].check_holds()
 
     async def next_events(self, watcher: Watcher) -> bytes:
         """The events to send now. If the store fails, raises what it raises. Nothing is lost then, and the call can be
@@ -186,7 +186,7 @@ class Watching:
         if message.startswith(EVERY):
             for partition, reader in self._readers.items():
                 if partition.lock.startswith(message[len(EVERY) :]):
-                    reader.look_at_holds(again=True)
+                    reader.check_holds(again=True)
 
     def read_now(self) -> None:
         """Read the events soon, after a gap in the subscription in which messages were lost."""
@@ -205,7 +205,7 @@ class Watching:
         reader = self._readers.get(partition)
         if reader is None:
             reader = self._readers[partition] = EventReader(self._scripts, partition, self, self._reading)
-            self._subscriptions.hear(partition.lock_events, reader.heard)
+            self._subscriptions.hear(partition.lock_events, reader.on_message)
         return reader
 
     def is_watched(self, name: bytes) -> bool:
@@ -256,7 +256,7 @@ class Watching:
             if reader.is_at_rest(name, number):
                 break
         watcher.knows_state(name, number)
-        for one in state.holders:
-            hold = OpenHold(reader.partition.lock + name, resource, one.owner, one.token, one.mode)
-            reader.track(hold, one.expires_in_ms)
+        for holder in state.holders:
+            hold = OpenHold(reader.partition.lock + name, resource, holder.owner, holder.token, holder.mode)
+            reader.track(hold, holder.expires_in_ms)
         return as_text("state", state)

@@ -60,17 +60,17 @@ def read_entry(entry: list[Any], lock_prefix: bytes) -> Entry:
     lock: bytes = fields.get(b"lock", b"")
     if not lock:
         return Entry(entry_id, b"", None)
-    told = {name.decode(): value.decode() for name, value in fields.items()}
-    about = {name: value for name, value in told.items() if name not in (*_COMMON, "ttl_ms", "reason")}
+    decoded = {name.decode(): value.decode() for name, value in fields.items()}
+    about = {name: value for name, value in decoded.items() if name not in (*_COMMON, "ttl_ms", "reason")}
     event = LockEvent(
-        event=told["event"],
+        event=decoded["event"],
         resource=lock.removeprefix(lock_prefix).decode(),
-        owner=told["owner"],
-        token=int(told["token"] or 0),
-        mode=told["mode"],
+        owner=decoded["owner"],
+        token=int(decoded["token"] or 0),
+        mode=decoded["mode"],
         at_ms=int(entry_id.partition(b"-")[0]),
-        ttl_ms=int(told["ttl_ms"]) if "ttl_ms" in told else None,
-        reason=told.get("reason"),
+        ttl_ms=int(decoded["ttl_ms"]) if "ttl_ms" in decoded else None,
+        reason=decoded.get("reason"),
         about=about,
     )
     return Entry(entry_id, lock, event)
@@ -122,13 +122,13 @@ class OpenHolds:
         if event.event not in GRANTING or is_read_again:
             return []
         self._ended.pop((lock, event.token), None)
-        ended = [hold for hold in self.of(lock) if _is_kept_out_by(hold, event)]
+        ended = [hold for hold in self.of(lock) if _conflicts_with(hold, event)]
         for hold in ended:
             self._end(lock, hold.token)
         self.track(OpenHold(lock, event.resource, event.owner, event.token, event.mode))
         return [_inferred_end(hold, event) for hold in ended]
 
-    def has_told_end(self, lock: bytes, event: LockEvent) -> bool:
+    def is_duplicate_end(self, lock: bytes, event: LockEvent) -> bool:
         """Whether `event` is the end of a hold whose end was already processed. A hold ends only once."""
         return event.event in ENDING and (lock, event.token) in self._ended
 
@@ -145,7 +145,7 @@ class OpenHolds:
                 del self._by_lock[lock]
 
 
-def _is_kept_out_by(hold: OpenHold, event: LockEvent) -> bool:
+def _conflicts_with(hold: OpenHold, event: LockEvent) -> bool:
     """Whether `event` could not have been granted while `hold` still ran."""
     if hold.token == event.token:
         return False
@@ -168,7 +168,7 @@ def _inferred_end(hold: OpenHold, event: LockEvent) -> LockEvent:
 def with_inferred(latest_first: list[LockEvent]) -> list[LockEvent]:
     """The events of one lock together with inferred ends of holds, latest first. Each inferred end is placed directly
     before the event that proves it."""
-    holds, told = OpenHolds(), []
+    holds, events = OpenHolds(), []
     for event in reversed(latest_first):
-        told += [*holds.follow(b"", event), event]
-    return told[::-1]
+        events += [*holds.follow(b"", event), event]
+    return events[::-1]

@@ -37,23 +37,23 @@ RECORD = Script("lock.record_events")
 
 READ_AT_ONCE = 64
 """Number of events in one reply of Redis. It is small because the replies for all partitions arrive together and are
-decoded in one turn of the event loop."""
+decoded in one event-loop iteration."""
 RECENT_MAX = LOCK_EVENTS_MAX + 256
-"""Number of events kept in memory. These are all events that Redis keeps, so a client that reconnects is answered from
+"""Number of events kept in memory. These are all events that Redis keeps, so a client that reconnects is served from
 memory."""
 READ_EVERY_S = 1.0
 UNREAD_MAX = 128
 """Number of unread events at which they are read even if nobody here watches them, long before Redis drops them."""
 RECORD_EVERY_S = LOCK_EVENTS_KEEP_MS / 1000 / 10
-AGAIN_S = 0.5
-"""Pause before the next attempt if Redis did not answer."""
-LOOKS_PER_S = 50
+RETRY_DELAY_S = 0.5
+"""Pause before the next attempt if Redis did not respond."""
+CHECKS_PER_S = 50
 """Largest number of holds of one partition that are checked per second when a client begins to watch them."""
 SEARCH_EVERY_S = 1.0
 """Pause between two searches for watched holds, however many clients begin to watch."""
 _STEP_S = 0.001
-"""Longest step of a reader. It is short because readers of other partitions take steps in the same turn of the event
-loop."""
+"""Longest step of a reader. It is short because readers of other partitions take steps in the same event-loop
+iteration."""
 _MARGIN_S = 0.001
 """Safety margin, because Redis ends a lease within the millisecond after its time."""
 
@@ -70,7 +70,7 @@ class RecentEvent(NamedTuple):
     event: LockEvent | None
 
 
-class Audience(Protocol):
+class EventSink(Protocol):
     """Receives the events of a partition."""
 
     def is_watched(self, name: bytes) -> bool: ...
@@ -83,8 +83,8 @@ class Audience(Protocol):
 
 
 class EventReader:
-    def __init__(self, scripts: Scripts, partition: Partition, audience: Audience, turns: SharedTurns) -> None:
-        """`turns` are shared with the readers of other partitions, because Redis answers all of them at the same
+    def __init__(self, scripts: Scripts, partition: Partition, sink: EventSink, turns: SharedTurns) -> None:
+        """`turns` are shared with the readers of other partitions, because Redis replies to all of them at the same
         moment."""
         self.partition = partition
         self._read_up_to = b""
@@ -94,12 +94,12 @@ class EventReader:
         self.recent: deque[RecentEvent] = deque(maxlen=RECENT_MAX)
         self.next_number = 0
         self._scripts = scripts
-        self._audience = audience
+        self._sink = sink
         self._turns = turns
         self._holds = OpenHolds()
         self._timers: dict[tuple[bytes, int], asyncio.TimerHandle] = {}
         """For each hold of a watched lock, the timer for its end."""
-        self._looks: set[asyncio.Task[None]] = set()
+        self._checks: set[asyncio.Task[None]] = set()
         """Checks of holds that wait for Redis."""
         self._reading = asyncio.Lock()
         self._is_due = asyncio.Event()
@@ -110,14 +110,14 @@ class EventReader:
         self._interruption = ""
         """Reason why the stream is read again from its beginning."""
         self._recorded_at = 0.0
-        self._must_search = self._must_look_again = False
+        self._must_search = self._must_recheck = False
         self._search: asyncio.Task[None] | None = None
         self._task: asyncio.Task[None] | None = None
 
     # Beginning and end
 
     async def begin(self) -> None:
-        """Turn on the recording of events, and read all that exist. Raises what the store raises."""
+        """Enable the recording of events, and read all that exist. Raises store errors."""
         async with self._reading:
             if self._is_loading or self._unread:
                 await self._read_all()
@@ -128,7 +128,7 @@ class EventReader:
         """End all work at once, because the next reader of the partition may already publish the same events."""
         for timer in self._timers.values():
             timer.cancel()
-        tasks = [task for task in (self._task, self._search, *self._looks) if task is not None]
+        tasks = [task for task in (self._task, self._search, *self._checks) if task is not None]
         for task in tasks:
             task.cancel()
         await asyncio.gather(*tasks, return_exceptions=True)
@@ -148,17 +148,17 @@ class EventReader:
 
     def is_at_rest(self, name: bytes, number: int) -> bool:
         """Whether no event from `number` on concerns this lock."""
-        return all(one.name != name for one in self.from_number(number))
+        return all(event.name != name for event in self.from_number(number))
 
     # Messages from Redis
 
-    def heard(self, lock: bytes) -> None:
+    def on_message(self, lock: bytes) -> None:
         """Handle the message that an event was recorded for the lock with this key. Older script sets send the name of
         the event instead."""
         self._unread += 1
-        beginning = self.partition.lock
-        is_known = lock.startswith(beginning)
-        if self._unread >= UNREAD_MAX or not is_known or self._audience.is_watched(lock[len(beginning) :]):
+        prefix = self.partition.lock
+        is_known = lock.startswith(prefix)
+        if self._unread >= UNREAD_MAX or not is_known or self._sink.is_watched(lock[len(prefix) :]):
             self._is_due.set()
 
     def read_soon(self) -> None:
@@ -178,7 +178,7 @@ class EventReader:
     # Reading
 
     async def read(self) -> None:
-        """Read all new events. Raises what the store raises."""
+        """Read all new events. Raises store errors."""
         async with self._reading:
             await self._read_all()
 
@@ -197,8 +197,8 @@ class EventReader:
                     await self._keep_recording()
                 await self.read()
             except SimpulError as error:
-                log.debug("events of partition %d: %s", self.partition.number, error.detail)
-                await asyncio.sleep(AGAIN_S)
+                log.debug("cannot read the events of partition %d: %s", self.partition.number, error.detail)
+                await asyncio.sleep(RETRY_DELAY_S)
 
     async def _keep_recording(self) -> None:
         await self._scripts.call(RECORD, self.partition, record_ms=LOCK_EVENTS_KEEP_MS)
@@ -212,7 +212,7 @@ class EventReader:
             epoch, self._unread = self.epoch, 0
             reply: Reply = await self._scripts.call(EVENTS, partition, after=self._read_up_to, most=READ_AT_ONCE)
             if epoch != self.epoch:
-                continue  # a new generation began before Redis answered
+                continue  # a new generation began before Redis replied
             if reply.is_gap:
                 self.begin_anew("overrun")
                 continue
@@ -221,8 +221,8 @@ class EventReader:
         if self._is_loading and self._read_up_to:
             self._is_loading = False
             if self._interruption:
-                self.look_at_holds(again=True)  # events that were read again have started their timers too late
-                self._audience.interrupt(partition, self._interruption)
+                self.check_holds(again=True)  # events that were read again have started their timers too late
+                self._sink.interrupt(partition, self._interruption)
 
     async def _take_all(self, entries: Sequence[list[Any]]) -> bool:
         """Process the entries. Returns False if a new generation begins before the last one is processed."""
@@ -238,7 +238,7 @@ class EventReader:
 
     def _take(self, entry: Entry) -> None:
         event = entry.event
-        is_repeat = event is not None and self._holds.has_told_end(entry.lock, event)
+        is_repeat = event is not None and self._holds.is_duplicate_end(entry.lock, event)
         for end in self._holds.follow(entry.lock, event) if event is not None else ():
             self._add(entry.lock, end)
         self._read_up_to = entry.id
@@ -246,14 +246,14 @@ class EventReader:
         if event is not None:
             hold = self._holds.get(entry.lock, event.token)
             if hold is not None and event.ttl_ms is not None:
-                self._look_in(hold, event.ttl_ms / 1000)
+                self._schedule_check(hold, event.ttl_ms / 1000)
 
     def _add(self, lock: bytes, event: LockEvent | None) -> None:
         recent = RecentEvent(self.next_number, self._read_up_to, self._name_of(lock), event)
         self.recent.append(recent)
         self.next_number += 1
         if not self._is_loading:
-            self._audience.publish(self.partition, recent)
+            self._sink.publish(self.partition, recent)
 
     def _name_of(self, lock: bytes) -> bytes:
         return lock[len(self.partition.lock) :]
@@ -264,48 +264,48 @@ class EventReader:
         """Note a hold that exists in Redis, whether or not its grant was recorded."""
         if self._holds.get(hold.lock, hold.token) is None:
             self._holds.track(hold)
-        self._look_in(hold, left_ms / 1000)
+        self._schedule_check(hold, left_ms / 1000)
 
-    def look_at_holds(self, *, again: bool = False) -> None:
+    def check_holds(self, *, again: bool = False) -> None:
         """Start timers soon for the holds that are watched and have none.
 
         With `again`, check all watched holds, because they may end earlier than Redis said.
         """
-        self._must_search, self._must_look_again = True, self._must_look_again or again
+        self._must_search, self._must_recheck = True, self._must_recheck or again
         if self._search is None or self._search.done():
             self._search = background.finite(self._search_holds(), "searching for holds that are watched")
 
     async def _search_holds(self) -> None:
         while self._must_search:
-            again, self._must_search, self._must_look_again = self._must_look_again, False, False
+            again, self._must_search, self._must_recheck = self._must_recheck, False, False
             found, step = 0, None
             for hold in self._holds:
                 if step is None or step.is_over:
                     await self._turns.next()
                     step = Turn(_STEP_S)
                 is_due = again or (hold.lock, hold.token) not in self._timers
-                if is_due and self._audience.is_watched(self._name_of(hold.lock)):
+                if is_due and self._sink.is_watched(self._name_of(hold.lock)):
                     # Each check is a script call, so the checks are spread over time.
-                    self._look_in(hold, found / LOOKS_PER_S)
+                    self._schedule_check(hold, found / CHECKS_PER_S)
                     found += 1
             await asyncio.sleep(SEARCH_EVERY_S)
 
-    def _look_in(self, hold: OpenHold, pause_s: float) -> None:
-        if not self._audience.is_watched(self._name_of(hold.lock)):
+    def _schedule_check(self, hold: OpenHold, pause_s: float) -> None:
+        if not self._sink.is_watched(self._name_of(hold.lock)):
             return
         key = hold.lock, hold.token
         if key in self._timers:
             self._timers[key].cancel()
         loop = asyncio.get_running_loop()
-        self._timers[key] = loop.call_later(pause_s + _MARGIN_S, self._look, hold)
+        self._timers[key] = loop.call_later(pause_s + _MARGIN_S, self._check, hold)
 
-    def _look(self, hold: OpenHold) -> None:
+    def _check(self, hold: OpenHold) -> None:
         self._timers.pop((hold.lock, hold.token), None)
         is_held = self._holds.get(hold.lock, hold.token) is not None
-        if is_held and self._audience.is_watched(self._name_of(hold.lock)):
-            look = background.finite(self._note_end(hold), "noting the end of a hold")
-            self._looks.add(look)
-            look.add_done_callback(self._looks.discard)
+        if is_held and self._sink.is_watched(self._name_of(hold.lock)):
+            check = background.finite(self._note_end(hold), "noting the end of a hold")
+            self._checks.add(check)
+            check.add_done_callback(self._checks.discard)
 
     async def _note_end(self, hold: OpenHold) -> None:
         """Ask Redis how long the hold still runs. If it has ended, this call records the end, unless that was already
@@ -322,9 +322,9 @@ class EventReader:
             left_ms = reply.left_ms
             if not left_ms:
                 await self.read()
-                left_ms = round(AGAIN_S * 1000)  # used if the end is not among the events just read
+                left_ms = round(RETRY_DELAY_S * 1000)  # used if the end is not among the events just read
         except SimpulError as error:
-            log.debug("the end of a hold in partition %d: %s", self.partition.number, error.detail)
-            left_ms = round(AGAIN_S * 1000)
+            log.debug("cannot record the end of a hold in partition %d: %s", self.partition.number, error.detail)
+            left_ms = round(RETRY_DELAY_S * 1000)
         if self._holds.get(hold.lock, hold.token) is not None:
-            self._look_in(hold, left_ms / 1000)
+            self._schedule_check(hold, left_ms / 1000)

@@ -11,28 +11,28 @@ from simpul_server.lock.events.watcher import WatchedLocks
 
 log = logging.getLogger("simpul.lock")
 
-AGAIN_S = 0.2
+RETRY_DELAY_S = 0.2
 """Pause before the next attempt if Redis did not return the state of a lock."""
 
 
 async def lock_events(watching: Watching, watched: WatchedLocks, last_event_id: str) -> AsyncGenerator[bytes, None]:
-    """Events for one client, as text. Raises FieldInvalid and what the store raises, but only before the first
+    """Events for one client, as text. Raises FieldInvalid and store errors, but only before the first
     event."""
-    watcher, beginning = await watching.open(watched, last_event_id)
+    watcher, first_events = await watching.open(watched, last_event_id)
     try:
-        yield beginning
+        yield first_events
         while not watcher.is_over:
             try:
                 events = await watching.next_events(watcher)
             except SimpulError as error:
                 log.debug("a watcher waits for Redis: %s", error.detail)
-                await asyncio.sleep(AGAIN_S)
+                await asyncio.sleep(RETRY_DELAY_S)
                 continue
             if events:
                 yield events
             try:
                 async with asyncio.timeout(QUIET_S):
-                    await watcher.until_news()
+                    await watcher.wait_for_events()
             except TimeoutError:
                 yield b""
     finally:

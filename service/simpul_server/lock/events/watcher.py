@@ -22,7 +22,7 @@ QUEUED_MAX = 4_096
 only a reference."""
 SENT_AT_ONCE = 256
 SEARCHED_AT_ONCE = 2_048
-"""Number of events that are searched in one turn of the event loop for a client that has reconnected."""
+"""Number of events that are searched in one event-loop iteration for a client that has reconnected."""
 
 
 class Gap(msgspec.Struct):
@@ -58,7 +58,9 @@ class Position(msgspec.Struct, array_like=True, frozen=True):
         try:
             return msgspec.msgpack.decode(urlsafe_b64decode(text + "=" * (-len(text) % 4)), type=cls)
         except (ValueError, RecursionError):
-            raise FieldInvalid(field="Last-Event-ID", reason="is none that a node has sent: leave it out") from None
+            raise FieldInvalid(
+                field="Last-Event-ID", reason="is not an event id that a node has sent: omit it"
+            ) from None
 
 
 class QueuedEvent(NamedTuple):
@@ -88,9 +90,9 @@ class Watcher:
         for prefix in self.prefixes:
             found.update(dict.fromkeys(keys.partitions_of_prefix(prefix)))
         self.partitions = tuple(sorted(found, key=lambda partition: partition.number))
-        self._news = asyncio.Event()
-        self._has_news = False
-        """Whether `_news` is set, or is about to be."""
+        self._wakeup = asyncio.Event()
+        self._is_woken = False
+        """Whether `_wakeup` is set, or is about to be."""
         self._turns = turns
         self.is_over = False
         """Whether the stream has ended."""
@@ -107,40 +109,40 @@ class Watcher:
     def watches(self, name: bytes) -> bool:
         return name in self.names or name.startswith(self.prefixes)
 
-    async def until_news(self) -> None:
+    async def wait_for_events(self) -> None:
         """Wait until there may be something to send."""
         if self.has_all:
-            await self._news.wait()
+            await self._wakeup.wait()
         else:
             await self._turns.next()
 
     def begin_to_send(self) -> None:
         """Reset the signal before sending, so that later events set it again."""
-        self._has_news = False
-        self._news.clear()
+        self._is_woken = False
+        self._wakeup.clear()
 
-    def _tell_news(self) -> None:
-        if not self._has_news:
-            self._has_news = True
-            self._turns.call(self._news.set)
+    def _wake(self) -> None:
+        if not self._is_woken:
+            self._is_woken = True
+            self._turns.call(self._wakeup.set)
 
     def end(self) -> None:
         self.is_over = True
-        self._tell_news()
+        self._wake()
 
     def add(self, event: QueuedEvent) -> None:
         if len(self._queue) >= QUEUED_MAX:
             self.is_too_slow = True
             self._queue.clear()
         self._queue.append(event)
-        self._tell_news()
+        self._wake()
 
     def interrupt(self, reader: EventReader, reason: str) -> None:
         self.interruptions[reader.partition] = Interruption(reason, reader.epoch)
         self._known_up_to[reader.partition] = reader.next_number
         if self.replay is not None:
             self.replay.begin_at_present(reader)
-        self._tell_news()
+        self._wake()
 
     def knows_state(self, name: bytes, number: int) -> None:
         """Note that the client got the state of a lock, which includes all events before `number`."""
@@ -178,7 +180,7 @@ class Replay:
         """For each reader, its epoch and the number of the next event."""
         for partition, reader in readers.items():
             entry_id = position.read_up_to.get(partition.number)
-            number = next((one.number for one in reader.recent if one.entry_id == entry_id), None)
+            number = next((recent.number for recent in reader.recent if recent.entry_id == entry_id), None)
             if number is None:
                 self.lost.append(reader)
             else:
@@ -197,14 +199,16 @@ class Replay:
                 continue  # the watcher is informed of the interruption when the reader has read the stream again
             if number < reader.first_number:
                 self.is_overrun = True
-            for one in reader.from_number(number):
+            for recent in reader.from_number(number):
                 if len(found) >= SENT_AT_ONCE or searched >= SEARCHED_AT_ONCE:
                     return found, False
                 searched += 1
-                self._pass(reader, one)
-                is_wanted = watcher.watches(one.name) and watcher.is_new(reader.partition, one.number, one.name)
-                if one.event is not None and is_wanted:
-                    found.append(as_text(one.event.event, one.event))
+                self._pass(reader, recent)
+                is_wanted = watcher.watches(recent.name) and watcher.is_new(
+                    reader.partition, recent.number, recent.name
+                )
+                if recent.event is not None and is_wanted:
+                    found.append(as_text(recent.event.event, recent.event))
         return found, True
 
     def _pass(self, reader: EventReader, event: RecentEvent) -> None:

@@ -1,4 +1,4 @@
-"""The states of an acquire request, from its first try to its answer.
+"""The states of an acquire request, from its first try to its response.
 
 The locks of one partition are a group: one script call grants all of them or none. Groups are taken one after the other
 (see `grouped`). A single lock is a group of one.
@@ -11,26 +11,26 @@ from simpul_server.api.caller import Caller
 from simpul_server.error_registry import LockLost
 from simpul_server.errors import SimpulError
 from simpul_server.lock.holds.claim import Claim
-from simpul_server.lock.holds.hold import Answer, Hold, client_ms
+from simpul_server.lock.holds.hold import Hold, LeaseResult, client_ms
 from simpul_server.lock.holds.refusals import refusal
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.scripts.script_reply import Reply
 
 State = Literal["trying", "waiting", "checking", "restarting", "held", "refused"]
-Event = Literal["got_part", "got_rest", "got_all", "busy", "timed_out", "denied", "valid", "lost", "gave_back"]
+Event = Literal["got_part", "got_rest", "got_all", "busy", "timed_out", "denied", "valid", "lost", "rolled_back"]
 
 _GRANTS: dict[Event, State] = {"got_part": "trying", "got_rest": "checking", "got_all": "held"}
 TRANSITIONS: dict[State, dict[Event, State]] = {
     "trying": {**_GRANTS, "busy": "waiting", "denied": "refused"},
     "waiting": {**_GRANTS, "timed_out": "trying", "lost": "restarting", "denied": "refused"},
     "checking": {"valid": "held", "lost": "restarting"},
-    "restarting": {"gave_back": "trying"},
+    "restarting": {"rolled_back": "trying"},
 }
 """The state that follows each event. A request ends `held` or `refused`, or with an error in any state."""
 
 _WAITED_FOR = ("lock_held", "lock_quarantine")
 _LOSSES_MAX = 3
-"""Number of times that all locks are taken without a wait in between, if leases end on the way."""
+"""Number of times that all locks are taken without a wait in between, if leases end meanwhile."""
 
 
 class Acquisition:
@@ -52,10 +52,10 @@ class Acquisition:
         """Milliseconds from the start of the wait to the start of the first lease."""
         if self._waiting_since is None:
             return 0
-        return max(0, client_ms(min(answer.sent_at for answer in self._claim.taken) - self._waiting_since))
+        return max(0, client_ms(min(result.sent_at for result in self._claim.taken) - self._waiting_since))
 
     async def run(self) -> list[Hold]:
-        """Take all locks and return the holds. On any failure, everything is given back.
+        """Take all locks and return the holds. On any failure, everything is rolled back.
 
         Raises the refusal if a lock is not granted, and LockLost if leases end while the last locks are taken.
         """
@@ -68,18 +68,18 @@ class Acquisition:
                 state = await self._caller.wait(self._advance_from_waiting())
         except BaseException as error:
             if not isinstance(error, SimpulError) or error.retry == "same-id":
-                claim.give_back_later()
+                claim.roll_back_later()
                 raise
             if self._waiting_since is None:
                 claim.is_pending = False  # the call was refused, and the request has no place in a queue
-            await claim.give_back(error)
+            await claim.roll_back(error)
             raise
         if state == "refused":
             lock = claim.next_group[getattr(self._refused, "number", 1) - 1]
-            await claim.give_back()
+            await claim.roll_back()
             raise refusal(lock.resource, self._refused, claim.request.request_id, claim.positions.get(lock.lock))
-        self._caller.on_unheard(claim.give_back_later)
-        return [hold for answer in claim.taken for hold in answer.holds]
+        self._caller.on_unheard(claim.roll_back_later)
+        return [hold for result in claim.taken for hold in result.holds]
 
     async def _advance(self, state: State, pause_at: State | None = None) -> State:
         """Go from state to state, up to the end or to `pause_at`."""
@@ -97,17 +97,17 @@ class Acquisition:
         return state
 
     async def _advance_from_waiting(self) -> State:
-        """The part of the request that is cancelled if its caller leaves."""
+        """The part of the request that is cancelled if its caller disconnects."""
         self._waiting_since = steady_s()
         self._deadline = asyncio.get_running_loop().time() + self._claim.request.timeout
         self._claim.identify()
         return await self._advance("waiting")
 
-    def _tried(self, answer: Answer) -> Event:
-        if answer.holds:
-            return self._take(answer)
-        self._refused = answer.reply
-        return "busy" if answer.reply.code in _WAITED_FOR and self._may_wait() else "denied"
+    def _tried(self, result: LeaseResult) -> Event:
+        if result.holds:
+            return self._take(result)
+        self._refused = result.reply
+        return "busy" if result.reply.code in _WAITED_FOR and self._may_wait() else "denied"
 
     def _may_wait(self) -> bool:
         if self._waiting_since is None:
@@ -117,18 +117,18 @@ class Acquisition:
     async def _wait(self) -> Event:
         """Wait in the queues of the next group, and renew the earlier groups meanwhile."""
         claim, deadline, now = self._claim, self._deadline, asyncio.get_running_loop().time
-        self._losses, answer = 0, None
+        self._losses, result = 0, None
         with claim.queued(deadline, self._caller.access) as queued:
-            while answer is None and now() < deadline:
-                answer = await queued.answered(min(deadline, now() + claim.renewal_in_s()))
+            while result is None and now() < deadline:
+                result = await queued.wait_for_result(min(deadline, now() + claim.renewal_in_s()))
                 if claim.renewal_in_s() <= 0 and not await claim.renew():
                     return "lost"
-        if answer is None:
+        if result is None:
             await claim.leave_queues()
             return "timed_out"
-        if answer.holds:
-            return self._take(answer)
-        self._refused = answer.reply
+        if result.holds:
+            return self._take(result)
+        self._refused = result.reply
         return "denied"
 
     async def _check(self) -> Event:
@@ -139,16 +139,16 @@ class Acquisition:
         return "lost"
 
     async def _restart(self) -> Event:
-        """Give everything back, because a lease has ended."""
+        """Roll back all grants, because a lease has ended."""
         first = self._claim.taken[0].holds[0]
-        await self._claim.give_back()
+        await self._claim.roll_back()
         if self._losses == _LOSSES_MAX:
             raise LockLost(owner=self._claim.request.owner, resource=first.keys.resource, token=first.token)
-        return "gave_back"
+        return "rolled_back"
 
-    def _take(self, answer: Answer) -> Event:
+    def _take(self, result: LeaseResult) -> Event:
         claim = self._claim
-        claim.taken.append(answer)
+        claim.taken.append(result)
         claim.is_pending = False
         if len(claim.groups) == 1:
             return "got_all"

@@ -15,7 +15,7 @@ from simpul_server.errors import SimpulError
 from simpul_server.limits import LEASE_MS_SHORT
 from simpul_server.lock.context import LockContext
 from simpul_server.lock.holds.endings import Withdrawn, leave_queues, release_holds, withdraw
-from simpul_server.lock.holds.hold import RENEW, Answer, Hold, call_and_record_leases
+from simpul_server.lock.holds.hold import RENEW, Hold, LeaseResult, call_and_record_leases
 from simpul_server.lock.lock_keys import Group, tokens_of
 from simpul_server.lock.waiting.parked_requests import SESSION_MS
 from simpul_server.lock.waiting.queued_request import QueuedRequest
@@ -30,7 +30,7 @@ WAIT = Script("lock.wait")
 _RENEWED_AFTER = 1 / 3
 """Part of a lease after which it is renewed, as clients are advised to do."""
 _KEPT_BEYOND_WAIT_MS = 60_000
-_NOT_GIVEN_BACK = "some of the locks were granted, and Redis did not answer when they were given back"
+_ROLLBACK_FAILED = "some of the locks were granted, and Redis did not respond when they were released again"
 
 
 class Request(Protocol):
@@ -59,11 +59,11 @@ class Claim:
         self._mode, self._detail, self._is_reentrant = mode, detail, is_reentrant
         self._owner = encode_name("owner", request.owner)
         self._caller_id = system_calls.token().encode() if identity.fingerprint else b""
-        """Identifies this sending of the request. A repeat has the same request id but another caller id."""
+        """Identifies this attempt of the request. A repeat has the same request id but another caller id."""
         self._waiter = b"0"
         """Id of the request in the wait queues. A repeat has the same id, whichever node it goes to."""
-        self.taken: list[Answer] = []
-        """For each group that the request holds, the latest answer about its leases."""
+        self.taken: list[LeaseResult] = []
+        """For each group that the request holds, the latest script result for its leases."""
         self.is_pending = False
         """Whether Redis may have a grant or places for the next group."""
         self.positions: dict[bytes, int] = {}
@@ -82,8 +82,8 @@ class Claim:
     def identify(self) -> None:
         """Give the request an identity if it has none.
 
-        Every request that waits, is re-entrant or takes several locks needs one: if an answer is lost, its locks must
-        be found again or given back.
+        Every request that waits, is re-entrant or takes several locks needs one: if a response is lost, its locks must
+        be found again or rolled back.
         """
         keep_ms = round(self.request.timeout * 1000) + _KEPT_BEYOND_WAIT_MS if len(self.groups) > 1 else SESSION_MS
         if not self._identity.fingerprint:
@@ -100,8 +100,8 @@ class Claim:
         """Whether a first try can be left out: others wait here for the lock, so it would be refused.
 
         A try is still made where it may have another outcome than a wait. It is made while Redis is busy, because only
-        a try is held back then. And it is made if answers wait for replicas: without it, the request would pass earlier
-        ones at other nodes.
+        a try is held back then. And it is made if responses wait for replicas: without it, the request would pass
+        earlier ones at other nodes.
         """
         context, lock = self._context, self.groups[0][0]
         if not context.waiting.may_follow_others(lock) or self.request.timeout <= 0:
@@ -109,7 +109,7 @@ class Claim:
         is_plain = self._mode == "exclusive" and not self._is_reentrant and self.groups == ((lock,),)
         return is_plain and context.scripts.is_prompt(ACQUIRE, lock.partition)
 
-    async def try_next(self) -> Answer:
+    async def try_next(self) -> LeaseResult:
         """Ask for the next group without joining its queues."""
         locks = self.next_group
         self.is_pending = True
@@ -117,8 +117,8 @@ class Claim:
         waiting.count_try(locks, 1)
         try:
             while True:
-                answer = await self._call(ACQUIRE, locks)
-                reply = answer.reply
+                result = await self._call(ACQUIRE, locks)
+                reply = result.reply
                 if reply.code != "lock_held" or self.request.timeout > 0 or not reply.waiting:
                     break
                 is_blocked_by_holders = reply.mode and not reply.mode == self._mode == "shared"
@@ -128,14 +128,14 @@ class Claim:
         finally:
             waiting.count_try(locks, -1)
         self.is_pending = False
-        return answer
+        return result
 
     @contextmanager
-    def queued(self, deadline: float, access: Access) -> Iterator[QueuedRequest[Answer]]:
+    def queued(self, deadline: float, access: Access) -> Iterator[QueuedRequest[LeaseResult]]:
         """The request as a waiter for the next group. Raises NodeStopping, LockWaitersFull."""
         locks, waiting, waiter = self.next_group, self._context.waiting, self._waiter
 
-        def ask(wait_ms: int) -> Awaitable[Answer]:
+        def ask(wait_ms: int) -> Awaitable[LeaseResult]:
             return self._call(
                 WAIT, locks, waiter=waiter, session=waiting.session, session_ms=SESSION_MS, wait_ms=wait_ms
             )
@@ -147,12 +147,12 @@ class Claim:
         finally:
             self.is_pending = queued.leave()
 
-    async def _call(self, script: Script, locks: Group, **more: Any) -> Answer:
-        """Call a script that grants. Raises NoDelegation, LeaseNotCovered, OutcomeUnknown, or what the store raises."""
+    async def _call(self, script: Script, locks: Group, **more: Any) -> LeaseResult:
+        """Call a script that grants. Raises NoDelegation, LeaseNotCovered, OutcomeUnknown, or store errors."""
         context = self._context
         if context.scripts.may_evict(locks[0].partition) and context.scripts.accepts(script, "guard"):
             more["guard"] = 1
-        answer = await call_and_record_leases(
+        result = await call_and_record_leases(
             context,
             script,
             locks,
@@ -167,8 +167,8 @@ class Claim:
             may_prove=self._is_reentrant,
             **more,
         )
-        if not self._caller_id or not answer.holds or not (forced := self._ended_by_force(answer.holds)):
-            return answer
+        if not self._caller_id or not result.holds or not (forced := self._ended_by_force(result.holds)):
+            return result
         for hold in forced:
             await release_holds(context, (hold.keys,), self._owner, (hold.token,), whole=True)
         if self.request.request_id is None and self._is_reentrant and script is ACQUIRE:
@@ -185,34 +185,34 @@ class Claim:
     def renewal_in_s(self) -> float:
         if not self.taken:
             return math.inf
-        first_end_at = min(answer.sent_at + answer.ttl_ms / 1000 for answer in self.taken)
+        first_end_at = min(result.sent_at + result.ttl_ms / 1000 for result in self.taken)
         return first_end_at - self.request.ttl_ms / 1000 * (1 - _RENEWED_AFTER) - steady_s()
 
     def may_have_lost_some(self, *, has_waited: bool) -> bool:
         """Whether leases that were taken first may have ended, through a loss of data or because time has passed."""
         # For a repeated request Redis renews nothing and reports the remaining times.
-        is_repeat = all(answer.ttl_ms < self.request.ttl_ms for answer in self.taken)
+        is_repeat = all(result.ttl_ms < self.request.ttl_ms for result in self.taken)
         return self._spans_generations() or (not is_repeat and (has_waited or self.renewal_in_s() <= 0))
 
     def _spans_generations(self) -> bool:
-        return any(answer.generation != self._context.scripts.generation for answer in self.taken)
+        return any(result.generation != self._context.scripts.generation for result in self.taken)
 
     async def renew(self) -> bool:
         """Renew all leases in one generation. Returns False if one of them has ended."""
         while True:
-            answers = await asyncio.gather(*(self._renew(*_locks_and_tokens(one.holds)) for one in self.taken))
-            if not all(answer.is_ok for answer in answers):
+            results = await asyncio.gather(*(self._renew(*_locks_and_tokens(result.holds)) for result in self.taken))
+            if not all(result.is_ok for result in results):
                 return False
-            self.taken = answers
+            self.taken = results
             if not self._spans_generations():
                 return True
 
-    def _renew(self, locks: Group, tokens: Sequence[int]) -> Awaitable[Answer]:
+    def _renew(self, locks: Group, tokens: Sequence[int]) -> Awaitable[LeaseResult]:
         return call_and_record_leases(
             self._context, RENEW, locks, NOT_REPEATED, owner=self._owner, tokens=tokens_of(tokens)
         )
 
-    # Giving back
+    # Rollback
 
     async def leave_queues(self) -> None:
         """Give up only the places. So the grant of a last try stays, even if Redis handles this call later."""
@@ -221,29 +221,33 @@ class Claim:
             places = await leave_queues(self._context, locks, owner=self._owner, waiter=self._waiter)
             self.positions.update({lock.lock: place for lock, place in zip(locks, places, strict=False) if place})
 
-    def give_back_later(self) -> None:
-        """Give everything back in the background, for a caller that has disconnected or that got OutcomeUnknown."""
+    def roll_back_later(self) -> None:
+        """Roll back all grants and queue places in the background, for a caller that has disconnected or that got
+        OutcomeUnknown."""
         if self.taken or self.is_pending:
             self._context.waiting.take_backs.start(self._withdraw_all())
 
-    async def give_back(self, because: SimpulError | None = None) -> None:
-        """Give everything back. Raises OutcomeUnknown if some of it may still be held."""
+    async def roll_back(self, because: SimpulError | None = None) -> None:
+        """Roll back all grants and queue places. Raises OutcomeUnknown if some of it may still be held."""
         if (self.taken or self.is_pending) and not await self._withdraw_all():
-            raise OutcomeUnknown(reason=_NOT_GIVEN_BACK) from because
+            raise OutcomeUnknown(reason=_ROLLBACK_FAILED) from because
 
     async def _withdraw_all(self) -> bool:
         """Returns False if a grant may still be held. Its withdrawal is then repeated later, so the request must not
         ask for these locks again."""
-        back, held = [_locks_and_tokens(answer.holds) for answer in self.taken], len(self.taken)
+        to_withdraw, held = [_locks_and_tokens(result.holds) for result in self.taken], len(self.taken)
         if self.is_pending and self._identity.fingerprint:
-            back.append((self.next_group, []))
+            to_withdraw.append((self.next_group, []))
         self.taken, self.is_pending = [], False
         run = self._context.waiting.withdrawals.run
-        are_back = await asyncio.gather(
-            *(run(locks[0].partition, self._waiter, partial(self._withdraw, locks, tokens)) for locks, tokens in back)
+        are_withdrawn = await asyncio.gather(
+            *(
+                run(locks[0].partition, self._waiter, partial(self._withdraw, locks, tokens))
+                for locks, tokens in to_withdraw
+            )
         )
         # Nothing is held of a pending group, or the call that asked for it has already reported an unknown outcome.
-        return all(are_back[:held])
+        return all(are_withdrawn[:held])
 
     async def _undo(self, holds: Sequence[Hold]) -> None:
         if (await self._withdraw(*_locks_and_tokens(holds))).hold_stays:

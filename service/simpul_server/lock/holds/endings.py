@@ -51,7 +51,7 @@ async def release_holds(
 ) -> list[Ending]:
     """Release the owner's holds of one group. With `whole`, a re-entrant hold ends completely.
 
-    Raises RequestIdReused, and what the store raises.
+    Raises RequestIdReused, and store errors.
     """
     reply: Reply = await context.scripts.call(
         RELEASE,
@@ -84,10 +84,10 @@ async def withdraw(
 ) -> Withdrawn:
     """Withdraw a request.
 
-    The grant ends unless another caller of the same request also got it as an answer. `tokens` are those of the grant,
-    if known.
+    The grant ends unless another caller of the same request also received it in a response. `tokens` are those of the
+    grant, if known.
 
-    Raises what the store raises.
+    Raises store errors.
     """
     reply: Reply = await context.scripts.call(
         WITHDRAW,
@@ -102,13 +102,13 @@ async def withdraw(
     )
     if tokens:
         _note_endings(context, locks, owner, tokens, reply.locks, exits=1)
-    hold_stays = any(one.outcome == "lock_held" for one in reply.locks)
-    return Withdrawn(tuple(one.position for one in reply.locks), hold_stays)
+    hold_stays = any(lock.outcome == "lock_held" for lock in reply.locks)
+    return Withdrawn(tuple(lock.position for lock in reply.locks), hold_stays)
 
 
 async def leave_queues(context: LockContext, locks: Group, *, owner: bytes, waiter: bytes) -> tuple[int, ...]:
-    """Give up the places in the queues, but no grant, and return the places. If Redis does not answer, this is repeated
-    later, and the result is empty."""
+    """Give up the places in the queues, but no grant, and return the places. If Redis does not respond, this is
+    repeated later, and the result is empty."""
     places: list[tuple[int, ...]] = []
 
     async def leave() -> None:

@@ -1,9 +1,9 @@
-"""Calls that grant, renew or change holds, with the check that this node may answer for the lease.
+"""Calls that grant, renew or change holds, with the check that this node may confirm the lease to a client.
 
-After a loss of data, the leader restores the leases that the nodes have recorded. For a silent node, it assumes the
-longest lease that the node's delegation allows.
+After a loss of data, the leader restores the leases that the nodes have recorded. For an unreachable node, it assumes
+the longest lease that the node's delegation allows.
 
-So a node may answer for a lease on two conditions. It recorded the lease in the same generation in which it called
+So a node may confirm a lease on two conditions. It recorded the lease in the same generation in which it called
 Redis, and its delegation covers the lease. Check and record are one step: nothing is awaited between them.
 
 A script that grants gets the highest token that this node knows in the partition, or the first token of the generation.
@@ -29,7 +29,7 @@ from simpul_server.store.scripts.script_reply import Record, Reply
 RENEW = Script("lock.renew", rank=Rank.ENDING)
 
 ROUNDS_MAX = 3
-"""Number of times that a call is sent if a new generation begins each time before this node can answer for the
+"""Number of times that a call is sent if a new generation begins each time before this node can confirm the
 holds."""
 
 
@@ -45,7 +45,7 @@ class Hold(NamedTuple):
     details: HoldDetails = PLAIN
 
 
-class Answer(NamedTuple):
+class LeaseResult(NamedTuple):
     """Reply of a script, with the holds. There are none if the script refused."""
 
     reply: Reply
@@ -65,7 +65,7 @@ class Answer(NamedTuple):
 
 
 Undo = Callable[[Sequence[Hold]], Awaitable[None]]
-"""Gives a grant back. Raises SimpulError if it may still exist."""
+"""Rolls back a grant. Raises SimpulError if it may still exist."""
 
 
 async def call_and_record_leases(
@@ -80,19 +80,19 @@ async def call_and_record_leases(
     may_prove: bool = False,
     undo: Undo | None = None,
     **arguments: Any,
-) -> Answer:
+) -> LeaseResult:
     """Run a script that grants, renews or changes holds of one owner, and record their leases.
 
-    Set `has_new_token` if the script issues tokens. Set `may_prove` if the script may go on in a quarantine with holds
-    that are proven. `undo` is for grants only.
+    Set `has_new_token` if the script issues tokens. Set `may_prove` if the script may proceed in a quarantine with
+    holds that are proven. `undo` is for grants only.
 
-    Raises NoDelegation or LeaseNotCovered if nothing was changed or everything was given back. Raises OutcomeUnknown if
-    Redis has changed a hold but this node may not answer for it. Also raises what the store raises.
+    Raises NoDelegation or LeaseNotCovered if nothing was changed or everything was rolled back. Raises OutcomeUnknown
+    if Redis has changed a hold but this node may not confirm it. Also raises store errors.
     """
     delegation, scripts, partition = context.delegation, context.scripts, locks[0].partition
-    asked_ms = arguments.get("ttl_ms") or 0
-    if not delegation.covers(asked_ms):
-        await delegation.obtain(asked_ms)
+    requested_ms = arguments.get("ttl_ms") or 0
+    if not delegation.covers(requested_ms):
+        await delegation.obtain(requested_ms)
     for _ in range(ROUNDS_MAX):
         generation, sent_at = scripts.generation, steady_s()
         if has_new_token:
@@ -101,64 +101,66 @@ async def call_and_record_leases(
         reply: Reply = await scripts.call(script, locks[0], request, keys=keys, owner=owner, **arguments)
         if not reply.is_ok:
             if reply.code != "lock_quarantine" or not may_prove or not context.is_proven(script, locks, owner):
-                return Answer(reply, [], sent_at, generation)
+                return LeaseResult(reply, [], sent_at, generation)
             generation = scripts.generation
             reply = await scripts.call(
                 script, locks[0], request, keys=keys, owner=owner, proven=generation, **arguments
             )
             if not reply.is_ok:
-                return Answer(reply, [], sent_at, generation)
-        holds = read_holds(reply, locks, asked_ms)
-        answer = Answer(reply, holds, sent_at, generation)
-        if _record_leases(context, owner, answer, asked_ms):
-            return answer
-        latest = await _renew_until_covered(context, owner, answer, undo)
+                return LeaseResult(reply, [], sent_at, generation)
+        holds = read_holds(reply, locks, requested_ms)
+        result = LeaseResult(reply, holds, sent_at, generation)
+        if _record_leases(context, owner, result, requested_ms):
+            return result
+        latest = await _renew_until_covered(context, owner, result, undo)
         if latest is not None:
             return latest
-    raise OutcomeUnknown(reason="Redis may have lost its data before this node could answer for the lease")
+    raise OutcomeUnknown(reason="Redis may have lost its data before this node could confirm the lease")
 
 
-def read_holds(reply: Reply, locks: Group, asked_ms: int) -> list[Hold]:
-    """The holds in a reply of lua/lock/lib/grant. `asked_ms` is the length of the requested lease."""
+def read_holds(reply: Reply, locks: Group, requested_ms: int) -> list[Hold]:
+    """The holds in a reply of lua/lock/lib/grant. `requested_ms` is the length of the requested lease."""
     if not reply.ttl_ms:
-        return [Hold(locks[0], reply.token, asked_ms)]
-    return [_hold(lock, one) for lock, one in zip(locks, (reply, *reply.others), strict=True)]
+        return [Hold(locks[0], reply.token, requested_ms)]
+    return [_hold(lock, record) for lock, record in zip(locks, (reply, *reply.others), strict=True)]
 
 
-def _hold(lock: LockKeys, told: Reply | Record) -> Hold:
-    ttl_ms = max(0, told.ttl_ms)
-    if not told.about:
-        return Hold(lock, told.token, ttl_ms)
-    mode, *numbers, last = told.about.split()
+def _hold(lock: LockKeys, record: Reply | Record) -> Hold:
+    ttl_ms = max(0, record.ttl_ms)
+    if not record.about:
+        return Hold(lock, record.token, ttl_ms)
+    mode, *numbers, last = record.about.split()
     holds, permits, limit, hold_left_ms = map(int, numbers)
     # The scripts of release 0.1.0 have a flag at the end.
     first_token, exits, last_release = last.split(b",") if b"," in last else (0, UNCOUNTED if holds else 0, b"")
     details = HoldDetails(holds, permits, limit, hold_left_ms, int(first_token), int(exits), last_release)
-    return Hold(lock, told.token, ttl_ms, mode.decode(), details)
+    return Hold(lock, record.token, ttl_ms, mode.decode(), details)
 
 
-def _record_leases(context: LockContext, owner: bytes, answer: Answer, asked_ms: int = 0) -> bool:
-    """Record the leases if this node may answer for them, and return whether it may. Not a coroutine, so that check and
+def _record_leases(context: LockContext, owner: bytes, result: LeaseResult, requested_ms: int = 0) -> bool:
+    """Record the leases if this node may confirm them, and return whether it may. Not a coroutine, so that check and
     record are one step."""
-    if context.scripts.generation != answer.generation:
+    if context.scripts.generation != result.generation:
         return False
-    for hold in answer.holds:
+    for hold in result.holds:
         if not hold.ttl_ms or not context.delegation.covers(hold.ttl_ms):
             return False
-    for keys, token, ttl_ms, mode, details in answer.holds:
+    for keys, token, ttl_ms, mode, details in result.holds:
         context.tokens.note(keys.partition, token)
         context.leases.granted(
-            keys.lock, owner, token, mode, ttl_ms, sent_at=answer.sent_at, length_ms=asked_ms, details=details
+            keys.lock, owner, token, mode, ttl_ms, sent_at=result.sent_at, length_ms=requested_ms, details=details
         )
     return True
 
 
-async def _renew_until_covered(context: LockContext, owner: bytes, answer: Answer, undo: Undo | None) -> Answer | None:
-    """Renew the holds until this node may answer for them. Returns None if the call must be sent again.
+async def _renew_until_covered(
+    context: LockContext, owner: bytes, result: LeaseResult, undo: Undo | None
+) -> LeaseResult | None:
+    """Renew the holds until this node may confirm them. Returns None if the call must be sent again.
 
-    Needed if a generation began before Redis answered, or if the delegation does not cover a lease.
+    Needed if a generation began before Redis replied, or if the delegation does not cover a lease.
     """
-    holds, scripts = answer.holds, context.scripts
+    holds, scripts = result.holds, context.scripts
     locks, tokens = tuple(hold.keys for hold in holds), tokens_of([hold.token for hold in holds])
     keys = keys_of_others(locks)
     # A renewal shows that a new hold is still there. It does not show that Redis has kept the change of an older one.
@@ -166,16 +168,16 @@ async def _renew_until_covered(context: LockContext, owner: bytes, answer: Answe
     try:
         while True:
             await context.delegation.obtain(max(hold.ttl_ms for hold in holds))
-            if not is_new and scripts.generation != answer.generation:
+            if not is_new and scripts.generation != result.generation:
                 return None
             generation, sent_at = scripts.generation, steady_s()
             renewal: Reply = await scripts.call(RENEW, locks[0], keys=keys, owner=owner, tokens=tokens)
             if not renewal.is_ok:
                 break
             holds = read_holds(renewal, locks, 0)
-            answer = Answer(answer.reply, holds, sent_at, generation)
-            if _record_leases(context, owner, answer):
-                return answer
+            result = LeaseResult(result.reply, holds, sent_at, generation)
+            if _record_leases(context, owner, result):
+                return result
     except SimpulError:
         await _undo(undo, holds)
         raise
@@ -185,7 +187,7 @@ async def _renew_until_covered(context: LockContext, owner: bytes, answer: Answe
 
 
 async def _undo(undo: Undo | None, holds: Sequence[Hold]) -> None:
-    """Give a grant back. Raises OutcomeUnknown if some of it may still exist."""
+    """Roll back a grant. Raises OutcomeUnknown if some of it may still exist."""
     if undo is not None:
         try:
             await undo(holds)
@@ -193,7 +195,7 @@ async def _undo(undo: Undo | None, holds: Sequence[Hold]) -> None:
             pass
         else:
             return
-    raise OutcomeUnknown(reason="this node may not answer for the lease that Redis gave")
+    raise OutcomeUnknown(reason="this node may not confirm the lease that Redis granted")
 
 
 def client_ms(node_s: float) -> int:

@@ -14,7 +14,7 @@ from simpul_server.error_registry import (
 from simpul_server.errors import SimpulError
 from simpul_server.lock.context import LockContext
 from simpul_server.lock.fields import LockMode
-from simpul_server.lock.holds.hold import Answer, call_and_record_leases
+from simpul_server.lock.holds.hold import LeaseResult, call_and_record_leases
 from simpul_server.lock.holds.refusals import refusal
 from simpul_server.lock.lock_keys import lock_keys
 from simpul_server.lock.waiting.parked_requests import SESSION_MS
@@ -39,16 +39,16 @@ class ModeChange:
         self._request = request
         self.identity = identity
         if not self.identity.fingerprint:
-            # Without an identity, an upgrade that is sent again would be refused, because its first sending made the
+            # Without an identity, an upgrade that is sent again would be refused, because its first attempt made the
             # token stale.
             self.identity = own_identity(SESSION_MS)
 
-    async def ask(self, script: Script, **arguments: Any) -> Answer:
+    async def call(self, script: Script, **arguments: Any) -> LeaseResult:
         """Call the script that changes the mode. Raises LockLost, NoDelegation, LeaseNotCovered, OutcomeUnknown, or
-        what the store raises."""
+        store errors."""
         request = self._request
         self._refuse_if_forced(request.token)
-        answer = await call_and_record_leases(
+        result = await call_and_record_leases(
             self._context,
             script,
             (self.keys,),
@@ -57,9 +57,9 @@ class ModeChange:
             token=request.token,
             **arguments,
         )
-        for hold in answer.holds:
+        for hold in result.holds:
             self._refuse_if_forced(hold.token)  # the request may have named an earlier token
-        return answer
+        return result
 
     def _refuse_if_forced(self, token: int) -> None:
         request = self._request

@@ -36,17 +36,17 @@ RENEW_SESSION = Script("lock.renew_session")
 HAND_OVER = Script("lock.hand_over")
 
 SESSION_MS = 10_000
-"""Time after which the session of a silent node ends, and its waiters lose their places. Long enough for a failover of
-Redis to a replica."""
+"""Time after which the session of an unresponsive node ends, and its waiters lose their places. Long enough for a
+failover of Redis to a replica."""
 SESSION_SURE_S = SESSION_MS / 1000 - 2.0
-"""If no renewal was answered for this long, the session may have ended. A renewal whose answer was lost may then have
-begun a new one."""
+"""If no renewal was acknowledged for this long, the session may have ended. A renewal whose response was lost may then
+have begun a new one."""
 RENEWED_EVERY_S = 1.0
 """Shorter than the time for which a turn may stay unused (lua/lock/lib/wait_queue). If a message is lost, the waiter is
 only late and keeps its turn."""
-STEPS_PER_TURN = 32
-"""Number of locks that are handed over, or of requests that call Redis again, in one turn of the event loop."""
-AGAIN_S = 1.0
+STEPS_PER_ITERATION = 32
+"""Number of locks that are handed over, or of requests that call Redis again, in one event-loop iteration."""
+RETRY_DELAY_S = 1.0
 """Pause before the next attempt if Redis refused a hand-over."""
 _MARGIN_S = 0.001
 """Safety margin, because Redis ends a lease within the millisecond after its time."""
@@ -78,23 +78,23 @@ class Parked:
     _wakeup: Wakeup = field(default_factory=Wakeup)
     _refusal: SimpulError | None = None
 
-    def call(self) -> None:
+    def wake(self) -> None:
         """Wake the request, so that it takes its locks or joins their queues again."""
         self._wakeup.set()
 
     def refuse(self, error: SimpulError) -> None:
         self._refusal = self._refusal or error
-        self.call()
+        self.wake()
 
-    async def called(self, until: float) -> bool:
+    async def wait(self, until: float) -> bool:
         """Wait until the request is woken. Returns False if that has not happened by `until`, a time of the event loop.
 
         Raises the refusal if the request may not wait any longer.
         """
-        is_called = await self._wakeup.wait(until)
+        is_woken = await self._wakeup.wait(until)
         if self._refusal is not None:
             raise self._refusal.with_traceback(None)
-        return is_called
+        return is_woken
 
 
 @dataclass
@@ -122,11 +122,11 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         self._by_waiter: dict[bytes, list[Parked]] = {}
         self._tries: dict[bytes, int] = {}
         self._renewed_at: dict[Partition, float] = {}
-        """When the last renewal that was answered was sent, or when the first request began to wait."""
-        self._hurry = asyncio.Event()
-        self._is_somebody_here = asyncio.Event()
+        """When the last acknowledged renewal was sent, or when the first request began to wait."""
+        self._renew_requested = asyncio.Event()
+        self._has_waiters = asyncio.Event()
         self.take_backs = TakeBacks()
-        self._turns = SharedTurns(STEPS_PER_TURN)
+        self._turns = SharedTurns(STEPS_PER_ITERATION)
         self.withdrawals = Withdrawals(self._by_waiter.__contains__, on_postponed=wait_reporter.report_ends_now)
         self._count = self._arrivals = 0
         self._is_closed = False
@@ -146,7 +146,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
     def is_closed(self) -> bool:
         return self._is_closed
 
-    # Coming and going
+    # Registering and removing requests
 
     def may_follow_others(self, lock: LockKeys) -> bool:
         """Whether requests wait here for the lock, none has yet to join them, and there is room for one more."""
@@ -154,7 +154,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         return is_next_in_order and self._count < self._parked_max and not self._is_closed
 
     def count_try(self, locks: Group, step: int) -> None:
-        """Note that a request asks for these locks without a place in their queues (1), or has its answer (-1)."""
+        """Note that a request asks for these locks without a place in their queues (1), or has its response (-1)."""
         for lock in locks:
             if count := self._tries.pop(lock.lock, 0) + step:
                 self._tries[lock.lock] = count
@@ -174,10 +174,10 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
             self._queues[lock.lock].parked.append(parked)
         self._by_waiter.setdefault(waiter, []).append(parked)
         if len(self._by_waiter[waiter]) > 1:
-            for one in self._by_waiter[waiter]:
-                one.shares_places = True
+            for attempt in self._by_waiter[waiter]:
+                attempt.shares_places = True
         self._count += 1
-        self._is_somebody_here.set()
+        self._has_waiters.set()
         return parked
 
     def joined(self, parked: Parked, positions: tuple[int, ...], behind: bytes) -> None:
@@ -208,7 +208,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
             self._wait_reporter.ended(parked.waiter)
         self._count -= 1
         if not self._count:
-            self._is_somebody_here.clear()
+            self._has_waiters.clear()
         return not others
 
     def close(self) -> None:
@@ -228,7 +228,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
             if why:
                 parked.refuse(refusal(why, parked.access))
             else:
-                self._turns.call(parked.call)
+                self._turns.call(parked.wake)
 
     def heard_wake(self, message: bytes) -> None:
         """Handle the key of a lock that becomes free earlier than announced, or a prefix of keys whose quarantine has
@@ -236,13 +236,13 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         if not message.startswith(EVERY):
             self.start_hand_over(message)
             return
-        beginning = message[len(EVERY) :]
-        for lock in [lock for lock in self._queues if lock.startswith(beginning)]:
+        prefix = message[len(EVERY) :]
+        for lock in [lock for lock in self._queues if lock.startswith(prefix)]:
             self._turns.call(partial(self.start_hand_over, lock))
 
     def renew_now(self) -> None:
         """Renew the sessions now, after a gap in the subscription in which messages were lost."""
-        self._hurry.set()
+        self._renew_requested.set()
 
     def begin_anew(self) -> None:
         """Rebuild the queues for a new generation, because Redis may have lost them. Each node's requests join again in
@@ -250,7 +250,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         for queue in self._queues.values():
             for parked in queue.parked:
                 parked.is_queued = False
-        self._hurry.set()
+        self._renew_requested.set()
 
     # Handing over
 
@@ -260,7 +260,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         queue = self._queues.get(lock.lock)
         if queue is not None and (first := queue.parked[0]).is_next:
             first.is_next = False
-            first.call()
+            first.wake()
 
     def hand_over_in(self, lock: bytes, left_ms: int) -> None:
         """Hand the lock over when its hold ends, in `left_ms`, if somebody still waits here."""
@@ -280,12 +280,12 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         try:
             await self.hand_over(lock)
         except SimpulError as error:
-            log.debug("handing a lock over: %s", error.detail)
-            self._start_timer(lock.lock, AGAIN_S)
+            log.debug("lock hand-over failed: %s", error.detail)
+            self._start_timer(lock.lock, RETRY_DELAY_S)
 
     async def hand_over(self, lock: LockKeys) -> int:
-        """Notify the next waiter in the queue if the lock is free. Returns how many still wait. Raises what the store
-        raises."""
+        """Notify the next waiter in the queue if the lock is free. Returns how many still wait. Raises store
+        errors."""
         reply: Reply = await self._scripts.call(HAND_OVER, lock)
         self.hand_over_in(lock.lock, reply.left_ms)
         return int(reply.waiters)
@@ -294,19 +294,19 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
 
     async def _run(self) -> None:
         while True:
-            await self._is_somebody_here.wait()
+            await self._has_waiters.wait()
             try:
                 async with asyncio.timeout(background.until_beat_s(RENEWED_EVERY_S)):
-                    await self._hurry.wait()
+                    await self._renew_requested.wait()
             except TimeoutError:
                 pass
-            self._hurry.clear()
+            self._renew_requested.clear()
             by_partition: dict[Partition, list[_LocalQueue]] = {}
             for queue in self._queues.values():
                 by_partition.setdefault(queue.lock.partition, []).append(queue)
             now_s, before = asyncio.get_running_loop().time(), self._renewed_at
             self._renewed_at = {partition: before.get(partition, now_s) for partition in by_partition}
-            # Calls to one Redis that are made in one turn of the event loop are sent together, in one write.
+            # Calls to one Redis that are made in one event-loop iteration are sent together, in one write.
             await asyncio.gather(
                 *(self._renew_session(partition, queues) for partition, queues in by_partition.items())
             )
@@ -337,10 +337,10 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
                     self._renewed_at[partition] = sent_at
                     break
         except SimpulError as error:
-            log.debug("renewing the session in partition %d: %s", partition.number, error.detail)
+            log.debug("session renewal failed in partition %d: %s", partition.number, error.detail)
             return
         # Requests without a place join the queues again, in their order of arrival on this node. Redis handles calls in
         # the order in which they were sent.
         missing = {parked for queue in queues for parked in queue.parked if not parked.is_queued}
         for parked in sorted(missing, key=lambda parked: parked.arrival):
-            self._turns.call(parked.call)
+            self._turns.call(parked.wake)

@@ -15,7 +15,7 @@ from simpul_server.store.scripts.script_reply import Reply
 log = logging.getLogger("simpul.lock")
 
 WAITS = "lock_held"
-_LOOKED_AT_AFTER_S = SESSION_MS / 1000
+_RECHECK_INTERVAL_S = SESSION_MS / 1000
 """Interval at which a request for several locks checks by itself whether it can take them.
 
 A queue announces a turn only once. The request would miss its turn if the lock then went to a holder from before a loss
@@ -28,9 +28,9 @@ class _HasReply(Protocol):
     def reply(self) -> Reply: ...
 
 
-Answer = TypeVar("Answer", bound=_HasReply)
+Result = TypeVar("Result", bound=_HasReply)
 
-Ask = Callable[[int], Awaitable[Answer]]
+Attempt = Callable[[int], Awaitable[Result]]
 """Takes the locks if it is the request's turn in all queues. Otherwise joins the queues for the given number of ms, or
 keeps the places there.
 
@@ -44,12 +44,12 @@ class _Place(NamedTuple):
     behind: bytes = b""
 
 
-class QueuedRequest(Generic[Answer]):
+class QueuedRequest(Generic[Result]):
     def __init__(
         self,
         waiting: Waiting,
         locks: Group,
-        ask: Ask[Answer],
+        call: Attempt[Result],
         deadline: float,
         *,
         owner: bytes,
@@ -60,54 +60,54 @@ class QueuedRequest(Generic[Answer]):
         LockWaitersFull."""
         self._waiting = waiting
         self._locks = locks
-        self._ask = ask
+        self._call = call
         self._deadline = deadline
-        self._look_at = math.inf
-        self._has_asked = self._was_refused = False
+        self._recheck_at = math.inf
+        self._has_called = self._was_refused = False
         self._parked = waiting.park(locks, waiter, owner, access)
-        self._parked.call()  # it joins its queues at once
+        self._parked.wake()  # it joins its queues at once
 
     def leave(self) -> bool:
         """Stop waiting. Returns whether the request must be withdrawn. That is not so if its first call changed
         nothing, or if a retry of it waits on this node in the same places."""
         return self._waiting.leave(self._parked) and (not self._was_refused or self._parked.shares_places)
 
-    async def answered(self, until: float) -> Answer | None:
-        """Wait for the grant of all locks, or for a refusal, and return that answer.
+    async def wait_for_result(self, until: float) -> Result | None:
+        """Wait for the grant of all locks, or for a refusal, and return that result.
 
-        Returns None if there is no answer at the time `until`. It can then be called again.
+        Returns None if there is no result at the time `until`. It can then be called again.
 
-        Raises LockDeadlock, NodeStopping, and what the store raises on the first call to Redis.
+        Raises LockDeadlock, NodeStopping, and store errors on the first call to Redis.
         """
         while True:
-            is_called = await self._parked.called(min(until, self._look_at))
-            if not is_called and until <= self._look_at:
+            is_woken = await self._parked.wait(min(until, self._recheck_at))
+            if not is_woken and until <= self._recheck_at:
                 return None
-            answer = await self._look()
-            if answer is not None:
-                return answer
+            result = await self._attempt()
+            if result is not None:
+                return result
 
-    async def _look(self) -> Answer | None:
+    async def _attempt(self) -> Result | None:
         now, parked = asyncio.get_running_loop().time(), self._parked
-        self._look_at = now + _LOOKED_AT_AFTER_S if len(self._locks) > 1 else math.inf
+        self._recheck_at = now + _RECHECK_INTERVAL_S if len(self._locks) > 1 else math.inf
         try:
-            answer = await self._ask(max(1, round((self._deadline - now) * 1000)))
+            result = await self._call(max(1, round((self._deadline - now) * 1000)))
         except SimpulError as error:
-            if not self._has_asked:
+            if not self._has_called:
                 self._was_refused = error.changed_nothing
                 raise
-            log.debug("asking again for %r: %s", self._locks[0].lock, error.detail)
+            log.debug("will retry the wait for %r: %s", self._locks[0].lock, error.detail)
             parked.is_queued = False  # so the session renewal wakes it again, once a second
             return None
-        self._has_asked = True
-        if answer.reply.code == "lock_quarantine":
+        self._has_called = True
+        if result.reply.code == "lock_quarantine":
             parked.is_queued = False  # a repeated request, whose grant is valid again after the quarantine
             return None
-        if answer.reply.code != WAITS:
-            return answer
+        if result.reply.code != WAITS:
+            return result
         # The reply to an upgrade has no places, because an upgrade is first in the queue. The hand-over that starts in
         # 1 ms finds out when the other readers are gone.
-        places = getattr(answer.reply, "places", (_Place(1, 1),))
+        places = getattr(result.reply, "places", (_Place(1, 1),))
         self._waiting.joined(parked, tuple([place.position for place in places]), places[0].behind)
         for lock, place in zip(self._locks, places, strict=True):
             if place.left_ms:

@@ -42,7 +42,7 @@ def test_each_lock_stands_on_one_page_with_its_first_holder(node: NodeProcess, n
 def test_a_page_ends_after_so_many_keys_and_the_next_one_goes_on(
     loop_node: LoopNode, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(list_locks, "KEYS_LOOKED_AT_MAX", 1)
+    monkeypatch.setattr(list_locks, "KEYS_SCANNED_MAX", 1)
     prefix = f"{name()}/"
     loop_node.post("/lock/acquire", {"resource": f"{prefix}a", "owner": "o"})
     first, *others = pages(cast("NodeProcess", loop_node), prefix)

@@ -410,7 +410,7 @@ def test_clients_leave_room_for_redis_where_few_files_may_be_open(tmp_path: Path
             wait_until(
                 lambda: node.post("/cache/put", {"key": "k", "value": 2}).status == 200, "a new connection to Redis"
             )
-        assert node.log.read_text().count("clients met limits") == 1
+        assert node.log.read_text().count("clients exceeded limits") == 1
     finally:
         node.stop()
 

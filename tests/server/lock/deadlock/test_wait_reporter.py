@@ -8,7 +8,7 @@ import pytest
 
 from simpul_server.limits import NAME_BYTES_MAX
 from simpul_server.lock.deadlock import wait_reports
-from simpul_server.lock.deadlock.wait_reporter import AGAIN_S, ENDS_AFTER_S, GRACE_S, WaitReporter
+from simpul_server.lock.deadlock.wait_reporter import ENDS_AFTER_S, GRACE_S, RETRY_DELAY_S, WaitReporter
 from simpul_server.lock.deadlock.wait_reports import BATCH_MAX, ReportedWait, WaitReport
 from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.raft.peers.wire import PARCEL_BYTES_MAX
@@ -193,7 +193,7 @@ async def test_what_may_not_have_been_heard_is_told_again_under_a_later_number(
     await has(leader, 3)
     assert [one.number for one in leader.heard] == [1, 2, 3]
     assert leader.waiters() == [b"w1", b"w2"]
-    assert leader.heard_at_s[2] - leader.heard_at_s[0] == pytest.approx(2 * AGAIN_S)
+    assert leader.heard_at_s[2] - leader.heard_at_s[0] == pytest.approx(2 * RETRY_DELAY_S)
     leader.answers_lost = 1
     wait_reporter.ended(b"w1")
     await asyncio.sleep(2 * ENDS_AFTER_S)

@@ -14,7 +14,7 @@ from simpul_server.api.scope import Access, Scope
 from simpul_server.error_registry import LockDeadlock, NotCommitted
 from simpul_server.limits import LOCK_WAITERS_SHOWN_MAX
 from simpul_server.lock.deadlock import wait_reporter
-from simpul_server.lock.deadlock.detector import AGAIN_S
+from simpul_server.lock.deadlock.detector import RETRY_DELAY_S
 from simpul_server.lock.deadlock.wait_reporter import ENDS_AFTER_S, GRACE_S
 from simpul_server.lock.deadlock.wiring import Deadlocks
 from simpul_server.runtime.loop_turns import TURN_S, Turn
@@ -93,7 +93,7 @@ async def test_the_leader_pauses_after_a_failure_and_four_times_as_long_as_it_ex
     await leader.hold(x="alice")
     leader.wait("bob", "x")
     link.before["lock.blockers"] = loading
-    await asyncio.sleep(GRACE_S + AGAIN_S - 0.01)
+    await asyncio.sleep(GRACE_S + RETRY_DELAY_S - 0.01)
     assert link.calls.count("lock.blockers") == 1
     link.before["lock.blockers"] = partial(loop.pass_time, 0.04)
     leader.wait("carol", "x")
@@ -133,7 +133,7 @@ async def test_as_many_waits_as_are_shown_are_all_of_them(leader: Leader) -> Non
 
 async def test_only_a_leader_shows_waits(leader: Leader) -> None:
     leader.runner.leads = lambda: False
-    with pytest.raises(NotCommitted, match="does not lead"):
+    with pytest.raises(NotCommitted, match="is not the leader"):
         await leader.shown()
     leader.runner.soft_state.leader = None
     with pytest.raises(NotCommitted, match="no leader is known"):

@@ -14,9 +14,9 @@ from simpul_server.keys import COUNTER_BITS
 from simpul_server.lock.events import entries as events
 from simpul_server.lock.events import partition_reader as event_reader
 from simpul_server.lock.events import watcher
-from simpul_server.lock.events.dispatch import READERS_PER_TURN
+from simpul_server.lock.events.dispatch import READERS_PER_ITERATION
 from simpul_server.lock.events.partition_reader import EventReader
-from simpul_server.lock.events.stream import AGAIN_S, lock_events
+from simpul_server.lock.events.stream import RETRY_DELAY_S, lock_events
 from simpul_server.lock.events.watcher import QueuedEvent, WatchedLocks, Watcher
 from simpul_server.lock.inspect import InspectRequest, inspect
 from simpul_server.runtime import background
@@ -197,7 +197,7 @@ async def test_holds_that_were_there_before_a_client_are_checked_a_few_at_a_time
     for name in (*(f"{{g}}a{number}" for number in range(10)), "{g}b"):
         await take(two, name)
     watch(one, prefixes=("{g}a",))
-    await asyncio.sleep(5 / event_reader.LOOKS_PER_S)
+    await asyncio.sleep(5 / event_reader.CHECKS_PER_S)
     assert looks(one) == 5
     watch(one, prefixes=("{g}b",))
     await asyncio.sleep(event_reader.SEARCH_EVERY_S / 2)
@@ -555,7 +555,7 @@ class TestInterruptions:
         for owner in ("alice", "bob"):
             await take(one, owner=owner, mode="shared")
             await client.hears()
-        await client.hears("granted", "granted", within_s=event_reader.AGAIN_S)
+        await client.hears("granted", "granted", within_s=event_reader.RETRY_DELAY_S)
 
     async def test_a_stream_that_cannot_begin_is_refused(self, one: LockNode, watch: Watch) -> None:
         one.link.is_up = False
@@ -575,7 +575,7 @@ class TestInterruptions:
         one.link.before["lock.inspect"] = loading
         began_s = asyncio.get_running_loop().time()
         await client.hears("gap", "state")
-        assert asyncio.get_running_loop().time() - began_s >= AGAIN_S
+        assert asyncio.get_running_loop().time() - began_s >= RETRY_DELAY_S
 
 
 class TestSlowClients:
@@ -618,7 +618,7 @@ class TestOtherRequestsAreAnsweredInBetween:
         turns = SharedTurns(1)
         busy = queued(redis, turns, 100)
         assert await turns_of(turns.next()) == 0
-        assert await turns_of(asyncio.gather(*(busy.until_news() for _ in range(20)))) >= 19
+        assert await turns_of(asyncio.gather(*(busy.wait_for_events() for _ in range(20)))) >= 19
 
     async def test_missed_events_are_searched_in_steps(
         self, one: LockNode, watch: Watch, monkeypatch: pytest.MonkeyPatch
@@ -626,7 +626,7 @@ class TestOtherRequestsAreAnsweredInBetween:
         monkeypatch.setattr(watcher, "SEARCHED_AT_ONCE", 1)
         client = watch(one, "{g}r")
         await client.hears("state")
-        for number in range(10 * READERS_PER_TURN):
+        for number in range(10 * READERS_PER_ITERATION):
             await take(one, f"{{g}}{number}")
         await asyncio.sleep(1)
         again, _ = await one.watching.open(WatchedLocks(("{g}r",)), client.positions[-1])
@@ -691,7 +691,7 @@ def test_the_oldest_holds_are_forgotten_first(monkeypatch: pytest.MonkeyPatch) -
     for token in range(5):
         happens("released", token)
     assert (len(holds), holds._by_lock) == (0, {})
-    ended = [token for token in range(5) if holds.has_told_end(b"lock %d" % token, end_of(token))]
+    ended = [token for token in range(5) if holds.is_duplicate_end(b"lock %d" % token, end_of(token))]
     assert ended == [2, 3, 4]
 
 
@@ -704,9 +704,9 @@ def test_a_hold_that_is_restored_can_end_again() -> None:
 
     assert ends("granted", 1) == ends("reattached", 1) == []
     assert ends("granted", newer) == [("lost", 1)]
-    assert holds.has_told_end(b"r", end_of(1))
+    assert holds.is_duplicate_end(b"r", end_of(1))
     assert ends("reattached", 1) == [("lost", newer)]
-    assert not holds.has_told_end(b"r", end_of(1))
+    assert not holds.is_duplicate_end(b"r", end_of(1))
 
 
 def end_of(token: int) -> events.LockEvent:
