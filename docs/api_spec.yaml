@@ -14980,7 +14980,7 @@ components:
             not exist.
         skipped:
           type: boolean
-          description: ''
+          description: Redis had no room for this evictable value. The key has no value now, and `version` is 0.
       required:
       - ok
       - version
@@ -14997,7 +14997,7 @@ components:
           description: Version of the value.
         skipped:
           type: boolean
-          description: ''
+          description: Redis had no room for this evictable value. The key has no value now, and `version` is 0.
       required:
       - ok
       - version

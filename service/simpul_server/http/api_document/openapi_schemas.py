@@ -125,7 +125,7 @@ def _normalized(schema: Schema, choices: descriptions.Choices) -> Schema:
     if "enum" in schema:
         words = schema["enum"]
         if isinstance(words[0], bool):
-            return {"type": "boolean"}
+            return {"type": "boolean", **{key: value for key, value in schema.items() if key == "description"}}
         if len(words) == 1:
             return {"type": _JSON_TYPES[type(words[0])], "const": words[0]}
         names = (name for known, (name, _) in choices.items() if set(words) <= set(known))
