@@ -147,7 +147,7 @@ local redis = setmetatable({
 def test_an_entry_is_released_although_the_lease_ends_during_the_script(run: Runner) -> None:
     for _ in range(2):
         run.granted("a", "shared", detail=detail(reentrant=True))
-    run.scripts = bundle._begun_with(RACING_CLOCK, bundle.shipped()).scripts
+    run.scripts = bundle._with_prelude(RACING_CLOCK, bundle.shipped()).scripts
     assert run.release("a").code == "ok"
 
 
