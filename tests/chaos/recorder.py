@@ -7,6 +7,7 @@ from concurrent.futures import Future
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
+from simpul_server.cache.prefix_removal import BUILD_INDEX_TIMEOUT_S
 from tests.chaos.history import LEFT, LOST, NEMESIS, Event, Outcome
 from tests.chaos.http_client import Connection, Leaves, Left, NotSent, Reply
 
@@ -179,8 +180,9 @@ _RECORDED_FIELDS |= {
 
 
 def _waits_s(body: dict[str, Any]) -> float:
-    """Return how long the request asks the node to wait."""
-    return float(body.get("timeout", 0)) + float(body.get("wait_ms", 0)) / 1000
+    """Return how long the node may wait before it responds. A removal by prefix may wait for the index of names."""
+    index_s = BUILD_INDEX_TIMEOUT_S if "prefix" in body else 0
+    return float(body.get("timeout", 0)) + float(body.get("wait_ms", 0)) / 1000 + index_s
 
 
 def classify(reply: Reply) -> tuple[Outcome, str]:

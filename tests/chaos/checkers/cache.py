@@ -61,17 +61,12 @@ def _version(event: Event) -> int:
     return int(event.values.get("version", 0))
 
 
-def _done_by_ms(removal: Event) -> float:
-    """A node goes on with a removal by prefix after its client has timed out."""
-    return float("inf") if removal.code == "connection:TimeoutError" else removal.completed_ms
-
-
 def _newer(read: Event, writes: list[Event], removals: list[Event]) -> Iterator[tuple[Event, ...]]:
     """Yield the writes that are newer than the read's result. For a miss, skip those that may have been invalidated."""
     for write in writes:
         if _version(write) <= _version(read):
             continue
-        taken = (r for r in removals if _done_by_ms(r) >= write.invoked_ms and r.invoked_ms <= read.completed_ms)
+        taken = (r for r in removals if r.completed_ms >= write.invoked_ms and r.invoked_ms <= read.completed_ms)
         if _version(read) or not any(taken):
             yield (write,)
 

@@ -264,6 +264,14 @@ BAD: dict[str, tuple[Checker, list[Event]]] = {
         [put(1, (0, 1)), put(2, (5, 6)), strong_get(1, (7, 8))],
     ),
     "a missing value, read strongly": (no_stale_strong_read, [put(1, (0, 1)), strong_get(0, (2, 3))]),
+    "a missing value, long after an invalidation timed out": (
+        no_stale_strong_read,
+        [
+            Event("c", "invalidate", put(1, (0, 1)).target, 5, 6, "unknown", "connection:TimeoutError"),
+            put(1, (20_000, 20_001)),
+            strong_get(0, (20_002, 20_003)),
+        ],
+    ),
     "an invalidated value, read strongly": (
         no_stale_strong_read,
         [put(1, (0, 1)), invalidate((5, 6)), strong_get(1, (7, 8))],
@@ -453,11 +461,6 @@ GOOD: dict[str, list[Event]] = {
     "the newest value": [put(1, (0, 1)), put(2, (5, 6)), get(2, (1007, 1008))],
     "a put of unknown outcome that was carried out": [put(1, (0, 1)), put(2, (5, 6), "unknown"), get(2, (2000, 2001))],
     "a value invalidated within the bound": [put(1, (0, 1)), invalidate((500, 501)), get(1, (1007, 1008))],
-    "a value that an invalidation took after its client had timed out": [
-        Event("c", "invalidate", put(1, (7, 8)).target, 5, 6, "unknown", "connection:TimeoutError"),
-        put(1, (7, 8)),
-        strong_get(0, (9, 10)),
-    ],
     "a value that was invalidated": [put(1, (0, 1)), invalidate((5, 6)), get(0, (1007, 1008))],
     "a value that an invalidation of unknown outcome took": [
         put(1, (0, 1)),
