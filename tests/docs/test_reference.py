@@ -84,6 +84,7 @@ OTHER_WORDS = {
     *("client_closed", "worker_stopped"),
     "auth_basic",  # of nginx
     "wait_queue",  # a group of keys in lua/keys.toml
+    "ignore_maxmemory",  # a function of lua/lib/memory.lua
     # variables of the compose file
     "LD_PRELOAD",
     *("SIMPUL_IMAGE", "SIMPUL_REDIS_IMAGE"),
