@@ -1,4 +1,4 @@
-"""Groups of operations that are done together or not at all."""
+"""Groups of operations that are applied atomically."""
 
 from __future__ import annotations
 
@@ -54,12 +54,12 @@ class Group:
         fields."""
 
     def check(self, held: Hold) -> None:
-        """Do the group only if these locks are still held."""
+        """Apply the group only if these locks are still held."""
         for name, token in held.tokens.items():
             self._operations.append(CheckLock(resource=name, token=token, owner=held.owner))
 
     def ack(self, message: Delivered, result: Any = None) -> None:
-        """Acknowledge a message, with its `result`. The group is done only if this delivery is still valid.
+        """Acknowledge a message, with its `result`. The group is applied only if this delivery is still valid.
 
         Raises ValueError for a message of a subscription.
         """
@@ -88,8 +88,8 @@ class Group:
         if_version: int | None = None,
         tags: Sequence[str] = (),
     ) -> None:
-        """Store a value, with the arguments of `Simpul.put`. With `if_version`, the group is done only if the key has
-        that version.
+        """Store a value, with the arguments of `Simpul.put`. With `if_version`, the group is applied only if the key
+        has that version.
         """
         self._operations.append(
             PutValue(

@@ -6,18 +6,18 @@ from typing import Any
 
 
 class SimpulError(Exception):
-    """A node refused a request, or no node answered it.
+    """A node rejected a request, or no node responded.
 
     `detail` says what happened, and `action` what to do now. `retry` says whether you may send the same request again:
-    "no", "later" (nothing was changed), or "same-id" (the request may have been carried out). `fields` has all fields
-    of the node's answer. Fields with a fixed name are also attributes, for example `resource`.
+    "no", "later" (nothing was changed), or "same-id" (the request may have been executed). `fields` has all fields
+    of the node's response. Fields with a fixed name are also attributes, for example `resource`.
     """
 
     code: str = ""
     status: int = 0
     retry: str = "no"
     is_repeat: bool = False
-    """Whether the refused request had been sent before, and a node may have carried it out then."""
+    """Whether the rejected request was a retry, so that a node may have executed an earlier attempt."""
 
     def __init__(self, detail: str = "", action: str = "", fields: dict[str, Any] | None = None) -> None:
         super().__init__(detail, action, fields or {})
@@ -35,7 +35,7 @@ _OWN = {"code", "status", "title", "detail", "action", "retry", "type", "fields"
 
 
 class NoAnswer(SimpulError):
-    """No node answered in time. The request may have been carried out, unless `retry` is "later": then no node received
+    """No node responded in time. The request may have been executed, unless `retry` is "later": then no node received
     it.
     """
 
@@ -50,7 +50,7 @@ class AlreadyDone(SimpulError):
 
 
 class JobCancelled(SimpulError):
-    """Somebody has cancelled the job. It has no result, and its function is to stop."""
+    """Somebody has cancelled the job. It has no result, and its function should stop."""
 
     code = "job_cancelled"
 
@@ -68,7 +68,7 @@ class JobFailed(SimpulError):
 
 
 class JobPending(SimpulError, TimeoutError):
-    """The job has not ended within the time to wait. It goes on."""
+    """The job has not finished within the wait. It is still pending or running."""
 
     code = "job_pending"
     retry = "later"

@@ -24,11 +24,11 @@ _HAS_FIXTURE: pytest.StashKey[bool] = pytest.StashKey()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addini(REAL, "tests may ask the Simpul nodes that the program names", type="bool", default=False)
+    parser.addini(REAL, "tests may use the Simpul nodes that the program names", type="bool", default=False)
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    config.addinivalue_line("markers", f"{REAL}: the test may ask the Simpul nodes that the program names")
+    config.addinivalue_line("markers", f"{REAL}: the test may use the Simpul nodes that the program names")
     environment = pytest.MonkeyPatch()
     config.add_cleanup(environment.undo)
     environment.setenv(_GUARD, _ALLOWED if config.getini(REAL) else "1")

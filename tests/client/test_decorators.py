@@ -94,7 +94,7 @@ def test_what_is_not_called_with_a_message_is_no_worker(sp: Any) -> None:
     send = blocking if isinstance(sp, Simpul) else waiting
     with pytest.raises(TypeError, match=r"\w+\(to.*subject.*\).*: a worker gets one argument, the message"):
         sp.topic("mails").worker(send)
-    with pytest.raises(TypeError, match=r"20 is no function.*worker\(concurrency=20\)"):
+    with pytest.raises(TypeError, match=r"20 is not a function.*worker\(concurrency=20\)"):
         sp.topic("mails").worker(20)
     with pytest.raises(TypeError, match=r'use locked\("report"\)'):
         sp.lock("report")(send)
@@ -165,7 +165,7 @@ def test_results_of_different_arguments_cannot_share_a_key(sp: Any) -> None:
         (r"data: .* \['ada'\]", lambda sp: sp.topic("mails").publish_many("ada")),
         (r'locks\("a", "b"\)', lambda sp: sp.locks(["a", "b"])),
         (r'locks\("a", "b"\)', lambda sp: sp.locks()),
-        ("'30' is no number of seconds", lambda sp: sp.topic("images").worker(visibility="30")),
+        ("'30' is not a number of seconds", lambda sp: sp.topic("images").worker(visibility="30")),
     ],
 )
 @pytest.mark.parametrize("kind", [Simpul, AsyncSimpul])

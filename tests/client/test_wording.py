@@ -32,7 +32,7 @@ def test_blocking_code_hears_who_has_its_lock_and_why_it_was_lost(
     with sp.lock(lock, owner="alice", wait=0), pytest.raises(LockHeld, match=OTHERS.format(lock)):
         sp.lock(lock, wait=0).acquire()
     with pytest.raises(LockLost, match=rf"^An operator ended the hold of {lock}: host-7 is on fire\."), sp.lock(lock):
-        with pytest.raises(LockHeld, match=r"held by this very thread.*reentrant=True"):
+        with pytest.raises(LockHeld, match=r"already held by this thread.*reentrant=True"):
             sp.lock(lock, wait=0).acquire()
         end_hold(nodes, lock)
 
@@ -46,7 +46,7 @@ async def test_async_code_hears_who_has_its_lock_and_why_it_was_lost(
             with pytest.raises(LockHeld, match=OTHERS.format(lock)):
                 await sp.lock(lock, wait=0).acquire()
         held = await sp.lock(lock).acquire()
-        with pytest.raises(LockHeld, match=r"held by this very task.*reentrant=True"):
+        with pytest.raises(LockHeld, match=r"already held by this task.*reentrant=True"):
             await sp.lock(lock, wait=0).acquire()
         await asyncio.to_thread(end_hold, nodes, lock)
         with pytest.raises(LockLost, match=rf"^An operator ended the hold of {lock}: host-7 is on fire\."):
@@ -83,7 +83,7 @@ def test_a_timedelta_is_refused_with_how_to_get_its_seconds(use: Callable[[Simpu
 
 def test_settings_and_states_that_do_not_exist_are_refused_with_those_that_do(sp: Simpul) -> None:
     topic = sp.topic("reports")
-    with pytest.raises(TypeError, match=r"max_retries is no setting.*max_deliveries, visibility,"):
+    with pytest.raises(TypeError, match=r"max_retries is not a topic setting.*max_deliveries, visibility,"):
         topic.configure(max_retries=3)  # type: ignore[call-arg]
     with pytest.raises(ValueError, match=r"'failed' is none of ready, .*dead"):
         topic.peek("failed")  # type: ignore[arg-type]
@@ -97,9 +97,9 @@ def test_what_to_do_is_said_in_names_of_the_client(sp: Simpul, name: Name) -> No
     with pytest.raises(TopicFull, match=r"or raise its `max_length`\.$"):
         topic.publish(2)
     topic.pause()
-    with pytest.raises(TopicPaused, match=r"once somebody has ended the pause with resume\(\)\.$"):
+    with pytest.raises(TopicPaused, match=r"after the topic is resumed with resume\(\)\.$"):
         topic.publish(2)
-    with pytest.raises(SubscriptionUnknown, match=r"Make it with subscribe\(\) of the topic"):
+    with pytest.raises(SubscriptionUnknown, match=r"Create it with subscribe\(\) of the topic"):
         sp.topic(topic.name, subscription="mails").consume()
 
 
@@ -117,7 +117,7 @@ MISNAMED: list[tuple[Callable[[Any], object], str]] = [
     (lambda sp: sp.run_workers(concurrency=4), r"concurrency: use worker\(concurrency=\.\.\.\)\."),
     (
         lambda sp: sp.topic("a", threads=4),
-        r"threads is no setting of a topic: use worker\(concurrency=\.\.\.\)",
+        r"threads is not a topic setting: use worker\(concurrency=\.\.\.\)",
     ),
     (lambda sp: sp.topic("a").worker(retries=3), r"retries: use topic\(name, max_deliveries=\.\.\.\)\."),
     (lambda sp: sp.topic("a").publish(1, prioriti=3), r"prioriti: use priority\. It has data, id, key, "),
@@ -146,15 +146,15 @@ def test_an_argument_with_a_wrong_name_is_refused_with_the_right_one_in_both_fac
 
 
 MISUSED: list[tuple[Callable[[Simpul], object], str]] = [
-    (lambda _: Simpul(key="abc"), "a key begins with simpul_, and this one does not: see where"),
+    (lambda _: Simpul(key="abc"), "a key begins with simpul_, and this one does not: check where"),
     (lambda _: Simpul(tls="/nowhere/ca.pem"), "tls: /nowhere/ca.pem cannot be read: No such file or directory$"),
     (lambda _: Simpul(tls=__file__), "test_wording.py cannot be read: it holds no certificate$"),
     (lambda _: Simpul(tls=True), "True is neither the file of a certificate authority nor"),  # type: ignore[arg-type]
-    (lambda sp: sp.lock(None), "None is no name of a lock: it has to be a text$"),  # type: ignore[arg-type]
+    (lambda sp: sp.lock(None), "None is not a lock name: it must be a string$"),  # type: ignore[arg-type]
     (lambda sp: sp.locked(print), r'as in locked\("report"\)$'),  # type: ignore[arg-type]
     (lambda sp: sp.locks(["a", "b"]), r'Name several locks one by one: locks\("a", "b"\)$'),  # type: ignore[arg-type]
     (lambda sp: sp.lock("a", wait=-1).acquire(), "wait: -1 is below 0. None waits without a limit, and 0 not at all"),
-    (lambda sp: sp.topic("a").worker(concurrency="4"), "concurrency: '4' is no whole number"),  # type: ignore[call-overload]
+    (lambda sp: sp.topic("a").worker(concurrency="4"), "concurrency: '4' is not an integer"),  # type: ignore[call-overload]
 ]
 
 
@@ -238,7 +238,7 @@ def test_a_host_that_takes_no_connection_was_sent_nothing_in_both_faces() -> Non
     with socket.create_server(("127.0.0.1", 0), backlog=0) as host, socket.create_connection(host.getsockname()):
         url = f"http://127.0.0.1:{host.getsockname()[1]}"
         for error in why_not_put([url], 0.3):
-            assert str(error).startswith(f"No node answers at {url}: timed out. Nothing was sent.")
+            assert str(error).startswith(f"No node responds at {url}: timed out. Nothing was sent.")
 
 
 def test_who_is_no_known_authority_and_what_to_do_is_said_in_both_faces(
@@ -260,7 +260,7 @@ def test_who_is_no_known_authority_and_what_to_do_is_said_in_both_faces(
         url = f"https://localhost:{host.getsockname()[1]}"
         for error in why_not_put([url]):
             assert "its certificate is not accepted: " in str(error)
-            assert "(if an authority of your own signed it, name its file in SSL_CERT_FILE)" in str(error)
+            assert "(if a private CA signed it, set its file in SSL_CERT_FILE)" in str(error)
         for error in why_not_put([url], tls=tmp_path / "ca.pem"):
             assert "it closed the connection" in str(error)
         monkeypatch.setenv("SSL_CERT_FILE", "/nowhere/ca.pem")
@@ -289,7 +289,7 @@ def test_what_speaks_no_http_is_called_so_in_both_faces() -> None:
         Thread(target=greet_each, daemon=True).start()
         url = f"http://127.0.0.1:{host.getsockname()[1]}"
         for error in why_not_put([url]):
-            assert f"{url}: what answers there does not speak HTTP. It" in str(error)
+            assert f"{url}: the server there does not speak HTTP. It" in str(error)
         host.shutdown(socket.SHUT_RDWR)
 
 

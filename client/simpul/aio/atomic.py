@@ -9,10 +9,10 @@ from simpul.atomic_group import Group
 
 
 class AsyncAtomic(Group):
-    """Operations that are done together or not at all, at the end of the `with` block. Made by `AsyncSimpul.atomic`.
+    """Operations that are applied atomically, at the end of the `with` block. Made by `AsyncSimpul.atomic`.
 
     All names share a part in braces, as {shop}:orders and {shop}:state. Raises OperationRefused at the end of the block
-    when one of the operations is refused: then none was done.
+    when one of the operations is rejected: then none was applied.
     """
 
     def __init__(self, client: AsyncBaseClient) -> None:

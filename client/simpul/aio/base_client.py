@@ -24,7 +24,7 @@ from simpul.queue.publishing import publisher_of
 from simpul.queue.worker_options import RegisteredWorker
 from simpul.transport import tracing
 from simpul.transport.api_key import find_key
-from simpul.transport.call import GIVEN_BACK_WITHIN_S, LIST_NODES, Answer, Call, Reply, Steps
+from simpul.transport.call import LIST_NODES, RELEASE_TIMEOUT_S, Call, Reply, Result, Steps
 from simpul.transport.certificate_authority import Authority, context_of
 from simpul.transport.nodes import REFRESH_TIMEOUT_S, Headers, nodes_at
 from simpul.transport.response_errors import ConnectionFailed
@@ -44,9 +44,9 @@ class _LoopState:
         self.sending_settings = asyncio.Lock()
         self.tasks: set[asyncio.Task[None]] = set()
         self.watching: asyncio.TimerHandle | None = None
-        """Begins the next check of whether Redis was emptied. A task that slept until then would be reported as
+        """Starts the next check of whether Redis was emptied. A task that slept until then would be reported as
         destroyed by a loop that is only closed."""
-        # A loop signals its end only by closing the async generators that have begun.
+        # A loop signals its end only by closing the async generators that have started.
         self._closing = _close_at_end(self.connections)
         next(self._closing.asend(None).__await__(), None)
 
@@ -89,7 +89,7 @@ class AsyncBaseClient:
         self._fail_fast = fail_fast
         self._nodes = nodes_at(urls)
         self._timeout_s = require_seconds(timeout)
-        warn_of_hours("timeout", timeout, "A call takes that long if no node answers.")
+        warn_of_hours("timeout", timeout, "A call takes that long if no node responds.")
         self._tls = context_of(tls)
         self._headers = Headers(self._nodes, find_key(key))
         self._loops: dict[asyncio.AbstractEventLoop, _LoopState] = {}
@@ -120,8 +120,8 @@ class AsyncBaseClient:
         """A view of this client with `fail_fast=True`. It shares the connections, the hooks and what is known about an
         outage.
 
-        Once a call has used up `timeout` because no node or no Redis was available, the calls of the view try each node
-        at most once, without pauses. That lasts until a call is served again.
+        Once a call has exhausted `timeout` because no node or no Redis was available, calls through the view try each
+        node at most once, without back-off, until a call succeeds again.
         """
         view = object.__new__(type(self))
         view.__dict__, view._fail_fast = self.__dict__, True
@@ -129,9 +129,9 @@ class AsyncBaseClient:
 
     async def close(self) -> None:
         """Close the connections of this event loop. You can use the client again afterwards."""
-        own = self._loops.pop(asyncio.get_running_loop(), None)
-        if own is not None:
-            await own.close()
+        state = self._loops.pop(asyncio.get_running_loop(), None)
+        if state is not None:
+            await state.close()
 
     async def __aenter__(self) -> Self:
         return self
@@ -143,14 +143,14 @@ class AsyncBaseClient:
 
     async def _send_settings(self, source: Source) -> None:
         """Send the declared settings of a topic before its first message is published or consumed."""
-        if self._declared.is_look_due and self._loop_state().watching is None:
+        if self._declared.is_poll_due and self._loop_state().watching is None:
             # With `async_to_sync`, no loop lives long enough to check in the background.
             await self._run(self._declared.watch())
         if (source.name, source.subscription) in self._declared.unsent:
             async with self._loop_state().sending_settings:
                 await self._run(self._declared.send(source))
 
-    async def _run(self, steps: Steps[Answer]) -> Answer:
+    async def _run(self, steps: Steps[Result]) -> Result:
         """Send the requests of `steps`, and return its result. After an interruption they may send some more, to
         release what was granted to them.
         """
@@ -163,7 +163,7 @@ class AsyncBaseClient:
                 except SimpulError as error:
                     call = steps.throw(error)
                 except BaseException as interruption:
-                    timeout_s = GIVEN_BACK_WITHIN_S
+                    timeout_s = RELEASE_TIMEOUT_S
                     call = steps.throw(interruption)
                 else:
                     call = steps.send(reply)
@@ -208,25 +208,25 @@ class AsyncBaseClient:
 
     def _loop_state(self) -> _LoopState:
         loop = asyncio.get_running_loop()
-        own = self._loops.get(loop)
-        if own is None:
-            for other in [*self._loops]:
-                if other.is_closed() and (ended := self._loops.pop(other, None)):
+        state = self._loops.get(loop)
+        if state is None:
+            for known_loop in [*self._loops]:
+                if known_loop.is_closed() and (ended := self._loops.pop(known_loop, None)):
                     ended.connections.abandon()
-            own = self._loops[loop] = _LoopState(self._headers, self._tls)
-        return own
+            state = self._loops[loop] = _LoopState(self._headers, self._tls)
+        return state
 
 
 def _watch_later(client: ref[AsyncBaseClient], state: _LoopState) -> None:
     """Restores the declarations of a client after Redis was emptied, until the client is closed or dropped."""
 
     async def watch() -> None:
-        if own := client():
-            await own._run(own._declared.watch())
+        if instance := client():
+            await instance._run(instance._declared.watch())
             _watch_later(client, state)
 
     loop = asyncio.get_running_loop()
-    state.watching = loop.call_later(declarations.LOOK_EVERY_S, lambda: state.start(watch(), "simpul declarations"))
+    state.watching = loop.call_later(declarations.POLL_INTERVAL_S, lambda: state.start(watch(), "simpul declarations"))
 
 
 clients: WeakSet[AsyncBaseClient] = WeakSet()

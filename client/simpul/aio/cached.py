@@ -1,4 +1,4 @@
-"""Functions whose results are kept in the cache, for async code."""
+"""Cached functions, for async code."""
 
 from __future__ import annotations
 
@@ -43,15 +43,15 @@ class AsyncCached(Generic[Arguments, Result]):
         key = self._rules.key(all_args, kwargs)
         if key is None:
             return await self._function(*args, **kwargs)
-        found = await self._client._run(self._rules.look(key))
-        if found.entry is not None and found.is_enough:
+        found = await self._client._run(self._rules.lookup(key))
+        if found.entry is not None and found.is_usable_as_is:
             return found.entry.value  # type: ignore[no-any-return] # read as what the function returns
         try:
             tags = self._rules.tags(all_args, kwargs)  # before the function may change an argument
             value = await self._function(*args, **kwargs)
             storing = self._rules.store(key, value, found, tags)
         except (Exception, asyncio.CancelledError) as error:
-            await self._client._run(self._rules.finish(key, self._rules.let_others_compute(key, found), found))
+            await self._client._run(self._rules.finish(key, self._rules.release_lease(key, found), found))
             if found.entry is not None and isinstance(error, Exception):
                 self._rules.failed(key)
                 return found.entry.value  # type: ignore[no-any-return]

@@ -69,7 +69,7 @@ class AsyncSimpul(AsyncBaseClient):
         the lock, and LockLost is raised.
 
         `shared` admits other readers. `reentrant` lets code that runs under the lock take it again. Each task is
-        its own owner unless you name an `owner`. `metadata` is shown to anyone who looks up the holders.
+        its own owner unless you name an `owner`. `metadata` is shown to anyone who inspects the holders.
 
         `once` names a period, such as "2031-05", in which the block runs only once. After it has ended without an
         error, every later attempt in that period raises AlreadyDone.
@@ -208,10 +208,10 @@ class AsyncSimpul(AsyncBaseClient):
         """Decorates an async function that workers run as jobs of `topic`. Several tasks may share a topic.
 
         Jobs name the task by `name`, by default that of the function. Arguments and results travel as JSON, and are
-        converted to their annotated types. A job is tried again after an error, as the message of `Topic.worker` is.
+        converted to their annotated types. A job is retried after an error, as the message of `Topic.worker` is.
 
         An attempt fails after `time_limit` seconds: a coroutine is cancelled, a child process is killed, and a thread
-        is left behind. A job is kept for `keep` seconds after its end, by default as its topic says; only then does it
+        is abandoned. A job is kept for `keep` seconds after its end, by default as its topic says; only then does it
         have a result. Without child processes, this program runs as many jobs of the topic at a time as the largest
         `concurrency` among its tasks says, by default one.
         """
@@ -256,7 +256,7 @@ class AsyncSimpul(AsyncBaseClient):
         """Add a job for each call, and the job `then`, which runs once when all of them have ended.
 
         `Task.call` makes the calls. They belong to one `topic`, which you name only for calls that you make yourself.
-        In `then`, `current_job().batch` tells how many have failed.
+        In `then`, `current_job().batch` reports how many have failed.
 
         Up to 1000 jobs share a request. If a later request fails, the earlier jobs run without `then`.
         """
@@ -268,7 +268,7 @@ class AsyncSimpul(AsyncBaseClient):
     async def run_workers(self) -> None:
         """Run the tasks and the functions of `topic.worker` until SIGTERM, Ctrl-C, or a cancel of this task.
 
-        The workers then finish the messages that they are handling, and give back those that they have only fetched.
+        The workers then finish the messages that they are handling, and requeue those that they have only prefetched.
         """
         from simpul.aio.crew import run_workers  # noqa: PLC0415 - most programs have no workers
 
@@ -279,7 +279,7 @@ class AsyncSimpul(AsyncBaseClient):
 
         `sort="depth"` puts the topics with most messages first, `sort="oldest"` those whose next message is the oldest,
         `sort="dead"` those with most dead letters, and `sort="running"` those with the longest running delivery. If a
-        part of Redis does not answer, this raises a SimpulError rather than return an incomplete list.
+        part of Redis does not respond, this raises a SimpulError rather than return an incomplete list.
         """
         found, cursor = list[ListedTopic](), None
         while len(found) < max:
@@ -383,7 +383,7 @@ class AsyncSimpul(AsyncBaseClient):
                 filling.put_unless_there(self._cache_writer, key, value, ttl, type, evictable=evictable)
             )
         except (Exception, asyncio.CancelledError):
-            await self._run(filling.give_back(key, read))
+            await self._run(filling.release_lease(key, read))
             raise
 
     async def increment(
@@ -465,7 +465,7 @@ class AsyncSimpul(AsyncBaseClient):
         of memory.
 
         If the function raises an error, the old value is returned if there is one; otherwise the error is raised, and
-        the next caller computes the value. If no node answers, the function runs without the cache. A result that the
+        the next caller computes the value. If no node responds, the function runs without the cache. A result that the
         cache refuses, because it has more than 1 MiB, is returned and logged, and for `ttl` seconds each caller
         computes it.
         """
@@ -473,7 +473,7 @@ class AsyncSimpul(AsyncBaseClient):
         return cached(self, key, caching, self._cache_writer)
 
     def atomic(self) -> AsyncAtomic:
-        """Several operations that are done together or not at all. They are sent at the end of the `async with`
+        """A group of operations that are applied atomically. They are sent at the end of the `async with`
         block.
         """
         return AsyncAtomic(self)

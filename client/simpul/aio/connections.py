@@ -16,7 +16,7 @@ from simpul.aio.silent_nodes import SilentNodes
 from simpul.transport.call import Call
 from simpul.transport.nodes import Headers
 from simpul.transport.response_errors import ConnectionFailed
-from simpul.transport.silent_nodes import ANSWERS_WITHIN_S, LIVES, is_watched
+from simpul.transport.silent_nodes import LIVENESS_PROBE, PROBE_TIMEOUT_S, is_watched
 
 _CLOSED = (aiohttp.ServerDisconnectedError, aiohttp.ClientOSError, aiohttp.ClientPayloadError)
 """Errors that aiohttp raises when a node has closed the connection after a request was sent."""
@@ -53,7 +53,7 @@ class Connections:
         """The pools that get new requests. Any other one is closed by its last request."""
         self._is_closed = False
         self._sockets: WeakSet[socket.socket] = WeakSet()
-        self._silent_nodes = SilentNodes(self._lives)
+        self._silent_nodes = SilentNodes(self._is_alive)
 
     async def send(
         self,
@@ -61,27 +61,27 @@ class Connections:
         call: Call,
         headers: Mapping[str, str],
         connect_timeout_s: float,
-        answer_timeout_s: float,
+        response_timeout_s: float,
     ) -> tuple[int, str | None, bytes]:
-        """Send a request. Returns status, Retry-After and body of the answer. Raises ConnectionFailed.
+        """Send a request. Returns status, Retry-After and body of the response. Raises ConnectionFailed.
 
         After a failure or a 503, no idle connection to this address is used again. They may all lead to one useless
         node behind a balancer, or the balancer may have forgotten them.
         """
         pool = self._pools.get(url) or self._open(url)
         pool.requests += 1
-        timeout = aiohttp.ClientTimeout(total=answer_timeout_s, connect=connect_timeout_s)
+        timeout = aiohttp.ClientTimeout(total=response_timeout_s, connect=connect_timeout_s)
         # aiohttp warns of larger bytes, which it would write in one piece.
         body = io.BytesIO(call.body) if len(call.body) > 1024 * 1024 else call.body or None
         try:
-            asking = pool.session.request(
+            request = pool.session.request(
                 call.method, pool.target(call), data=body, headers=headers or None, timeout=timeout
             )
-            async with self._silent_nodes.watch(url) if is_watched(call) else nullcontext(), asking as answer:
-                content = await answer.read()
-            if answer.status == 503:
+            async with self._silent_nodes.watch(url) if is_watched(call) else nullcontext(), request as response:
+                content = await response.read()
+            if response.status == 503:
                 self._retire(url, pool)
-            return answer.status, answer.headers.get("Retry-After"), content
+            return response.status, response.headers.get("Retry-After"), content
         except (aiohttp.ClientError, TimeoutError, OSError) as error:
             self._retire(url, pool)
             was_sent = not isinstance(error, (aiohttp.ClientConnectorError, aiohttp.ConnectionTimeoutError))
@@ -96,7 +96,7 @@ class Connections:
                 await pool.session.close()
 
     async def close(self) -> None:
-        """Close the connections. Those of running and of later requests are closed after their answers."""
+        """Close the connections. Those of in-flight and later requests are closed after their responses."""
         self._is_closed = True
         idle = [pool for pool in self._pools.values() if not pool.requests]
         self._pools.clear()
@@ -105,8 +105,8 @@ class Connections:
 
     def abandon(self) -> None:
         """Close the sockets after their event loop was closed, which can no longer do it."""
-        for one in [*self._sockets]:
-            one.close()
+        for sock in [*self._sockets]:
+            sock.close()
         while self._pools:
             # Without a loop this has nothing to wait for. It keeps aiohttp from logging an unclosed session.
             closing = self._pools.popitem()[1].session.close()
@@ -120,17 +120,17 @@ class Connections:
         return pool
 
     def _new_socket(self, address: aiohttp.AddrInfoType) -> socket.socket:
-        made = socket.socket(*address[:3])
-        self._sockets.add(made)
-        return made
+        sock = socket.socket(*address[:3])
+        self._sockets.add(sock)
+        return sock
 
     def _retire(self, url: str, pool: _Pool) -> None:
         if self._pools.get(url) is pool:
             del self._pools[url]
 
-    async def _lives(self, url: str) -> bool:
+    async def _is_alive(self, url: str) -> bool:
         try:
-            await self.send(url, LIVES, {}, ANSWERS_WITHIN_S, ANSWERS_WITHIN_S)
+            await self.send(url, LIVENESS_PROBE, {}, PROBE_TIMEOUT_S, PROBE_TIMEOUT_S)
         except ConnectionFailed as error:
             return error.was_reused  # the node may only have closed an idle connection
         return True

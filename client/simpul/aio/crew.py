@@ -32,12 +32,12 @@ async def run_workers(client: AsyncBaseClient, workers: Sequence[RegisteredWorke
 
 
 async def _workers_of(crew: Crew, heartbeat: Heartbeat, stop: asyncio.Event, stack: AsyncExitStack) -> list[Worker]:
-    """The workers that share a heartbeat. It goes on until `stack` ends."""
+    """The workers that share a heartbeat. It runs until `stack` ends."""
     name = stack.enter_context(heartbeat.named())
     workers = {worker.topic.name: Worker(crew.client, worker, crew.pool, name) for worker in heartbeat.workers}
     concurrency = crew.processes or sum(worker.options.concurrency for worker in heartbeat.workers)
-    beating = heartbeat.beating(name, concurrency, lambda topic, ids: workers[topic].check_cancelled(ids), stop)
-    await stack.enter_async_context(beating)
+    running = heartbeat.beating(name, concurrency, lambda topic, ids: workers[topic].check_cancelled(ids), stop)
+    await stack.enter_async_context(running)
     return list(workers.values())
 
 
@@ -46,11 +46,13 @@ async def run_crews(crews: Sequence[Crew]) -> None:
     program at once."""
     topics = [worker.topic.name for crew in crews for worker in crew.workers]
     if not topics:
-        raise RuntimeError("There is nothing to work on: decorate a function with `sp.task` or `topic.worker` first.")
+        raise RuntimeError(
+            "No tasks or workers are registered: decorate a function with `sp.task` or `topic.worker` first."
+        )
     stop = asyncio.Event()
 
     def stop_once() -> None:
-        _log.info("finishing what is being handled; a second signal stops at once")
+        _log.info("finishing the running jobs; a second signal stops immediately")
         stop.set()
         restore_signal_handlers()
 
@@ -62,12 +64,12 @@ async def run_crews(crews: Sequence[Crew]) -> None:
         for crew in crews:
             for heartbeat in heartbeats_for(crew.client, crew.workers):
                 workers += await _workers_of(crew, heartbeat, stop, stack)
-        works = [asyncio.create_task(worker.run(stop)) for worker in workers]
+        tasks = [asyncio.create_task(worker.run(stop)) for worker in workers]
         try:
-            for work in (await asyncio.wait(works, return_when=asyncio.FIRST_EXCEPTION))[0]:
-                work.result()
+            for task in (await asyncio.wait(tasks, return_when=asyncio.FIRST_EXCEPTION))[0]:
+                task.result()
         except BaseException:
             # This task was cancelled, or a worker has failed: all others finish the messages that they are handling.
             stop.set()
-            await asyncio.gather(*works, return_exceptions=True)
+            await asyncio.gather(*tasks, return_exceptions=True)
             raise

@@ -43,7 +43,7 @@ class HandlerPool(Protocol):
         """How many messages it can handle at a time."""
 
     def begin(self, attempt: Attempt) -> None:
-        """Handle a message as soon as there is room."""
+        """Handle a message as soon as a slot is free."""
 
     def running(self) -> Mapping[Attempt, float]:
         """The messages whose functions run, and since when by `steady_s`."""
@@ -51,8 +51,8 @@ class HandlerPool(Protocol):
     def interrupt(self, attempt: Attempt) -> None:
         """Stop the function of a message for its `interruption`, as far as that is possible."""
 
-    def take_back(self) -> Iterator[Attempt]:
-        """Remove and return the attempts whose handling has not begun."""
+    def withdraw_waiting(self) -> Iterator[Attempt]:
+        """Remove and return the attempts whose handling has not started."""
 
     def end(self) -> None: ...
 
@@ -90,7 +90,7 @@ class Tasks:
         if attempt in self._running:
             self._running[attempt][1].cancel(str(attempt.interruption))
 
-    def take_back(self) -> Iterator[Attempt]:
+    def withdraw_waiting(self) -> Iterator[Attempt]:
         while self._waiting:
             yield self._waiting.popleft()
 
@@ -150,17 +150,17 @@ class Threads:
 
     def interrupt(self, attempt: Attempt) -> None:
         error = attempt.interruption
-        if not isinstance(error, TimeLimitExceeded) or (own := self._running.pop(attempt, None)) is None:
+        if not isinstance(error, TimeLimitExceeded) or (entry := self._running.pop(attempt, None)) is None:
             return
-        began_at, thread = own
+        began_at, thread = entry
         self._start_thread()
         frame = sys._current_frames().get(thread)
         stack = encodable("".join(traceback.format_stack(frame))) if frame else None
-        text = f"{described(error)} Its thread goes on, because only a process can be stopped."
+        text = f"{described(error)} Its thread keeps running, because only a process can be stopped."
         log_failed(attempt, f"{text} See `simpul worker --processes`.")
         self._owner.handled(attempt, Failure(text, stack, exception=error), steady_s() - began_at)
 
-    def take_back(self) -> Iterator[Attempt]:
+    def withdraw_waiting(self) -> Iterator[Attempt]:
         with contextlib.suppress(Empty):
             while (attempt := self._waiting.get_nowait()) is not None:
                 yield attempt

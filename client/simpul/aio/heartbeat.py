@@ -1,4 +1,4 @@
-"""The heartbeat of workers: it keeps them in the cluster's list of workers, and hears of cancels."""
+"""The heartbeat of workers: it keeps them in the cluster's list of workers, and receives cancellations."""
 
 from __future__ import annotations
 
@@ -20,23 +20,24 @@ from simpul.common.owner import process_owner
 from simpul.common.seconds import to_ms
 from simpul.error import NoAnswer, SimpulError
 from simpul.queue.worker_options import RegisteredWorker
-from simpul.transport.call import GIVEN_BACK_WITHIN_S, Call, call
+from simpul.transport.call import RELEASE_TIMEOUT_S, Call, call
 
 _WAIT_S = 20.0
 _WHILE_CANCELLING_S = 0.5
-"""The wait while a cancel is known. Each answer repeats it, so it also reaches a message that was still on its way."""
+"""The wait while a cancellation is pending. Each response repeats it, so it also reaches a message that was still in
+transit."""
 _PAUSE_S = 0.5
 _REFUSED_PAUSE_S = 10.0
-"""The pause after a refusal that lasts, as that of nodes which are not upgraded yet."""
+"""The pause after a persistent error, such as that from nodes which are not upgraded yet."""
 _log = logging.getLogger("simpul")
 _names: set[str] = set()
 _naming = threading.Lock()
 
-Tell = Callable[[str, Collection[str]], None]
-"""Gets a topic, and the ids of its messages that are cancelled."""
+OnCancel = Callable[[str, Collection[str]], None]
+"""Called with a topic and the ids of its cancelled messages."""
 
 
-class _Heard(msgspec.Struct):
+class _HeartbeatResponse(msgspec.Struct):
     cancelling: list[dict[str, str]] = []
 
 
@@ -52,7 +53,9 @@ class Heartbeat:
         """The name under which the workers consume. Further heartbeats of a process get a number."""
         numbered = (f"{process_owner()}/{number}" for number in itertools.count(2))
         with _naming:
-            name = next(one for one in itertools.chain([process_owner()], numbered) if one not in _names)
+            name = next(
+                candidate for candidate in itertools.chain([process_owner()], numbered) if candidate not in _names
+            )
             _names.add(name)
         try:
             yield name
@@ -60,56 +63,60 @@ class Heartbeat:
             _names.discard(name)
 
     @asynccontextmanager
-    async def beating(self, name: str, concurrency: int, tell: Tell, stop: asyncio.Event) -> AsyncIterator[None]:
-        """The workers are listed during this block. An unforeseen error sets `stop`, and is raised at the end."""
-        beats = asyncio.create_task(self._beat(name, concurrency, tell))
+    async def beating(
+        self, name: str, concurrency: int, on_cancel: OnCancel, stop: asyncio.Event
+    ) -> AsyncIterator[None]:
+        """The workers are listed during this block. An unexpected error sets `stop`, and is raised at the end."""
+        beats = asyncio.create_task(self._beat(name, concurrency, on_cancel))
         beats.add_done_callback(lambda _: stop.set())
         try:
             yield
         finally:
             beats.cancel()
             await asyncio.wait([beats])
-            # Without this, the entry ends by itself.
+            # Without this, the entry expires.
             with suppress(SimpulError):
-                await self._client._call(self._request(name, 0, leaving=True), timeout_s=GIVEN_BACK_WITHIN_S)
+                await self._client._call(self._request(name, 0, leaving=True), timeout_s=RELEASE_TIMEOUT_S)
         if not beats.cancelled():
             beats.result()
 
     def _request(self, name: str, wait_s: float, **fields: Any) -> Call:
         request = HeartbeatRequest(
             consumer=name,
-            topics=[one.topic.name for one in self.workers],
+            topics=[worker.topic.name for worker in self.workers],
             subscription=self.workers[0].topic.subscription,
             wait_ms=to_ms(wait_s) or None,
             **fields,
         )
         return call(request, wait_s)._replace(is_optional=True)
 
-    async def _beat(self, name: str, concurrency: int, tell: Tell) -> None:
-        about = {"host": socket.gethostname()[:200] or None, "pid": os.getpid(), "concurrency": concurrency}
+    async def _beat(self, name: str, concurrency: int, on_cancel: OnCancel) -> None:
+        details = {"host": socket.gethostname()[:200] or None, "pid": os.getpid(), "concurrency": concurrency}
         known: list[dict[str, str]] = []
-        told = ""
+        logged_code = ""
         while True:
-            request = self._request(name, _WHILE_CANCELLING_S if known else _WAIT_S, known=known or None, **about)
+            request = self._request(name, _WHILE_CANCELLING_S if known else _WAIT_S, known=known or None, **details)
             try:
-                heard = msgspec.json.decode((await self._client._call(request)).body, type=_Heard).cancelling
+                cancelling = msgspec.json.decode(
+                    (await self._client._call(request)).body, type=_HeartbeatResponse
+                ).cancelling
             except SimpulError as error:
-                lasts = error.retry == "no" or error.code == "script_absent"
-                if lasts and not isinstance(error, NoAnswer) and told != error.code:
-                    told = error.code
-                    _log.info("this worker is not listed, and hears of cancels late: %s", error)
-                await asyncio.sleep(_REFUSED_PAUSE_S if lasts else _PAUSE_S)
+                is_persistent = error.retry == "no" or error.code == "script_absent"
+                if is_persistent and not isinstance(error, NoAnswer) and logged_code != error.code:
+                    logged_code = error.code
+                    _log.info("this worker is not listed, and receives cancellations late: %s", error)
+                await asyncio.sleep(_REFUSED_PAUSE_S if is_persistent else _PAUSE_S)
                 continue
-            for topic in {one["topic"] for one in heard}:
-                tell(topic, {one["id"] for one in heard if one["topic"] == topic})
-            if not heard and not known:
-                # A node that is stopping answers at once.
+            for topic in {entry["topic"] for entry in cancelling}:
+                on_cancel(topic, {entry["id"] for entry in cancelling if entry["topic"] == topic})
+            if not cancelling and not known:
+                # A node that is stopping responds immediately.
                 await asyncio.sleep(_PAUSE_S / 10)
-            known = heard
+            known = cancelling
 
 
 def heartbeats_for(client: AsyncBaseClient, workers: Sequence[RegisteredWorker]) -> Iterator[Heartbeat]:
-    for subscription in dict.fromkeys(one.topic.subscription for one in workers):
-        own = [one for one in workers if one.topic.subscription == subscription]
-        for start in range(0, len(own), HEARTBEAT_TOPICS_MAX):
-            yield Heartbeat(client, own[start : start + HEARTBEAT_TOPICS_MAX])
+    for subscription in dict.fromkeys(worker.topic.subscription for worker in workers):
+        group = [worker for worker in workers if worker.topic.subscription == subscription]
+        for start in range(0, len(group), HEARTBEAT_TOPICS_MAX):
+            yield Heartbeat(client, group[start : start + HEARTBEAT_TOPICS_MAX])

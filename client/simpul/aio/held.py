@@ -1,4 +1,4 @@
-"""Locks that async code holds: their renewal, and the cancel of the work when one is lost."""
+"""Locks that async code holds: their renewal, and the cancellation of the work when one is lost."""
 
 from __future__ import annotations
 
@@ -12,9 +12,9 @@ from simpul.common.clock import steady_s
 from simpul.common.owner import current_task
 from simpul.error import SimpulError
 from simpul.lock.hold import Hold, LockOptions
-from simpul.transport.call import GIVEN_BACK_WITHIN_S, Reply
+from simpul.transport.call import RELEASE_TIMEOUT_S, Reply
 
-_LOOKS_EVERY_S = 1.0
+_POLL_INTERVAL_S = 1.0
 
 
 @explains_arguments
@@ -31,10 +31,10 @@ class AsyncHeld(Hold):
         self._has_cancelled = False
         self._renewal_task: asyncio.Task[None] | None = None
         self._renews_at = self._renew_at()
-        self._look_at(self._renews_at)
+        self._schedule_check(self._renews_at)
 
     async def upgrade(self, wait: float | None = 5.0) -> int:
-        """Turn a shared hold into an exclusive one; returns its new token. Waits up to `wait` seconds for the other
+        """Convert a shared hold into an exclusive one; returns its new token. Waits up to `wait` seconds for the other
         readers.
 
         Raises LockHeld if other readers still hold the lock then, and Deadlock if another reader is already waiting for
@@ -43,7 +43,7 @@ class AsyncHeld(Hold):
         return await self._client._run(self._upgrade(wait))
 
     async def downgrade(self) -> None:
-        """Turn an exclusive hold into a shared one, which lets other readers in."""
+        """Convert an exclusive hold into a shared one, which lets other readers in."""
         self._apply_downgrade(await self._client._call(self._downgrade_request()))
 
     async def release(self) -> None:
@@ -62,7 +62,7 @@ class AsyncHeld(Hold):
         except BaseException:
             # The request may not have been sent.
             with suppress(SimpulError):
-                await self._client._call(request, timeout_s=GIVEN_BACK_WITHIN_S)
+                await self._client._call(request, timeout_s=RELEASE_TIMEOUT_S)
             raise
         self._require_kept()
 
@@ -84,7 +84,7 @@ class AsyncHeld(Hold):
             self._has_cancelled = True
             self._body.cancel(f"the lock on {' and '.join(self.names)} is lost")
 
-    def _tell_if_lost(self) -> None:
+    def _notify_if_lost(self) -> None:
         if not self._loop.is_closed():
             self._loop.call_soon_threadsafe(self._cancel_body_if_lost)
 
@@ -95,14 +95,14 @@ class AsyncHeld(Hold):
         if self._renewal_task is not None:
             self._renewal_task.cancel()
 
-    def _look_at(self, time_s: float) -> None:
+    def _schedule_check(self, time_s: float) -> None:
         """Checks the lock at this time at the latest. It checks often, because an event loop does not count the time
         for which the machine is suspended.
         """
-        wait_s = min(max(time_s - steady_s(), 0.0), _LOOKS_EVERY_S)
-        self._timer = self._loop.call_later(wait_s, self._look)
+        wait_s = min(max(time_s - steady_s(), 0.0), _POLL_INTERVAL_S)
+        self._timer = self._loop.call_later(wait_s, self._check_lease)
 
-    def _look(self) -> None:
+    def _check_lease(self) -> None:
         """Renew the lock if it is time, and cancel the body if it is too late."""
         if self._is_of_parent:
             return
@@ -113,7 +113,7 @@ class AsyncHeld(Hold):
             return
         if self._renewal_task is None and now >= self._renews_at:
             self._renewal_task = self._loop.create_task(self._renew())
-        self._look_at(self._renews_at if self._renewal_task is None else self._stop_at)
+        self._schedule_check(self._renews_at if self._renewal_task is None else self._stop_at)
 
     async def _renew(self) -> None:
         while self._lost is None and steady_s() < self._stop_at:
@@ -126,5 +126,5 @@ class AsyncHeld(Hold):
             else:
                 self._renewal_task, self._renews_at = None, self._renew_at()
                 self._timer.cancel()
-                self._look_at(self._renews_at)
+                self._schedule_check(self._renews_at)
                 return

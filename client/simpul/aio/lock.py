@@ -16,10 +16,10 @@ from simpul.common.name_template import NameTemplate
 from simpul.common.owner import task_owner
 from simpul.errors import LockLost
 from simpul.lock import blocks, reentry
-from simpul.lock.acquired import Acquired, Asker, asker
+from simpul.lock.acquired import Acquired, Caller, current_caller
 from simpul.lock.hold import Hold, LockOptions
 from simpul.lock.lock_admin import is_held
-from simpul.lock.once import begin, has_ended_well, note_done
+from simpul.lock.once import begin, has_succeeded, mark_done
 from simpul.lock.place import Block
 
 Function = TypeVar("Function", bound=Callable[..., Awaitable[Any]])
@@ -44,9 +44,9 @@ class AsyncLock:
 
         Raises LockHeld if the lock is not free within `wait` seconds.
         """
-        return self._acquire_for(asker(task_owner()), reentry.generator_at(sys._getframe(1)))
+        return self._acquire_for(current_caller(task_owner()), reentry.generator_at(sys._getframe(1)))
 
-    async def _acquire_for(self, caller: Asker, generator: Block | None) -> AsyncHeld:
+    async def _acquire_for(self, caller: Caller, generator: Block | None) -> AsyncHeld:
         if self._options.once is not None:
             raise TypeError("`once` needs a block, whose end says that the work is done: use `async with`")
         self._acquired.ask(caller)
@@ -61,9 +61,9 @@ class AsyncLock:
 
         Raises LockLost if there is no such hold, or if it had already ended.
         """
-        return self._release_for(asker(task_owner()))
+        return self._release_for(current_caller(task_owner()))
 
-    async def _release_for(self, caller: Asker) -> None:
+    async def _release_for(self, caller: Caller) -> None:
         if held := self._acquired.to_release(caller, task_owner(), has_blocks=bool(self._entered)):
             return await held.release()
         names = " and ".join(self._options.names)
@@ -73,7 +73,7 @@ class AsyncLock:
         )
 
     async def locked(self) -> bool:
-        """Whether somebody holds the lock now. This takes nothing, and the answer may be out of date at once."""
+        """Whether somebody holds the lock now. This acquires nothing, and the result may be stale immediately."""
         return await self._client._run(is_held(self._options.names))
 
     def __call__(self, *_: object) -> NoReturn:
@@ -111,15 +111,15 @@ class AsyncLock:
         is_ours = held._is_our_cancel(kind)  # async only
         try:
             try:
-                if has_ended_well(kind, error):
-                    await self._client._run(note_done(held))
+                if has_succeeded(kind, error):
+                    await self._client._run(mark_done(held))
             finally:
                 await held.release()
         # blocking only: except LockLost:
         except LockLost as lost:  # async only
             if is_ours:  # async only
                 raise lost from error  # async only
-            # The error of the block says more.
+            # The error of the block is more informative.
             if kind is None:
                 raise
 

@@ -1,4 +1,4 @@
-"""Ends requests of the async client that wait at a silent node."""
+"""Aborts the async client's requests that wait at an unresponsive node."""
 
 from __future__ import annotations
 
@@ -13,15 +13,15 @@ from simpul.transport import silent_nodes
 class SilentNodes:
     """Checks the nodes at which requests wait, in a task that runs only while there are some."""
 
-    def __init__(self, lives: Callable[[str], Awaitable[bool]]) -> None:
-        """`lives` asks a node whether it lives."""
-        self._lives = lives
+    def __init__(self, is_alive: Callable[[str], Awaitable[bool]]) -> None:
+        """`is_alive` probes a node."""
+        self._is_alive = is_alive
         self._waiting: defaultdict[str, set[asyncio.Timeout]] = defaultdict(set)
         self._checking: asyncio.Task[None] | None = None
 
     @asynccontextmanager
     async def watch(self, url: str) -> AsyncIterator[None]:
-        """For as long as a request waits. Raises TimeoutError if the node has fallen silent."""
+        """Watches a request while it waits. Raises TimeoutError if the node becomes unresponsive."""
         async with asyncio.timeout(None) as limit:
             self._waiting[url].add(limit)
             if self._checking is None:
@@ -44,6 +44,6 @@ class SilentNodes:
         while True:
             await asyncio.sleep(silent_nodes.CHECKED_EVERY_S)
             for url in [*self._waiting]:
-                if not await self._lives(url):
+                if not await self._is_alive(url):
                     for limit in self._waiting.get(url, ()):
                         limit.reschedule(0)

@@ -21,7 +21,7 @@ from simpul.errors import FieldInvalid, PayloadTooLarge
 from simpul.queue import settling
 from simpul.queue.execution import Outcome
 from simpul.queue.failure import Failure
-from simpul.queue.message import Attempt, Source, consuming, deliveries, giving_back
+from simpul.queue.message import Attempt, Source, consuming, deliveries, requeue_request
 from simpul.queue.pace import Pace
 from simpul.queue.settling import Success
 from simpul.queue.topic_settings import read_topic
@@ -32,8 +32,8 @@ from simpul.transport.request_id import new_request_id
 WAIT_S = 20.0
 """How many seconds one request waits for messages."""
 FETCHED_AHEAD_S = 0.1
-"""Workers fetch messages for this many seconds of work in advance. So fast handlers never wait for messages, and other
-programs still get their share."""
+"""Workers prefetch messages for this many seconds of work. So fast handlers never wait for messages, and other programs
+still get their share."""
 _ACKS_GATHER_S = 0.02
 """How long an acknowledgement waits for others while fetched messages keep the function busy."""
 STUCK_S = 1.0
@@ -47,7 +47,7 @@ _LOG_STOPPING_AFTER_S = 5.0
 _LAST_ACK_S = 25.0
 """How many seconds a stopping program tries to send its acknowledgements. Kubernetes kills it after 30 s."""
 _PAUSE_S = 1.0
-"""The pause before a refused request is sent again, because the repeat may be refused, too."""
+"""The pause before a rejected request is retried, because the retry may be rejected, too."""
 _CHECK_EVERY_S = 0.1
 """How often running functions are checked for their time limits and for new progress."""
 _EXTENSIONS_AT_ONCE = 256
@@ -149,7 +149,7 @@ class Worker:
             await self._changed.wait()
 
     def _warn_once(self, what: str, error: SimpulError) -> None:
-        """Logs a problem once while it lasts. `Nodes` logs that no node answers, once for all requests."""
+        """Logs a problem once while it lasts. `Nodes` logs that no node responds, once for all requests."""
         if not isinstance(error, NoAnswer) and self._warned.get(what) != error.code:
             self._warned[what] = error.code
             _log.warning(f"{what}: %s", self._source.name, error)
@@ -275,7 +275,7 @@ class Worker:
         if attempt in self._handlers.running():
             self._handlers.interrupt(attempt)
             return
-        for waiting in list(self._handlers.take_back()):
+        for waiting in list(self._handlers.withdraw_waiting()):
             if waiting is attempt:
                 self._handling -= 1
                 self._settle_in_background(self._requeue([attempt]))
@@ -322,7 +322,7 @@ class Worker:
 
     def _withdraw_waiting(self) -> list[Attempt]:
         """The messages whose handling has not begun."""
-        attempts = list(self._handlers.take_back())
+        attempts = list(self._handlers.withdraw_waiting())
         self._handling -= len(attempts)
         return attempts
 
@@ -342,7 +342,7 @@ class Worker:
         """Requeues messages without counting this delivery, because nobody has tried to handle them."""
         for start in range(0, len(attempts), CONSUME_BATCH_MAX):
             batch = attempts[start : start + CONSUME_BATCH_MAX]
-            request = giving_back(self._source, [attempt.message for attempt in batch])
+            request = requeue_request(self._source, [attempt.message for attempt in batch])
             try:
                 await self._client._call(request, timeout_s=_LAST_ACK_S)
             except SimpulError as error:
@@ -437,7 +437,7 @@ class Worker:
             self._extending[attempt] = asyncio.create_task(self._extend_one(attempt))
 
     async def _extend_one(self, attempt: Attempt) -> None:
-        """While Redis is unavailable, this goes on for as long as the delivery is valid."""
+        """While Redis is unavailable, this retries for as long as the delivery is valid."""
         visibility = self._options.visibility
         while attempt in self._hidden_until and not attempt.message.is_settled:
             # A node that hangs must leave time to try another one.
@@ -451,7 +451,7 @@ class Worker:
                 if attempt not in self._hidden_until or attempt.message.is_settled:
                     return
                 if progress is not None and not isinstance(error, NoAnswer):
-                    # A full Redis refuses progress, and the delivery must go on without it.
+                    # A full Redis refuses progress, and the delivery must continue without it.
                     self._sent_progress[attempt] = progress
                     self._warn_once(_NO_PROGRESS, error)
                     continue

@@ -10,10 +10,10 @@ from simpul.blocking.base_client import BaseClient
 
 
 class Atomic(Group):
-    """Operations that are done together or not at all, at the end of the `with` block. Made by `Simpul.atomic`.
+    """Operations that are applied atomically, at the end of the `with` block. Made by `Simpul.atomic`.
 
     All names share a part in braces, as {shop}:orders and {shop}:state. Raises OperationRefused at the end of the block
-    when one of the operations is refused: then none was done.
+    when one of the operations is rejected: then none was applied.
     """
 
     def __init__(self, client: BaseClient) -> None:

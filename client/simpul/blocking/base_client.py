@@ -27,7 +27,7 @@ from simpul.queue.publishing import publisher_of
 from simpul.queue.worker_options import RegisteredWorker
 from simpul.transport import tracing
 from simpul.transport.api_key import find_key
-from simpul.transport.call import GIVEN_BACK_WITHIN_S, LIST_NODES, Answer, Call, Reply, Steps
+from simpul.transport.call import LIST_NODES, RELEASE_TIMEOUT_S, Call, Reply, Result, Steps
 from simpul.transport.certificate_authority import Authority, context_of
 from simpul.transport.nodes import REFRESH_TIMEOUT_S, Headers, nodes_at
 from simpul.transport.response_errors import ConnectionFailed
@@ -77,7 +77,7 @@ class BaseClient:
         self._key = find_key(key)
         self._nodes = nodes_at(urls)
         self._timeout_s = require_seconds(timeout)
-        warn_of_hours("timeout", timeout, "A call takes that long if no node answers.")
+        warn_of_hours("timeout", timeout, "A call takes that long if no node responds.")
         self._headers = Headers(self._nodes, self._key)
         context_of(tls)  # refuses a wrong one now
         self._tls = tls if tls is None or isinstance(tls, ssl.SSLContext) else os.path.abspath(tls)
@@ -119,11 +119,11 @@ class BaseClient:
     @property
     def _state(self) -> _ProcessState:
         process = process_owner()
-        own = self._processes.get(process)
-        if own is None:
+        state = self._processes.get(process)
+        if state is None:
             # Of two threads that come here together, both get the same one.
-            own = self._processes.setdefault(process, _ProcessState(self._headers, self._tls))
-        return own
+            state = self._processes.setdefault(process, _ProcessState(self._headers, self._tls))
+        return state
 
     @property
     def _connections(self) -> Connections:
@@ -138,7 +138,7 @@ class BaseClient:
         return self._state.renewals
 
     def close(self) -> None:
-        """Close the idle connections, and stop asking whether Redis was emptied. You can use the client again
+        """Close the idle connections, and stop polling whether Redis was emptied. You can use the client again
         afterwards.
         """
         for state in self._processes.values():
@@ -166,7 +166,7 @@ class BaseClient:
             with self._state.sending_settings:
                 self._run(self._declared.send(source))
 
-    def _run(self, steps: Steps[Answer]) -> Answer:
+    def _run(self, steps: Steps[Result]) -> Result:
         """Send the requests of `steps`, and return its result. After an interruption they may send some more, to
         release what was granted to them.
         """
@@ -179,14 +179,14 @@ class BaseClient:
                 except SimpulError as error:
                     call = steps.throw(error)
                 except BaseException as interruption:
-                    timeout_s = GIVEN_BACK_WITHIN_S
+                    timeout_s = RELEASE_TIMEOUT_S
                     call = steps.throw(interruption)
                 else:
                     call = steps.send(reply)
         except StopIteration as end:
             return end.value  # type: ignore[no-any-return]
 
-    def _begin_to_watch(self) -> None:
+    def _start_watching(self) -> None:
         state = self._state
         with state.starting:
             # The thread of a client that was just closed does not start another one.
@@ -202,7 +202,7 @@ class BaseClient:
 
     def _send(self, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
         if self._declared.is_watched and self._state.watching is None:
-            self._begin_to_watch()
+            self._start_watching()
         exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
         while True:
             node, connect_timeout_s, response_timeout_s = exchange.begin()
@@ -229,9 +229,9 @@ class BaseClient:
 
 def _watch(client: ref[BaseClient], ended: threading.Event) -> None:
     """Restores the declarations of a client after Redis was emptied, until the client is closed or dropped."""
-    while not ended.wait(declarations.LOOK_EVERY_S) and (own := client()):
-        own._run(own._declared.watch())
-        del own
+    while not ended.wait(declarations.POLL_INTERVAL_S) and (instance := client()):
+        instance._run(instance._declared.watch())
+        del instance
 
 
 clients: WeakSet[BaseClient] = WeakSet()

@@ -1,5 +1,5 @@
 # Made from aio/cached.py by `make generate`; do not edit.
-"""Functions whose results are kept in the cache, for blocking code."""
+"""Cached functions, for blocking code."""
 
 from __future__ import annotations
 
@@ -42,15 +42,15 @@ class Cached(Generic[Arguments, Result]):
         key = self._rules.key(all_args, kwargs)
         if key is None:
             return function_checks.finished(self._function, self._function(*args, **kwargs))
-        found = self._client._run(self._rules.look(key))
-        if found.entry is not None and found.is_enough:
+        found = self._client._run(self._rules.lookup(key))
+        if found.entry is not None and found.is_usable_as_is:
             return found.entry.value  # type: ignore[no-any-return] # read as what the function returns
         try:
             tags = self._rules.tags(all_args, kwargs)  # before the function may change an argument
             value = function_checks.finished(self._function, self._function(*args, **kwargs))
             storing = self._rules.store(key, value, found, tags)
         except BaseException as error:
-            self._client._run(self._rules.finish(key, self._rules.let_others_compute(key, found), found))
+            self._client._run(self._rules.finish(key, self._rules.release_lease(key, found), found))
             if found.entry is not None and isinstance(error, Exception):
                 self._rules.failed(key)
                 return found.entry.value  # type: ignore[no-any-return]

@@ -67,7 +67,7 @@ class Simpul(BaseClient):
         If the lock is lost, `on_lost` is called in a separate thread.
 
         `shared` admits other readers. `reentrant` lets code that runs under the lock take it again. Each thread is
-        its own owner unless you name an `owner`. `metadata` is shown to anyone who looks up the holders.
+        its own owner unless you name an `owner`. `metadata` is shown to anyone who inspects the holders.
 
         `once` names a period, such as "2031-05", in which the block runs only once. After it has ended without an
         error, every later attempt in that period raises AlreadyDone.
@@ -206,10 +206,10 @@ class Simpul(BaseClient):
         """Decorates a function that workers run as jobs of `topic`. Several tasks may share a topic.
 
         Jobs name the task by `name`, by default that of the function. Arguments and results travel as JSON, and are
-        converted to their annotated types. A job is tried again after an error, as the message of `Topic.worker` is.
+        converted to their annotated types. A job is retried after an error, as the message of `Topic.worker` is.
 
         An attempt fails after `time_limit` seconds: a coroutine is cancelled, a child process is killed, and a thread
-        is left behind. A job is kept for `keep` seconds after its end, by default as its topic says; only then does it
+        is abandoned. A job is kept for `keep` seconds after its end, by default as its topic says; only then does it
         have a result. Without child processes, this program runs as many jobs of the topic at a time as the largest
         `concurrency` among its tasks says, by default one.
         """
@@ -254,7 +254,7 @@ class Simpul(BaseClient):
         """Add a job for each call, and the job `then`, which runs once when all of them have ended.
 
         `Task.call` makes the calls. They belong to one `topic`, which you name only for calls that you make yourself.
-        In `then`, `current_job().batch` tells how many have failed.
+        In `then`, `current_job().batch` reports how many have failed.
 
         Up to 1000 jobs share a request. If a later request fails, the earlier jobs run without `then`.
         """
@@ -266,7 +266,7 @@ class Simpul(BaseClient):
     def run_workers(self) -> None:
         """Run the tasks and the functions of `topic.worker` until SIGTERM or Ctrl-C.
 
-        The workers then finish the messages that they are handling, and give back those that they have only fetched.
+        The workers then finish the messages that they are handling, and requeue those that they have only prefetched.
         """
         from simpul.blocking.crew import run_workers  # noqa: PLC0415 - most programs have no workers
 
@@ -277,7 +277,7 @@ class Simpul(BaseClient):
 
         `sort="depth"` puts the topics with most messages first, `sort="oldest"` those whose next message is the oldest,
         `sort="dead"` those with most dead letters, and `sort="running"` those with the longest running delivery. If a
-        part of Redis does not answer, this raises a SimpulError rather than return an incomplete list.
+        part of Redis does not respond, this raises a SimpulError rather than return an incomplete list.
         """
         found, cursor = list[ListedTopic](), None
         while len(found) < max:
@@ -381,7 +381,7 @@ class Simpul(BaseClient):
                 filling.put_unless_there(self._cache_writer, key, value, ttl, type, evictable=evictable)
             )
         except BaseException:
-            self._run(filling.give_back(key, read))
+            self._run(filling.release_lease(key, read))
             raise
 
     def increment(
@@ -463,7 +463,7 @@ class Simpul(BaseClient):
         of memory.
 
         If the function raises an error, the old value is returned if there is one; otherwise the error is raised, and
-        the next caller computes the value. If no node answers, the function runs without the cache. A result that the
+        the next caller computes the value. If no node responds, the function runs without the cache. A result that the
         cache refuses, because it has more than 1 MiB, is returned and logged, and for `ttl` seconds each caller
         computes it.
         """
@@ -471,7 +471,7 @@ class Simpul(BaseClient):
         return cached(self, key, caching, self._cache_writer)
 
     def atomic(self) -> Atomic:
-        """Several operations that are done together or not at all. They are sent at the end of the `with`
+        """A group of operations that are applied atomically. They are sent at the end of the `with`
         block.
         """
         return Atomic(self)

@@ -1,4 +1,4 @@
-"""A pool of connections. A request takes an idle one or opens a new one, and gives it back afterwards."""
+"""A pool of connections. A request takes an idle one or opens a new one, and returns it afterwards."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from simpul.blocking.wire import read, write
 from simpul.transport.call import Call
 from simpul.transport.nodes import Headers
 from simpul.transport.response_errors import ConnectionFailed
-from simpul.transport.silent_nodes import ANSWERS_WITHIN_S, LIVES, is_watched
+from simpul.transport.silent_nodes import LIVENESS_PROBE, PROBE_TIMEOUT_S, is_watched
 
 IDLE_MAX = 64
 """Maximum number of idle connections to one node."""
@@ -30,7 +30,7 @@ class Connections:
         self._headers = headers
         self._tls = tls
         self._idle: _Idle = defaultdict(deque)
-        self._silent_nodes = SilentNodes(self._lives)
+        self._silent_nodes = SilentNodes(self._is_alive)
         # Python warns of sockets that are never closed, and many programs never close their client.
         finalize(self, _close, self._idle)
 
@@ -40,9 +40,9 @@ class Connections:
         call: Call,
         headers: Mapping[str, str],
         connect_timeout_s: float,
-        answer_timeout_s: float,
+        response_timeout_s: float,
     ) -> tuple[int, str | None, bytes]:
-        """Send a request. Returns status, Retry-After and body of the answer. Raises ConnectionFailed.
+        """Send a request. Returns status, Retry-After and body of the response. Raises ConnectionFailed.
 
         After a failure or a 503, no idle connection to this address is used again. They may all lead to one useless
         node behind a balancer, or the balancer may have forgotten them.
@@ -53,34 +53,34 @@ class Connections:
             if not is_reused:
                 connection.connect()
             was_sent = True
-            connection.sock.settimeout(answer_timeout_s)
+            connection.sock.settimeout(response_timeout_s)
             write(connection.sock, url, call, {**self._headers.of(url), **headers})
             with self._silent_nodes.watch(url, connection.sock) if is_watched(call) else nullcontext():
-                answer = read(connection.sock)
+                response = read(connection.sock)
         except (OSError, HTTPException) as error:
             connection.close()
             _close_all(self._idle[url])
             was_reused = is_reused and isinstance(error, (RemoteDisconnected, ConnectionResetError, BrokenPipeError))
             raise ConnectionFailed(error, was_reused=was_reused, was_sent=was_sent) from error
         except BaseException:
-            # The answer to an aborted request must not be read as the answer to the next one.
+            # The response to an aborted request must not be read as the response to the next one.
             connection.close()
             raise
-        if answer.status == 503:
+        if response.status == 503:
             connection.close()
             _close_all(self._idle[url])
-        elif answer.will_close or len(self._idle[url]) >= IDLE_MAX:
+        elif response.will_close or len(self._idle[url]) >= IDLE_MAX:
             connection.close()
         else:
             self._idle[url].append(connection)
-        return answer.status, answer.retry_after, answer.content
+        return response.status, response.retry_after, response.content
 
     def close(self) -> None:
         _close(self._idle)
 
-    def _lives(self, url: str) -> bool:
+    def _is_alive(self, url: str) -> bool:
         try:
-            self.send(url, LIVES, {}, ANSWERS_WITHIN_S, ANSWERS_WITHIN_S)
+            self.send(url, LIVENESS_PROBE, {}, PROBE_TIMEOUT_S, PROBE_TIMEOUT_S)
         except ConnectionFailed as error:
             return error.was_reused  # the node may only have closed an idle connection
         return True

@@ -28,12 +28,12 @@ def _require_no_event_loop() -> None:
 
 
 async def _run(client: BaseClient, workers: list[RegisteredWorker]) -> None:
-    async with async_twin(client) as own:
-        await run_crews([Crew(own, workers, Threads)])
+    async with async_twin(client) as twin:
+        await run_crews([Crew(twin, workers, Threads)])
 
 
 def async_twin(client: BaseClient) -> AsyncSimpul:
     """An async client that shares the nodes and the declarations of a blocking one."""
-    own = AsyncSimpul(client._nodes.urls, key=client._key, timeout=client._timeout_s, tls=client._tls)
-    own._nodes, own._headers, own._declared = client._nodes, client._headers, client._declared
-    return own
+    twin = AsyncSimpul(client._nodes.urls, key=client._key, timeout=client._timeout_s, tls=client._tls)
+    twin._nodes, twin._headers, twin._declared = client._nodes, client._headers, client._declared
+    return twin

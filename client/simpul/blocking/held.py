@@ -11,7 +11,7 @@ from simpul.common.argument_names import explains_arguments
 from simpul.common.clock import steady_s
 from simpul.error import SimpulError
 from simpul.lock.hold import Hold, LockOptions
-from simpul.transport.call import GIVEN_BACK_WITHIN_S, Reply
+from simpul.transport.call import RELEASE_TIMEOUT_S, Reply
 
 ON_LOST_THREAD = "simpul-on-lost"
 
@@ -34,7 +34,7 @@ class Held(Hold):
             self._end_timer = client._timers.at(self._stop_at, self._stop_if_due)
 
     def upgrade(self, wait: float | None = 5.0) -> int:
-        """Turn a shared hold into an exclusive one; returns its new token. Waits up to `wait` seconds for the other
+        """Convert a shared hold into an exclusive one; returns its new token. Waits up to `wait` seconds for the other
         readers.
 
         Raises LockHeld if other readers still hold the lock then, and Deadlock if another reader is already waiting for
@@ -43,7 +43,7 @@ class Held(Hold):
         return self._client._run(self._upgrade(wait))
 
     def downgrade(self) -> None:
-        """Turn an exclusive hold into a shared one, which lets other readers in."""
+        """Convert an exclusive hold into a shared one, which lets other readers in."""
         self._apply_downgrade(self._client._call(self._downgrade_request()))
 
     def release(self) -> None:
@@ -62,7 +62,7 @@ class Held(Hold):
         except BaseException:
             # The request may not have been sent.
             with suppress(SimpulError):
-                self._client._call(request, timeout_s=GIVEN_BACK_WITHIN_S)
+                self._client._call(request, timeout_s=RELEASE_TIMEOUT_S)
             raise
         self._require_kept()
 
@@ -78,14 +78,14 @@ class Held(Hold):
         self._client._renewals.do(self._renew)
 
     def _renew(self) -> None:
-        # Under gevent the threads of the client are greenlets, which go on in a forked child.
+        # Under gevent the threads of the client are greenlets, which keep running in a forked child.
         if self._is_released or self._is_of_parent or self._lost is not None or steady_s() >= self._stop_at:
             return
         try:
             reply = self._client._call(self._renew_request(), timeout_s=self._try_s)
         except SimpulError as error:
             self._apply_failed_renewal(error)
-            self._tell_if_lost()
+            self._notify_if_lost()
             self._renewal_timer = self._client._timers.at(steady_s() + self._renewal_pause_s, self._retry_renewal)
         else:
             self._apply_renewal(reply)
@@ -96,12 +96,12 @@ class Held(Hold):
             return
         if steady_s() >= self._stop_at:
             self._lose_by_time()
-            self._tell_if_lost()
+            self._notify_if_lost()
         else:
             self._end_timer = self._client._timers.at(self._stop_at, self._stop_if_due)
 
-    def _tell_if_lost(self) -> None:
-        # A renewal that was under way during the release is refused. That is no loss.
+    def _notify_if_lost(self) -> None:
+        # A renewal that was in flight during the release is rejected. That does not mean that the lock was lost.
         if self._lost is None or self._is_released or self.lost.is_set():
             return
         self.lost.set()

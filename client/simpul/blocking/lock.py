@@ -17,10 +17,10 @@ from simpul.common.name_template import NameTemplate
 from simpul.common.owner import thread_owner
 from simpul.errors import LockLost
 from simpul.lock import blocks, reentry
-from simpul.lock.acquired import Acquired, Asker, asker
+from simpul.lock.acquired import Acquired, Caller, current_caller
 from simpul.lock.hold import Hold, LockOptions
 from simpul.lock.lock_admin import is_held
-from simpul.lock.once import begin, has_ended_well, note_done
+from simpul.lock.once import begin, has_succeeded, mark_done
 from simpul.lock.place import Block
 
 Function = TypeVar("Function", bound=Callable[..., Any])
@@ -43,9 +43,9 @@ class Lock:
 
         Raises LockHeld if the lock is not free within `wait` seconds.
         """
-        return self._acquire_for(asker(thread_owner()), reentry.generator_at(sys._getframe(1)))
+        return self._acquire_for(current_caller(thread_owner()), reentry.generator_at(sys._getframe(1)))
 
-    def _acquire_for(self, caller: Asker, generator: Block | None) -> Held:
+    def _acquire_for(self, caller: Caller, generator: Block | None) -> Held:
         if self._options.once is not None:
             raise TypeError("`once` needs a block, whose end says that the work is done: use `with`")
         self._acquired.ask(caller)
@@ -59,9 +59,9 @@ class Lock:
 
         Raises LockLost if there is no such hold, or if it had already ended.
         """
-        return self._release_for(asker(thread_owner()))
+        return self._release_for(current_caller(thread_owner()))
 
-    def _release_for(self, caller: Asker) -> None:
+    def _release_for(self, caller: Caller) -> None:
         if held := self._acquired.to_release(caller, thread_owner(), has_blocks=bool(self._entered)):
             return held.release()
         names = " and ".join(self._options.names)
@@ -71,7 +71,7 @@ class Lock:
         )
 
     def locked(self) -> bool:
-        """Whether somebody holds the lock now. This takes nothing, and the answer may be out of date at once."""
+        """Whether somebody holds the lock now. This acquires nothing, and the result may be stale immediately."""
         return self._client._run(is_held(self._options.names))
 
     def __call__(self, *_: object) -> NoReturn:
@@ -107,12 +107,12 @@ class Lock:
             return
         try:
             try:
-                if has_ended_well(kind, error):
-                    self._client._run(note_done(held))
+                if has_succeeded(kind, error):
+                    self._client._run(mark_done(held))
             finally:
                 held.release()
         except LockLost:
-            # The error of the block says more.
+            # The error of the block is more informative.
             if kind is None:
                 raise
 

@@ -65,17 +65,17 @@ class Publisher:
         self._waiting: deque[_Publishing] = deque()
 
     def publish(self, message: OutgoingMessage) -> Published:
-        own = _Publishing(message)
+        publishing = _Publishing(message)
         if self._waiting or self._sending.locked() or not self._alone.acquire(blocking=False):
-            self._waiting.append(own)
+            self._waiting.append(publishing)
             if not self._sending.locked():
                 self._start_sending()
         else:
             try:
-                self._send(Batcher(self._topic), [own])
+                self._send(Batcher(self._topic), [publishing])
             finally:
                 self._alone.release()
-        return own.result()
+        return publishing.result()
 
     def _start_sending(self) -> None:
         try:
@@ -84,7 +84,7 @@ class Publisher:
             self._send_all()
 
     def _send_all(self) -> None:
-        # A message that came just before the release has started no thread, so this looks again.
+        # A message that came just before the release has started no thread, so this checks again.
         while self._waiting and self._sending.acquire(blocking=False):
             try:
                 batcher: Batcher[_Publishing] = Batcher(self._topic)
@@ -104,5 +104,5 @@ class Publisher:
         except SimpulError as refusal:
             batcher.refused(batch, refusal)
         except Exception as error:
-            for one in batch:
-                one.refused(error)
+            for publishing in batch:
+                publishing.refused(error)

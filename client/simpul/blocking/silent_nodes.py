@@ -1,4 +1,4 @@
-"""Ends requests of the blocking client that wait at a silent node."""
+"""Aborts the blocking client's requests that wait at an unresponsive node."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ from simpul.transport import silent_nodes
 
 
 class _Waiting:
-    """A request that waits for its answer."""
+    """A request that waits for its response."""
 
     def __init__(self, connection: socket.socket) -> None:
         self._connection = connection
         self.is_ended = False
 
     def end(self) -> None:
-        """Let the thread that reads the answer fail."""
+        """Make the thread that reads the response fail."""
         self.is_ended = True
         with suppress(OSError):  # the connection has just been closed
             # The method of a TLS socket would change the object while the other thread uses it.
@@ -30,16 +30,16 @@ class _Waiting:
 class SilentNodes:
     """Checks the nodes at which requests wait, in a thread that ends when there are none."""
 
-    def __init__(self, lives: Callable[[str], bool]) -> None:
-        """`lives` asks a node whether it lives."""
-        self._lives = lives
+    def __init__(self, is_alive: Callable[[str], bool]) -> None:
+        """`is_alive` probes a node."""
+        self._is_alive = is_alive
         self._waiting: defaultdict[str, set[_Waiting]] = defaultdict(set)
         self._changing = threading.Lock()
         self._is_running = False
 
     @contextmanager
     def watch(self, url: str, connection: socket.socket) -> Iterator[None]:
-        """For as long as a request waits. Raises TimeoutError if the node has fallen silent."""
+        """Watches a request while it waits. Raises TimeoutError if the node becomes unresponsive."""
         waiting = _Waiting(connection)
         with self._changing:
             self._waiting[url].add(waiting)
@@ -67,7 +67,7 @@ class SilentNodes:
             if not urls:
                 return
             for url in urls:
-                if not self._lives(url):
+                if not self._is_alive(url):
                     self._end(url)
 
     def _end(self, url: str) -> None:

@@ -40,8 +40,8 @@ class Job(Generic[Result]):
         """What the function has returned. Waits up to `wait` seconds for the end of the job, by default without a
         limit. You can ask as often as you like while the job is kept.
 
-        Raises JobFailed, JobCancelled, or JobPending if the job goes on. Raises MessageNotKept or MessageUnknown if
-        neither the task nor the topic has a `keep`, or that time is over.
+        Raises JobFailed, JobCancelled, or JobPending if the job is still pending. Raises MessageNotKept or
+        MessageUnknown if neither the task nor the topic has a `keep`, or that time is over.
         """
         result: Result = self._topic._client._run(jobs.result(self._topic, self.id, wait, self._kind))
         return result
@@ -53,10 +53,10 @@ class Job(Generic[Result]):
         return self._topic._client._run(jobs.status(self._topic, self.id))
 
     def cancel(self) -> bool:
-        """End the job, so that it never begins again. Returns False if it had ended before.
+        """Cancel the job, so that it never starts again. Returns False if it had ended before.
 
-        If its function runs, the worker learns of this within a second, and stops it as far as it can. A function that
-        returns all the same has done the job.
+        If its function is running, the worker is notified within a second, and stops it as far as it can. A function
+        that returns anyway has completed the job.
         """
         try:
             return self._topic.cancel(self.id)
@@ -138,15 +138,15 @@ def enqueue(topic: Topic[Any], call: TaskCall, options: JobOptions, kind: Any) -
 
 
 def batch(calls: Iterable[TaskCall], then: TaskCall, topic: Topic[Any] | None) -> Batch:
-    every = [then, *calls]
-    for call in every:
+    all_calls = [then, *calls]
+    for call in all_calls:
         if not isinstance(call, TaskCall):
-            raise TypeError(f"{call!r} is no call of a task: make one as in resize.call('a.png'), not with enqueue")
+            raise TypeError(f"{call!r} is not a task call: create one as in resize.call('a.png'), not with enqueue")
         topic = topic or vars(call).get("origin", (None,))[0]
     if topic is None:
         raise TypeError("batch: name the `topic` of calls that no task has made")
     messages, kinds = list[OutgoingMessage](), list[Any]()
-    for call in every:
+    for call in all_calls:
         origin: _Origin = vars(call).get("origin") or _Origin(topic, {}, None)
         if origin.topic.name != topic.name:
             raise ValueError(f"A batch has one topic, here {topic.name}, and {call.task} has {origin.topic.name}")
@@ -169,9 +169,9 @@ def task(
 
     def decorate(function: Callable[Arguments, Result]) -> Task[Arguments, Result]:
         function_checks.require_blocking(function)
-        own = TaskFunction(function, name_of_task(function, name), time_limit)
-        tasks_of(topic, concurrency).add(own)
-        return Task(topic, own, {"keep": keep})
+        task_function = TaskFunction(function, name_of_task(function, name), time_limit)
+        tasks_of(topic, concurrency).add(task_function)
+        return Task(topic, task_function, {"keep": keep})
 
     return decorate
 

@@ -16,7 +16,7 @@ from collections.abc import Callable
 from simpul.common.clock import steady_s
 
 _log = logging.getLogger("simpul")
-_LOOKS_EVERY_S = 1.0
+_POLL_INTERVAL_S = 1.0
 """The longest wait of the timer thread, because a wait does not count the time for which the machine is suspended."""
 _CANCELLED_MIN = 100
 """Up to this number, cancelled timers are only removed when they are due."""
@@ -64,7 +64,7 @@ class Timers:
                     timer.action = None
                     self._cancelled += 1
             if self._cancelled > max(len(self._due) // 2, _CANCELLED_MIN):
-                self._due = [one for one in self._due if one[2].action is not None]
+                self._due = [entry for entry in self._due if entry[2].action is not None]
                 heapq.heapify(self._due)
                 self._cancelled = 0
 
@@ -72,8 +72,8 @@ class Timers:
         while True:
             with self._changed:
                 while not self._due or self._due[0][0] > steady_s():
-                    left_s = self._due[0][0] - steady_s() if self._due else _LOOKS_EVERY_S
-                    self._changed.wait(min(max(left_s, 0), _LOOKS_EVERY_S))
+                    left_s = self._due[0][0] - steady_s() if self._due else _POLL_INTERVAL_S
+                    self._changed.wait(min(max(left_s, 0), _POLL_INTERVAL_S))
                 _, _, timer = heapq.heappop(self._due)
                 action, timer.action = timer.action, None
                 self._cancelled -= action is None
@@ -123,4 +123,4 @@ def _do(action: Callable[[], None]) -> None:
     try:
         action()
     except Exception:
-        _log.exception("an error in the background of the client")
+        _log.exception("error in a background thread of the client")

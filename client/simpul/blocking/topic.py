@@ -65,7 +65,7 @@ class Message(Delivered[Data]):
         count_attempt: bool = True,
         traceback: str | None = None,
     ) -> None:
-        """Give the message back. It is delivered again after `delay` seconds, or after the back-off of its topic.
+        """Requeue the message. It is delivered again after `delay` seconds, or after the back-off of its topic.
 
         `error` describes what went wrong. Up to 2 000 characters are kept with the message, also when it becomes a dead
         letter. A dead letter keeps the end of the `traceback`, too. With `count_attempt=False`, this delivery does not
@@ -76,8 +76,8 @@ class Message(Delivered[Data]):
         )
 
     def extend(self, visibility: float, *, progress: Any = None) -> None:
-        """Keep the message hidden from other consumers for at least `visibility` seconds from now. Use `nack` to give
-        it back.
+        """Keep the message hidden from other consumers for at least `visibility` seconds from now. Use `nack` to
+        requeue it.
 
         `progress` is a value that `find` and the console show. Raises JobCancelled if the message is cancelled: stop
         its work, and call `nack`.
@@ -188,11 +188,11 @@ class Topic(Generic[Data]):
         programs handle, set the `concurrency` of the topic.
 
         A message is acknowledged when the function returns, or when it raises AlreadyDone. If it raises another error,
-        the message is tried again after 1, 2, 4... seconds, or after the topic's `backoff`, up to `max_deliveries`
+        the message is retried after 1, 2, 4... seconds, or after the topic's `backoff`, up to `max_deliveries`
         times (5). The message is hidden from other consumers for `visibility` seconds, by default that of `topic()` or
         else 60. This is extended while the function runs. Call `Simpul.run_workers` to start the workers.
 
-        `time_limit`, cancels and `current_job` work as for a task.
+        `time_limit`, cancellation and `current_job` work as for a task.
         """
         options = options_of(self, concurrency, visibility, time_limit)
 
@@ -233,7 +233,7 @@ class Topic(Generic[Data]):
         return self._client._run(settling.ack_many(self, messages))
 
     def give_back(self, messages: Iterable[Message[Data]]) -> None:
-        """Give back messages whose handling has not begun. Each returns to its old place, and this delivery does not
+        """Requeue messages whose handling has not started. Each returns to its old position, and this delivery does not
         count.
         """
         self._client._run(settling.give_back(self, messages))
@@ -251,7 +251,7 @@ class Topic(Generic[Data]):
         self._client._call(topic_status.pause(self, False, False))
 
     def peek(self, state: State = "ready", max: int = 20, *, offset: int = 0) -> list[Peeked]:
-        """Look at up to 100 messages in one state without taking them. `offset` skips the first ones.
+        """Read up to 100 messages in one state without taking them. `offset` skips the first ones.
 
         Dead letters have a `reason`, the last `error`, and the time at which they became dead letters.
         """
@@ -268,9 +268,9 @@ class Topic(Generic[Data]):
         return topic_admin.found(response, self._kind)
 
     def cancel(self, id: str) -> bool:
-        """End a message in any state, so that it is never delivered again. Returns False if it had ended before.
+        """Cancel a message in any state, so that it is never delivered again. Returns False if it had ended before.
 
-        A worker that is handling it learns of this within a second. Raises MessageUnknown if there is no such message.
+        A worker that is handling it is notified within a second. Raises MessageUnknown if there is no such message.
         """
         return self._client._run(jobs.cancelling(self, id))
 

@@ -1,7 +1,7 @@
-"""One request and its answer on a connection.
+"""One HTTP request and its response on a connection.
 
-http.client writes head and body apart, and reads headers with the parser for mail. That costs more than all else in a
-call. So the usual answer of a node is read here, and only the others are left to http.client.
+http.client writes head and body separately, and parses headers with the email parser. That dominates the cost of a
+call. So a node's usual response is parsed here, and only the others are left to http.client.
 """
 
 from __future__ import annotations
@@ -24,15 +24,15 @@ _USUAL_HEAD = re.compile(
 _NOT_IN_PATH = re.compile(r"[^!-~]")
 
 
-class Answer(NamedTuple):
+class Response(NamedTuple):
     status: int
     retry_after: str | None
     content: bytes
     will_close: bool
 
 
-class _Begun(NamedTuple):
-    """Stands for a socket whose first bytes have been looked at."""
+class _PeekedSocket(NamedTuple):
+    """Wraps a socket whose first bytes have been peeked at."""
 
     file: BufferedReader
 
@@ -53,13 +53,13 @@ def write(connection: socket.socket, url: str, call: Call, headers: Mapping[str,
     connection.sendall(head.encode("latin-1") + call.body)
 
 
-def read(connection: socket.socket) -> Answer:
+def read(connection: socket.socket) -> Response:
     """Raises OSError or HTTPException."""
     with connection.makefile("rb") as file:
-        begun = file.peek()
-        head = _USUAL_HEAD.match(begun)
-        if head and len(begun) == head.end() + int(head[1]):
-            return Answer(200, None, begun[head.end() :], False)
-        with HTTPResponse(cast(socket.socket, _Begun(file))) as answer:
-            answer.begin()
-            return Answer(answer.status, answer.getheader("Retry-After"), answer.read(), answer.will_close)
+        peeked = file.peek()
+        head = _USUAL_HEAD.match(peeked)
+        if head and len(peeked) == head.end() + int(head[1]):
+            return Response(200, None, peeked[head.end() :], False)
+        with HTTPResponse(cast(socket.socket, _PeekedSocket(file))) as response:
+            response.begin()
+            return Response(response.status, response.getheader("Retry-After"), response.read(), response.will_close)

@@ -43,7 +43,7 @@ class Entry(NamedTuple):
     """For the `if_version` of a later put."""
 
 
-class _Answer(msgspec.Struct):
+class _ReadResponse(msgspec.Struct):
     """The reply to a read, whether or not there is a value."""
 
     value: msgspec.Raw
@@ -56,13 +56,13 @@ class _Answer(msgspec.Struct):
 
 class Read:
     def __init__(self, body: bytes, kind: Any = None) -> None:
-        answer = msgspec.json.decode(body, type=_Answer)
-        self.entry = Entry(decode(answer.value, kind), answer.version) if answer.found else None
-        self.fill_token = answer.fill_token
+        response = msgspec.json.decode(body, type=_ReadResponse)
+        self.entry = Entry(decode(response.value, kind), response.version) if response.found else None
+        self.fill_token = response.fill_token
         """Set if this caller should compute the value."""
-        self.is_filling = answer.filling_ms is not None
+        self.is_filling = response.filling_ms is not None
         """Whether another caller is computing the value now."""
-        self.is_stale = answer.stale
+        self.is_stale = response.stale
         """Whether the value has expired."""
 
 
@@ -130,16 +130,16 @@ def invalidate(keys: Sequence[str], tag: str | None = None, prefix: str | None =
         raise TypeError("invalidate: name keys, or a tag, or a prefix")
     removed, left = 0, list(keys)
     while True:
-        asked, left = left[:INVALIDATE_BATCH_MAX], left[INVALIDATE_BATCH_MAX:]
-        # With an id, a node that hung does not carry out the request after another node has done so. It would remove
+        batch, left = left[:INVALIDATE_BATCH_MAX], left[INVALIDATE_BATCH_MAX:]
+        # With an id, a node that hung does not execute the request after another node has done so. It would remove
         # values that were stored in the meantime.
-        request_id = new_request_id() if asked else None
+        request_id = new_request_id() if batch else None
         reply = yield call(
-            InvalidateRequest(keys=asked or None, tag=tag and fitted(tag), prefix=prefix, request_id=request_id)
+            InvalidateRequest(keys=batch or None, tag=tag and fitted(tag), prefix=prefix, request_id=request_id)
         )
-        answer = msgspec.json.decode(reply.body, type=Invalidated)
-        removed += answer.invalidated
-        if not left and not answer.more:
+        response = msgspec.json.decode(reply.body, type=Invalidated)
+        removed += response.invalidated
+        if not left and not response.more:
             return removed
 
 
@@ -149,13 +149,13 @@ def remove_version(key: str, version: int) -> Call:
 
 
 def put_absence(key: str, ttl: float, fill_token: str) -> PutRequest:
-    """Store that there is no value, so that nobody waits for one. For a caller with the right to compute it."""
+    """Store that there is no value, so that nobody waits for one. For a caller that holds the fill lease."""
     return PutRequest(key=key, negative_ttl_ms=to_ms(ttl), fill_token=fill_token, request_id=new_request_id())
 
 
-def give_back(key: str, fill_token: str) -> Call:
-    """End the right to compute a value, so that another caller gets it. The node raises FillSuperseded if this caller
-    no longer has it.
+def release_lease(key: str, fill_token: str) -> Call:
+    """Release the fill lease, so that another caller gets it. The node raises FillSuperseded if this caller no longer
+    holds it.
     """
     return call(InvalidateRequest(key=key, fill_token=fill_token))
 
@@ -196,17 +196,17 @@ def version_of(body: bytes) -> int:
 def get_many(keys: Iterable[str], kind: Any, *, strong: bool) -> Steps[dict[str, Any]]:
     """Reads several values. Returns those that exist, by key."""
     found, left = dict[str, Any](), list(dict.fromkeys(require_list("keys", keys)))
-    at_once = GET_MANY_MAX
+    batch_size = GET_MANY_MAX
     while left:
-        asked = left[:at_once]
+        batch = left[:batch_size]
         try:
-            reply = yield call(GetManyRequest(keys=asked, consistency="strong" if strong else None))
+            reply = yield call(GetManyRequest(keys=batch, consistency="strong" if strong else None))
         except FieldInvalid as error:
-            if error.fields.get("field") != "keys" or len(asked) == 1:
+            if error.fields.get("field") != "keys" or len(batch) == 1:
                 raise
-            at_once = len(asked) // 2  # their values are too large for one answer
+            batch_size = len(batch) // 2  # their values are too large for one response
             continue
-        del left[:at_once]
+        del left[:batch_size]
         entries = msgspec.json.decode(reply.body, type=GetManyDone).entries
-        found |= {key: decode(one.value, kind) for key, one in zip(asked, entries, strict=True) if one.found}
+        found |= {key: decode(entry.value, kind) for key, entry in zip(batch, entries, strict=True) if entry.found}
     return found

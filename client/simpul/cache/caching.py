@@ -24,8 +24,8 @@ from simpul.error import NoAnswer, SimpulError
 from simpul.errors import FillSuperseded, VersionMismatch
 from simpul.transport.call import Call, Reply, Steps
 
-AWAY_S = 5.0
-"""How many seconds a function works without the cache after no node has answered. This saves time, because a request to
+BYPASS_S = 5.0
+"""How many seconds a function bypasses the cache after no node has responded. This saves time, because a request to
 a node that hangs takes seconds."""
 _MARGIN = 2.0
 """If a function took longer than its lease, the next lease is this many times as long as the function took."""
@@ -61,17 +61,17 @@ class Found:
     """Whether that value has expired."""
     fill_token: str | None = None
     """Set if this caller should compute the value."""
-    asked_at: float = 0.0
+    read_at: float = 0.0
     """When the cache was read, by `steady_s`."""
     lease_s: float = 0.0
     """How many seconds from then on no other caller computes the value."""
     is_filling: bool = False
     """Whether another caller is computing the value, and there is no usable one until then."""
-    misfit: int = 0
+    incompatible_version: int = 0
     """Version of a value that does not fit the function's return type, for example because that type was changed."""
 
     @property
-    def is_enough(self) -> bool:
+    def is_usable_as_is(self) -> bool:
         """Whether the value can be returned as it is, so that nothing need be computed."""
         return self.entry is not None and self.fill_token is None
 
@@ -86,14 +86,14 @@ class CachedFunction:
         self._lease_s = caching.compute
         """How many seconds others wait for a result. This grows if the function takes longer."""
         self._function = function
-        self._away_until = 0.0
-        self._silent_until = 0.0
+        self._bypass_until = 0.0
+        self._log_muted_until = 0.0
         """Until when errors of the cache are not logged again."""
 
     @cached_property
     def _kind(self) -> Any:
         """The return type, to which cached values are converted. Its class may be defined below the function."""
-        return _returned(self._function)
+        return _return_type(self._function)
 
     def key(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> str | None:
         """None if the result of this call cannot be cached."""
@@ -102,85 +102,86 @@ class CachedFunction:
     def tags(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> list[str]:
         return [tag.fill(args, kwargs) for tag in self._tags]
 
-    def look(self, key: str) -> Steps[Found]:
+    def lookup(self, key: str) -> Steps[Found]:
         """Reads the value. If another caller is computing it, waits for that. Finds nothing while the cache is
         unavailable.
         """
-        if steady_s() < self._away_until:
+        if steady_s() < self._bypass_until:
             return Found()
         try:
             found = yield from self._read(key)
-            is_misfit = found.misfit > 0
-            if is_misfit:
+            is_incompatible = found.incompatible_version > 0
+            if is_incompatible:
                 # Only a put with a lease is refused after a removal, and a lease is granted only without a fresh value.
                 with suppress(VersionMismatch):
-                    yield _optional(cache_calls.remove_version(key, found.misfit))
+                    yield _optional(cache_calls.remove_version(key, found.incompatible_version))
                 found = yield from self._read(key, strong=True)
             if found.is_filling:
-                found = yield from self._read(key, strong=is_misfit, waits=True)
+                found = yield from self._read(key, strong=is_incompatible, waits=True)
         except SimpulError as error:
-            self._not_done(key, error)
+            self._on_cache_error(key, error)
             return Found()
         return found
 
     def _read(self, key: str, *, strong: bool = False, waits: bool = False) -> Steps[Found]:
-        """`waits`: another caller is computing the value. Only then may the answer take longer than usual; otherwise a
-        slow answer means that the node hangs."""
+        """`waits`: another caller is computing the value. Only then may the response take longer than usual; otherwise
+        a slow response means that the node hangs."""
         stale, lease_s = self._caching.stale, self._lease_s
         call = cache_calls.get(key, strong=strong, stale=stale, fill=lease_s, wait=lease_s if waits else 0)
         reply = yield _optional(call)
         try:
             read = cache_calls.Read(reply.body, self._kind)
         except ValueError as error:
-            _log.warning("%s is computed anew: the value in the cache does not fit: %s", key, error)
+            _log.warning("%s is recomputed: the cached value does not match the return type: %s", key, error)
             read = cache_calls.Read(reply.body)
             version = read.entry.version if read.entry else 0
-            return Found(None, False, read.fill_token, reply.sent_at, lease_s, misfit=version)
+            return Found(None, False, read.fill_token, reply.sent_at, lease_s, incompatible_version=version)
         return Found(read.entry, read.is_stale, read.fill_token, reply.sent_at, lease_s, read.is_filling)
 
     def store(self, key: str, value: Any, found: Found, tags: Sequence[str]) -> Steps[Reply] | None:
         """Without a lease, nothing is stored: the key or a tag may have been invalidated during the computation."""
         if found.fill_token is None:
             return None
-        how = self._caching
+        options = self._caching
         request = cache_calls.put_request(
-            key, value, ttl=how.ttl, stale=how.stale, tags=tags, fill_token=found.fill_token
+            key, value, ttl=options.ttl, stale=options.stale, tags=tags, fill_token=found.fill_token
         )
         return self._write(request)
 
     def _write(self, request: PutRequest) -> Steps[Reply]:
         return self._writer.write(request, evictable=True, is_optional=True)
 
-    def let_others_compute(self, key: str, found: Found) -> Steps[Reply] | None:
+    def release_lease(self, key: str, found: Found) -> Steps[Reply] | None:
         """Let another caller compute the value after the function has failed. One of the callers that wait for the
         result is woken.
 
-        While there is an expired value, nobody waits. Then the right to compute is kept until it expires, so that a
-        function that always fails is not called all the time. But if the right may last longer than that value, callers
-        would wait for nothing.
+        While there is a stale value, nobody waits. Then the lease is kept until it expires, so that a function that
+        always fails is not called constantly. But if the lease may outlast that value, callers would wait in vain.
         """
-        if found.fill_token is None or steady_s() >= found.asked_at + found.lease_s:
+        if found.fill_token is None or steady_s() >= found.read_at + found.lease_s:
             return None
         if found.is_stale and self._caching.stale >= found.lease_s:
             return None
-        return _send_optional(cache_calls.give_back(key, found.fill_token))
+        return _send_optional(cache_calls.release_lease(key, found.fill_token))
 
     def finish(self, key: str, steps: Steps[Reply] | None, found: Found) -> Steps[None]:
-        """Sends what `store` or `let_others_compute` returned."""
+        """Sends what `store` or `release_lease` returned."""
         if steps is None:
             return
         try:
             yield from steps
         except FillSuperseded:
             # The key was written or removed in the meantime, so this value may be out of date for others.
-            self._learn_from(key, steady_s() - found.asked_at, found)
+            self._adjust_lease(key, steady_s() - found.read_at, found)
         except SimpulError as error:
-            self._not_done(key, error)
+            self._on_cache_error(key, error)
             if found.fill_token is not None and error.code and error.retry != "same-id":
-                yield from self._let_go(key, found.fill_token, will_be_refused_again=error.retry == "no")
+                yield from self._release_after_rejection(
+                    key, found.fill_token, will_be_refused_again=error.retry == "no"
+                )
 
-    def _let_go(self, key: str, fill_token: str, *, will_be_refused_again: bool) -> Steps[None]:
-        """Ends the right to compute a value whose result was refused, for example because it is too large. Otherwise
+    def _release_after_rejection(self, key: str, fill_token: str, *, will_be_refused_again: bool) -> Steps[None]:
+        """Releases the lease on a value whose result was rejected, for example because it is too large. Otherwise
         others would wait for it.
         """
         with suppress(SimpulError):
@@ -188,33 +189,31 @@ class CachedFunction:
                 # Then every caller computes it, and none waits for another.
                 yield from self._write(cache_calls.put_absence(key, self._caching.ttl, fill_token))
             else:
-                yield _optional(cache_calls.give_back(key, fill_token))
+                yield _optional(cache_calls.release_lease(key, fill_token))
 
-    def _not_done(self, key: str, error: SimpulError) -> None:
-        """Handles an error of the cache: it did not answer, or refused the request.
+    def _on_cache_error(self, key: str, error: SimpulError) -> None:
+        """Handles a cache error: no node responded, or the request was rejected.
 
-        A refusal comes at once, and other values may still be readable. So the function goes on without the cache only
-        after requests that were not answered.
+        A rejection is immediate, and other values may still be readable. So the function bypasses the cache only after
+        requests that got no response.
         """
         now = steady_s()
         if error.retry == "same-id" or isinstance(error, NoAnswer):
-            self._away_until = now + AWAY_S
-        if now >= self._silent_until:
-            self._silent_until = now + AWAY_S
+            self._bypass_until = now + BYPASS_S
+        if now >= self._log_muted_until:
+            self._log_muted_until = now + BYPASS_S
             _log.warning("%s is computed without the cache: %s", key, error)
 
-    def _learn_from(self, key: str, took_s: float, found: Found) -> None:
+    def _adjust_lease(self, key: str, took_s: float, found: Found) -> None:
         """Makes the next lease longer if the function took longer than this one. Its result cannot be stored, because
         the key may have been invalidated after the lease ended."""
         if took_s < found.lease_s:
             return
         if took_s >= FILL_S_MAX:
-            advice = f"No result is waited for that takes {FILL_S_MAX:g} s: compute it elsewhere, and put() it."
+            advice = f"Callers wait at most {FILL_S_MAX:g} s for a result: compute it elsewhere, and put() it."
         else:
             self._lease_s = max(self._lease_s, min(took_s * _MARGIN, FILL_S_MAX))
-            advice = (
-                f"The next one may take {self._lease_s:.3g} s. Say so from the beginning: compute={self._lease_s:.3g}."
-            )
+            advice = f"The next one may take {self._lease_s:.3g} s. Declare that with compute={self._lease_s:.3g}."
         _log.warning(
             "%s is not cached: the function took %.3g s, and had %.3g s. %s", key, took_s, found.lease_s, advice
         )
@@ -232,7 +231,7 @@ def _send_optional(call: Call) -> Steps[Reply]:
     return (yield _optional(call))
 
 
-def _returned(function: Callable[..., Any]) -> Any:
+def _return_type(function: Callable[..., Any]) -> Any:
     """The annotated return type of a function, or None. Its other annotations need not exist at run time."""
     annotated = inspect.unwrap(function.func if isinstance(function, partial) else function)
     if not inspect.isfunction(getattr(annotated, "__func__", annotated)):

@@ -23,10 +23,10 @@ def changes(versions: Mapping[str, int], wait: float | None, kind: Any) -> Steps
     changed: dict[str, Entry | None] = {}
     while True:
         for start in range(0, len(keys), GET_MANY_MAX):
-            asked = {key: versions[key] for key in keys[start : start + GET_MANY_MAX]}
-            reply = yield _waiting(asked, min(left_s, FILL_S_MAX))
-            for one in msgspec.json.decode(reply.body, type=ChangedValues).changed:
-                changed[one.key] = Entry(decode(one.value, kind), one.version) if one.version else None
+            batch = {key: versions[key] for key in keys[start : start + GET_MANY_MAX]}
+            reply = yield _waiting(batch, min(left_s, FILL_S_MAX))
+            for change in msgspec.json.decode(reply.body, type=ChangedValues).changed:
+                changed[change.key] = Entry(decode(change.value, kind), change.version) if change.version else None
         left_s = ends_at - steady_s()
         if changed or not keys or left_s < 0.001:
             return changed

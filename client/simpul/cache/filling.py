@@ -1,4 +1,4 @@
-"""The requests of `get_or_put`: one caller in the cluster makes a missing value, and the others wait for it."""
+"""The requests of `get_or_put`: one caller in the cluster computes a missing value, and the others wait for it."""
 
 from __future__ import annotations
 
@@ -21,13 +21,13 @@ def require_compute(seconds: float) -> None:
 
 
 def value_or_lease(key: str, compute_s: float, kind: Any, *, strong: bool) -> Steps[Read]:
-    """Only the second read waits, so that a slow answer to the first one means that the node hangs."""
+    """Only the second read waits, so that a slow response to the first one means that the node hangs."""
     require_compute(compute_s)
     read = Read((yield cache_calls.get(key, strong=strong, fill=compute_s)).body, kind)
     if read.is_filling:
         read = Read((yield cache_calls.get(key, strong=strong, fill=compute_s, wait=compute_s)).body, kind)
     if read.entry is not None:
-        yield from give_back(key, read)  # a value of `cached` may come with a lease to renew it early
+        yield from release_lease(key, read)  # a value of `cached` may come with a lease to renew it early
     return read
 
 
@@ -43,8 +43,8 @@ def put_unless_there(
     return value
 
 
-def give_back(key: str, read: Read) -> Steps[None]:
-    """Lets the next caller make the value. If that fails, the lease ends by itself."""
+def release_lease(key: str, read: Read) -> Steps[None]:
+    """Lets the next caller compute the value. If that fails, the lease expires."""
     if read.fill_token is not None:
         with suppress(SimpulError):
-            yield cache_calls.give_back(key, read.fill_token)._replace(is_optional=True)
+            yield cache_calls.release_lease(key, read.fill_token)._replace(is_optional=True)

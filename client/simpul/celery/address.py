@@ -84,7 +84,7 @@ def _key_in(login: str) -> str:
     key = unquote(password or user)
     if key and "simpul_" not in key:
         raise ImproperlyConfigured(
-            "The password in a simpul:// URL is no API key: those begin with simpul_. "
+            "The password in a simpul:// URL is not an API key: those begin with simpul_. "
             "Leave out that of Redis or RabbitMQ, or make a key with `simpul keys create`."
         )
     return key

@@ -40,7 +40,7 @@ _WAIT_S = 60.0
 _SHORT_WAIT_S = 1.0
 """How long one request waits if there is more to do: other results, or an `on_interval`."""
 _OUTAGE_S = 120.0
-"""For how many seconds a write or a wait is tried again. A failover of Redis takes less."""
+"""For how many seconds a write or a wait is retried. A failover of Redis takes less."""
 _CHORD_S = 7 * 24 * 3600.0
 """How much longer than a result the parts of an unfinished chord are kept. A short expiry must not end a long chord."""
 _TTL_S_MAX = 365 * 24 * 3600.0
@@ -103,7 +103,7 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
 
     def meta_from_decoded(self, meta: Meta) -> Any:
         if keys := meta.pop(_CHUNKS, None):
-            if bookkeeping := _through_outage(partial(get_chunks, self._client, keys)):
+            if bookkeeping := _retry_during_outage(partial(get_chunks, self._client, keys)):
                 meta.update(self.decode(bookkeeping))
             else:
                 _log.warning("The children of task %s are no longer stored.", meta.get("task_id"))
@@ -120,7 +120,7 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
         ttl = self._failure_ttl if state == states.FAILURE else self._ttl
         name = self._name(self.get_key_for_task(task_id))
         try:
-            _through_outage(partial(self._put_unless_succeeded, name, self.encode(meta), ttl))
+            _retry_during_outage(partial(self._put_unless_succeeded, name, self.encode(meta), ttl))
         except EncodeError:
             if not any(meta.get(field) for field in _BOOKKEEPING):
                 raise
@@ -130,11 +130,11 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
     def _store_with_chunks(self, name: str, meta: Meta, ttl: float | None) -> None:
         """The result itself stays in its usual place, where release 0.4.0 can read it."""
         bookkeeping = self.encode({field: meta[field] for field in _BOOKKEEPING if field in meta})
-        keys = _through_outage(partial(put_chunks, self._client, self._prefix, bookkeeping, _outliving(ttl)))
+        keys = _retry_during_outage(partial(put_chunks, self._client, self._prefix, bookkeeping, _outliving(ttl)))
         rest = {field: value for field, value in meta.items() if field not in _BOOKKEEPING}
         try:
             payload = self.encode({**rest, "children": [], _CHUNKS: keys})
-            _through_outage(partial(self._put_unless_succeeded, name, payload, ttl, keys))
+            _retry_during_outage(partial(self._put_unless_succeeded, name, payload, ttl, keys))
         except EncodeError:
             self._client.invalidate(*keys)
             raise
@@ -158,10 +158,10 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
 
     def _put_any_size(self, put: Callable[[Any], object], payload: str | bytes, ttl: float | None) -> None:
         try:
-            _through_outage(partial(put, stored(payload)))
+            _retry_during_outage(partial(put, stored(payload)))
         except EncodeError:
-            keys = _through_outage(partial(put_chunks, self._client, self._prefix, payload, _outliving(ttl)))
-            _through_outage(partial(put, {_CHUNKS: keys}))
+            keys = _retry_during_outage(partial(put_chunks, self._client, self._prefix, payload, _outliving(ttl)))
+            _retry_during_outage(partial(put, {_CHUNKS: keys}))
 
     def _payload(self, value: Any) -> str | bytes | None:
         if isinstance(value, dict) and _CHUNKS in value:
@@ -235,7 +235,7 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
             wait_s = min(left_s, short_wait_s if has_more_to_do else _WAIT_S)
             # The last request checks all results.
             watched = dict(islice(pending.items(), _WATCHED_MAX if left_s else None))
-            changed = _through_outage(
+            changed = _retry_during_outage(
                 partial(self._client.changes, watched | dict.fromkeys(extra, 0), wait=wait_s), ends_at
             )
             for name in extra.keys() - watched.keys():
@@ -257,7 +257,7 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
                         yield ids[name], meta
             if on_interval is not None:
                 # It reads every parent, which may be thousands. It is called at the end, too: the error of a parent
-                # says more than a ChordError.
+                # is more informative than a ChordError.
                 began_at = time.monotonic()
                 on_interval()
                 short_wait_s = max(_SHORT_WAIT_S, 10 * (time.monotonic() - began_at))
@@ -285,34 +285,37 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
             self._put_any_size(self._chord(group_id).set_shape, shape, self._chord_ttl)
 
     def set_chord_size(self, group_id: str, chord_size: int) -> None:
-        _through_outage(partial(self._chord(group_id).set_size, chord_size))
+        _retry_during_outage(partial(self._chord(group_id).set_size, chord_size))
 
     def add_to_chord(self, chord_id: str, result: Any) -> None:
-        _through_outage(partial(self._chord(chord_id).grow, result.id))
+        _retry_during_outage(partial(self._chord(chord_id).grow, result.id))
 
     def on_chord_part_return(self, request: Any, state: str, result: Any, **_: Any) -> None:
         if not request.id or not request.group:
             return
         chord = self._chord(request.group)
         part = Part(request.id, request.group_index, stored(self.encode([state, self.encode_result(result, state)])))
-        if not _through_outage(partial(chord.record, part)) or (parts := _through_outage(chord.claim)) is None:
+        if (
+            not _retry_during_outage(partial(chord.record, part))
+            or (parts := _retry_during_outage(chord.claim)) is None
+        ):
             return
         body = maybe_signature(request.chord, app=self.app)
-        shape = _through_outage(chord.shape)
+        shape = _retry_during_outage(chord.shape)
         try:
             self._call_body(body, shape, parts)
         except ChordError as error:
             _log.exception("Chord %r raised: %r", request.group, error)
             self.chord_error_from_stack(body, error)
-        _through_outage(partial(chord.finish, parts))
+        _retry_during_outage(partial(chord.finish, parts))
         if isinstance(shape, dict) and _CHUNKS in shape:
-            _through_outage(partial(self._client.invalidate, *shape[_CHUNKS]))
+            _retry_during_outage(partial(self._client.invalidate, *shape[_CHUNKS]))
 
     def _call_body(self, body: Any, shape: Stored | None, parts: list[Part]) -> None:
         """Raises ChordError."""
         results = [self._result_of(part) for part in parts] if shape is None else self._join(shape)
         try:
-            _through_outage(partial(body.delay, results))
+            _retry_during_outage(partial(body.delay, results))
         except Exception as error:
             raise ChordError(f"Callback error: {error!r}") from error
 
@@ -326,7 +329,7 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
 
     def _join(self, shape: Stored) -> Any:
         try:
-            header = result_from_tuple(self.decode(_through_outage(partial(self._payload, shape))), self.app)
+            header = result_from_tuple(self.decode(_retry_during_outage(partial(self._payload, shape))), self.app)
             with allow_join_result():
                 return header.join_native(timeout=self.app.conf.result_chord_join_timeout, propagate=True)
         except Exception as error:
@@ -336,7 +339,7 @@ class Backend(KeyValueStoreBackend):  # type: ignore[misc]
         return Chord(self._client, self._prefix, group_id, self._chord_ttl)
 
 
-def _through_outage(request: Callable[[], Response], ends_at: float = math.inf) -> Response:
+def _retry_during_outage(request: Callable[[], Response], ends_at: float = math.inf) -> Response:
     """Sends a request until the cluster is available. What is too large raises EncodeError, which fails its task."""
     gives_up_at = None
     while True:

@@ -41,7 +41,7 @@ class Chord:
         self._client.put(self._size, size, ttl=self._ttl)
 
     def set_shape(self, header: Stored) -> None:
-        """Keep a header that has groups in it. Its results are no flat list."""
+        """Keep a header that has groups in it. Its results are not a flat list."""
         self._client.put(self._shape, header, ttl=self._ttl)
 
     def shape(self) -> Stored | None:
@@ -89,7 +89,7 @@ class Chord:
             if self._client.entry(mark) is None:
                 raise
             return self._is_complete()
-        return _have_all_returned(*(one.value for one in step.results[: len(self._counters)]))
+        return _have_all_returned(*(result.value for result in step.results[: len(self._counters)]))
 
     def _is_complete(self) -> bool:
         counts = self._client.get_many(self._counters, strong=True)

@@ -31,7 +31,7 @@ class Delivery(NamedTuple):
 
 
 class Deliveries:
-    """No method but `close` sends a request. So the loop of a worker goes on while the cluster is unavailable."""
+    """No method but `close` sends a request. So the loop of a worker keeps running while the cluster is unavailable."""
 
     def __init__(self, visibility_s: float) -> None:
         self._visibility_s = visibility_s
@@ -117,7 +117,7 @@ class Deliveries:
                     self._held[tag] = delivery, due_at
 
     def _settle(self, ended: list[tuple[Delivery, Outcome]]) -> list[tuple[Delivery, Outcome]]:
-        """Returns what must be tried again."""
+        """Returns what must be retried."""
         groups = defaultdict[tuple[Topic[Raw], Outcome], list[Message[Raw]]](list)
         for (source, message), outcome in ended:
             groups[source, outcome].append(message)

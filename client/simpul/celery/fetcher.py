@@ -100,8 +100,8 @@ class Fetcher:
         slots = self.prefetch.reserve(self, _GATHER_S)
         if not slots:
             return
-        # A rival would take the slots during a long poll, so this queue first uses its turn. If it is unavailable, it
-        # does not: its request would block the slots until the timeout.
+        # A rival would take the slots during a long poll, so this queue first uses its reserved slots. If it is
+        # unavailable, it does not: its request would block the slots until the timeout.
         if self._has_backlog or (not self._is_failing and self.prefetch.has_rivals(self)):
             messages = self._take(source, slots)
         else:
@@ -124,7 +124,7 @@ class Fetcher:
         return messages
 
     def _poll(self, source: Topic[Raw], most: int) -> list[Message[Raw]]:
-        """A long poll holds no slots. Messages that get none afterwards are requeued, and fetched in the next turn."""
+        """A long poll holds no slots. Messages that get none afterwards are requeued, and fetched in the next round."""
         self._set_backlog(False)
         wait_s = _POLL_S_IF_TEMPORARY if self._consumed.is_temporary else _POLL_S
         messages = source.consume(most, wait=wait_s, visibility=self._visibility_s)

@@ -60,7 +60,7 @@ class Prefetch:
             self._update_cycle()
 
     def reserve(self, fetcher: Contender, gather_s: float) -> int:
-        """Wait until it is the turn of this queue, and take its share of the free slots. Returns how many, maybe 0.
+        """Wait until this queue is first in the order, and take its share of the free slots. Returns how many, maybe 0.
 
         If fewer than half of the slots are free, it waits up to `gather_s` for more.
         """
@@ -118,7 +118,7 @@ class Prefetch:
         return fetcher is min(self._contenders, key=lambda contender: order.index(contender.queue))
 
     def _share(self) -> int:
-        """Queues that take turns leave slots for each other. Smaller shares would cost more requests."""
+        """Round-robin queues leave slots for each other. Smaller shares would cost more requests."""
         if len(self._contenders) == 1 or isinstance(self._cycle, priority_cycle):
             return BATCH_MAX
         return math.ceil((self._limit or BATCH_MAX) / 2)

@@ -14,7 +14,7 @@ _FRESH_S = 1.0
 
 
 class ReadAhead:
-    """It reads twice as far ahead as was of use the last time, so other programs pay nothing for it."""
+    """It reads twice as far ahead as was useful the last time, so other programs pay nothing for it."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()

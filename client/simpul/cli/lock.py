@@ -38,7 +38,7 @@ class _Command(click.Command):
 @click.option(
     "--limit",
     type=click.IntRange(1),
-    help="Let so many owners hold the lock at the same time. Use the same limit everywhere.",
+    help="Let this many owners hold the lock at the same time. Use the same limit everywhere.",
 )
 @click.option(
     "--wait",
@@ -69,7 +69,7 @@ def lock(
     """Run COMMAND while holding the lock NAME.
 
     The lock is renewed while COMMAND runs. The exit code is that of COMMAND, 75 if another owner has the lock, or 69 if
-    no node answers. If the lock is lost, COMMAND and all processes that it has started are ended before the lease
+    no node responds. If the lock is lost, COMMAND and all processes that it has started are ended before the lease
     expires, and the exit code is not 0.
 
     With --once, COMMAND does not run if it has already succeeded with this NAME and PERIOD. The exit code is then 0.

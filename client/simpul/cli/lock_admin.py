@@ -35,36 +35,38 @@ def locks(prefix: str, url: str | None, as_json: bool) -> None:
     while True:
         page = locks_page(sp._call(list_locks(prefix, cursor)).body)
         if cursor is None and page.forgotten_ms:
-            echo(_about_forgotten(page.forgotten_ms), err=as_json)
-        for one in page.locks:
-            echo(compact(msgspec.structs.asdict(one)) if as_json else _in_words(one))
+            echo(_data_loss_warning(page.forgotten_ms), err=as_json)
+        for entry in page.locks:
+            echo(compact(msgspec.structs.asdict(entry)) if as_json else _describe(entry))
         cursor = page.cursor
         if cursor is None:
             return
 
 
-def _about_forgotten(left_ms: int) -> str:
+def _data_loss_warning(left_ms: int) -> str:
     ends_at = datetime.now(UTC) + timedelta(milliseconds=left_ms)
     return (
-        "Redis lost data. Locks that it forgot are missing here, and their holders may still be at work until "
+        "Redis lost data. Locks that it forgot are missing here, and their holders may still be working until "
         f"{ends_at:%H:%M:%S} UTC."
     )
 
 
-def _lasting(ms: int) -> str:
+def _format_duration(ms: int) -> str:
     return f"{ms // 1000} s" if ms < _MINUTES_FROM_MS else f"{ms // 60_000} min"
 
 
-def _in_words(one: ListedLock) -> str:
-    said = []
-    if one.owner is not None and one.expires_in_ms is not None:
-        others = f" and {one.holder_count - 1} more" if one.holder_count > 1 else ""
-        since = "" if one.held_ms is None else f" for {_lasting(one.held_ms)}"
-        said.append(f"{one.mode}, held by {one.owner}{others}{since}, lease ends in {one.expires_in_ms / 1000:.0f} s")
-    if one.waiter_count:
-        since = "" if one.longest_wait_ms is None else f", the first for {_lasting(one.longest_wait_ms)}"
-        said.append(f"waited for by {one.waiter_count}{since}")
-    return f"{one.resource}: {', '.join(said)}"
+def _describe(entry: ListedLock) -> str:
+    parts = []
+    if entry.owner is not None and entry.expires_in_ms is not None:
+        others = f" and {entry.holder_count - 1} more" if entry.holder_count > 1 else ""
+        since = "" if entry.held_ms is None else f" for {_format_duration(entry.held_ms)}"
+        parts.append(
+            f"{entry.mode}, held by {entry.owner}{others}{since}, lease ends in {entry.expires_in_ms / 1000:.0f} s"
+        )
+    if entry.waiter_count:
+        since = "" if entry.longest_wait_ms is None else f", the first for {_format_duration(entry.longest_wait_ms)}"
+        parts.append(f"waited for by {entry.waiter_count}{since}")
+    return f"{entry.resource}: {', '.join(parts)}"
 
 
 @click.command()
@@ -77,7 +79,7 @@ def _in_words(one: ListedLock) -> str:
 def unlock(name: str, reason: str, owner: str | None, url: str | None) -> None:
     """Take the lock NAME away from its holders, and print who they were.
 
-    The holder may learn this only when it next renews the lock, and may write until then. Make sure that it has
+    The holder may notice this only when it next renews the lock, and may write until then. Make sure that it has
     stopped.
 
     \b

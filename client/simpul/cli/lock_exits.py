@@ -1,4 +1,4 @@
-"""How `simpul lock` ends if its command does not run, or not to its end."""
+"""How `simpul lock` ends if its command does not run, or is terminated."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from simpul.errors import Deadlock, LockHeld, LockQuarantine
 EXIT_NOT_GRANTED = 75
 """EX_TEMPFAIL: another owner has the lock."""
 EXIT_NO_ANSWER = 69
-"""EX_UNAVAILABLE: no node could say who has the lock."""
+"""EX_UNAVAILABLE: no node responded."""
 EXIT_LOST = 1
 CANNOT_BE_RUN, NOT_FOUND = 126, 127
 """With the meaning that they have in shells."""
@@ -26,12 +26,12 @@ def exit_code_for(error: SimpulError) -> int:
 
 
 def exit_code_for_start(error: OSError, name: str, command: Sequence[str]) -> int:
-    """Says why the command could not be started with the lock `name`, and returns the exit code."""
+    """Prints why the command could not be started with the lock `name`, and returns the exit code."""
     is_line = len(command) == 1 and len(command[0].split()) > 1
     advice = f". To run a line in a shell: simpul lock {name} -- sh -c {shlex.quote(command[0])}" if is_line else ""
     echo(f"simpul: {command[0]}: {error.strerror}{advice}", err=True)
     return NOT_FOUND if isinstance(error, FileNotFoundError) else CANNOT_BE_RUN
 
 
-def tell_of_loss(name: str, command: Sequence[str]) -> None:
-    echo(f"simpul: {name} is lost, so this is ended: {' '.join(command)}", err=True)
+def report_lock_lost(name: str, command: Sequence[str]) -> None:
+    echo(f"simpul: {name} is lost, so this is terminated: {' '.join(command)}", err=True)

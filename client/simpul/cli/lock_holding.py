@@ -9,7 +9,7 @@ from simpul.cli.lock_exits import EXIT_LOST, exit_code_for
 from simpul.cli.output import echo
 from simpul.error import AlreadyDone, SimpulError
 from simpul.lock.hold import LockOptions
-from simpul.lock.once import note_done
+from simpul.lock.once import mark_done
 
 
 def run_while_held(sp: Simpul, options: LockOptions, work: Callable[[Held], int]) -> int:
@@ -24,7 +24,7 @@ def run_while_held(sp: Simpul, options: LockOptions, work: Callable[[Held], int]
     code = work(held)
     try:
         if not code:
-            sp._run(note_done(held))
+            sp._run(mark_done(held))
         held.release()
     except SimpulError as error:
         echo(f"simpul: {error}", err=True)

@@ -15,11 +15,11 @@ from threading import Event
 from typing import Any
 
 from simpul.blocking import Held, Simpul
-from simpul.cli.lock_exits import EXIT_LOST, exit_code_for_start, tell_of_loss
+from simpul.cli.lock_exits import EXIT_LOST, exit_code_for_start, report_lock_lost
 from simpul.cli.lock_holding import run_while_held
 from simpul.lock.hold import LockOptions
 
-_LOOKS_EVERY_S = 0.02
+_POLL_INTERVAL_S = 0.02
 _EXTENDED_LIMIT_INFORMATION = 9
 _KILL_ON_JOB_CLOSE = 0x2000
 
@@ -52,10 +52,10 @@ class _Job:
         self._checked(kernel.AssignProcessToJobObject(self._handle, ctypes.c_void_p(kernel.GetCurrentProcess())))
 
     def end(self, exit_code: int) -> None:
-        """End all processes, this one too."""
+        """Terminate all processes, including this one."""
         self._checked(self._kernel.TerminateJobObject(self._handle, exit_code))
 
-    def let_go(self) -> None:
+    def detach(self) -> None:
         """Let processes outlive this one."""
         self._limit(0)
 
@@ -92,13 +92,13 @@ def _run_until(is_lost: Event, name: str, command: tuple[str, ...]) -> int:
     # Without `which`, only programs whose names end in .exe are found.
     process = subprocess.Popen([shutil.which(command[0]) or command[0], *command[1:]])
     while (code := process.poll()) is None:
-        if is_lost.wait(_LOOKS_EVERY_S):
+        if is_lost.wait(_POLL_INTERVAL_S):
             process.kill()
             process.wait()
-            tell_of_loss(name, command)
+            report_lock_lost(name, command)
             if job:
                 job.end(EXIT_LOST)
             return EXIT_LOST
     if job:
-        job.let_go()
+        job.detach()
     return code

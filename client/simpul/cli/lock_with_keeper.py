@@ -17,14 +17,14 @@ from dataclasses import replace
 
 from simpul.blocking import Held, Simpul
 from simpul.cli import process_group
-from simpul.cli.lock_exits import EXIT_LOST, EXIT_NOT_GRANTED, exit_code_for_start, tell_of_loss
+from simpul.cli.lock_exits import EXIT_LOST, EXIT_NOT_GRANTED, exit_code_for_start, report_lock_lost
 from simpul.cli.lock_holding import run_while_held
 from simpul.common.clock import steady_s
 from simpul.lock.hold import LockOptions
 
-assert sys.platform != "win32"  # noqa: S101 - tells mypy
+assert sys.platform != "win32"  # noqa: S101 - for mypy
 
-_TOLD_FOR = 1 / 10
+_GRACE_SHARE = 1 / 10
 """Share of the lease between SIGTERM and SIGKILL. The keeper gives the lock up when a fifth of the lease is left, so
 SIGKILL comes in time."""
 _GROUP = struct.Struct("!q")
@@ -34,27 +34,27 @@ _SUCCEEDED, _FAILED = b"+", b"-"
 
 def run(sp: Simpul, command: tuple[str, ...], options: LockOptions) -> int:
     """Run the command with the lock. Returns the exit code."""
-    line, keepers_line = socket.socketpair()
+    connection, keeper_connection = socket.socketpair()
     keeper = os.fork()
     if keeper == 0:
-        line.close()
-        os._exit(_Keeper(keepers_line, sp, command, options).run())
-    keepers_line.close()
-    if not line.recv(1):
+        connection.close()
+        os._exit(_Keeper(keeper_connection, sp, command, options).run())
+    keeper_connection.close()
+    if not connection.recv(1):
         return _exit_code(keeper)
     try:
-        running = process_group.ProcessGroup(command, before_exec=lambda: line.sendall(_GROUP.pack(os.getpid())))
+        running = process_group.ProcessGroup(command, before_exec=lambda: connection.sendall(_GROUP.pack(os.getpid())))
     except OSError as error:
         code = exit_code_for_start(error, options.names[0], command)
     else:
 
         def end_without_keeper() -> None:
-            if not line.recv(1) and not running.has_ended:
-                process_group.end(running.id, options.ttl * _TOLD_FOR)
+            if not connection.recv(1) and not running.has_ended:
+                process_group.end(running.id, options.ttl * _GRACE_SHARE)
 
         process_group.start_thread_without_signals(end_without_keeper)
         code = running.wait()
-    line.sendall(_FAILED if code else _SUCCEEDED)
+    connection.sendall(_FAILED if code else _SUCCEEDED)
     return code or _exit_code(keeper)
 
 
@@ -78,12 +78,12 @@ class _Keeper:
         # The keeper must not be ended together with the other process, neither by Ctrl-C nor by a SIGKILL for the
         # shell's job.
         os.setsid()
-        is_lost, tells_loss = socket.socketpair()
-        threading.Thread(target=self._leave_with_runner, daemon=True).start()
-        options = replace(self._options, on_lost=lambda _: tells_loss.sendall(b"."))
+        is_lost, loss_notifier = socket.socketpair()
+        threading.Thread(target=self._exit_with_runner, daemon=True).start()
+        options = replace(self._options, on_lost=lambda _: loss_notifier.sendall(b"."))
         return run_while_held(self._sp, options, lambda held: 0 if self._keep(held, is_lost) else EXIT_LOST)
 
-    def _leave_with_runner(self) -> None:
+    def _exit_with_runner(self) -> None:
         """Ends the keeper if the other process ends. Nothing is sent before the lock is granted, so anything readable
         means that the other process is gone.
         """
@@ -99,12 +99,12 @@ class _Keeper:
         group = self._runner.recv(_GROUP.size, socket.MSG_WAITALL)
         if len(group) < _GROUP.size:
             return False
-        told, _, _ = select.select([self._runner, is_lost], [], [])
-        if is_lost in told:
-            tell_of_loss(self._options.names[0], self._command)
-        elif said := self._runner.recv(1):
-            return said == _SUCCEEDED
+        readable, _, _ = select.select([self._runner, is_lost], [], [])
+        if is_lost in readable:
+            report_lock_lost(self._options.names[0], self._command)
+        elif outcome := self._runner.recv(1):
+            return outcome == _SUCCEEDED
         process_group.end(
-            _GROUP.unpack(group)[0], min(self._options.ttl * _TOLD_FOR, max(held._ends_at - steady_s(), 0) / 2)
+            _GROUP.unpack(group)[0], min(self._options.ttl * _GRACE_SHARE, max(held._ends_at - steady_s(), 0) / 2)
         )
         return False

@@ -43,8 +43,12 @@ class Commands(click.Group):
         self._prefix = prefix
 
     def _added(self) -> dict[str, EntryPoint]:
-        own = {one.name.removeprefix(self._prefix): one for one in _installed() if one.name.startswith(self._prefix)}
-        return {name: one for name, one in own.items() if "." not in name}
+        entries = {
+            entry.name.removeprefix(self._prefix): entry
+            for entry in _installed()
+            if entry.name.startswith(self._prefix)
+        }
+        return {name: entry for name, entry in entries.items() if "." not in name}
 
     def list_commands(self, ctx: click.Context) -> list[str]:
         return sorted({*super().list_commands(ctx), *self._added()})
@@ -62,7 +66,7 @@ class Commands(click.Group):
         meant = get_close_matches(args[0], self.list_commands(ctx), 1)
         if meant:
             advice = f"Did you mean {meant[0]}?"
-        elif all(one.value.startswith("simpul.") for one in _installed()):
+        elif all(entry.value.startswith("simpul.") for entry in _installed()):
             advice = (
                 "Operators' commands, such as status, node and up, come with the service. Install it in a checkout of "
                 "Simpul: pip install ./client ./"

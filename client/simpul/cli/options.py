@@ -59,7 +59,7 @@ class Seconds(click.types.FloatParamType):
 
 
 class Unreadable(click.ClickException):
-    """Input that is no text."""
+    """Input that is not text."""
 
     def show(self, file: Any = None) -> None:
         echo(f"simpul: {self.message}", err=True)
@@ -90,7 +90,7 @@ def _check_arguments() -> None:
         # Those of a command that is run may be any bytes.
         json.dumps({**given, "command": None}, ensure_ascii=False, default=str).encode()
     except UnicodeEncodeError:
-        raise Unreadable("an argument is not UTF-8: see which encoding your terminal or script has") from None
+        raise Unreadable("an argument is not UTF-8: check the encoding of your terminal or script") from None
 
 
 def parsed(text: str) -> Any:

@@ -16,10 +16,10 @@ from pathlib import Path
 from types import FrameType
 from typing import Any
 
-assert sys.platform != "win32"  # noqa: S101 - tells mypy
+assert sys.platform != "win32"  # noqa: S101 - for mypy
 
-_PASSED_ON = ("SIGTERM", "SIGINT", "SIGHUP", "SIGQUIT", "SIGUSR1", "SIGUSR2", "SIGWINCH")
-_LOOKS_EVERY_S = 0.02
+_FORWARDED = ("SIGTERM", "SIGINT", "SIGHUP", "SIGQUIT", "SIGUSR1", "SIGUSR2", "SIGWINCH")
+_POLL_INTERVAL_S = 0.02
 
 
 class ProcessGroup:
@@ -30,9 +30,9 @@ class ProcessGroup:
     def __init__(self, command: Sequence[str], before_exec: Callable[[], object]) -> None:
         """Start the command. Raises OSError if there is no such command."""
 
-        passed_on = [getattr(signal, name) for name in _PASSED_ON]
-        # Blocks signals until they can be passed on to the command.
-        before = signal.pthread_sigmask(signal.SIG_BLOCK, passed_on)
+        forwarded = [getattr(signal, name) for name in _FORWARDED]
+        # Blocks signals until they can be forwarded to the command.
+        before = signal.pthread_sigmask(signal.SIG_BLOCK, forwarded)
 
         def prepare() -> None:
             os.setpgrp()
@@ -42,8 +42,8 @@ class ProcessGroup:
         try:
             self._process = subprocess.Popen(command, preexec_fn=prepare)  # noqa: PLW1509
             self.id = self._process.pid
-            for number in passed_on:
-                signal.signal(number, self._pass_on)
+            for number in forwarded:
+                signal.signal(number, self._forward)
         finally:
             signal.pthread_sigmask(signal.SIG_SETMASK, before)
         self.has_ended = False
@@ -53,7 +53,7 @@ class ProcessGroup:
         # A stopped process cannot renew a lock.
         signal.signal(signal.SIGTSTP, lambda *_: None)
 
-    def _pass_on(self, number: int, _: FrameType | None) -> None:
+    def _forward(self, number: int, _: FrameType | None) -> None:
         _signal({self.id}, number)
 
     def wait(self) -> int:
@@ -66,10 +66,10 @@ class ProcessGroup:
                 status = last
                 break
             if os.WSTOPSIG(status) != signal.SIGSTOP:
-                self._pass_on(signal.SIGCONT, None)
+                self._forward(signal.SIGCONT, None)
         self.has_ended = True
         self._process.returncode = code = os.waitstatus_to_exitcode(status)
-        self._take_terminal_back(code)
+        self._reclaim_terminal(code)
         return code if code >= 0 else 128 - code
 
     def _lend_terminal(self) -> int | None:
@@ -86,11 +86,11 @@ class ProcessGroup:
             ended, status = os.waitpid(self.id, os.WNOHANG)
             if ended:
                 return status
-            time.sleep(_LOOKS_EVERY_S)
+            time.sleep(_POLL_INTERVAL_S)
         _set_foreground(self._terminal, self.id)
         return None
 
-    def _take_terminal_back(self, code: int) -> None:
+    def _reclaim_terminal(self, code: int) -> None:
         if self._terminal is None or os.tcgetpgrp(self._terminal) != self.id:
             return
         _set_foreground(self._terminal, os.getpgrp())
@@ -128,11 +128,11 @@ def end(group: int, grace_s: float) -> None:
     `grace_s`.
     """
     ends_at = time.monotonic() + grace_s
-    groups = {group, *_groups_below(group)}
+    groups = {group, *_descendant_groups(group)}
     _signal(groups, signal.SIGTERM)
     _signal(groups, signal.SIGCONT)
     while _signal(groups, 0) and time.monotonic() < ends_at:
-        time.sleep(_LOOKS_EVERY_S)
+        time.sleep(_POLL_INTERVAL_S)
     _signal(groups, signal.SIGKILL)
 
 
@@ -146,7 +146,7 @@ def _signal(groups: set[int], number: int) -> bool:
     return reached
 
 
-def _groups_below(process: int) -> set[int]:
+def _descendant_groups(process: int) -> set[int]:
     """The process groups of its descendants: an interactive shell creates one for each job."""
     children: defaultdict[int, list[tuple[int, int]]] = defaultdict(list)
     for ids in _processes():
@@ -165,9 +165,9 @@ def _processes() -> Iterator[list[str]]:
     """The id, the parent and the group of each process."""
     if not os.path.exists("/proc/self/stat"):
         with contextlib.suppress(OSError):
-            ask = ["ps", "-A", "-o", "pid=", "-o", "ppid=", "-o", "pgid="]
+            ps = ["ps", "-A", "-o", "pid=", "-o", "ppid=", "-o", "pgid="]
             yield from map(
-                str.split, subprocess.run(ask, capture_output=True, text=True, check=False).stdout.splitlines()
+                str.split, subprocess.run(ps, capture_output=True, text=True, check=False).stdout.splitlines()
             )
         return
     for stat in Path("/proc").glob("[0-9]*/stat"):

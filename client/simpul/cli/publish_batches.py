@@ -38,8 +38,8 @@ def publish_each(sp: Simpul, topic: str, data: Iterable[Any], **options: Any) ->
     """
     errors: list[SimpulError] = []
     batcher: Batcher[_Printed] = Batcher(topic)
-    for one in data:
-        batcher.add(_Printed(outgoing(topic, one, **options), errors))
+    for value in data:
+        batcher.add(_Printed(outgoing(topic, value, **options), errors))
     while batch := batcher.next():
         try:
             reply = sp._call(batcher.call(batch))

@@ -15,7 +15,7 @@ from simpul.cli import queue_dead_letters, queue_jobs, queue_settings, queue_tra
 from simpul.cli.main import Commands
 from simpul.cli.options import Seconds, client, input_lines, json_option, parsed, url_option
 from simpul.cli.output import as_line, compact, echo, echo_data, one_line
-from simpul.cli.queue_options import ask_whether_meant, in_utc, moment_of, subscription_option, topic_of
+from simpul.cli.queue_options import check_topic_name, in_utc, moment_of, subscription_option, topic_of
 
 if TYPE_CHECKING:
     from simpul.blocking.topic import Message
@@ -54,7 +54,7 @@ for _command in (
     show_default=True,
     help="Sort order.",
 )
-@click.option("--max", "most", type=click.IntRange(1), default=100, show_default=True, help="Largest number of topics.")
+@click.option("--max", "most", type=click.IntRange(1), default=100, show_default=True, help="Maximum number of topics.")
 @url_option
 @json_option
 def list_topics(prefix: str, sort: TopicOrder, most: int, url: str | None, as_json: bool) -> None:
@@ -65,31 +65,31 @@ def list_topics(prefix: str, sort: TopicOrder, most: int, url: str | None, as_js
       simpul queue list
       simpul queue list --sort oldest --max 10
     """
-    for one in client(url).topics(prefix, sort=sort, max=most):
-        echo(compact(one._asdict()) if as_json else _in_words(one))
+    for topic in client(url).topics(prefix, sort=sort, max=most):
+        echo(compact(topic._asdict()) if as_json else _describe(topic))
 
 
-def _in_words(one: ListedTopic) -> str:
+def _describe(topic: ListedTopic) -> str:
     """Describes the counts that are not 0 in words."""
-    name = one.name if one.subscription is None else f"{one.name}, subscription {one.subscription}"
+    name = topic.name if topic.subscription is None else f"{topic.name}, subscription {topic.subscription}"
     counts = {
-        "ready": one.ready,
-        "delayed": one.delayed,
-        "in flight": one.inflight,
-        "waiting": one.waiting,
-        "dead": one.dead,
-        "consumers": one.consumers,
+        "ready": topic.ready,
+        "delayed": topic.delayed,
+        "in flight": topic.inflight,
+        "waiting": topic.waiting,
+        "dead": topic.dead,
+        "consumers": topic.consumers,
     }
-    said = [f"{count} {what}" for what, count in counts.items() if count] or ["empty"]
-    if one.is_full:
-        said.insert(0, "full")
-    if one.oldest_age is not None:
-        said.append(f"oldest {one.oldest_age:.0f} s")
-    if one.longest_delivery is not None:
-        said.append(f"longest delivery {one.longest_delivery:.0f} s")
-    if one.published or one.acknowledged:
-        said.append(f"{one.published:g}/s in, {one.acknowledged:g}/s done")
-    return f"{name}: {', '.join(said)}"
+    parts = [f"{count} {what}" for what, count in counts.items() if count] or ["empty"]
+    if topic.is_full:
+        parts.insert(0, "full")
+    if topic.oldest_age is not None:
+        parts.append(f"oldest {topic.oldest_age:.0f} s")
+    if topic.longest_delivery is not None:
+        parts.append(f"longest delivery {topic.longest_delivery:.0f} s")
+    if topic.published or topic.acknowledged:
+        parts.append(f"{topic.published:g}/s in, {topic.acknowledged:g}/s done")
+    return f"{name}: {', '.join(parts)}"
 
 
 @queue.command()
@@ -148,7 +148,7 @@ def publish(
 
 @queue.command()
 @click.argument("topic")
-@click.option("--max", "most", type=click.IntRange(1), default=1, show_default=True, help="Largest number of messages.")
+@click.option("--max", "most", type=click.IntRange(1), default=1, show_default=True, help="Maximum number of messages.")
 @click.option(
     "--wait",
     type=Seconds(may_be_endless=True),
@@ -169,7 +169,7 @@ def consume(topic: str, most: int, wait: float, subscription: str | None, url: s
       simpul queue consume mails --max 10
       simpul queue consume mails --wait 60 --json | jq .data.to
     """
-    from simpul.queue.message import giving_back  # noqa: PLC0415
+    from simpul.queue.message import requeue_request  # noqa: PLC0415
 
     source = topic_of(topic, subscription, url)
     taken = 0
@@ -182,7 +182,7 @@ def consume(topic: str, most: int, wait: float, subscription: str | None, url: s
         finally:
             # The reader of the output has closed it, or the user pressed Ctrl-C.
             if unread:
-                source._client._call(giving_back(source, unread))
+                source._client._call(requeue_request(source, unread))
         taken += len(messages)
     if not taken:
         echo(f"simpul: {topic} has no message that is ready", err=True)
@@ -197,7 +197,7 @@ def _fields(message: Message) -> dict[str, object]:
 @queue.command()
 @click.argument("topic")
 @click.option(
-    "--max", "most", type=click.IntRange(1, 100), default=20, show_default=True, help="Largest number of messages."
+    "--max", "most", type=click.IntRange(1, 100), default=20, show_default=True, help="Maximum number of messages."
 )
 @state_option
 @click.option("--traceback", "with_traceback", is_flag=True, help="Print the traceback below each dead letter.")
@@ -207,7 +207,7 @@ def _fields(message: Message) -> dict[str, object]:
 def peek(
     topic: str, most: int, state: State, with_traceback: bool, subscription: str | None, url: str | None, as_json: bool
 ) -> None:
-    """Look at messages without taking them.
+    """Show messages without consuming them.
 
     \b
     Example:
@@ -216,31 +216,31 @@ def peek(
     source = topic_of(topic, subscription, url)
     found = source.peek(state, most)
     if not found:
-        ask_whether_meant(source)
-    for one in found:
+        check_topic_name(source)
+    for message in found:
         if as_json:
-            echo(compact(one._asdict()))
+            echo(compact(message._asdict()))
         else:
-            echo(f"{', '.join(_history(one))}: {as_line(one.data)}")
-            if with_traceback and one.traceback:
-                echo(indent(one.traceback.rstrip(), "    "))
+            echo(f"{', '.join(_history(message))}: {as_line(message.data)}")
+            if with_traceback and message.traceback:
+                echo(indent(message.traceback.rstrip(), "    "))
 
 
-def _history(one: Peeked) -> Iterator[str]:
+def _history(message: Peeked) -> Iterator[str]:
     """The history of a message in one line."""
-    yield one.id
-    if one.ended:
-        yield one.ended
-    if one.attempts:
-        yield f"attempts {one.attempts}"
-    if one.consumer and one.died_at is None:
-        at = "" if one.delivered_at is None else f" at {in_utc(one.delivered_at)}"
-        yield f"last taken by {one.consumer}{at}"
-    if one.died_at is not None:
-        yield f"died {in_utc(one.died_at)}"
-    if one.reason:
-        yield one.reason
-    if one.error:
-        yield one_line(one.error)
-    elif one.reason == "max_deliveries":
-        yield "not acknowledged in time, or given back without an error"
+    yield message.id
+    if message.ended:
+        yield message.ended
+    if message.attempts:
+        yield f"attempts {message.attempts}"
+    if message.consumer and message.died_at is None:
+        at = "" if message.delivered_at is None else f" at {in_utc(message.delivered_at)}"
+        yield f"last taken by {message.consumer}{at}"
+    if message.died_at is not None:
+        yield f"died {in_utc(message.died_at)}"
+    if message.reason:
+        yield message.reason
+    if message.error:
+        yield one_line(message.error)
+    elif message.reason == "max_deliveries":
+        yield "not acknowledged in time, or requeued without an error"

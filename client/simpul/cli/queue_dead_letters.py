@@ -11,7 +11,7 @@ from click.core import ParameterSource
 
 from simpul.cli.options import json_option, url_option
 from simpul.cli.output import compact, echo, one_line
-from simpul.cli.queue_options import ask_whether_meant, counted, in_utc, subscription_option, topic_of
+from simpul.cli.queue_options import check_topic_name, counted, in_utc, subscription_option, topic_of
 
 if TYPE_CHECKING:
     from simpul.blocking.topic import Topic
@@ -37,14 +37,14 @@ def dead(topic: str, subscription: str | None, url: str | None, as_json: bool) -
     source = topic_of(topic, subscription, url)
     groups, others = source.dead_groups()
     if not groups:
-        ask_whether_meant(source)
-    for one in groups:
+        check_topic_name(source)
+    for group in groups:
         if as_json:
-            echo(compact(one._asdict()))
+            echo(compact(group._asdict()))
         else:
-            why = one_line(f"{one.reason}: {one.error}" if one.error else one.reason)
-            letters = str(one.letters).rjust(len(str(groups[0].letters)))
-            echo(f"{one.group}  {letters}  {why} (last: {one.ids[0]}, {in_utc(one.last_at)})")
+            why = one_line(f"{group.reason}: {group.error}" if group.error else group.reason)
+            letters = str(group.letters).rjust(len(str(groups[0].letters)))
+            echo(f"{group.group}  {letters}  {why} (last: {group.ids[0]}, {in_utc(group.last_at)})")
     if others:
         echo(f"simpul: {counted(others, 'more dead letter')} in no group above", err=True)
 
@@ -57,7 +57,7 @@ def dead(topic: str, subscription: str | None, url: str | None, as_json: bool) -
     type=click.IntRange(1, _REDRIVEN_MAX),
     default=_REDRIVEN_MAX,
     show_default=True,
-    help="Largest number of messages. A --group is redriven whole unless you give it.",
+    help="Maximum number of messages. A --group is redriven whole unless you give it.",
 )
 @click.option(
     "--to", help="Topic to which the messages are sent. By default, each goes back to the topic where it died."
@@ -151,14 +151,17 @@ def purge(
     source = topic_of(topic, subscription, url)
     count, running = source._client._run(purging(source, state, ids or None, group))
     _print_count(source, count, group)
-    for one in running:
-        echo(f"simpul: {one} is in flight, and stays. To end it: simpul queue cancel {topic} {one}", err=True)
+    for message_id in running:
+        echo(
+            f"simpul: {message_id} is in flight, and stays. To end it: simpul queue cancel {topic} {message_id}",
+            err=True,
+        )
 
 
 def _print_count(source: Topic, count: int, group: str | None) -> None:
     echo(count)
     if not count:
-        ask_whether_meant(source)
+        check_topic_name(source)
         if group is not None:
             echo(f"simpul: no dead letter of group {group} was found: see `simpul queue dead {source.name}`", err=True)
 

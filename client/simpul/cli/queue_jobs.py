@@ -9,7 +9,7 @@ import click
 
 from simpul.cli.options import Seconds, client, json_option, url_option
 from simpul.cli.output import as_line, compact, echo, one_line
-from simpul.cli.queue_options import ask_whether_meant, in_utc, subscription_option, topic_of
+from simpul.cli.queue_options import check_topic_name, in_utc, subscription_option, topic_of
 from simpul.error import SimpulError
 
 _ENDED = ("done", "cancelled", "expired", "dead")
@@ -35,31 +35,31 @@ def find(
       simpul queue find mails order-7
       simpul queue find images job-3 --wait 60 --json | jq .result
     """
-    state, ahead, one = topic_of(topic, subscription, url).find(message_id, wait=wait or 0)
+    state, ahead, message = topic_of(topic, subscription, url).find(message_id, wait=wait or 0)
     if as_json:
-        echo(compact({"state": state, "ahead": ahead, **one._asdict()}))
+        echo(compact({"state": state, "ahead": ahead, **message._asdict()}))
     else:
         facts = {
-            "state": f"{state}, cancelling" if one.is_cancelling else state,
+            "state": f"{state}, cancelling" if message.is_cancelling else state,
             "ahead": ahead,
-            "key": one.key,
-            "priority": one.priority or None,
-            "batch": one.batch,
-            "attempts": one.attempts,
-            "worker": one.consumer,
-            "started": one.delivered_at and in_utc(one.delivered_at),
-            "ended": (ended_at := one.finished_at or one.died_at) and in_utc(ended_at),
-            "data": compact(one.data),
-            "progress": None if one.progress is None else compact(one.progress),
-            "result": None if one.result is None else compact(one.result),
-            "reason": one.reason,
-            "error": one.error and one_line(one.error),
+            "key": message.key,
+            "priority": message.priority or None,
+            "batch": message.batch,
+            "attempts": message.attempts,
+            "worker": message.consumer,
+            "started": message.delivered_at and in_utc(message.delivered_at),
+            "ended": (ended_at := message.finished_at or message.died_at) and in_utc(ended_at),
+            "data": compact(message.data),
+            "progress": None if message.progress is None else compact(message.progress),
+            "result": None if message.result is None else compact(message.result),
+            "reason": message.reason,
+            "error": message.error and one_line(message.error),
         }
         for name, value in facts.items():
             if value is not None:
                 echo(f"{name:<12}{value}")
-        if one.traceback:
-            echo(indent(one.traceback.rstrip(), "    "))
+        if message.traceback:
+            echo(indent(message.traceback.rstrip(), "    "))
     if wait is not None and state != "done":
         sys.exit(1 if state in _ENDED else EXIT_PENDING)
 
@@ -70,7 +70,7 @@ def find(
 @subscription_option
 @url_option
 def cancel(topic: str, ids: tuple[str, ...], subscription: str | None, url: str | None) -> None:
-    """End messages in any state, so that they are never delivered again. A worker that runs one is told to stop.
+    """Cancel messages in any state, so that they are never delivered again. A worker that runs one is asked to stop.
 
     The exit code is 1 if one of them is unknown or had ended before.
 
@@ -82,18 +82,18 @@ def cancel(topic: str, ids: tuple[str, ...], subscription: str | None, url: str 
     from simpul.queue.topic_admin import cancel_state  # noqa: PLC0415
 
     source, has_failed = topic_of(topic, subscription, url), False
-    for one in ids:
+    for message_id in ids:
         try:
-            state = source._client._run(cancel_state(source, one))
+            state = source._client._run(cancel_state(source, message_id))
             if state not in ("cancelled", "cancelling"):
-                raise SimpulError(f"{one} is not cancelled: it was {state} before.")
+                raise SimpulError(f"{message_id} is not cancelled: it was {state} before.")
         except SimpulError as error:
             if error.code not in ("", MessageUnknown.code):
                 raise
             echo(f"simpul: {error}", err=True)
             has_failed = True
         else:
-            echo(f"{one}: {'cancelled' if state == 'cancelled' else 'its worker is told to stop'}")
+            echo(f"{message_id}: {'cancelled' if state == 'cancelled' else 'its worker is asked to stop'}")
     sys.exit(int(has_failed))
 
 
@@ -124,15 +124,15 @@ def workers(topic: str | None, url: str | None, as_json: bool) -> None:
     found = client(url).workers(topic)
     if not found:
         echo("simpul: no worker has reported. Programs that only consume are not listed", err=True)
-    for one in found:
+    for worker in found:
         if as_json:
-            echo(compact({**one._asdict(), "running": [job._asdict() for job in one.running]}))
+            echo(compact({**worker._asdict(), "running": [job._asdict() for job in worker.running]}))
             continue
-        host = f" on {one.host}" if one.host else ""
-        subscription = f" (subscription {one.subscription})" if one.subscription else ""
-        busy = f"{len(one.running)}{f' of {one.concurrency}' if one.concurrency else ''} busy"
-        echo(f"{one.name}{host}: {', '.join(one.topics)}{subscription}, {busy}")
-        for job in one.running:
+        host = f" on {worker.host}" if worker.host else ""
+        subscription = f" (subscription {worker.subscription})" if worker.subscription else ""
+        busy = f"{len(worker.running)}{f' of {worker.concurrency}' if worker.concurrency else ''} busy"
+        echo(f"{worker.name}{host}: {', '.join(worker.topics)}{subscription}, {busy}")
+        for job in worker.running:
             echo(f"  {job.topic} {job.id}: attempt {job.attempt}, for {job.duration:.0f} s")
 
 
@@ -145,14 +145,14 @@ def schedules(topic: str, url: str | None, as_json: bool) -> None:
     source = topic_of(topic, None, url)
     found = source.schedules()
     if not found:
-        ask_whether_meant(source)
-    for one in found:
+        check_topic_name(source)
+    for schedule in found:
         if as_json:
-            echo(compact({**one._asdict(), "next_at": one.next_at and one.next_at.timestamp()}))
+            echo(compact({**schedule._asdict(), "next_at": schedule.next_at and schedule.next_at.timestamp()}))
         else:
-            when = f"{one.cron} {one.time_zone}" if one.cron else f"every {one.every:g} s"
-            next_at = f"next {in_utc(one.next_at.timestamp())}" if one.next_at else "paused"
-            echo(f"{one.name}, {when}, {next_at}: {as_line(one.data)}")
+            when = f"{schedule.cron} {schedule.time_zone}" if schedule.cron else f"every {schedule.every:g} s"
+            next_at = f"next {in_utc(schedule.next_at.timestamp())}" if schedule.next_at else "paused"
+            echo(f"{schedule.name}, {when}, {next_at}: {as_line(schedule.data)}")
 
 
 @click.command("run-schedule")

@@ -1,4 +1,4 @@
-"""Options and words that the commands of `simpul queue` share."""
+"""Options and messages that the commands of `simpul queue` share."""
 
 from __future__ import annotations
 
@@ -17,8 +17,10 @@ if TYPE_CHECKING:
     from simpul.blocking.topic import Topic
     from simpul.queue.topic_status import TopicStatus
 
-_UNKNOWN = "simpul: {} has no messages, and nothing was set for it: is that its name?"
-_ELSEWHERE = "simpul: this is about the own queue of {}. It has subscriptions, which you name with --subscription: {}"
+_UNKNOWN = "simpul: {} has no messages and no settings: check its name."
+_ELSEWHERE = (
+    "simpul: this applies to the topic {} itself. It has subscriptions, which you select with --subscription: {}"
+)
 subscription_option = click.option("--subscription", help="Use this subscription of the topic.")
 
 
@@ -38,16 +40,16 @@ def topic_of(name: str, subscription: str | None, url: str | None) -> Topic:
     return client(url).topic(name, msgspec.Raw, subscription=subscription)
 
 
-def ask_whether_meant(source: Topic) -> None:
-    """Look whether the topic is the one that the user means."""
+def check_topic_name(source: Topic) -> None:
+    """Warn if the topic may not be the one that the user means."""
     from simpul.errors import ScopeMissing  # noqa: PLC0415
 
     with suppress(ScopeMissing):  # the key of the user may do what was asked, and no more
-        tell_of_another(source.name, source.status())
+        warn_if_wrong_topic(source.name, source.status())
 
 
-def tell_of_another(name: str, status: TopicStatus) -> None:
-    """Tell the user of a topic that does not exist, because the name may be wrong, and of one whose messages are in its
+def warn_if_wrong_topic(name: str, status: TopicStatus) -> None:
+    """Warn about a topic that does not exist, because the name may be wrong, and about one whose messages are in its
     subscriptions.
     """
     if not status.exists:

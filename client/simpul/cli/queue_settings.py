@@ -8,7 +8,7 @@ import click
 
 from simpul.cli.options import Seconds, json_option, url_option
 from simpul.cli.output import as_line, compact, echo
-from simpul.cli.queue_options import ask_whether_meant, subscription_option, tell_of_another, topic_of
+from simpul.cli.queue_options import check_topic_name, subscription_option, topic_of, warn_if_wrong_topic
 
 
 @click.command()
@@ -27,12 +27,12 @@ def settings(topic: str, changes: tuple[str, ...], subscription: str | None, url
       simpul queue settings api rate=20 per=1m key_rate=2
       simpul queue settings images keep=1h max_length=
     """
-    asked = dict(map(_change, changes))
+    requested = dict(map(_change, changes))
     source = topic_of(topic, subscription, url)
-    if asked:
-        source.configure(**asked)
+    if requested:
+        source.configure(**requested)
     found = source.status()
-    tell_of_another(topic, found)
+    warn_if_wrong_topic(topic, found)
     if as_json:
         echo(compact(found.settings))
         return
@@ -49,7 +49,7 @@ def _change(text: str) -> tuple[str, Any]:
     given = given.lower().replace("-", "_")
     name = {field: name for name, field in FIELDS.items()}.get(given, given)
     if name not in FIELDS:
-        raise click.UsageError(f"{given} is no setting{meant_by(given, FIELDS)}. These are: {', '.join(FIELDS)}")
+        raise click.UsageError(f"{given} is not a setting{meant_by(given, FIELDS)}. These are: {', '.join(FIELDS)}")
     if not has_value:
         raise click.UsageError(f"write {given}=VALUE, or {given}= for its default")
     if not value or name in ("overflow", "dead_letter_topic"):
@@ -61,7 +61,7 @@ def _change(text: str) -> tuple[str, Any]:
     except click.BadParameter as error:
         raise click.UsageError(f"{given}: {error.message}") from None
     except ValueError:
-        raise click.UsageError(f"{given}: {value!r} is no whole number") from None
+        raise click.UsageError(f"{given}: {value!r} is not an integer") from None
 
 
 @click.command()
@@ -80,7 +80,7 @@ def status(topic: str, subscription: str | None, url: str | None, as_json: bool)
     if as_json:
         echo(compact(found._asdict()))
         return
-    tell_of_another(topic, found)
+    warn_if_wrong_topic(topic, found)
     for name, count in found._asdict().items():
         if isinstance(count, int) and not isinstance(count, bool):
             echo(f"{name:<12}{count}")
@@ -117,7 +117,7 @@ def _setting(name: str, value: object) -> str:
 def pause(topic: str, only: str | None, subscription: str | None, url: str | None) -> None:
     """Pause publishing to TOPIC and deliveries from it, until `simpul queue resume`."""
     source = topic_of(topic, subscription, url)
-    ask_whether_meant(source)
+    check_topic_name(source)
     source.pause(publish=only != "consume", consume=only != "publish")
 
 

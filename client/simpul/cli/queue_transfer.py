@@ -17,24 +17,24 @@ from simpul.cli.queue_options import counted, topic_of
 from simpul.common.clock import steady_s
 from simpul.error import SimpulError
 
-_TOLD_EVERY_S = 1.0
+_PROGRESS_INTERVAL_S = 1.0
 
 
-def _tell(text: str) -> None:
+def _report(text: str) -> None:
     echo(f"simpul: {text}", err=True)
 
 
 class _Progress:
-    """Tells a count on the standard error, at most once a second."""
+    """Prints a count to the standard error, at most once a second."""
 
     def __init__(self, verb: str) -> None:
         self._verb = verb
-        self._told_at = steady_s()
+        self._reported_at = steady_s()
 
     def __call__(self, count: int) -> None:
-        if steady_s() - self._told_at >= _TOLD_EVERY_S:
-            self._told_at = steady_s()
-            _tell(f"{counted(count, 'message')} {self._verb} so far")
+        if steady_s() - self._reported_at >= _PROGRESS_INTERVAL_S:
+            self._reported_at = steady_s()
+            _report(f"{counted(count, 'message')} {self._verb} so far")
 
 
 @contextmanager
@@ -77,21 +77,21 @@ def export(topic: str, file: Path, url: str | None) -> None:
       simpul queue export mails | simpul queue import mails --url http://new:8001
     """
     with _written(file) as stream:
-        told = topic_of(topic, None, url).export_to(stream, progress=_Progress("exported"))
-    parts = ((told.messages, "message"), (told.subscriptions, "subscription"), (told.schedules, "schedule"))
-    _tell(f"exported {', '.join(counted(*part) for part in parts)}")
+        summary = topic_of(topic, None, url).export_to(stream, progress=_Progress("exported"))
+    parts = ((summary.messages, "message"), (summary.subscriptions, "subscription"), (summary.schedules, "schedule"))
+    _report(f"exported {', '.join(counted(*part) for part in parts)}")
     for count, what in (
-        (told.inflight, "in flight will be imported as ready, so the work may be done twice"),
-        (told.cancelling, "being cancelled will be imported as dead"),
-        (told.in_batches, "of batches will be imported without the batch"),
-        (told.after_batches, "waiting for a batch will be imported as dead: redrive when the members have ended"),
+        (summary.inflight, "in flight will be imported as ready, so the work may be done twice"),
+        (summary.cancelling, "being cancelled will be imported as dead"),
+        (summary.in_batches, "of batches will be imported without the batch"),
+        (summary.after_batches, "waiting for a batch will be imported as dead: redrive when the members have ended"),
     ):
         if count:
-            _tell(f"{counted(count, 'message')} {what}")
-    _tell("not carried over: counters, last errors, used-up rates, and the ids that dedup remembers")
-    if not told.was_paused:
-        each = ", also each --subscription" if told.subscriptions else ""
-        _tell(f"messages that came or moved meanwhile may be missing. To be sure: simpul queue pause {topic}{each}")
+            _report(f"{counted(count, 'message')} {what}")
+    _report("not carried over: counters, last errors, used-up rates, and the ids that dedup remembers")
+    if not summary.was_paused:
+        each = ", also each --subscription" if summary.subscriptions else ""
+        _report(f"messages that came or moved meanwhile may be missing. To be sure: simpul queue pause {topic}{each}")
 
 
 @click.command("import")
@@ -105,7 +105,7 @@ def import_topic(topic: str, file: IO[bytes], url: str | None) -> None:
     file is stored. After an interruption, run it again: messages that are there already are skipped. The exit code is 1
     if other messages of TOPIC have ids of the file.
     """
-    from simpul.queue.transfer import is_about_the_file, require_export  # noqa: PLC0415
+    from simpul.queue.transfer import is_file_error, require_export  # noqa: PLC0415
 
     origin = "standard input" if file.name == "<stdin>" else file.name
     try:
@@ -115,30 +115,30 @@ def import_topic(topic: str, file: IO[bytes], url: str | None) -> None:
     target = topic_of(topic, None, url)
     again = f"The import can be repeated: it skips what is stored. Until then, deliveries of {topic} may be paused"
     try:
-        told = target.import_from(file, progress=_Progress("read"))
+        summary = target.import_from(file, progress=_Progress("read"))
     except (ValueError, OSError, SimpulError) as error:
-        if is_about_the_file(error):
+        if is_file_error(error):
             raise Unreadable(f"{origin}: {error}") from None
-        _tell(f"{origin}: {error}")
+        _report(f"{origin}: {error}")
         raise Unreadable(again) from None
     except KeyboardInterrupt:
-        _tell(again)
+        _report(again)
         raise
-    parts = ((told.messages, "message"), (told.subscriptions, "subscription"), (told.schedules, "schedule"))
-    _tell(f"imported {', '.join(counted(*part) for part in parts)}")
+    parts = ((summary.messages, "message"), (summary.subscriptions, "subscription"), (summary.schedules, "schedule"))
+    _report(f"imported {', '.join(counted(*part) for part in parts)}")
     for count, what in (
-        (told.present, "there already"),
-        (told.expired, "expired since the export"),
-        (told.taken, f"with an id that another message has, such as {', '.join(told.taken_ids)}"),
+        (summary.present, "there already"),
+        (summary.expired, "expired since the export"),
+        (summary.taken, f"with an id that another message has, such as {', '.join(summary.taken_ids)}"),
     ):
         if count:
-            _tell(f"skipped {counted(count, 'message')} {what}")
-    if told.schedules:
-        _tell("the schedules publish here now, and in the exported topic until you remove them there")
-    if told.is_paused:
-        each = ", also each --subscription" if told.subscriptions else ""
-        _tell(f"it is paused, as the exported topic was. To go on: simpul queue resume {topic}{each}")
-    sys.exit(int(told.taken > 0))
+            _report(f"skipped {counted(count, 'message')} {what}")
+    if summary.schedules:
+        _report("the schedules publish here now, and in the exported topic until you remove them there")
+    if summary.is_paused:
+        each = ", also each --subscription" if summary.subscriptions else ""
+        _report(f"it is paused, as the exported topic was. To continue: simpul queue resume {topic}{each}")
+    sys.exit(int(summary.taken > 0))
 
 
 COMMANDS = (export, import_topic)

@@ -15,14 +15,14 @@ from simpul.cli.options import url_option
     "--processes",
     "-p",
     type=click.IntRange(1),
-    help="Run the functions in so many child processes, each one job at a time.",
+    help="Run the functions in this many child processes, each one job at a time.",
 )
-@click.option("--max-jobs", type=click.IntRange(1), help="Replace a child process after so many jobs.")
+@click.option("--max-jobs", type=click.IntRange(1), help="Replace a child process after this many jobs.")
 @click.option(
     "--concurrency",
     "-c",
     type=click.IntRange(1),
-    help="Without --processes: run so many jobs of each topic at a time, in threads or async tasks. Default: as the "
+    help="Without --processes: run this many jobs of each topic at a time, in threads or async tasks. Default: as the "
     "program says.",
 )
 @click.option("--topic", "topics", multiple=True, help="Work only on this topic. May be given several times.")
@@ -46,10 +46,10 @@ def worker(
 ) -> None:
     """Run the tasks and workers of the Python module MODULE.
 
-    MODULE is looked for in this folder first. MODULE:NAME selects one of its clients. --url applies to clients that
+    MODULE is searched for in this folder first. MODULE:NAME selects one of its clients. --url applies to clients that
     name no address.
 
-    On SIGTERM or Ctrl-C the worker finishes the jobs that it has begun, and gives the others back. A second signal ends
+    On SIGTERM or Ctrl-C the worker finishes the jobs that it has started, and requeues the others. A second signal ends
     it at once.
 
     \b

@@ -10,7 +10,7 @@ from typing import Any, TypeVar
 
 Kind = TypeVar("Kind", bound=type)
 
-_MEANT = {
+_ALIASES = {
     "wait": ("blocking", "block", "blocking_timeout", "timeout", "acquire_timeout"),
     "ttl": ("timeout", "ex", "px", "expire", "expires", "expiry", "expires_in", "lease", "lease_time"),
     "max_deliveries": ("retries", "max_retries", "attempts", "max_attempts", "tries", "max_tries", "max_receives"),
@@ -58,10 +58,10 @@ def meant_by(name: str, known: Collection[str]) -> str:
     bare, note = name.removesuffix("_ms"), " in seconds" if name.endswith("_ms") else ""
     if name in ("blocking", "block"):
         note = " (0 does not wait, None waits without a limit)"
-    meant = [bare, *(own for own, others in _MEANT.items() if bare in others)]
-    here = [one for one in meant if one in known]
-    elsewhere = [call for one in meant if (call := _use_elsewhere(one))]
-    # A name that only looks alike comes last: rate_limit is no time_limit.
+    meant = [bare, *(own for own, others in _ALIASES.items() if bare in others)]
+    here = [candidate for candidate in meant if candidate in known]
+    elsewhere = [call for candidate in meant if (call := _use_elsewhere(candidate))]
+    # A name that only looks similar comes last: rate_limit does not mean time_limit.
     advice = here or elsewhere[:1] or get_close_matches(bare, known, 1)
     return f": use {' or '.join(advice)}{note}" if advice else ""
 
@@ -98,7 +98,7 @@ def _awaited(function: Callable[..., Any]) -> Callable[..., Any]:
 
 def _refuse_wrong_names(function: Callable[..., Any], args: tuple[Any, ...], kwargs: Collection[str]) -> None:
     parameters = inspect.signature(function).parameters
-    if any(one.kind is one.VAR_KEYWORD for one in parameters.values()):
+    if any(parameter.kind is parameter.VAR_KEYWORD for parameter in parameters.values()):
         return  # the function checks them
     known = list(parameters)[1:]  # without `self`
     for name in kwargs:

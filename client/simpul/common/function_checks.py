@@ -32,7 +32,7 @@ def require_async(function: Callable[..., Any]) -> None:
 def require_handler(function: Callable[..., Any]) -> None:
     """Raises TypeError for a worker's function that cannot be called with a message and nothing else."""
     if not callable(function):
-        raise TypeError(f"worker: {function!r} is no function. Name the options, as in worker(concurrency=20)")
+        raise TypeError(f"worker: {function!r} is not a function. Name the options, as in worker(concurrency=20)")
     try:
         signature = signature_of(function)
     except ValueError:
@@ -74,7 +74,10 @@ def _is_async(function: Callable[..., Any]) -> bool:
 
 
 def _refuse_generator(function: Callable[..., Any]) -> None:
-    if any(inspect.isgeneratorfunction(one) or inspect.isasyncgenfunction(one) for one in _callables(function)):
+    if any(
+        inspect.isgeneratorfunction(candidate) or inspect.isasyncgenfunction(candidate)
+        for candidate in _callables(function)
+    ):
         raise TypeError(f"{_name(function)} has a yield, so calling it does no work yet: return a list instead")
 
 

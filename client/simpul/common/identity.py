@@ -1,4 +1,4 @@
-"""Texts that identify values: equal values have the same text in every process, and others have another one.
+"""Canonical strings for values: equal values have the same string in every process, and different values differ.
 
 `str()` does not promise that. Two customers may have one name, and a set has another order in each process. Where
 `repr()` identifies a value, its text here is the same.
@@ -49,7 +49,7 @@ Text = Callable[[Any], str]
 
 
 class Unidentified(Exception):
-    """Nothing is known that tells this value from others."""
+    """No canonical string is known for this value."""
 
 
 def is_scalar(value: object) -> bool:
@@ -162,7 +162,7 @@ def _record(value: Any, text: Text) -> str:
 
 
 def _unshown(value: Any, shown: Collection[str]) -> list[str]:
-    """What tells a record from others with the same fields."""
+    """What distinguishes a record from others with the same fields."""
     kind = type(value)
     if hasattr(kind, "model_dump_json"):
         unset = [name for name in kind.model_fields if name not in value.model_fields_set]

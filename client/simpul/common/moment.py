@@ -13,10 +13,12 @@ def moment(argument: str, given: object) -> datetime:
         return given
     if isinstance(given, bool) or not isinstance(given, (int, float)):
         raise TypeError(
-            f"{argument}: {given!r} is no datetime. Give a moment, such as datetime(2030, 1, 1, tzinfo=UTC), or "
+            f"{argument}: {given!r} is not a datetime. Pass a time, such as datetime(2030, 1, 1, tzinfo=UTC), or "
             "seconds since 1970."
         )
     try:
         return datetime.fromtimestamp(given, UTC)
     except (ValueError, OverflowError, OSError):
-        raise ValueError(f"{argument}: {given} is no moment in seconds since 1970. Is it in milliseconds?") from None
+        raise ValueError(
+            f"{argument}: {given} is not a valid time in seconds since 1970. Is it in milliseconds?"
+        ) from None

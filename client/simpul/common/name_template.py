@@ -67,7 +67,7 @@ class NameTemplate:
                 continue
             of_object = name in ("self", "cls")
             shared = "all objects" if of_object else f"all values of {name}"
-            field = "{self.id}, or what else tells the objects apart" if of_object else f"{{{name}}}"
+            field = "{self.id}, or what else identifies the object" if of_object else f"{{{name}}}"
             raise ValueError(
                 f"{self._template}: {name} of {self._function_name}() is not in the key, so {shared} would share one "
                 f'result. Put {field} into the key, or say that it does not matter: ignore=["{name}"]'
@@ -136,7 +136,7 @@ class NameTemplate:
     def _warn(self, part: _Part, problem: str) -> None:
         if not self._is_warned:
             self._is_warned = True
-            advice = f"In place of {part.field}, name what tells them apart, as {{{part.name}.id}}."
+            advice = f"In place of {part.field}, name what identifies them, as {{{part.name}.id}}."
             _log.warning("%s: %s() %s. %s", self._template, self._function_name, problem, advice)
 
 

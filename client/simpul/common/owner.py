@@ -17,7 +17,7 @@ from weakref import WeakKeyDictionary
 class _Process:
     def __init__(self) -> None:
         self.name = f"{socket.gethostname()[:200]}:{os.getpid()}:{secrets.token_hex(3)}"
-        """A text that tells this process from all others, even if every container has the process id 1."""
+        """A string that is unique to this process, even if every container has the process id 1."""
         self.callers: WeakKeyDictionary[object, str] = WeakKeyDictionary()
         """The names of threads, greenlets and tasks. A `threading.local` that was made before gevent patched it would
         be the same for all greenlets."""
@@ -56,7 +56,7 @@ def thread_owner() -> str:
 
 
 def context_owner(caller: str) -> str:
-    """The name of a caller as an owner. A thread has another one in each context of `contextvars`, because frameworks
+    """The name of a caller as an owner. A thread has a new name in each context of `contextvars`, because frameworks
     run the requests of many users in one thread. A task has only one context.
     """
     if caller != thread_owner():

@@ -69,21 +69,21 @@ def _refuse_nan(value: Any, raw: bytes, place: str = "") -> None:
         _encode_strictly(value)
     except (TypeError, ValueError):
         # Or a key is neither a text nor a number, or the model writes these numbers in a form of its own.
-        _look_for_nan(value, json.loads(raw, parse_constant=_nothing), place)
+        _find_nan(value, json.loads(raw, parse_constant=_nothing), place)
 
 
-def _look_for_nan(value: Any, written: Any, place: str) -> None:
+def _find_nan(value: Any, written: Any, place: str) -> None:
     if written is None and isinstance(value, float) and not math.isfinite(value):
         raise ValueError(
             f"{place.lstrip('.') or 'the value'} is {value}: NaN and infinity have no form in JSON. Send None or a "
             "text instead"
         )
     if isinstance(value, dict) and isinstance(written, dict):
-        for (key, part), its in zip(value.items(), written.values(), strict=False):
-            _look_for_nan(part, its, f"{place}.{key}")
+        for (key, part), written_part in zip(value.items(), written.values(), strict=False):
+            _find_nan(part, written_part, f"{place}.{key}")
     elif isinstance(value, (list, tuple, set, frozenset)) and isinstance(written, list):
-        for at, (part, its) in enumerate(zip(value, written, strict=False)):
-            _look_for_nan(part, its, f"{place}[{at}]")
+        for at, (part, written_part) in enumerate(zip(value, written, strict=False)):
+            _find_nan(part, written_part, f"{place}[{at}]")
 
 
 def decode(raw: bytes | msgspec.Raw, kind: Any = None) -> Any:
@@ -138,5 +138,5 @@ def _nothing(_: Any) -> None:
 
 _PERHAPS_NAN = re.compile(b"null|NaN|Infinity")
 to_json = msgspec.json.Encoder(enc_hook=_as_json).encode
-"""Encodes without looking for NaN, for the fields of requests."""
+"""Encodes without checking for NaN, for the fields of requests."""
 _encode_strictly = json.JSONEncoder(allow_nan=False, default=_nothing).encode

@@ -10,12 +10,12 @@ from pathlib import Path
 
 MARK = "\ufeff"
 """The byte order mark."""
-_TELLING_BYTES = 4
-"""How many bytes tell the encodings of Unicode apart."""
+_DETECTION_BYTES = 4
+"""How many bytes are needed to detect the Unicode encoding."""
 
 
 class NotUnicode(ValueError):
-    """Bytes in an encoding such as Windows-1252, which cannot be told from similar ones, or no text at all."""
+    """Bytes in an encoding such as Windows-1252, which cannot be distinguished from similar ones, or binary data."""
 
     def __init__(self, error: UnicodeDecodeError, lines_before: int = 0) -> None:
         line = lines_before + error.object[: error.start].decode(error.encoding, "ignore").count("\n") + 1
@@ -51,7 +51,7 @@ def arriving_lines(chunks: Iterable[bytes], *, keeps_blank: bool = False) -> Ite
     A lone CR ends lines only in input without any LF. Elsewhere it is part of a line, as in `10%\\r100%\\n`.
     """
     chunks, first = iter(chunks), b""
-    while len(first) < _TELLING_BYTES and b"\n" not in first and (chunk := next(chunks, b"")):
+    while len(first) < _DETECTION_BYTES and b"\n" not in first and (chunk := next(chunks, b"")):
         first += chunk
     decoder = codecs.getincrementaldecoder(json.detect_encoding(first))()
     rest, count = "", 0

@@ -39,13 +39,13 @@ def to_ms(seconds: float) -> int:
 
 
 def not_seconds(value: object) -> str:
-    """Says that a value is not a time in seconds, and how a timedelta becomes one."""
+    """The message that a value is not a time in seconds, and how a timedelta becomes one."""
     advice = ": use seconds: delta.total_seconds()" if isinstance(value, timedelta) else ""
-    return f"{value!r} is no number of seconds{advice}"
+    return f"{value!r} is not a number of seconds{advice}"
 
 
 def require_seconds(time: float) -> float:
-    """The same time, which may be infinite. Raises TypeError if it is no number of seconds."""
+    """The same time, which may be infinite. Raises TypeError if it is not a number of seconds."""
     if time != math.inf:
         to_ms(time)
     return time

@@ -42,7 +42,7 @@ def catch(action: Callable[[], None]) -> Callable[[], None]:
 
 
 def ignore() -> None:
-    """Lets the signals pass in a child process, whose parent decides when it ends. A supervisor may send them to all
+    """Ignores the signals in a child process, whose parent decides when it ends. A supervisor may send them to all
     processes of a service. SIG_IGN would be inherited by the programs that a function starts.
     """
     global _is_catching  # noqa: PLW0603
@@ -66,7 +66,7 @@ def _use_defaults() -> None:
 
 if sys.platform != "win32":
     # A child inherits the socket through which a signal wakes the event loop, so its signals would stop the parent.
-    # They are blocked until it has let go of that, because a parent may end a child at once.
+    # They are blocked until it has released that socket, because a parent may end a child at once.
 
     def _block() -> None:
         if _is_catching:

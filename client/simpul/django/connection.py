@@ -39,7 +39,7 @@ def parse_setting(name: str, value: Any, default: Any) -> Any:
     try:
         return float(value) if name in _TIMES else _SWITCHES[value.strip().lower()]
     except (KeyError, ValueError):
-        problem = "no number of seconds" if name in _TIMES else "neither True nor False"
+        problem = "not a number of seconds" if name in _TIMES else "neither True nor False"
         raise ImproperlyConfigured(f"Settings of Simpul: {name}: {value!r} is {problem}") from None
 
 

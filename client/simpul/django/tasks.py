@@ -235,7 +235,7 @@ def _import_task(path: str) -> tuple[Any, TaskApi]:
     """Raises ImportError for any object but a task: no job may call a plain function."""
     task = import_string(path)
     if (api := api_of(task)) is None:
-        raise ImportError(f"{path} is no task")
+        raise ImportError(f"{path} is not a task")
     return task, api
 
 

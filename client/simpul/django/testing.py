@@ -12,7 +12,7 @@ from simpul.testing.isolation import isolated
 
 
 class SimpulMixin:
-    """Gives each test of a TestCase an empty Simpul, and `self.simpul` to look into it. Name it before TestCase."""
+    """Gives each test of a TestCase an empty Simpul, and `self.simpul` to inspect it. Name it before TestCase."""
 
     simpul: SimpulFixture
 

@@ -17,21 +17,21 @@ _LOST_MAX = 100
 """How many lost holds wait for their `release()`. A program may let all its holds expire."""
 
 
-class Asker:
-    """A thread or task in one context of `contextvars`. A pool thread is another one for each request."""
+class Caller:
+    """A thread or task in one context of `contextvars`. A pool thread is a different caller for each request."""
 
     def __init__(self, name: str) -> None:
         self.name = name
 
 
-_asker: ContextVar[Asker | None] = ContextVar("simpul_asker", default=None)
+_caller: ContextVar[Caller | None] = ContextVar("simpul_asker", default=None)
 
 
-def asker(name: str) -> Asker:
+def current_caller(name: str) -> Caller:
     """The caller, which has this name as a thread or task."""
-    known = _asker.get()
+    known = _caller.get()
     if known is None or known.name != name:
-        _asker.set(known := Asker(name))
+        _caller.set(known := Caller(name))
     return known
 
 
@@ -39,29 +39,29 @@ class Acquired(Generic[AnyHold]):
     def __init__(self) -> None:
         self._holds: dict[AnyHold, set[str]] = {}
         """The latest last, with the names of their callers."""
-        self._empty_handed: WeakSet[Asker] = WeakSet()
+        self._without_hold: WeakSet[Caller] = WeakSet()
         """Callers whose last `acquire()` has given them no hold."""
 
-    def ask(self, caller: Asker) -> None:
-        self._empty_handed.add(caller)
+    def ask(self, caller: Caller) -> None:
+        self._without_hold.add(caller)
         lost = [held for held in self._unreleased() if not held.left]
         for held in [*self._holds]:
             if held._is_released or held._is_of_parent or held in lost[:-_LOST_MAX]:
                 self._holds.pop(held, None)
 
-    def add(self, held: AnyHold, caller: Asker, runner: str) -> None:
+    def add(self, held: AnyHold, caller: Caller, runner: str) -> None:
         """`runner`: the name of the task that did the work for the caller."""
         self._holds[held] = {caller.name, runner}
-        self._empty_handed.discard(caller)
+        self._without_hold.discard(caller)
 
-    def to_release(self, caller: Asker, runner: str, *, has_blocks: bool) -> AnyHold | None:
+    def to_release(self, caller: Caller, runner: str, *, has_blocks: bool) -> AnyHold | None:
         """`has_blocks`: whether the lock object also has holds of `with` blocks. Only their ends release those."""
         holds = self._unreleased()
         for held in reversed(holds):
             if self._holds.get(held, set()) & {caller.name, runner} or held._is_of_parent:
                 return held
-        if caller in self._empty_handed:
-            self._empty_handed.discard(caller)
+        if caller in self._without_hold:
+            self._without_hold.discard(caller)
             return None
         # This may be the release of a lost hold. If it is not, that one is still to come, and ends the current hold.
         lost = next((held for held in holds if not held.left), None)

@@ -1,7 +1,8 @@
 """The blocks under locks that the program is in.
 
-A block is known by the frame of its `with`. Its thread or task does not tell it, because a block in a generator can end
-elsewhere: FastAPI ends a dependency in any thread, and an event loop closes a generator in a task of its own.
+A block is identified by the frame of its `with`. Its thread or task does not identify it, because a block in a
+generator can end elsewhere: FastAPI ends a dependency in any thread, and an event loop closes a generator in a task of
+its own.
 """
 
 from __future__ import annotations
@@ -21,7 +22,7 @@ AnyHold = TypeVar("AnyHold", bound=Hold)
 
 _holds: dict[Block, list[Hold]] = {}
 _callers: Counter[str] = Counter()
-"""How many blocks each thread or task has begun that have not ended. Only those that have one look for their blocks."""
+"""How many open blocks each thread or task has. Only callers with an open block search the stack."""
 
 
 def enter(held: AnyHold, entered: dict[Hold, AnyHold], frame: FrameType, caller: str) -> None:
@@ -42,11 +43,11 @@ def enter(held: AnyHold, entered: dict[Hold, AnyHold], frame: FrameType, caller:
 def leave(entered: dict[Hold, AnyHold], frame: FrameType, caller: Callable[[], str]) -> AnyHold:
     """End a block, and return its hold."""
     candidates = _candidates(entered, block_of(frame), caller)
-    held = next(found for one in candidates if (found := entered.pop(one, None)))
+    held = next(found for hold in candidates if (found := entered.pop(hold, None)))
     _callers[held._caller] -= 1
     if _callers[held._caller] <= 0:
         del _callers[held._caller]
-    others = [one for one in _holds.pop(held._block, ()) if one is not held]
+    others = [hold for hold in _holds.pop(held._block, ()) if hold is not held]
     if others:
         _holds[held._block] = others
     return held
@@ -54,28 +55,28 @@ def leave(entered: dict[Hold, AnyHold], frame: FrameType, caller: Callable[[], s
 
 def _candidates(entered: dict[Hold, AnyHold], block: Block, caller: Callable[[], str]) -> Iterator[Hold]:
     """Holds whose block may be the one that ends, the likeliest first."""
-    yield from (one for one in reversed(_holds.get(block, ())) if one._exit_stack is None)
+    yield from (hold for hold in reversed(_holds.get(block, ())) if hold._exit_stack is None)
     # An exit stack enters and leaves in different frames.
     latest_first = list(entered)[::-1]
     name = caller()
-    yield from (one for one in latest_first if one._caller == name)
+    yield from (hold for hold in latest_first if hold._caller == name)
     yield from latest_first
 
 
 def running(caller: str) -> Iterator[Hold]:
-    """The holds that end only after the caller goes on. A generator that is suspended in a block does not count, and an
-    exit stack only while it is a variable of a running function.
+    """The holds that end only after the caller continues. A generator that is suspended in a block does not count, and
+    an exit stack only while it is a variable of a running function.
     """
     frame: FrameType | None = sys._getframe() if caller in _callers else None
     while frame is not None:
         if holds := _holds.get((id(frame), id(frame.f_code))):
-            yield from (one for one in holds if one._exit_stack is None or _is_on(one._exit_stack(), one, frame))
+            yield from (hold for hold in holds if hold._exit_stack is None or _is_on(hold._exit_stack(), hold, frame))
         frame = frame.f_back
 
 
 def _is_on(stack: Any, held: Hold, frame: FrameType) -> bool:
     """Whether this function still has the exit stack, and the stack has not handed on the lock with `pop_all`."""
-    if all(one is not stack for one in frame.f_locals.values()):
+    if all(hold is not stack for hold in frame.f_locals.values()):
         return False
     locks = (getattr(callback, "__self__", None) for _, callback in getattr(stack, "_exit_callbacks", ()))
     return any(held in getattr(lock, "_entered", ()) for lock in locks)

@@ -78,7 +78,7 @@ class LockOptions:
             raise TypeError('locks: name at least one lock, as in locks("a", "b")')
         for name in self.names:
             if not isinstance(name, str):
-                raise TypeError(f"{name!r} is no name of a lock: it has to be a text{_meant_by(name)}")
+                raise TypeError(f"{name!r} is not a lock name: it must be a string{_usage_hint(name)}")
         if self.max_hold is None and isinstance(self.ttl, (int, float)):
             warn_of_hours("ttl", self.ttl, "If this program dies, others wait that long for the lock.")
         if isinstance(self.once, (datetime, float)):
@@ -99,8 +99,8 @@ class LockOptions:
         """Requests the lock until it is granted or the time to wait is over. `caller` names a thread or a task, as
         `kind` says. It does not wait for the end of an `enclosing` hold, whose block it is in itself.
         """
-        is_in_vain = any(self._waits_in_vain_for(held, owner, caller) for held in enclosing)
-        left_s = 0.0 if is_in_vain else seconds_to_wait(self.wait)
+        would_deadlock = any(self._would_deadlock_on(held, owner, caller) for held in enclosing)
+        left_s = 0.0 if would_deadlock else seconds_to_wait(self.wait)
         ends_at, was_late = steady_s() + left_s, False
         while True:
             wait_s = min(left_s, LOCK_WAIT_S_MAX)
@@ -111,7 +111,7 @@ class LockOptions:
                 reply = yield request
                 if was_late or not self._is_late(reply):
                     return reply
-                # The program stood still, and the lease is nearly over.
+                # The program was suspended, and the lease is nearly over.
                 was_late, left_s = True, max(ends_at - steady_s(), 0.0)
                 with suppress(SimpulError):
                     yield self.release(owner, _read_grant(self.names, reply).tokens)
@@ -121,14 +121,14 @@ class LockOptions:
             except (LockHeld, LockQuarantine) as error:
                 if left_s > 0:
                     continue
-                own = about_own_hold(error.fields, owner, "" if self.owner else kind, caller)
-                if own is not None:  # the owner waits for itself
-                    SimpulError.__init__(error, *own, error.fields)
+                message = about_own_hold(error.fields, owner, "" if self.owner else kind, caller)
+                if message is not None:  # the owner waits for itself
+                    SimpulError.__init__(error, *message, error.fields)
                 raise
             except (SimpulError, GeneratorExit):
                 raise
             except BaseException:
-                yield from self._give_back(owner, request_id)
+                yield from self._release_if_granted(owner, request_id)
                 raise
 
     def _is_late(self, reply: Reply) -> bool:
@@ -142,20 +142,20 @@ class LockOptions:
         """The request that ends a hold of these locks."""
         if len(self.names) > 1:
             return call(ReleaseAllRequest(resources=list(self.names), owner=owner, tokens=dict(tokens)))
-        # A second release of a re-entrant hold would end that of an outer block, so a repeat must be known as one.
+        # A second release of a re-entrant hold would end that of an outer block, so a retry must be recognized.
         request_id = new_request_id() if self.reentrant else None
         name = self.names[0]
         return call(ReleaseRequest(resource=name, owner=owner, token=tokens[name], request_id=request_id))
 
-    def _waits_in_vain_for(self, held: Hold, owner: str, caller: str) -> bool:
-        """Whether only the end of this hold lets the request in, and only `caller` can end it, who waits."""
+    def _would_deadlock_on(self, held: Hold, owner: str, caller: str) -> bool:
+        """Whether the request waits for this hold, which only the waiting `caller` can release."""
         may_join = self.reentrant and held.mode == self.mode
         is_own = (held.owner, held._caller) == (owner, caller) and not set(held.names).isdisjoint(self.names)
         return is_own and not may_join and held._is_endless and held.left > 0
 
-    def _give_back(self, owner: str, request_id: str) -> Steps[None]:
-        """Releases what was granted to a caller that was interrupted before it had the answer. The same request tells
-        the token. A release without a token could arrive late, and end a later hold of the same owner.
+    def _release_if_granted(self, owner: str, request_id: str) -> Steps[None]:
+        """Releases what was granted to a caller that was interrupted before the response arrived. Repeating the request
+        returns the token. A release without a token could arrive late, and end a later hold of the same owner.
         """
         with suppress(SimpulError):
             reply = yield self._acquire_request(owner, 0.0, request_id)
@@ -191,7 +191,7 @@ class LockOptions:
 ARGUMENTS_OF["lock(name, {}=...)"] = LockOptions.__dataclass_fields__
 
 
-def _meant_by(name: object) -> str:
+def _usage_hint(name: object) -> str:
     if isinstance(name, (list, tuple, set)):
         return '. Name several locks one by one: locks("a", "b")'
     return ', as in locked("report")' if callable(name) else ""
@@ -234,7 +234,7 @@ class Hold:
         self._renewal_failed: SimpulError | None = None
         self._lost: LockLost | None = None
         self._is_refused = False
-        """Whether a node has said that the hold, or one of several locks, has ended."""
+        """Whether a node has reported that the hold, or one of several locks, has ended."""
         self._is_released = False
         self._block: Block
         """The block under the lock, if there is one."""
@@ -310,7 +310,7 @@ class Hold:
 
     @property
     def _try_s(self) -> float:
-        """How many seconds one attempt to renew waits for its answer, so that there is time to ask another node."""
+        """The timeout of one renewal attempt, which leaves time to try another node."""
         return max((self._stop_at - steady_s()) / 3, _TRY_S_MIN)
 
     @property
@@ -326,15 +326,15 @@ class Hold:
 
     def _apply_renewal(self, reply: Reply) -> None:
         kind: type[Renewed | RenewedAll] = RenewedAll if len(self.names) > 1 else Renewed
-        answer = msgspec.json.decode(reply.body, type=kind)
+        response = msgspec.json.decode(reply.body, type=kind)
         self._renewal_failed = None
-        tokens = answer.tokens if isinstance(answer, RenewedAll) else {self.names[0]: answer.token}
-        # They are higher after an upgrade whose answer was not heard, or that an inner block asked for.
+        tokens = response.tokens if isinstance(response, RenewedAll) else {self.names[0]: response.token}
+        # They are higher after an upgrade whose response was lost, or that an inner block asked for.
         self.tokens = {name: max(token, self.tokens[name]) for name, token in tokens.items()}
-        self._extend_lease(reply.sent_at, answer.ttl_ms)
+        self._extend_lease(reply.sent_at, response.ttl_ms)
 
     def _apply_failed_renewal(self, error: SimpulError) -> None:
-        """Handles a failed renewal. Only a refusal with a code says that the hold has ended, because only nodes send
+        """Handles a failed renewal. Only an error with a code means that the hold has ended, because only nodes send
         codes."""
         if error.retry == "no" and error.code:
             self._lose_by_refusal(error)
@@ -342,27 +342,27 @@ class Hold:
             self._renewal_failed = error
 
     def _lose_by_time(self) -> None:
-        said = f" The last try: {self._renewal_failed}" if self._renewal_failed else ""
-        self._lose(f"{' and '.join(self.names)} was not renewed in time, and may soon be granted to another.{said}", {})
+        last_error = f" Last error: {self._renewal_failed}" if self._renewal_failed else ""
+        self._lose(
+            f"{' and '.join(self.names)} was not renewed in time, and may soon be granted to another.{last_error}", {}
+        )
 
-    def _take_away(self, name: str, reason: str) -> None:
-        """Handles the news that an operator has ended the hold. This does at once what the next renewal would lead
-        to.
-        """
+    def _revoke(self, name: str, reason: str) -> None:
+        """Handles a forced release by an operator now, instead of at the next renewal."""
         self._lose_by_operator(name, reason, {})
-        self._tell_if_lost()
+        self._notify_if_lost()
 
     def _lose_if_late(self) -> None:
-        """Handles a jump of the clock. This does at once what the next timer would lead to."""
+        """Handles a clock jump now, instead of at the next timer."""
         if not self._is_released and not self._is_of_parent and steady_s() >= self._stop_at:
             self._lose_by_time()
-            self._tell_if_lost()
+            self._notify_if_lost()
 
-    def _tell_if_lost(self) -> None:
-        """Tells the program that the lock is lost. This may be called from any thread."""
+    def _notify_if_lost(self) -> None:
+        """Notifies the program that the lock is lost. This may be called from any thread."""
 
     def _lose_by_refusal(self, error: SimpulError) -> None:
-        """Handles a node's answer that the hold has ended. If an operator ended it, the answer has the reason."""
+        """Handles a node's response that the hold has ended. If an operator ended it, the response has the reason."""
         reason = error.fields.get("reason")
         if reason:
             self._lose_by_operator(error.fields.get("resource", self.names[0]), reason, error.fields)
@@ -391,24 +391,24 @@ class Hold:
 
     def _begin_release(self) -> float:
         """Marks the lock as released, so that nobody relies on it any more. Returns how many seconds others may still
-        have to wait for it. Raises LockLost if there is nothing to give back.
+        have to wait for it. Raises LockLost if there is nothing to release.
         """
         self._require_unreleased()
         left_s, self._is_released = self._ends_at - steady_s(), True
         if left_s <= 0:
-            # The program stood still, so that nothing in the background has noticed the end of the lease.
+            # The program was suspended, so that nothing in the background has noticed the end of the lease.
             self._lose_by_time()
         if left_s <= 0 or not self._is_refused or len(self.names) == 1:
             self._require_kept()
-        # If only one of several locks has ended, the others are given back.
+        # If only one of several locks has ended, the others are released.
         return left_s
 
     def _apply_failed_release(self, error: SimpulError, left_s: float) -> None:
-        """Handles a refused or unanswered release of a lock that others may have to wait for `left_s` seconds more."""
+        """Handles a failed release of a lock that may block others for another `left_s` seconds."""
         if not isinstance(error, (LockNotHeld, TokenStale)):
             _log.warning("%s stays locked for up to %.0f s: %s", " and ".join(self.names), left_s, error)
         elif not error.is_repeat:
-            # The first answer to a repeated request may be lost, and somebody else may have taken the lock since.
+            # The first response to a retried request may be lost, and somebody else may have taken the lock since.
             self._lose_by_refusal(error)
 
     def _release_request(self) -> Call:
@@ -441,10 +441,10 @@ class Hold:
         )
 
     def _apply_upgrade(self, reply: Reply) -> int:
-        answer = msgspec.json.decode(reply.body, type=Upgraded)
-        self.tokens, self.mode = {self.names[0]: answer.token}, "exclusive"
-        self._extend_lease(reply.sent_at, answer.waited_ms + answer.ttl_ms)
-        return answer.token
+        response = msgspec.json.decode(reply.body, type=Upgraded)
+        self.tokens, self.mode = {self.names[0]: response.token}, "exclusive"
+        self._extend_lease(reply.sent_at, response.waited_ms + response.ttl_ms)
+        return response.token
 
     def _downgrade_request(self) -> Call:
         self._require_own()
@@ -453,9 +453,9 @@ class Hold:
         )
 
     def _apply_downgrade(self, reply: Reply) -> None:
-        answer = msgspec.json.decode(reply.body, type=Downgraded)
+        response = msgspec.json.decode(reply.body, type=Downgraded)
         self.mode = "shared"
-        self._extend_lease(reply.sent_at, answer.ttl_ms)
+        self._extend_lease(reply.sent_at, response.ttl_ms)
 
 
 holds: WeakValueDictionary[int, Hold] = WeakValueDictionary()

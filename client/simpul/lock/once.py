@@ -1,8 +1,8 @@
 """Work that is done only once in each period, for example once a day.
 
-The lock prevents two programs from working at the same time. Two notes in the cache prevent a second program from
-beginning after the first. Both notes are stored before the work begins, so work never begins if they cannot be stored.
-When the work ends, one of them is removed, which needs no memory in Redis.
+The lock prevents two programs from working at the same time. Two markers in the cache prevent a second program from
+starting after the first. Both are stored before the work starts, so work never starts if they cannot be stored. When
+the work ends, one of them is removed, which needs no memory in Redis.
 """
 
 from __future__ import annotations
@@ -24,12 +24,12 @@ _WORK_BYTES_MAX = 487
 
 
 def begin(held: Hold) -> Steps[None]:
-    """Store the notes before the work begins. Raises AlreadyDone."""
-    note = _note_of(held)
+    """Store the markers before the work begins. Raises AlreadyDone."""
+    note = _marker_of(held)
     # Earlier releases name every period by its text, also one that the text does not identify.
-    for one in dict.fromkeys((note, _note_of(held, format(held._once)))):
-        yield from _require_undone(held, one)
-    # This note is stored first and kept longer, so that work which has only begun never looks done.
+    for key in dict.fromkeys((note, _marker_of(held, format(held._once)))):
+        yield from _require_undone(held, key)
+    # This marker is stored first and kept longer, so that work which has only begun never looks done.
     yield cache_calls.put(note + _UNFINISHED, held.owner, ttl=KEPT_S + _DAY_S)
     began = datetime.now(UTC).isoformat(sep=" ", timespec="seconds")
     yield cache_calls.put(note, f"{held.owner}, begun at {began}", ttl=KEPT_S)
@@ -44,20 +44,20 @@ def _require_undone(held: Hold, note: str) -> Steps[None]:
         )
 
 
-def note_done(held: Hold) -> Steps[None]:
-    """Note that the work is done. Call this after it has succeeded, while the lock is held."""
+def mark_done(held: Hold) -> Steps[None]:
+    """Record that the work is done. Call this after it has succeeded, while the lock is held."""
     if held._once is not None:
         held.check()
-        yield from cache_calls.invalidate([_note_of(held) + _UNFINISHED])
+        yield from cache_calls.invalidate([_marker_of(held) + _UNFINISHED])
 
 
-def has_ended_well(kind: type[BaseException] | None, error: BaseException | None) -> bool:
+def has_succeeded(kind: type[BaseException] | None, error: BaseException | None) -> bool:
     """Whether the work succeeded. A program that exits with code 0 has succeeded, too."""
     return kind is None or (isinstance(error, SystemExit) and error.code in (None, 0))
 
 
-def _note_of(held: Hold, period: str | None = None) -> str:
-    """The name of a note. The part in braces decides where it is stored, so both notes are lost together or not at
+def _marker_of(held: Hold, period: str | None = None) -> str:
+    """The name of a marker. The part in braces decides where it is stored, so both markers are lost together or not at
     all.
     """
     work = f"{held.names[0]}:{name_of(held._once, 'once') if period is None else period}"

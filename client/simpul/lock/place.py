@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 Block = tuple[int, int]
 """The addresses of a frame and of its code. A reference to the frame would keep an abandoned generator from being
-closed. Another frame may get the address of one that has ended, and the code tells most of these apart."""
+closed. Another frame may get the address of one that has ended, and the code distinguishes most of these."""
 
 
 def block_of(frame: FrameType) -> Block:

@@ -13,7 +13,7 @@ _SCALARS = (str, int, float, type(None))
 
 
 def is_plain(value: Any) -> bool:
-    """Whether the value is of use without its type being known. A tuple arrives as a list, which serves as well."""
+    """Whether the value is usable without type information. A tuple arrives as a list, which serves as well."""
     if isinstance(value, dict):
         return all(isinstance(key, str) and is_plain(part) for key, part in value.items())
     if isinstance(value, (list, tuple)):
@@ -22,7 +22,7 @@ def is_plain(value: Any) -> bool:
 
 
 def losses(given: Any, arrived: Any, path: str) -> Iterator[str]:
-    """Says what Pydantic models in `given` did not read back from their own JSON. They raise no error for it."""
+    """Describes what Pydantic models in `given` did not read back from their own JSON. They raise no error for it."""
     if isinstance(given, _SCALARS):
         return
     if hasattr(given, "get_secret_value") and hasattr(arrived, "get_secret_value"):

@@ -1,7 +1,7 @@
 """What a program has declared: settings of topics, subscriptions and schedules.
 
-The cluster keeps these in Redis. So a client that has declared something asks now and then whether Redis was emptied,
-and only then declares again what is absent. At any other time, what is absent was removed on purpose.
+The cluster keeps these in Redis. So a client that has declared something polls whether Redis was emptied, and only then
+redeclares what is missing. At any other time, what is missing was removed on purpose.
 """
 
 from __future__ import annotations
@@ -24,11 +24,11 @@ from simpul.queue import schedules, topic_admin, topic_settings
 from simpul.queue.message import Source
 from simpul.transport.call import Call, Steps
 
-LOOK_EVERY_S = 2.0
+POLL_INTERVAL_S = 2.0
 _LAST_EMPTYING = Call("/cluster/emptied", b"", is_optional=True, is_background=True)
 _READINESS = _LAST_EMPTYING._replace(path="/readyz")
 _EMPTIED = ("is empty", "was emptied", "lost keys in")
-"""The words of release 0.1.0 for a loss that was no mere step back in time."""
+"""How release 0.1.0 describes a data loss that was more than a rollback."""
 _log = logging.getLogger("simpul")
 
 _Queue = tuple[str, str | None]
@@ -50,8 +50,8 @@ class _Declared(NamedTuple):
     name: str
 
     def __str__(self) -> str:
-        own = {_Kind.SETTINGS: "", _Kind.SCHEDULE: f"the schedule {self.name} of "}
-        whose = own.get(self.kind, f"the subscription {self.name} of ") + self.topic
+        prefixes = {_Kind.SETTINGS: "", _Kind.SCHEDULE: f"the schedule {self.name} of "}
+        whose = prefixes.get(self.kind, f"the subscription {self.name} of ") + self.topic
         return f"the settings of {whose}" if self.kind in (_Kind.SETTINGS, _Kind.SUBSCRIPTION_SETTINGS) else whose
 
 
@@ -76,16 +76,16 @@ class Declarations:
         self.forget_sent()
 
     def forget_sent(self) -> None:
-        """Begin anew, because the client now uses another cluster."""
+        """Reset, because the client now uses another cluster."""
         self.unsent = dict(self._named)
         """Named settings that have not been compared with those of the cluster yet."""
         self.is_watched = False
-        """Whether the client must run `watch` every LOOK_EVERY_S."""
-        self._looked_at = 0.0
+        """Whether the client must run `watch` every POLL_INTERVAL_S."""
+        self._polled_at = 0.0
         self._emptied: _Loss | None = None
-        """The latest emptying that this client has heard of."""
+        """The latest emptying that this client knows of."""
         self._settings: dict[_Queue, dict[str, Any]] = {}
-        """The settings that this program has put in force."""
+        """The settings that this program has applied."""
         self._kept: dict[_Declared, Callable[[], Steps[bool]]] = {}
         """How to restore each declaration. The steps return whether it was absent."""
         self._due: set[_Declared] = set()
@@ -94,11 +94,11 @@ class Declarations:
 
     def declare(self, name: str, subscription: str | None, settings: Mapping[str, Any]) -> None:
         """Remember that the program has named a topic. Raises TypeError for an unknown setting."""
-        own = name, subscription
-        if settings or (subscription is not None and own not in self._named):
+        queue = name, subscription
+        if settings or (subscription is not None and queue not in self._named):
             fields = topic_settings.as_sent(settings)
             for known in (self._named, self.unsent):
-                known[own] = known.get(own, {}) | fields
+                known[queue] = known.get(queue, {}) | fields
 
     def value(self, source: Source, setting: str) -> Any:
         """The named value of a setting, in the unit of the HTTP API."""
@@ -106,14 +106,14 @@ class Declarations:
 
     def send(self, source: Source) -> Steps[None]:
         """Change the settings that differ from the named ones, unless that was done already."""
-        own = source.name, source.subscription
-        fields = self.unsent.get(own)
+        queue = source.name, source.subscription
+        fields = self.unsent.get(queue)
         if fields is None:
             return
         try:
             if fields:
-                yield from topic_settings.bring_in_line(*own, fields)
-                yield from self._keep_settings(own, fields)
+                yield from topic_settings.reconcile(*queue, fields)
+                yield from self._keep_settings(queue, fields)
         except ScopeMissing as error:
             # A program that only publishes and consumes may lack the permission for this.
             _log.warning(
@@ -122,7 +122,7 @@ class Declarations:
             )
         if source.subscription is not None:
             yield from self._keep_subscription(source.name, source.subscription)
-        self.unsent.pop(own, None)
+        self.unsent.pop(queue, None)
 
     def configure(self, source: Source, settings: Mapping[str, Any]) -> Steps[None]:
         """Change settings now. The named settings are sent first, because they would otherwise undo this change
@@ -133,9 +133,9 @@ class Declarations:
         yield topic_settings.change(source.name, source.subscription, fields)
         yield from self._keep_settings((source.name, source.subscription), fields)
 
-    def _keep_settings(self, own: _Queue, fields: Mapping[str, Any]) -> Steps[None]:
-        topic, subscription = own
-        self._settings[own] = in_force = {**self._settings.get(own, {}), **fields}
+    def _keep_settings(self, queue: _Queue, fields: Mapping[str, Any]) -> Steps[None]:
+        topic, subscription = queue
+        self._settings[queue] = in_force = {**self._settings.get(queue, {}), **fields}
         kind = _Kind.SETTINGS if subscription is None else _Kind.SUBSCRIPTION_SETTINGS
         restore = partial(topic_settings.restore, topic, subscription, in_force)
         return self._keep(_Declared(kind, topic, subscription or ""), restore)
@@ -159,8 +159,8 @@ class Declarations:
 
     def schedule(self, topic: str, request: ScheduleRequest) -> Steps[list[datetime]]:
         times = yield from schedules.declare(topic, request)
-        own = _Declared(_Kind.SCHEDULE, topic, request.name)
-        yield from self._keep(own, partial(schedules.restore, topic, request))
+        declared = _Declared(_Kind.SCHEDULE, topic, request.name)
+        yield from self._keep(declared, partial(schedules.restore, topic, request))
         return times
 
     def unschedule(self, topic: str, name: str) -> Steps[bool]:
@@ -173,23 +173,24 @@ class Declarations:
     def _keep(self, declared: _Declared, restore: Callable[[], Steps[bool]]) -> Steps[None]:
         self._kept[declared] = restore
         if not self.is_watched:
-            self.is_watched, self._looked_at = True, steady_s()
+            self.is_watched, self._polled_at = True, steady_s()
             # What was emptied before the first declaration is no reason to restore anything.
             with suppress(SimpulError):
                 self._emptied = yield from _last_emptying()
 
     @property
-    def is_look_due(self) -> bool:
-        return self.is_watched and steady_s() >= self._looked_at + LOOK_EVERY_S
+    def is_poll_due(self) -> bool:
+        return self.is_watched and steady_s() >= self._polled_at + POLL_INTERVAL_S
 
     def watch(self) -> Steps[None]:
-        """Asks whether Redis was emptied, and restores what is absent then. What fails now is tried the next time."""
+        """Polls whether Redis was emptied, and if so restores what is missing. What fails is retried at the next
+        poll."""
         if not self.is_watched:
             return
-        self._looked_at = steady_s()
+        self._polled_at = steady_s()
         with suppress(SimpulError):
             last, known = (yield from _last_emptying()), self._emptied or _Loss()
-            # A node may lag behind, and a cluster that was founded anew counts its generations from 1.
+            # A node may lag behind, and a cluster that was recreated counts its generations from 1.
             if last.generation > known.generation or last.at_ms > known.at_ms:
                 self._emptied, self._due = last, set(self._kept)
             yield from self._restore()
@@ -217,6 +218,6 @@ def _last_emptying() -> Steps[_Loss]:
     try:
         return msgspec.json.decode((yield _LAST_EMPTYING).body, type=_Loss)
     except NotFound:
-        # A node of release 0.1.0 tells only of the losses of the last hour, and asks Redis for this answer.
+        # A node of release 0.1.0 reports only the losses of the last hour, and queries Redis for this response.
         losses = msgspec.json.decode((yield _READINESS).body, type=_Readiness).data_losses
-        return next((one for one in losses if any(words in one.detail for words in _EMPTIED)), _Loss())
+        return next((loss for loss in losses if any(words in loss.detail for words in _EMPTIED)), _Loss())

@@ -18,10 +18,10 @@ _OWN_FRAMES = ("simpul.aio", "simpul.blocking", "simpul.queue", "simpul.worker")
 
 
 class Retry(Exception):
-    """Raised by a worker's function to try this message again after `delay` seconds.
+    """Raised by a worker's function to retry this message after `delay` seconds.
 
     Without a delay, the message waits as after any other error. `error` is kept with the message; without it, the error
-    from which this was raised. With `count_attempt=False`, the attempt does not count, so the message is tried again
+    from which this was raised. With `count_attempt=False`, the attempt does not count, so the message is retried
     without a limit. This is useful if, for example, another service asks you to wait a minute.
     """
 
@@ -38,7 +38,7 @@ class Retry(Exception):
 
 
 class Reject(Exception):
-    """Raised by a worker's function to stop trying this message. The message becomes a dead letter with this
+    """Raised by a worker's function to stop retrying this message. The message becomes a dead letter with this
     `reason`.
     """
 
@@ -56,7 +56,7 @@ class UnknownTask(Reject):
 
 
 def text_of(value: object) -> str:
-    """The text of an error. An error whose own text cannot be made still gets one."""
+    """The text of an error, or a placeholder if `str()` fails."""
     try:
         return str(value)
     except Exception:

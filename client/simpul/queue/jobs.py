@@ -1,4 +1,4 @@
-"""Requests about jobs: how one has ended, its cancel, and batches."""
+"""Requests about jobs: status, result, cancellation and batches."""
 
 from __future__ import annotations
 
@@ -34,18 +34,18 @@ _decode = msgspec.json.Decoder(api_types.Found).decode
 
 def require_topic_name(topic: object) -> str:
     if not isinstance(topic, str):
-        raise TypeError(f"{topic!r} is no topic: give its name, or what topic() of this client returns")
+        raise TypeError(f"{topic!r} is not a topic: pass its name, or what topic() of this client returns")
     return topic
 
 
 @dataclass(frozen=True)
 class JobStatus:
-    """A job at the time when a node was asked. Times are in seconds since 1970."""
+    """A snapshot of a job. Times are in seconds since 1970."""
 
     state: topic_admin.FoundState
     """ready, delayed, waiting or inflight before its end; then done, cancelled, expired or dead."""
     task: str | None
-    """None if the message is no call of a task."""
+    """None if the message is not a task call."""
     args: list[Any]
     kwargs: dict[str, Any]
     attempts: int
@@ -72,7 +72,7 @@ class JobStatus:
 
 
 def finding(source: Source, message_id: str, wait: float | None) -> Steps[bytes]:
-    """The answer about a message when it has ended, or when the time to wait is over."""
+    """The response about a message, once it has finished or the wait has timed out."""
     left_s = seconds_to_wait(wait)
     ends_at = steady_s() + left_s
     while True:
@@ -100,9 +100,9 @@ def _finding_job(source: Source, job_id: str, wait: float | None) -> Steps[bytes
 
 def status(source: Source, job_id: str) -> Steps[JobStatus]:
     body = yield from _finding_job(source, job_id, 0)
-    one, (state, _, message) = _decode(body), topic_admin.found(body, None)
+    found, (state, _, message) = _decode(body), topic_admin.found(body, None)
     try:
-        called = decode(one.message.data, TaskCall)
+        called = decode(found.message.data, TaskCall)
     except ValueError:
         called = None
     return JobStatus(
@@ -117,29 +117,29 @@ def status(source: Source, job_id: str) -> Steps[JobStatus]:
         reason=message.reason,
         traceback=message.traceback,
         worker=message.consumer,
-        is_cancelling=bool(one.cancelling),
-        priority=one.message.priority or 0,
+        is_cancelling=bool(found.cancelling),
+        priority=found.message.priority or 0,
         headers=message.headers,
-        enqueued_at=one.message.ts,
+        enqueued_at=found.message.ts,
         started_at=message.delivered_at,
-        finished_at=message.died_at if one.finished_ms is None else one.finished_ms / 1000,
+        finished_at=message.died_at if found.finished_ms is None else found.finished_ms / 1000,
     )
 
 
 def result(source: Source, job_id: str, wait: float | None, kind: Any) -> Steps[Any]:
     body = yield from _finding_job(source, job_id, wait)
-    one = _decode(body)
+    found = _decode(body)
     job = f"The job {job_id} of {source.name}"
-    if one.state == "done" and not one.result_dropped:
-        return None if one.result is msgspec.UNSET else decode(one.result, kind)
-    if one.state == "cancelled":
+    if found.state == "done" and not found.result_dropped:
+        return None if found.result is msgspec.UNSET else decode(found.result, kind)
+    if found.state == "cancelled":
         raise JobCancelled(f"{job} is cancelled.")
-    if one.state not in _ENDED:
-        action = "Wait longer, and see that a worker runs for its topic."
-        raise JobPending(f"{job} has not ended: it is {one.state}.", action, {"state": one.state})
+    if found.state not in _ENDED:
+        action = "Wait longer, and check that a worker is running for its topic."
+        raise JobPending(f"{job} has not ended: it is {found.state}.", action, {"state": found.state})
     message = topic_admin.found(body, None).message
-    fields = {"reason": message.reason or one.state, "error": message.error, "traceback": message.traceback}
-    if one.result_dropped:
+    fields = {"reason": message.reason or found.state, "error": message.error, "traceback": message.traceback}
+    if found.result_dropped:
         detail = f"{job} is done, but its result was dropped because Redis was nearly full."
         raise JobFailed(detail, "Give Redis more memory.", fields | {"reason": "result_dropped"})
     why = message.error if message.error and message.reason == "max_deliveries" else fields["reason"]
@@ -174,11 +174,11 @@ def create_batch(topic: str, messages: Sequence[OutgoingMessage], then: Outgoing
             then=then if part is parts[-1] else None,
             request_id=new_request_id(),
         )
-        answer = msgspec.json.decode((yield call(request)).body)
-        batch = answer["batch"]
-        ids += answer["ids"]
-        duplicates.update(answer["duplicates"])
-    return CreatedBatch(answer["batch"], ids, duplicates, answer["then_id"])
+        response = msgspec.json.decode((yield call(request)).body)
+        batch = response["batch"]
+        ids += response["ids"]
+        duplicates.update(response["duplicates"])
+    return CreatedBatch(response["batch"], ids, duplicates, response["then_id"])
 
 
 class BatchStatus(NamedTuple):
@@ -192,5 +192,5 @@ class BatchStatus(NamedTuple):
 
 
 def batch_status(topic: str, batch: str) -> Steps[BatchStatus]:
-    answer = yield from batch_state(topic, batch)
-    return BatchStatus(answer["total"], answer["pending"], answer["failed"])
+    response = yield from batch_state(topic, batch)
+    return BatchStatus(response["total"], response["pending"], response["failed"])

@@ -102,7 +102,7 @@ def deliveries(body: bytes) -> list[Delivery]:
     ]
 
 
-def giving_back(source: Source, messages: Iterable[Delivered[Any]]) -> Call:
+def requeue_request(source: Source, messages: Iterable[Delivered[Any]]) -> Call:
     """Requeues up to 1000 messages whose handling has not begun. Each returns to its old position, and this delivery
     does not count."""
     given = list(messages)
@@ -134,12 +134,13 @@ class Delivered(Generic[Data]):
         self._data: Any = None
         self._is_decoded = False
         self.is_settled = False
-        """Whether this program has already acknowledged the message or given it back."""
+        """Whether this program has already acknowledged the message or requeued it."""
         self._delivery = delivery
 
     @property
     def scheduled_at(self) -> datetime | None:
-        """The time in UTC at which a schedule was to publish this message. None if it was published by a program."""
+        """The time in UTC at which a schedule was due to publish this message. None if it was published by a
+        program."""
         ms = self.headers.get("scheduled-ms")
         return None if ms is None else datetime.fromtimestamp(int(ms) / 1000, UTC)
 

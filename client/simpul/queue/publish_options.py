@@ -69,7 +69,7 @@ def checked(options: JobOptions) -> JobOptions:
     """Raises TypeError for an unknown name."""
     for name in options:
         if name not in _NAMES:
-            raise TypeError(f"{name} is no option of a job{meant_by(name, _NAMES)}. These are: {', '.join(_NAMES)}")
+            raise TypeError(f"{name} is not a job option{meant_by(name, _NAMES)}. These are: {', '.join(_NAMES)}")
     return options
 
 

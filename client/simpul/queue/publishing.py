@@ -144,8 +144,8 @@ Publisher = TypeVar("Publisher")
 def publisher_of(topic: str, publishers: dict[str, Publisher], make: Callable[[], Publisher]) -> Publisher:
     """The publisher of a topic, from `publishers` or newly made.
 
-    A program may publish to ever new topics, such as one for each reply. So all are forgotten now and then. Those that
-    are still sending go on by themselves.
+    A program may publish to ever new topics, such as one for each reply. So the table is cleared when it is full. Those
+    that are still sending finish on their own.
     """
     if topic not in publishers and len(publishers) >= _PUBLISHERS_MAX:
         publishers.clear()

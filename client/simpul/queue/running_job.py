@@ -50,11 +50,11 @@ class RunningJob:
 
     @property
     def is_cancelled(self) -> bool:
-        """Whether somebody has cancelled the job. The worker learns of that within a second."""
+        """Whether somebody has cancelled the job. The worker is notified within a second."""
         return isinstance(self._attempt.poll_interruption(), JobCancelled)
 
     def check(self) -> None:
-        """Raises JobCancelled once the job is cancelled, and TimeLimitExceeded once its time is over."""
+        """Raises JobCancelled once the job is cancelled, and TimeLimitExceeded once its time limit has passed."""
         if (interruption := self._attempt.poll_interruption()) is not None:
             raise interruption.with_traceback(None)
 

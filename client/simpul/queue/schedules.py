@@ -22,7 +22,7 @@ from simpul.transport.request_id import new_request_id
 
 Missed = Literal["once", "skip", "all"]
 _IS_OVER = "is over before the first tick"
-"""The reason with which a node refuses the end of a schedule that has no time left. Other reasons are mistakes."""
+"""The reason with which a node rejects a schedule that has no tick left. Other reasons are the caller's errors."""
 _log = logging.getLogger("simpul")
 
 
@@ -78,30 +78,30 @@ def request(
     )
 
 
-def declare(topic: str, asked: ScheduleRequest) -> Steps[list[datetime]]:
+def declare(topic: str, schedule: ScheduleRequest) -> Steps[list[datetime]]:
     """Creates or changes a schedule, and returns its next times. If no time is left before its end, it is removed
     instead: programs name their schedules whenever they start, also long after the end.
     """
     try:
-        reply = yield call(asked)
+        reply = yield call(schedule)
     except FieldInvalid as error:
         # The cluster decides whether the schedule is over, because the clock of this program may be wrong.
         if error.fields.get("reason") != _IS_OVER:
             raise
-        yield from _end(topic, asked)
-        end = _in_utc(asked.ends_at_ms or 0)
-        _log.warning("The schedule %s of %s publishes nothing more before its end, %s.", asked.name, topic, end)
+        yield from _end(topic, schedule)
+        end = _in_utc(schedule.ends_at_ms or 0)
+        _log.warning("The schedule %s of %s publishes nothing more before its end, %s.", schedule.name, topic, end)
         return []
-    return [_in_utc(one) for one in msgspec.json.decode(reply.body, type=Scheduled).next_ms]
+    return [_in_utc(time_ms) for time_ms in msgspec.json.decode(reply.body, type=Scheduled).next_ms]
 
 
-def restore(topic: str, asked: ScheduleRequest) -> Steps[bool]:
+def restore(topic: str, schedule: ScheduleRequest) -> Steps[bool]:
     """Creates a schedule again, unless there is one of this name or its time is over. Returns whether it did."""
     planned = yield from stored(topic)
-    if any(one.name == asked.name for one in planned):
+    if any(existing.name == schedule.name for existing in planned):
         return False
     try:
-        yield call(msgspec.structs.replace(asked, request_id=new_request_id()))
+        yield call(msgspec.structs.replace(schedule, request_id=new_request_id()))
     except FieldInvalid as error:
         if error.fields.get("reason") != _IS_OVER:
             raise
@@ -115,16 +115,16 @@ def _end(topic: str, over: ScheduleRequest) -> Steps[None]:
     that may not read the schedules cannot compare the times, and removes it at once.
     """
     with suppress(ScopeMissing):
-        for one in (yield from stored(topic)):
-            if one.name == over.name and _times_of(one) == _times_of(over):
+        for existing in (yield from stored(topic)):
+            if existing.name == over.name and _times_of(existing) == _times_of(over):
                 return
     yield unschedule(topic, over.name)
 
 
-def _times_of(one: ScheduleRequest | api_types.Schedule) -> tuple[object, ...]:
+def _times_of(schedule: ScheduleRequest | api_types.Schedule) -> tuple[object, ...]:
     """Everything that decides when a schedule publishes, in the form in which a node stores it."""
-    zone = (one.time_zone or "UTC").lower()
-    return normalised(one.cron or ""), one.every_ms, zone, one.starts_at_ms or 0, one.ends_at_ms
+    zone = (schedule.time_zone or "UTC").lower()
+    return normalised(schedule.cron or ""), schedule.every_ms, zone, schedule.starts_at_ms or 0, schedule.ends_at_ms
 
 
 def _since_1970(field: str, at: datetime | float | None) -> int | None:
@@ -140,7 +140,7 @@ def was_there(body: bytes) -> bool:
 
 
 def listed(topic: str, kind: Any) -> Steps[list[Schedule]]:
-    return [_shown(one, kind) for one in (yield from stored(topic))]
+    return [_shown(schedule, kind) for schedule in (yield from stored(topic))]
 
 
 def stored(topic: str) -> Steps[list[api_types.Schedule]]:
@@ -155,15 +155,15 @@ def stored(topic: str) -> Steps[list[api_types.Schedule]]:
             return found
 
 
-def _shown(one: api_types.Schedule, kind: Any) -> Schedule:
+def _shown(schedule: api_types.Schedule, kind: Any) -> Schedule:
     return Schedule(
-        name=one.name,
-        data=decode(one.data, kind),
-        next_at=None if one.next_ms is None else _in_utc(one.next_ms),
-        cron=one.cron or None,
-        every=one.every_ms / 1000 if one.every_ms else None,
-        time_zone=one.time_zone or "UTC",
-        missed=one.missed,  # type: ignore[arg-type] # a newer node may know more
+        name=schedule.name,
+        data=decode(schedule.data, kind),
+        next_at=None if schedule.next_ms is None else _in_utc(schedule.next_ms),
+        cron=schedule.cron or None,
+        every=schedule.every_ms / 1000 if schedule.every_ms else None,
+        time_zone=schedule.time_zone or "UTC",
+        missed=schedule.missed,  # type: ignore[arg-type] # a newer node may know more
     )
 
 

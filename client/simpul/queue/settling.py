@@ -27,7 +27,7 @@ from simpul.api_types import (
 from simpul.common.seconds import to_ms
 from simpul.errors import FieldUnknown
 from simpul.queue.failure import Failure, encodable
-from simpul.queue.message import Attempt, Delivered, Source, back_off_s, giving_back, label_of
+from simpul.queue.message import Attempt, Delivered, Source, back_off_s, label_of, requeue_request
 from simpul.transport.call import Call, Reply, Steps, call
 from simpul.transport.request_id import new_request_id
 from simpul.transport.tracing import contexts_of
@@ -191,7 +191,7 @@ def ack_many(source: Source, messages: Iterable[Settled]) -> Steps[list[Settled]
 
 def give_back(source: Source, messages: Iterable[Settled]) -> Steps[None]:
     for batch in _batches(source, messages):
-        yield giving_back(source, batch)
+        yield requeue_request(source, batch)
         for message in batch:
             message.is_settled = True
 

@@ -55,12 +55,12 @@ _log = logging.getLogger("simpul")
 
 
 def call_by_name(task: str, args: Sequence[Any], kwargs: Mapping[str, Any] | None) -> TaskCall:
-    """Raises TypeError for what no worker would take as a job."""
+    """Raises TypeError for a call that no worker would accept."""
     require_task_name(task)
     if not isinstance(args, (list, tuple)):
-        raise TypeError(f"args: {args!r} is no list. Give one argument as [{args!r}]")
+        raise TypeError(f"args: {args!r} is not a list. Pass a single argument as [{args!r}]")
     if kwargs is not None and not (isinstance(kwargs, Mapping) and all(isinstance(name, str) for name in kwargs)):
-        raise TypeError(f"kwargs: {kwargs!r} is no dictionary of names and values")
+        raise TypeError(f"kwargs: {kwargs!r} is not a dictionary of names and values")
     return TaskCall(task, list(args), dict(kwargs or {}))
 
 
@@ -72,7 +72,7 @@ def name_of_task(function: Callable[..., Any], name: str | None) -> str:
 
 def require_task_name(name: object) -> str:
     if not isinstance(name, str) or not name:
-        raise TypeError(f"{name!r} is no name of a task: give it as a text")
+        raise TypeError(f"{name!r} is not a task name: pass a string")
     return name
 
 

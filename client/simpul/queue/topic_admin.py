@@ -1,4 +1,4 @@
-"""Requests about whole topics: look into them, change their settings, remove their messages."""
+"""Requests about whole topics: inspect them, change their settings, remove their messages."""
 
 from __future__ import annotations
 
@@ -46,7 +46,7 @@ class _PeekedFields(NamedTuple):
     reason: str | None
     """Why it is a dead letter, or was one before it came to this `dead_letter_topic`."""
     error: str | None
-    """The error that a worker reported last when it gave the message back. None if no worker reported one, for example
+    """The error that a worker reported last when it requeued the message. None if no worker reported one, for example
     because each was too late."""
     died_at: float | None = None
     """When it became a dead letter, in seconds since 1970."""
@@ -57,15 +57,15 @@ class _PeekedFields(NamedTuple):
 
 
 class Peeked(_PeekedFields):
-    """A message that was looked at without being taken."""
+    """A message that was read without being consumed."""
 
-    # Programs unpack the tuple, so these are no items of it.
+    # Programs unpack the tuple, so these are not items of it.
     traceback: str | None = None
     """The last frames of the error that made it a dead letter."""
     progress: Any = None
-    """What its worker has reported last. Only `find` tells it."""
+    """What its worker has reported last. Only `find` returns it."""
     result: Any = None
-    """What it was acknowledged with. Only `find` tells it."""
+    """What it was acknowledged with. Only `find` returns it."""
     key: str | None = None
     priority: int = 0
     published_at: float | None = None
@@ -90,7 +90,7 @@ class Peeked(_PeekedFields):
 
 
 class Found(NamedTuple):
-    """The place of one message."""
+    """The state and queue position of one message."""
 
     state: FoundState
     ahead: int | None
@@ -103,7 +103,7 @@ TopicOrder = Literal["name", "depth", "oldest", "dead", "running"]
 
 
 class ListedTopic(NamedTuple):
-    """A topic or a subscription, at the time when a node was asked."""
+    """A snapshot of a topic or a subscription."""
 
     name: str
     subscription: str | None
@@ -169,7 +169,7 @@ class RunningMessage(NamedTuple):
 
 
 class ListedWorker(NamedTuple):
-    """A worker, at the time when a node was asked."""
+    """A snapshot of a worker."""
 
     name: str
     host: str | None
@@ -195,24 +195,24 @@ def list_topics(prefix: str, sort: TopicOrder, most: int, cursor: str | None) ->
 
 def topics(body: bytes) -> TopicsPage:
     page = msgspec.json.decode(body, type=TopicList)
-    return TopicsPage([_listed(one) for one in page.topics], page.cursor)
+    return TopicsPage([_listed(topic) for topic in page.topics], page.cursor)
 
 
-def _listed(one: api_types.ListedTopic) -> ListedTopic:
+def _listed(topic: api_types.ListedTopic) -> ListedTopic:
     return ListedTopic(
-        name=one.topic,
-        subscription=one.subscription,
-        ready=one.ready,
-        delayed=one.delayed,
-        inflight=one.inflight,
-        waiting=one.waiting,
-        dead=one.dead,
-        oldest_age=None if one.oldest_age_ms is None else one.oldest_age_ms / 1000,
-        consumers=one.consumers,
-        published=one.published_per_s,
-        acknowledged=one.acknowledged_per_s,
-        longest_delivery=None if one.longest_delivery_ms is None else one.longest_delivery_ms / 1000,
-        is_full=bool(one.is_full),
+        name=topic.topic,
+        subscription=topic.subscription,
+        ready=topic.ready,
+        delayed=topic.delayed,
+        inflight=topic.inflight,
+        waiting=topic.waiting,
+        dead=topic.dead,
+        oldest_age=None if topic.oldest_age_ms is None else topic.oldest_age_ms / 1000,
+        consumers=topic.consumers,
+        published=topic.published_per_s,
+        acknowledged=topic.acknowledged_per_s,
+        longest_delivery=None if topic.longest_delivery_ms is None else topic.longest_delivery_ms / 1000,
+        is_full=bool(topic.is_full),
     )
 
 
@@ -224,38 +224,38 @@ def peek(source: Source, state: State, most: int, offset: int = 0) -> Call:
 
 
 def peeked(body: bytes, kind: type[Any] | None) -> list[Peeked]:
-    return [_peeked(one, kind) for one in msgspec.json.decode(body, type=PeekedPage).messages]
+    return [_peeked(entry, kind) for entry in msgspec.json.decode(body, type=PeekedPage).messages]
 
 
-def _peeked(one: api_types.Peeked | api_types.Found, kind: type[Any] | None) -> Peeked:
-    headers = _headers_of(one)
+def _peeked(entry: api_types.Peeked | api_types.Found, kind: type[Any] | None) -> Peeked:
+    headers = _headers_of(entry)
     return Peeked(
-        id=one.id,
-        data=decode(one.message.data, kind),
-        attempts=one.attempts or int(headers.get("dead-attempts", 0)),
-        consumer=one.consumer or headers.get("dead-consumer"),
-        reason=one.reason or headers.get("dead-reason"),
-        error=one.error or headers.get("dead-error"),
-        died_at=one.until_ms / 1000 if one.reason is not None and one.until_ms else None,
+        id=entry.id,
+        data=decode(entry.message.data, kind),
+        attempts=entry.attempts or int(headers.get("dead-attempts", 0)),
+        consumer=entry.consumer or headers.get("dead-consumer"),
+        reason=entry.reason or headers.get("dead-reason"),
+        error=entry.error or headers.get("dead-error"),
+        died_at=entry.until_ms / 1000 if entry.reason is not None and entry.until_ms else None,
         headers=headers,
-        delivered_at=None if one.delivered_ms is None else one.delivered_ms / 1000,
+        delivered_at=None if entry.delivered_ms is None else entry.delivered_ms / 1000,
     )._replace(
-        traceback=one.traceback or headers.get("dead-traceback"),
-        key=one.message.key,
-        priority=one.message.priority or 0,
-        published_at=one.message.ts,
-        ended=one.state if one.finished_ms else None,
-        finished_at=None if one.finished_ms is None else one.finished_ms / 1000,
-        is_cancelling=bool(one.cancelling),
-        batch=one.batch,
+        traceback=entry.traceback or headers.get("dead-traceback"),
+        key=entry.message.key,
+        priority=entry.message.priority or 0,
+        published_at=entry.message.ts,
+        ended=entry.state if entry.finished_ms else None,
+        finished_at=None if entry.finished_ms is None else entry.finished_ms / 1000,
+        is_cancelling=bool(entry.cancelling),
+        batch=entry.batch,
     )
 
 
 def found(body: bytes, kind: type[Any] | None) -> Found:
-    one = msgspec.json.decode(body, type=api_types.Found)
-    result, progress = (None if raw is msgspec.UNSET else decode(raw) for raw in (one.result, one.progress))
-    message = _peeked(one, kind)._replace(result=result, progress=progress)
-    return Found(cast("FoundState", one.state), one.ahead, message)
+    entry = msgspec.json.decode(body, type=api_types.Found)
+    result, progress = (None if raw is msgspec.UNSET else decode(raw) for raw in (entry.result, entry.progress))
+    message = _peeked(entry, kind)._replace(result=result, progress=progress)
+    return Found(cast("FoundState", entry.state), entry.ahead, message)
 
 
 def _check_state(state: str, states: Any = State) -> None:
@@ -267,17 +267,25 @@ def dead_groups(source: Source) -> Steps[DeadGroups]:
     reply = yield call(api_types.DeadGroupsRequest(topic=source.name, subscription=source.subscription))
     found = msgspec.json.decode(reply.body, type=api_types.DeadGroups)
     groups = [
-        DeadGroup(one.group, one.count, one.reason, one.error or None, one.first_ms / 1000, one.last_ms / 1000, one.ids)
-        for one in found.groups
+        DeadGroup(
+            group.group,
+            group.count,
+            group.reason,
+            group.error or None,
+            group.first_ms / 1000,
+            group.last_ms / 1000,
+            group.ids,
+        )
+        for group in found.groups
     ]
-    return DeadGroups(groups, found.total - sum(one.letters for one in groups))
+    return DeadGroups(groups, found.total - sum(group.letters for group in groups))
 
 
 def _redrive_group(source: Source, most: int, to: str | None, group: str) -> Steps[int]:
     """Stops at the size that the group had, because its letters may die again meanwhile."""
     if most > _REDRIVEN_MAX:
         groups, others = yield from dead_groups(source)
-        most = min(most, next((one.letters for one in groups if one.group == group), others))
+        most = min(most, next((candidate.letters for candidate in groups if candidate.group == group), others))
     done = 0
     while done < most:
         request = RedriveRequest(
@@ -329,19 +337,19 @@ def _ids_with(source: Source, reason: str, most: int) -> Steps[list[str]]:
         offset: int | None = 0
         while offset is not None and len(found) < most:
             page = msgspec.json.decode((yield peek(source, state, _PAGE, offset)).body, type=PeekedPage)
-            reasons = {one.id: _reason_of(one) for one in page.messages}
+            reasons = {message.id: _reason_of(message) for message in page.messages}
             found += [message_id for message_id, known in reasons.items() if known == reason]
             offset = page.next if any(reasons.values()) else None
     return found[:most]
 
 
-def _reason_of(one: api_types.Peeked | api_types.Found) -> str | None:
+def _reason_of(message: api_types.Peeked | api_types.Found) -> str | None:
     """Why it is a dead letter, or was one before it came to this `dead_letter_topic`."""
-    return one.reason or _headers_of(one).get("dead-reason")
+    return message.reason or _headers_of(message).get("dead-reason")
 
 
-def _headers_of(one: api_types.Peeked | api_types.Found) -> dict[str, str]:
-    return decode(one.message.headers) if one.message.headers else {}
+def _headers_of(message: api_types.Peeked | api_types.Found) -> dict[str, str]:
+    return decode(message.message.headers) if message.message.headers else {}
 
 
 def purging(
@@ -361,10 +369,10 @@ def purging(
             group=group,
             request_id=new_request_id(),
         )
-        answer = msgspec.json.decode((yield call(request)).body, type=Purged)
-        removed += answer.purged
-        if not answer.more:
-            return removed, answer.inflight or []
+        response = msgspec.json.decode((yield call(request)).body, type=Purged)
+        removed += response.purged
+        if not response.more:
+            return removed, response.inflight or []
 
 
 def cancel_state(source: Source, message_id: str) -> Steps[str]:
@@ -376,7 +384,7 @@ def cancel_state(source: Source, message_id: str) -> Steps[str]:
 
 
 def batch_state(topic: str, batch: str) -> Steps[dict[str, Any]]:
-    """The answer of /queue/find-batch."""
+    """The response of /queue/find-batch."""
     return dict(msgspec.json.decode((yield call(api_types.FindBatchRequest(topic=topic, batch=batch))).body))
 
 
@@ -389,18 +397,18 @@ def workers(topic: str | None) -> Steps[list[ListedWorker]]:
     found, after = list[ListedWorker](), None
     while True:
         page = msgspec.json.decode((yield read("/workers", topic=topic, after=after, limit=_PAGE)).body)
-        found += (_worker(one, page["now_ms"]) for one in page["workers"])
+        found += (_worker(worker, page["now_ms"]) for worker in page["workers"])
         if (after := page["next"]) is None:
             return found
 
 
-def _worker(one: Mapping[str, Any], now_ms: int) -> ListedWorker:
+def _worker(worker: Mapping[str, Any], now_ms: int) -> ListedWorker:
     running = [
         RunningMessage(job["topic"], job["id"], job["attempt"], (now_ms - job["since_ms"]) / 1000)
-        for job in one["running"]
+        for job in worker["running"]
     ]
-    same = {name: one[name] for name in ("name", "host", "pid", "topics", "subscription", "concurrency")}
-    return ListedWorker(**same, started_at=one["started_ms"] / 1000, running=running)
+    same = {name: worker[name] for name in ("name", "host", "pid", "topics", "subscription", "concurrency")}
+    return ListedWorker(**same, started_at=worker["started_ms"] / 1000, running=running)
 
 
 def subscribe(topic: str, subscription: str, idle: float | None = None) -> Steps[bool]:
@@ -419,7 +427,7 @@ def unsubscribe(topic: str, subscription: str, force: bool) -> Steps[int]:
         request = UnsubscribeRequest(
             topic=topic, subscription=subscription, force=force or None, request_id=new_request_id()
         )
-        answer = msgspec.json.decode((yield call(request)).body, type=Unsubscribed)
-        purged += answer.purged
-        if answer.unsubscribed:
+        response = msgspec.json.decode((yield call(request)).body, type=Unsubscribed)
+        purged += response.purged
+        if response.unsubscribed:
             return purged

@@ -34,7 +34,7 @@ class TopicSettings(TypedDict, total=False):
     overflow: Literal["reject", "drop_oldest"] | None
     """What happens when a publish exceeds `max_length`: it is refused, or the oldest messages are removed."""
     backoff: float | None
-    """The delay before a failed message is tried again. It doubles with each delivery."""
+    """The delay before a failed message is retried. It doubles with each delivery."""
     backoff_max: float | None
     """The longest such delay."""
     backoff_jitter: int | None
@@ -80,21 +80,21 @@ def read_topic(name: str, subscription: str | None = None) -> Call:
     return read(f"/queue/{quote(name, safe='')}", subscription=subscription)
 
 
-def as_told(fields: Mapping[str, Any]) -> TopicSettings:
-    """The settings in a node's answer that are set."""
-    told = {
+def from_response(fields: Mapping[str, Any]) -> TopicSettings:
+    """The settings in a node's response that are set."""
+    settings = {
         name: fields[field] / 1000 if field.endswith("_ms") else fields[field]
         for name, field in FIELDS.items()
         if fields.get(field) is not None
     }
-    return cast(TopicSettings, told)
+    return cast(TopicSettings, settings)
 
 
 def as_sent(settings: Mapping[str, Any]) -> dict[str, Any]:
     """Settings in the form of a request. Raises TypeError for an unknown name."""
     for name in settings:
         if name not in FIELDS:
-            raise TypeError(f"{name} is no setting of a topic{meant_by(name, FIELDS)}. These are: {', '.join(FIELDS)}")
+            raise TypeError(f"{name} is not a topic setting{meant_by(name, FIELDS)}. These are: {', '.join(FIELDS)}")
     return {
         FIELDS[name]: to_ms(value) if FIELDS[name].endswith("_ms") and value is not None else value
         for name, value in settings.items()
@@ -109,8 +109,8 @@ def change(name: str, subscription: str | None, fields: Mapping[str, Any]) -> Ca
 
 
 def _log_change(topic: str, before: Mapping[str, Any], after: Mapping[str, Any]) -> None:
-    """Tells that this program has changed settings that somebody had chosen before, perhaps another program."""
-    old, new, defaults = as_told(before), as_told(after), as_told(TOPIC_DEFAULTS)
+    """Logs that this program has changed settings that somebody had chosen before, perhaps another program."""
+    old, new, defaults = from_response(before), from_response(after), from_response(TOPIC_DEFAULTS)
     changes = [
         f"{name} {new.get(name, 'not set')} (was {old.get(name, 'not set')})"
         for name in FIELDS
@@ -123,7 +123,7 @@ def _log_change(topic: str, before: Mapping[str, Any], after: Mapping[str, Any])
         )
 
 
-def bring_in_line(name: str, subscription: str | None, fields: Mapping[str, Any]) -> Steps[None]:
+def reconcile(name: str, subscription: str | None, fields: Mapping[str, Any]) -> Steps[None]:
     """Change the settings that differ from these."""
     topic = msgspec.json.decode((yield read_topic(name, subscription)).body)
     before, subscriptions = topic["settings"], topic.get("subscriptions")
@@ -141,8 +141,8 @@ def bring_in_line(name: str, subscription: str | None, fields: Mapping[str, Any]
                 _log_change(name, before, msgspec.json.decode(reply.body)["settings"])
         except TopicInUse as error:
             # For example, a max_length may be lower than the number of existing messages. Publishing and consuming
-            # must go on all the same.
-            _log.warning("%s keeps its settings until this program begins again: %s", name, error)
+            # must continue anyway.
+            _log.warning("%s keeps its settings until this program restarts: %s", name, error)
 
 
 def restore(name: str, subscription: str | None, fields: Mapping[str, Any]) -> Steps[bool]:

@@ -8,7 +8,7 @@ import msgspec
 
 from simpul.api_types import PauseRequest
 from simpul.queue.message import Source
-from simpul.queue.topic_settings import TopicSettings, as_told
+from simpul.queue.topic_settings import TopicSettings, from_response
 from simpul.transport.call import Call, call
 from simpul.transport.request_id import new_request_id
 
@@ -56,19 +56,19 @@ def pause(source: Source, publish: bool | None, consume: bool | None) -> Call:
 
 
 def status_of(body: bytes) -> TopicStatus:
-    told = msgspec.json.decode(body)
-    oldest_ms = told["oldest_age_ms"]
+    response = msgspec.json.decode(body)
+    oldest_ms = response["oldest_age_ms"]
     return TopicStatus(
-        ready=told["ready"],
-        delayed=told["delayed"],
-        inflight=told["inflight"],
-        waiting=told["waiting"],
-        dead=told["dead"],
+        ready=response["ready"],
+        delayed=response["delayed"],
+        inflight=response["inflight"],
+        waiting=response["waiting"],
+        dead=response["dead"],
         oldest_age=None if oldest_ms is None else oldest_ms / 1000,
-        consumers=told["consumers"],
-        publish_paused=told["settings"]["paused_in"],
-        consume_paused=told["settings"]["paused_out"],
-        settings=as_told(told["settings"]),
-        exists=told.get("exists", True),
-        subscriptions=tuple(told.get("subscriptions", ())),
+        consumers=response["consumers"],
+        publish_paused=response["settings"]["paused_in"],
+        consume_paused=response["settings"]["paused_out"],
+        settings=from_response(response["settings"]),
+        exists=response.get("exists", True),
+        subscriptions=tuple(response.get("subscriptions", ())),
     )

@@ -36,7 +36,7 @@ _GZIP_MARK = b"\x1f\x8b"
 _READ_BYTES = 1 << 16
 _LINE_BYTES_MAX = 16 * BODY_BYTES_MAX
 _SPOOLED_BYTES = 1 << 20
-_IDS_TOLD = 10
+_IDS_REPORTED = 10
 _ON_ONE_LINE = bytes.maketrans(b"\r\n", b"  ")
 _POSITION = re.compile(r"messages\[(\d+)\]\.?")
 
@@ -50,7 +50,7 @@ class _Queue(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
 
 
 class _Message(ImportedMessage, forbid_unknown_fields=True):
-    """A misspelt field must not be dropped in silence."""
+    """A misspelt field must not be dropped silently."""
 
 
 class _Line(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
@@ -62,7 +62,7 @@ class _Line(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
 
 
 @dataclass
-class _Place:
+class _QueueName:
     """A topic or a subscription."""
 
     name: str
@@ -79,7 +79,7 @@ class Exported:
     inflight: int = 0
     """Messages that workers had. They are imported as ready, so their work may be done twice."""
     cancelling: int = 0
-    """Messages whose cancel was under way. They are imported as dead letters."""
+    """Messages that were being cancelled. They are imported as dead letters."""
     in_batches: int = 0
     """Members of batches. They are imported without their batches."""
     after_batches: int = 0
@@ -90,14 +90,14 @@ class Exported:
 
 @dataclass
 class Imported:
-    """What became of the file."""
+    """The outcome of an import."""
 
     messages: int = 0
     """Messages that were stored."""
     present: int = 0
     """Messages that were there already."""
     expired: int = 0
-    """Messages that were not stored because their life is over."""
+    """Messages that were not stored because they have expired."""
     taken: int = 0
     """Messages that were not stored because other messages have their ids."""
     taken_ids: list[str] = field(default_factory=list)
@@ -116,7 +116,7 @@ def _line(**content: Any) -> bytes:
     return flat + b"\n"
 
 
-def _state_of(place: _Place) -> Steps[dict[str, Any]]:
+def _state_of(place: _QueueName) -> Steps[dict[str, Any]]:
     state: dict[str, Any] = msgspec.json.decode((yield topic_settings.read_topic(place.name, place.subscription)).body)
     return state
 
@@ -128,31 +128,31 @@ def _require_whole(topic: Source) -> None:
 
 def exporting(topic: Source, file: IO[bytes], progress: Progress | None) -> Steps[Exported]:
     _require_whole(topic)
-    own = yield from _state_of(_Place(topic.name, None))
+    topic_state = yield from _state_of(_QueueName(topic.name, None))
     planned = yield from schedules.stored(topic.name)
-    if not own["exists"] and not planned:
+    if not topic_state["exists"] and not planned:
         detail = f"{topic.name} has no messages, and nothing was set for it."
         raise TopicUnknown(detail, "Check its name.", {"topic": topic.name})
-    told = Exported(subscriptions=len(own["subscriptions"]), schedules=len(planned))
-    told.was_paused = own["settings"]["paused_in"]
+    summary = Exported(subscriptions=len(topic_state["subscriptions"]), schedules=len(planned))
+    summary.was_paused = topic_state["settings"]["paused_in"]
     file.write(_line(simpul_export=FORMAT, topic=topic.name))
-    for subscription in (None, *own["subscriptions"]):
-        place = _Place(topic.name, subscription)
-        state = own if subscription is None else (yield from _state_of(place))
-        told.was_paused &= state["settings"]["paused_out"]
-        yield from _export_queue(place, state["settings"], file, told, progress)
-    file.writelines(_line(schedule=_without_none(one)) for one in planned)
-    file.write(_line(end=told.messages))
-    return told
+    for subscription in (None, *topic_state["subscriptions"]):
+        place = _QueueName(topic.name, subscription)
+        state = topic_state if subscription is None else (yield from _state_of(place))
+        summary.was_paused &= state["settings"]["paused_out"]
+        yield from _export_queue(place, state["settings"], file, summary, progress)
+    file.writelines(_line(schedule=_without_none(schedule)) for schedule in planned)
+    file.write(_line(end=summary.messages))
+    return summary
 
 
-def _without_none(one: msgspec.Struct) -> dict[str, Any]:
-    fields = msgspec.structs.asdict(one)
+def _without_none(record: msgspec.Struct) -> dict[str, Any]:
+    fields = msgspec.structs.asdict(record)
     return {name: value for name, value in fields.items() if name == "next_ms" or value not in (None, msgspec.UNSET)}
 
 
 def _export_queue(
-    place: _Place, settings: dict[str, Any], file: IO[bytes], told: Exported, progress: Progress | None
+    place: _QueueName, settings: dict[str, Any], file: IO[bytes], summary: Exported, progress: Progress | None
 ) -> Steps[None]:
     """Waiting and new delayed messages are read before the ready ones, which they may join meanwhile. They are written
     after them, because that is the order of their keys.
@@ -164,17 +164,17 @@ def _export_queue(
             page = msgspec.json.decode((yield call(request)).body, type=ExportedPage)
             if not cursor:
                 file.write(_line(queue=_Queue(place.subscription, settings, page.idle_ms)))
-            for one in page.messages:
-                is_new = one.state == "delayed" and one.delivered_ms is None
-                (waiting if one.state == "waiting" else delayed if is_new else file).write(_line(message=one))
-                told.inflight += one.state == "inflight" and not one.cancelling
-                told.cancelling += bool(one.cancelling)
-                told.in_batches += bool(one.in_batch)
-                told.after_batches += bool(one.follows_batch)
-            told.messages += len(page.messages)
+            for message in page.messages:
+                is_new = message.state == "delayed" and message.delivered_ms is None
+                (waiting if message.state == "waiting" else delayed if is_new else file).write(_line(message=message))
+                summary.inflight += message.state == "inflight" and not message.cancelling
+                summary.cancelling += bool(message.cancelling)
+                summary.in_batches += bool(message.in_batch)
+                summary.after_batches += bool(message.follows_batch)
+            summary.messages += len(page.messages)
             cursor = page.cursor
             if progress:
-                progress(told.messages)
+                progress(summary.messages)
         for later in (waiting, delayed):
             later.seek(0)
             file.writelines(later)
@@ -219,12 +219,12 @@ def _read(number: int, text: str) -> _Line:
     try:
         line = msgspec.json.decode(text, type=_Line)
         if line.exact is not None:
-            exact, given = (msgspec.json.decode(one) for one in (line.exact, text))
+            exact, given = (msgspec.json.decode(source) for source in (line.exact, text))
             # Somebody may have edited the line.
             if given == {**exact, "exact": line.exact}:
                 line = msgspec.json.decode(line.exact, type=_Line)
     except (ValueError, TypeError, RecursionError) as error:
-        raise ValueError(f"line {number} is no line of an export: {error}") from None
+        raise ValueError(f"line {number} is not a valid export line: {error}") from None
     if sum(part is not None for part in (line.queue, line.message, line.schedule, line.end)) != 1:
         raise ValueError(f"line {number} must have exactly one of queue, message, schedule and end")
     if line.message is not None and line.message.state not in get_args(topic_admin.State):
@@ -234,24 +234,24 @@ def _read(number: int, text: str) -> _Line:
 
 
 class _Import:
-    """Deliveries are paused until the whole file is stored. So a repeat finds all that the first run stored."""
+    """Deliveries are paused until the whole file is stored. So a second run finds all that the first run stored."""
 
     def __init__(self, topic: str, progress: Progress | None) -> None:
-        self.told = Imported()
+        self.summary = Imported()
         self._topic = topic
         self._progress = progress
-        self._queues: list[tuple[_Place, dict[str, Any]]] = []
-        self._held: list[tuple[int, ImportedMessage]] = []
+        self._queues: list[tuple[_QueueName, dict[str, Any]]] = []
+        self._pending: list[tuple[int, ImportedMessage]] = []
         """Messages that are not sent yet, with their lines."""
-        self._held_bytes = 0
+        self._pending_bytes = 0
         self._count = 0
-        self._previous_settings: list[tuple[_Place, dict[str, Any]]] = []
+        self._previous_settings: list[tuple[_QueueName, dict[str, Any]]] = []
 
     def take(self, number: int, line: _Line, size_bytes: int) -> Steps[None]:
         if (
             line.message is None
-            or len(self._held) == _MESSAGES_MAX
-            or self._held_bytes + size_bytes > BODY_BYTES_MAX // 2
+            or len(self._pending) == _MESSAGES_MAX
+            or self._pending_bytes + size_bytes > BODY_BYTES_MAX // 2
         ):
             yield from self.send()
         try:
@@ -260,54 +260,54 @@ class _Import:
             elif line.schedule is not None:
                 yield from self._schedule(line.schedule)
             elif line.message is not None and self._queues:
-                self._held.append((number, line.message))
-                self._held_bytes += size_bytes
+                self._pending.append((number, line.message))
+                self._pending_bytes += size_bytes
             elif line.message is not None:
                 raise ValueError(f"line {number}: a line with `queue` must come before the first message")
         except SimpulError as error:
             raise _at_line(number, error) from None
 
     def _begin(self, queue: _Queue) -> Steps[None]:
-        place = _Place(self._topic, queue.subscription)
+        place = _QueueName(self._topic, queue.subscription)
         if queue.subscription is not None:
             yield from topic_admin.subscribe(self._topic, queue.subscription, queue.idle_ms and queue.idle_ms / 1000)
-            self.told.subscriptions += 1
+            self.summary.subscriptions += 1
         self._previous_settings.append((place, (yield from _state_of(place))["settings"]))
         yield topic_status.pause(place, None, True)
         self._queues.append((place, queue.settings))
         yield from _configure(place, queue.settings)
 
-    def _schedule(self, one: api_types.Schedule) -> Steps[None]:
-        fields = _without_none(one)
+    def _schedule(self, schedule: api_types.Schedule) -> Steps[None]:
+        fields = _without_none(schedule)
         is_paused = fields.pop("next_ms") is None
         if "headers" in fields:
             fields["headers"] = msgspec.json.decode(fields["headers"])
         request = api_types.ScheduleRequest(topic=self._topic, paused=is_paused, request_id=new_request_id(), **fields)
         is_planned = yield from schedules.declare(self._topic, request)
-        self.told.schedules += bool(is_planned or is_paused)
+        self.summary.schedules += bool(is_planned or is_paused)
 
     def send(self) -> Steps[None]:
-        held, self._held, self._held_bytes = self._held, [], 0
-        if not held:
+        pending, self._pending, self._pending_bytes = self._pending, [], 0
+        if not pending:
             return
         request = ImportRequest(
             topic=self._topic,
             subscription=self._queues[-1][0].subscription,
-            messages=[one for _, one in held],
+            messages=[message for _, message in pending],
             request_id=new_request_id(),
         )
         try:
             page = msgspec.json.decode((yield call(request)).body, type=ImportedPage)
         except SimpulError as error:
             position = _POSITION.match(str(error.fields.get("field", "")))
-            raise _at_line(held[int(position[1]) if position else 0][0], error) from None
-        told = self.told
-        told.messages += page.stored
-        told.present += page.present
-        told.expired += page.expired
-        told.taken += len(page.taken)
-        told.taken_ids = [*told.taken_ids, *page.taken][:_IDS_TOLD]
-        self._count += len(held)
+            raise _at_line(pending[int(position[1]) if position else 0][0], error) from None
+        summary = self.summary
+        summary.messages += page.stored
+        summary.present += page.present
+        summary.expired += page.expired
+        summary.taken += len(page.taken)
+        summary.taken_ids = [*summary.taken_ids, *page.taken][:_IDS_REPORTED]
+        self._count += len(pending)
         if self._progress:
             self._progress(self._count)
 
@@ -315,11 +315,11 @@ class _Import:
         for place, settings in self._queues:
             publish, consume = bool(settings.get("paused_in")), bool(settings.get("paused_out"))
             yield topic_status.pause(place, publish, consume)
-            self.told.is_paused |= publish or consume
+            self.summary.is_paused |= publish or consume
 
     def abort(self) -> Steps[str]:
         """Restores settings and pauses, unless the topic has messages of the file. Returns what the user must know."""
-        if stored := self.told.messages + self.told.present:
+        if stored := self.summary.messages + self.summary.present:
             return (
                 f"{stored} messages are stored, and deliveries stay paused. Correct the file and repeat the import, "
                 "which skips them."
@@ -327,12 +327,12 @@ class _Import:
         for place, settings in self._previous_settings:
             yield from _configure(place, settings)
             yield topic_status.pause(place, None, bool(settings["paused_out"]))
-        if self.told.subscriptions or self.told.schedules:
+        if self.summary.subscriptions or self.summary.schedules:
             return "No message was stored, but the subscriptions and schedules before that line were."
         return "No message was stored, and the topic has its previous settings."
 
 
-def _configure(place: _Place, settings: dict[str, Any]) -> Steps[None]:
+def _configure(place: _QueueName, settings: dict[str, Any]) -> Steps[None]:
     """Sends the settings that differ, other than pauses."""
     present = (yield from _state_of(place))["settings"]
     differing = {
@@ -377,7 +377,7 @@ def require_export(file: IO[bytes]) -> None:
         file.seek(start)
 
 
-def is_about_the_file(error: Exception) -> bool:
+def is_file_error(error: Exception) -> bool:
     """Whether an import failed because of a line of its file. The error then says in which state the topic is."""
     return isinstance(error, ValueError) or (isinstance(error, SimpulError) and error.status in (400, 413, 422))
 
@@ -391,8 +391,8 @@ def importing(topic: Source, file: IO[bytes], progress: Progress | None) -> Step
     except ValueError as error:
         raise ValueError(f"{error}. {(yield from run.abort())}") from None
     except SimpulError as error:
-        if is_about_the_file(error):  # the advice of the node is about one request, not about the file
+        if is_file_error(error):  # the advice of the node is about one request, not about the file
             SimpulError.__init__(error, error.detail, (yield from run.abort()), error.fields)
         raise
     yield from run.finish()
-    return run.told
+    return run.summary

@@ -31,7 +31,7 @@ class WorkerOptions:
 
     def __post_init__(self) -> None:
         if not isinstance(self.concurrency, int):
-            raise TypeError(f"concurrency: {self.concurrency!r} is no whole number")
+            raise TypeError(f"concurrency: {self.concurrency!r} is not an integer")
         if self.concurrency < 1:
             raise ValueError(f"concurrency: {self.concurrency} is not 1 or more")
         if not to_ms(self.visibility) > 0:
@@ -128,5 +128,5 @@ def tasks_of(topic: Any, concurrency: int | None) -> TaskTable:
 
 def _worker_of(topic: Any) -> RegisteredWorker | None:
     workers: list[RegisteredWorker] = topic._client._workers
-    own = topic.name, topic.subscription
-    return next((worker for worker in workers if (worker.topic.name, worker.topic.subscription) == own), None)
+    queue = topic.name, topic.subscription
+    return next((worker for worker in workers if (worker.topic.name, worker.topic.subscription) == queue), None)

@@ -34,14 +34,14 @@ from simpul.queue.worker_options import RegisteredWorker
 from simpul.testing.namespace import moving_time
 from simpul.transport.call import Call, Steps
 
-_AT_ONCE = 100
+_PEEK_MAX = 100
 _MOVED_WITHIN_S = 10.0
-_DUTIES_S = 10.0
-"""How long the server goes on with the work that `advance` has made due."""
+_DUE_WORK_TIMEOUT_S = 10.0
+"""How long the server spends on the work that `advance` has made due."""
 _ON_LOST_S = 1.0
 _EXTENDED_S = 1.0
 _ADVANCE_S_MAX = 100 * 365 * 24 * 60 * 60
-_LOOKS_EVERY_S = 0.01
+_POLL_INTERVAL_S = 0.01
 _TICK_S = 0.001
 """The server counts milliseconds."""
 _WAITING: tuple[State, ...] = ("ready", "delayed", "waiting", "inflight")
@@ -58,16 +58,20 @@ class SimpulFixture(blocking.Simpul):
         """The data of up to 100 messages of a topic in each state. Without a state, these are all messages that are not
         handled yet; a state can be, for example, "dead"."""
         source = self.topic(topic, subscription=subscription)
-        return [one.data for each in ([state] if state else _WAITING) for one in source.peek(each, _AT_ONCE)]
+        return [
+            message.data
+            for listed_state in ([state] if state else _WAITING)
+            for message in source.peek(listed_state, _PEEK_MAX)
+        ]
 
     def lose(self, name: str, reason: str = "the test took it away") -> None:
-        """Take a lock away from its holder, as an operator does. The program learns this at once: `check()` raises
+        """Take a lock away from its holder, as an operator does. The program is notified immediately: `check()` raises
         LockLost, and the body of an `async with` is cancelled. Raises NoSuchHold if nobody holds the lock."""
         ended = ended_holds(self._call(force_release(name, reason)).body)
         tokens = {hold.token for hold in ended}
         for hold in list(holds.values()):
             if hold.tokens.get(name) in tokens:
-                hold._take_away(name, reason)
+                hold._revoke(name, reason)
         _await_on_lost()
 
     def now(self) -> datetime:
@@ -82,7 +86,7 @@ class SimpulFixture(blocking.Simpul):
         lost. Raises TimeoutError if the time has moved, but the server has not finished the work that became due.
         """
         if isinstance(cast(object, seconds), date):
-            raise TypeError(f"{seconds!r} is no number of seconds. For a moment, use advance(to=moment).")
+            raise TypeError(f"{seconds!r} is not a number of seconds. For a moment, use advance(to=moment).")
         if to is not None:
             seconds = (moment("to", to) - self.now()).total_seconds() + _TICK_S
         if require_seconds(seconds) < 0:
@@ -97,13 +101,13 @@ class SimpulFixture(blocking.Simpul):
         _await_on_lost()
         if not is_done:
             raise TimeoutError(
-                f"The time has moved, but the server needs more than {_DUTIES_S:g} seconds for the work that is due. "
-                "Advance in smaller steps."
+                f"The time has moved, but the server needs more than {_DUE_WORK_TIMEOUT_S:g} seconds for the work that "
+                "is due. Advance in smaller steps."
             )
 
     def _move(self, ms: int) -> Any:
         try:
-            reply = self._call(Call("/test/advance", encode({"ms": ms}), _DUTIES_S, is_optional=True))
+            reply = self._call(Call("/test/advance", encode({"ms": ms}), _DUE_WORK_TIMEOUT_S, is_optional=True))
         except NotFound:
             raise RuntimeError(
                 "The time of this server cannot be moved. Leave SIMPUL_TEST_URL out, or start the server for tests: "
@@ -125,29 +129,29 @@ class SimpulFixture(blocking.Simpul):
         Returns how many messages were handled. Time limits do not apply.
 
         The functions run one after the other in this thread, the async ones in a separate event loop. If one raises an
-        error, the error is raised here, and the message is given back. With `retry`, the message is instead tried again
+        error, the error is raised here, and the message is requeued. With `retry`, the message is instead retried
         at once, without the pauses of a real worker, until the function succeeds or the topic's `max_deliveries` are
         reached and the message becomes a dead letter, in the topic's `dead_letter_topic` if it has one. The same
         applies if the function raises Retry, unless that attempt does not count.
 
-        With `pauses`, the message is tried again after the pauses of a real worker. They take no time: `advance` skips
+        With `pauses`, the message is retried after the pauses of a real worker. They take no time: `advance` skips
         them.
         """
-        handled, tries = 0, _Tries(retry=retry or pauses, pauses=pauses)
+        handled, policy = 0, _RetryPolicy(retry=retry or pauses, pauses=pauses)
         while True:
             before = handled
             for client in list(clients):
                 for worker in client._workers:
-                    handled += _handle(worker, tries)
+                    handled += _handle(worker, policy)
             waiting = [worker for client in list(async_clients) for worker in client._workers]
             if waiting:
                 # This uses another thread, because this one may run an event loop.
                 with ThreadPoolExecutor(1) as thread:
-                    handled += thread.submit(copy_context().run, asyncio.run, _handle_async(waiting, tries)).result()
+                    handled += thread.submit(copy_context().run, asyncio.run, _handle_async(waiting, policy)).result()
             if handled == before:
-                if not tries.due_at:
+                if not policy.due_at:
                     return handled
-                self.advance(max(tries.next_due_at() - clock.steady_s(), 0) + _TICK_S)
+                self.advance(max(policy.next_due_at() - clock.steady_s(), 0) + _TICK_S)
             workers = [worker for client in list(clients) for worker in client._workers] + waiting
             for topic in {(worker.topic.name, worker.topic.subscription) for worker in workers}:
                 self._await_moves(*topic)
@@ -160,7 +164,7 @@ class SimpulFixture(blocking.Simpul):
                 raise TimeoutError(
                     f"the dead letters of {topic} were not sent to {status.settings['dead_letter_topic']}"
                 )
-            time.sleep(_LOOKS_EVERY_S)
+            time.sleep(_POLL_INTERVAL_S)
 
 
 def _await_on_lost() -> None:
@@ -170,14 +174,14 @@ def _await_on_lost() -> None:
             thread.join(_ON_LOST_S)
 
 
-class _Tries:
-    """What becomes of messages whose functions fail."""
+class _RetryPolicy:
+    """What happens to messages whose functions fail."""
 
     def __init__(self, *, retry: bool, pauses: bool) -> None:
         self.retry = retry
         self.pauses = pauses
         self.due_at: list[float] = []
-        """When the messages that wait for their next try are due, by `steady_s`."""
+        """When the messages that wait for their next attempt are due, by `steady_s`."""
 
     def next_due_at(self) -> float:
         due_at = min(self.due_at)
@@ -207,23 +211,23 @@ class _Tries:
         return not self.retry and error is not attempt.interruption and not isinstance(error, (Retry, Reject))
 
 
-def _handle(worker: RegisteredWorker, tries: _Tries) -> int:
+def _handle(worker: RegisteredWorker, policy: _RetryPolicy) -> int:
     handled = 0
     while messages := worker.topic.consume():
         attempt = Attempt(messages[0], process_owner())
         try:
             result = run(worker, attempt)
         except Exception as error:
-            worker.topic._client._run(tries.settling(attempt, error))
-            if tries.is_raised(attempt, error):
+            worker.topic._client._run(policy.settling(attempt, error))
+            if policy.is_raised(attempt, error):
                 raise
         else:
-            worker.topic._client._run(tries.settling(attempt, result))
+            worker.topic._client._run(policy.settling(attempt, result))
         handled += 1
     return handled
 
 
-async def _handle_async(workers: list[RegisteredWorker], tries: _Tries) -> int:
+async def _handle_async(workers: list[RegisteredWorker], policy: _RetryPolicy) -> int:
     handled = 0
     try:
         for worker in workers:
@@ -232,11 +236,11 @@ async def _handle_async(workers: list[RegisteredWorker], tries: _Tries) -> int:
                 try:
                     result = await start_async(worker, attempt)
                 except Exception as error:
-                    await worker.topic._client._run(tries.settling(attempt, error))
-                    if tries.is_raised(attempt, error):
+                    await worker.topic._client._run(policy.settling(attempt, error))
+                    if policy.is_raised(attempt, error):
                         raise
                 else:
-                    await worker.topic._client._run(tries.settling(attempt, result))
+                    await worker.topic._client._run(policy.settling(attempt, result))
                 handled += 1
         return handled
     finally:

@@ -54,8 +54,8 @@ def server(folder: Path) -> Iterator[str]:
             if process.stdout is not None and process.stdout.readline():
                 yield f"http://127.0.0.1:{port}"
                 return
-    said = (folder / "log").read_text(errors="replace")[-2000:]
-    raise NotStarted(f"The server for the fixture `simpul` did not start. It said:\n{said}")
+    log = (folder / "log").read_text(errors="replace")[-2000:]
+    raise NotStarted(f"The server for the fixture `simpul` did not start. Its log:\n{log}")
 
 
 def _start(port: int, folder: Path) -> subprocess.Popen[bytes]:

@@ -1,1 +1,1 @@
-"""How requests reach the nodes: their form, the choice of a node, retries, and what a refusal means."""
+"""The transport: request encoding, node selection, retries and error mapping."""

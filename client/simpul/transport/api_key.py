@@ -26,9 +26,9 @@ def find_key(given: str | None) -> str | None:
     key = unquoted(trimmed(key or ""))
     if not _ALLOWED.fullmatch(key):
         # The message never contains the key itself, because it may be logged.
-        raise ValueError("the key has a character that none can have: see where SIMPUL_KEY or `key` comes from")
+        raise ValueError("the key contains an invalid character: check where SIMPUL_KEY or `key` comes from")
     if key and not key.startswith("simpul_"):
-        raise ValueError("a key begins with simpul_, and this one does not: see where SIMPUL_KEY or `key` comes from")
+        raise ValueError("a key begins with simpul_, and this one does not: check where SIMPUL_KEY or `key` comes from")
     return key or None
 
 

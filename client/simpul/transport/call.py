@@ -9,8 +9,8 @@ from urllib.parse import urlencode
 from simpul.api_types import Request
 from simpul.common.payload import to_json
 
-GIVEN_BACK_WITHIN_S = 1.0
-"""How many seconds an interrupted caller tries to give back what it may have been granted or sent."""
+RELEASE_TIMEOUT_S = 1.0
+"""How many seconds an interrupted caller spends releasing the locks or messages that it may have received."""
 
 
 class Call(NamedTuple):
@@ -22,15 +22,15 @@ class Call(NamedTuple):
     body: bytes
     """Empty for a GET request."""
     waits_s: float = 0.0
-    """How many seconds it asks the node to wait."""
+    """Seconds for which the node may hold the request (long poll)."""
     is_optional: bool = False
-    """Whether to try each node only once and without a pause, because the caller can go on without an answer."""
+    """Whether to try each node only once and without a pause, because the caller can continue without a response."""
     published_in: tuple[str, ...] = ()
-    """Trace contexts in which the messages were published that it is about."""
+    """The trace contexts in which the request's messages were published."""
     with_wait: Callable[[float], Call] | None = None
-    """Makes the same request with another number of seconds to wait, if nodes take that as a repeat."""
+    """Builds the same request with a different wait, if nodes treat that as a retry."""
     is_background: bool = False
-    """Whether the client sends it by itself, again and again. It names nothing, and is not traced."""
+    """Whether the client sends it periodically in the background. It contains no names, and is not traced."""
 
     @property
     def method(self) -> str:
@@ -59,12 +59,12 @@ LIST_NODES = read("/nodes")
 class Reply(NamedTuple):
     body: bytes
     sent_at: float
-    """When the answered request was sent, by `steady_s`."""
+    """When the successful attempt was sent, by `steady_s`."""
     is_repeat: bool
-    """Whether a node may have carried out the request before."""
+    """Whether a node may already have executed the request."""
 
 
-Answer = TypeVar("Answer")
-Steps = Generator[Call, Reply, Answer]
+Result = TypeVar("Result")
+Steps = Generator[Call, Reply, Result]
 """A generator of requests, each of which may depend on the earlier replies. The client sends each request that the
-generator yields, and then passes the reply back or raises the refusal in the generator."""
+generator yields, and then passes the reply back or raises the error in the generator."""

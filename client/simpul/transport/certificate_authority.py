@@ -6,7 +6,7 @@ import os
 import ssl
 
 Authority = ssl.SSLContext | str | os.PathLike[str]
-"""The file of an authority, or a context with settings of its own."""
+"""The path of a CA certificate file, or a configured SSL context."""
 
 
 def context_of(tls: Authority | None) -> ssl.SSLContext | None:

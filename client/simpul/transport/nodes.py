@@ -19,8 +19,8 @@ from simpul.transport.api_key import headers_with
 AVOIDED_S = 5.0
 """How many seconds a node is avoided after it failed, while there is another one."""
 SILENT_S = 15.0
-"""How many seconds a node that timed out is skipped, while others respond at least with refusals. Its host is probably
-lost, and each try would take seconds in which the others may have recovered from that."""
+"""How many seconds a node that timed out is skipped while other nodes respond, even with errors. Its host is probably
+down, and each attempt would waste seconds in which the others may have recovered."""
 
 FIRST_REFRESH_S = 5.0
 """How many seconds after its start a client asks for the list of nodes. Most programs that end sooner do not need
@@ -29,17 +29,17 @@ REFRESH_EVERY_S = 30.0
 REFRESH_TIMEOUT_S = 2.0
 
 LOG_OUTAGE_AFTER_S = 1.0
-"""How many seconds no node responds before this is logged. The restart of a node needs no log line."""
+"""How many seconds an outage must last to be logged. A node restart needs no log line."""
 _PORT = 8001
 NODE_FILE = Path(".simpul", "node-url")
 """`simpul up` writes this file and removes it when it ends."""
 _log = logging.getLogger("simpul")
 
-_AS_GIVEN = "See that the nodes run, and that these are their addresses."
-_AS_REMEMBERED = "`simpul up` in {} wrote down this address: see that it still runs."
-_AS_SET = "See that the nodes run, and that SIMPUL_URL names them."
+_AS_GIVEN = "Check that the nodes are running, and that these are their addresses."
+_AS_REMEMBERED = "`simpul up` in {} recorded this address: check that it is still running."
+_AS_SET = "Check that the nodes are running, and that SIMPUL_URL lists them."
 _BY_DEFAULT = (
-    "Begin a cluster here with `simpul up`, or name the nodes of another one in the variable SIMPUL_URL or in "
+    "Start a cluster here with `simpul up`, or name the nodes of another one in the variable SIMPUL_URL or in "
     'Simpul("http://n1:8001").'
 )
 
@@ -64,7 +64,7 @@ class Nodes:
         self.urls = tuple(urls)
         """The current nodes; at first those that were named. No address has a password, so all may be shown."""
         self.logins = logins or {}
-        """The header Authorization for each address that was named with a user and a password."""
+        """The Authorization header for each address that was named with a user and a password."""
         self._named = self.urls
         self.advice = advice
         """What to do if none of them responds."""
@@ -77,10 +77,10 @@ class Nodes:
         """Since when no node has responded."""
         self._is_logged = False
         self.outage_s = 0.0
-        """The longest timeout that a call has used up without being served, since a call was last served."""
+        """The longest timeout that a call has exhausted since the last successful call."""
 
     @property
-    def worth_asking(self) -> tuple[str, ...]:
+    def candidates(self) -> tuple[str, ...]:
         """The nodes without those that timed out recently."""
         if not self._silent_until:
             return self.urls
@@ -89,7 +89,7 @@ class Nodes:
 
     def choose(self) -> str:
         """The node for the next request. If all have failed recently, this is the one that failed first."""
-        urls, url, now = self.worth_asking, self._current, steady_s()
+        urls, url, now = self.candidates, self._current, steady_s()
         if url not in urls or self._avoided_until.get(url, 0.0) > now:
             at = urls.index(url) if url in urls else 0
             following = urls[at:] + urls[:at]
@@ -104,8 +104,8 @@ class Nodes:
         self._refresh_at = now + REFRESH_EVERY_S
         return True
 
-    def follow(self, asked: str, page: bytes) -> None:
-        """Adopts the list of nodes that the node `asked` has returned for GET /nodes. The list is ignored if clients
+    def follow(self, source: str, page: bytes) -> None:
+        """Adopts the list of nodes that the node `source` has returned for GET /nodes. The list is ignored if clients
         reach the nodes at other addresses than the nodes know, for example behind a load balancer. It is
         also ignored if a password was given, which is only for the addresses that were named."""
         try:
@@ -113,11 +113,11 @@ class Nodes:
         except msgspec.DecodeError:
             return  # an earlier release
         serving = tuple(node.url for node in listed if node.is_heard is not False)
-        if asked not in serving or self.logins:
+        if source not in serving or self.logins:
             return
         new = [url for url in serving if url not in self.urls]
         if random.random() < len(new) / len(serving):  # noqa: S311
-            self._current = random.choice(new)  # noqa: S311 - so many clients go there that all nodes have equal shares
+            self._current = random.choice(new)  # noqa: S311 - enough clients move to balance the load
         self.urls = serving
 
     def failed(self, url: str) -> None:
@@ -128,7 +128,7 @@ class Nodes:
         self._silent_until[url] = steady_s() + SILENT_S
 
     def try_silent_again(self) -> None:
-        """Note that none of the other nodes responds either."""
+        """Make the nodes that timed out candidates again, because no other node responds either."""
         self._silent_until = {}
 
     def all_failed(self, detail: str, since_s: float) -> None:
@@ -139,12 +139,12 @@ class Nodes:
         self.urls = tuple(dict.fromkeys((*self.urls, *self._named)))
         if not self._is_logged and steady_s() - self._unreachable_since >= LOG_OUTAGE_AFTER_S:
             self._is_logged = True
-            _log.warning("%s Requests are tried again.", detail)
+            _log.warning("%s Requests are being retried.", detail)
 
     def on_response(self) -> None:
         if self._unreachable_since is not None:
             if self._is_logged:
-                _log.warning("A node answers again, after %.0f s.", steady_s() - self._unreachable_since)
+                _log.warning("A node responds again, after %.0f s.", steady_s() - self._unreachable_since)
             self._unreachable_since, self._is_logged = None, False
 
 
@@ -157,7 +157,7 @@ class Headers:
         if key and nodes.logins:
             self._logins = {}
             _log.warning(
-                "The password in the address of %s is not sent, because the key needs the header Authorization. Leave "
+                "The password in the address of %s is not sent, because the key uses the Authorization header. Leave "
                 "one of them out.",
                 ", ".join(nodes.logins),
             )
@@ -203,10 +203,10 @@ def addresses(urls: str | Sequence[str], given_as: str = "urls") -> tuple[str, .
 
 
 def _parse(urls: str | Sequence[str], given_as: str) -> dict[str, str | None]:
-    """The addresses, each with the header Authorization for its user and password."""
+    """The addresses, each with the Authorization header for its user and password."""
     listed = re.split(r"[,\s]+", urls) if isinstance(urls, str) else urls
     # Quotes stay in a variable that comes from `docker run --env-file`, and editors begin files with a byte order mark.
-    typed = [url for one in listed if (url := one.strip().strip("\ufeff\"'"))]
+    typed = [url for entry in listed if (url := entry.strip().strip("\ufeff\"'"))]
     if not typed:
         raise ValueError(f"{given_as}: name at least one node, as http://n1:8001")
     found: dict[str, str | None] = {}
@@ -214,7 +214,7 @@ def _parse(urls: str | Sequence[str], given_as: str) -> dict[str, str | None]:
         try:
             address, login = _address(url)
         except ValueError as error:
-            if any("@" in one for one in typed):
+            if any("@" in entry for entry in typed):
                 # A comma in a password splits it, so any part may be a secret.
                 advice = "In a password, write special characters as in a URL: %2F for /, %2C for a comma"
                 raise ValueError(f"{given_as}: address {number} {error}. {advice}") from None

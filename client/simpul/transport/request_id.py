@@ -1,4 +1,4 @@
-"""Request ids. A node recognizes a repeated request by its id, and carries it out only once."""
+"""Request ids. A node recognizes a retried request by its id, and executes it only once."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Explains why a request failed: the error for a node's refusal, and the reason for a broken connection."""
+"""Explains why a request failed: the exception for an error response, and the reason for a broken connection."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ _SIGNED_BY_UNKNOWN = (18, 19, 20, 21)
 
 
 class ConnectionFailed(Exception):
-    """No answer came. `was_reused`: the connection had been idle before, so the node may simply have closed it.
+    """No response arrived. `was_reused`: the connection had been idle before, so the node may simply have closed it.
     `was_sent`: the node may have received the request."""
 
     def __init__(self, reason: Exception, *, was_reused: bool, was_sent: bool) -> None:
@@ -37,10 +37,11 @@ def error_of(status: int, body: bytes, node: str) -> SimpulError:
     except (msgspec.DecodeError, UnicodeDecodeError):
         fields = {}
     if not fields.get("code"):
-        # Another program answers at this address, or a proxy answers while the node is restarted.
-        said = body[:200].decode(errors="replace").partition("\n")[0]
+        # Another program listens at this address, or a proxy responds while the node restarts.
+        excerpt = body[:200].decode(errors="replace").partition("\n")[0]
         error = SimpulError(
-            f"{node} does not answer as a Simpul node: HTTP {status}, {said}", "See what answers at this address."
+            f"{node} does not respond like a Simpul node: HTTP {status}, {excerpt}",
+            "Check what is listening at this address.",
         )
         error.status, error.retry = status, "no" if 400 <= status < 500 else "same-id"
         return error
@@ -63,7 +64,7 @@ def why_failed(reason: object, node: str) -> str:
     if isinstance(cause, ssl.SSLError):
         return _why_no_tls(cause)
     if isinstance(cause, BadStatusLine) or hasattr(cause, "request_info"):  # aiohttp has an error of its own
-        return "what answers there does not speak HTTP"
+        return "the server there does not speak HTTP"
     if isinstance(cause, OSError) and cause.errno:
         # Errors of name resolution have separate numbers, below 0.
         return os.strerror(cause.errno) if cause.errno > 0 else str(cause.strerror)
@@ -74,9 +75,9 @@ def _why_no_tls(cause: ssl.SSLError) -> str:
     if not isinstance(cause, ssl.SSLCertVerificationError):
         return "it does not speak TLS, so its address may begin with http://"
     # OpenSSL does not say that it cannot read this file.
-    own, advice = os.environ.get("SSL_CERT_FILE", ""), ""
-    if own and not os.access(own, os.R_OK):
-        advice = f", and SSL_CERT_FILE={own} cannot be read"
+    cert_file, advice = os.environ.get("SSL_CERT_FILE", ""), ""
+    if cert_file and not os.access(cert_file, os.R_OK):
+        advice = f", and SSL_CERT_FILE={cert_file} cannot be read"
     elif cause.verify_code in _SIGNED_BY_UNKNOWN:
-        advice = " (if an authority of your own signed it, name its file in SSL_CERT_FILE)"
+        advice = " (if a private CA signed it, set its file in SSL_CERT_FILE)"
     return f"its certificate is not accepted: {cause.verify_message}{advice}"

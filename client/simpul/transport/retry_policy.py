@@ -1,4 +1,4 @@
-"""Follows one request until it has a response: which node to try, how long to wait, and whether to send it again.
+"""The retry policy for one request: which node to try, how long to wait, and whether to send it again.
 
 This module does no I/O. The blocking and the async client send the request, and report the result:
 
@@ -23,7 +23,7 @@ from simpul.transport.response_errors import TIMED_OUT, error_of, why_failed
 
 RESPONSE_TIMEOUT_S = 3.0
 """How many seconds to wait for a response, in addition to the time that the request asks the node to wait. A node
-responds within 2 s, unless a replica hangs. The request is then repeated with its id, which does no harm."""
+responds within 2 s, unless a replica hangs. The request is then retried with the same id, which is safe."""
 _CONNECT_S = 2.0
 """How many seconds a host may take to accept a connection. After that it counts as unavailable, however long the
 request may wait for its response."""
@@ -34,7 +34,7 @@ _PAUSE_S = 0.05
 _PAUSE_S_MAX = 0.5
 _FAIL_FAST_S = 0.5
 """A call that fails fast tries no further node after this many seconds, so it waits for at most one node that hangs."""
-_ABOUT_ONE_NODE = frozenset(
+_NODE_LOCAL_ERRORS = frozenset(
     {
         "buffers_full",
         "connections_full",
@@ -49,7 +49,7 @@ _ABOUT_ONE_NODE = frozenset(
         "store_unavailable",
     }
 )
-"""Refusals that concern only one node. Retry-After is not waited for, because a new connection to the same address may
+"""Errors that concern only one node. Retry-After is ignored, because a new connection to the same address may
 lead to another node."""
 
 
@@ -60,32 +60,32 @@ class Exchange:
         require_fixture(nodes.urls)
         self._nodes = nodes
         self.call = call
-        """The request to send. A repeat may ask for a shorter wait."""
+        """The request to send. A retry may ask for a shorter wait."""
         self._timeout_s = timeout_s
         self._fail_fast = fail_fast
         self._response_s = min(RESPONSE_TIMEOUT_S, timeout_s)
         self._began_at = steady_s()
         self._ends_at = self._began_at + call.waits_s + timeout_s
         self._tried: list[str] = []
-        """Nodes that were asked since the last pause."""
+        """Nodes that were tried since the last pause."""
         self._was_refused = False
         """Whether one of them has responded."""
         self._pauses = 0
         self._has_resent = False
-        self._may_be_done = False
-        """Whether a node may have received the request and carried it out."""
+        self._may_have_executed = False
+        """Whether a node may have received the request and executed it."""
         self._node = ""
         self._reasons: dict[str, str] = {}
-        """What went wrong at each node that was asked."""
+        """What went wrong at each node that was tried."""
         self.sent_at = 0.0
         self.is_repeat = False
         self.pause_s = 0.0
         """How many seconds to wait before the next attempt."""
 
     def begin(self) -> tuple[str, float, float]:
-        """The node to ask now, and how many seconds to wait for a connection and for the response."""
+        """The node to try next, and how many seconds to wait for a connection and for the response."""
         now = steady_s()
-        self.is_repeat = self._may_be_done
+        self.is_repeat = self._may_have_executed
         self.sent_at = now
         left_s = max(self._ends_at - now - self._response_s, 0.0)
         if self._node and left_s < self.call.waits_s and self.call.with_wait is not None:
@@ -96,7 +96,7 @@ class Exchange:
         return self._node, min(_CONNECT_S, timeout_s * _CONNECT_SHARE), timeout_s
 
     def on_response(self, status: int, retry_after: str | None, body: bytes) -> Reply | None:
-        """The reply, or None if the request must be sent again. Raises the error for a refusal."""
+        """The reply, or None if the request must be sent again. Raises an error that is not retried."""
         if status < 400 and body.startswith(b"{"):
             self._nodes.on_response()
             self._end_outage()
@@ -106,19 +106,17 @@ class Exchange:
         if error.code:
             self._nodes.on_response()
             self._was_refused = True
-        self._may_be_done |= error.retry == "same-id"
-        is_about_one_node = error.code in _ABOUT_ONE_NODE or error.retry == "same-id"
+        self._may_have_executed |= error.retry == "same-id"
+        is_node_local = error.code in _NODE_LOCAL_ERRORS or error.retry == "same-id"
         if error.code and status < 500:
             self._end_outage()  # a cache miss or a held lock shows that Redis works
-        is_transient = is_about_one_node or (
-            error.retry == "later" and (status == 503 or error.code == "quota_exceeded")
-        )
+        is_transient = is_node_local or (error.retry == "later" and (status == 503 or error.code == "quota_exceeded"))
         if not is_transient and not (status == 503 and self._has_other_nodes):
             # The caller decides what to do if a lock is held or a topic is full.
             raise error
         self._reasons[self._node] = error.detail.removesuffix(".")
         self._add_other_reasons(error)
-        if is_about_one_node:
+        if is_node_local:
             self._try_another_node(error)
         elif status == 503:
             self._try_another_node(error, _seconds(retry_after))
@@ -133,7 +131,7 @@ class Exchange:
         `was_reused`: the connection had been idle before, so the node may simply have closed it. The same node is asked
         once more. `was_sent`: the node may have received the request.
         """
-        self._may_be_done |= was_sent
+        self._may_have_executed |= was_sent
         if was_reused and not self._has_resent:
             self._has_resent, self.pause_s = True, 0.0
             return
@@ -144,13 +142,13 @@ class Exchange:
         # The end of the whole timeout may have cut this attempt short. That must not hide earlier reasons.
         self._reasons[self._node] = f"{known}, then {why}" if why == TIMED_OUT and not known.endswith(why) else why
         reasons = self._describe(self._reasons)
-        if self._may_be_done:
+        if self._may_have_executed:
             error = NoAnswer(
-                f"No node answered {self.call.method} {self.call.path} at {reasons}.",
-                f"It may have been carried out. {self._nodes.advice}",
+                f"No node responded to {self.call.method} {self.call.path} at {reasons}.",
+                f"It may have been executed. {self._nodes.advice}",
             )
         else:
-            error = NoAnswer(f"No node answers at {reasons}.", f"Nothing was sent. {self._nodes.advice}")
+            error = NoAnswer(f"No node responds at {reasons}.", f"Nothing was sent. {self._nodes.advice}")
             error.retry = "later"
         self._try_another_node(error)
 
@@ -174,11 +172,11 @@ class Exchange:
 
     @property
     def _has_other_nodes(self) -> bool:
-        """Whether there is a node besides this one that was not asked since the last pause."""
-        return any(url != self._node and url not in self._tried for url in self._nodes.worth_asking)
+        """Whether there is a node besides this one that was not tried since the last pause."""
+        return any(url != self._node and url not in self._tried for url in self._nodes.candidates)
 
     def _try_another_node(self, error: SimpulError, least_pause_s: float = 0.0) -> None:
-        """Retries at once, or after a pause if all nodes were asked."""
+        """Retries at once, or after a pause if all nodes were tried."""
         if self._has_other_nodes:
             self._tried.append(self._node)
             self._nodes.failed(self._node)
@@ -197,7 +195,7 @@ class Exchange:
         self._was_refused = False
         back_off_s = min(_PAUSE_S * 2**self._pauses, _PAUSE_S_MAX)
         self._pauses += 1
-        # Jitter, so that clients that were refused together do not all retry together.
+        # Jitter, so that clients that were rejected together do not all retry together.
         self._pause_or_raise(error, max(least_s, back_off_s / 2) + random.uniform(0, max(least_s, back_off_s) / 2))  # noqa: S311
 
     def _pause_or_raise(self, error: SimpulError, pause_s: float) -> None:

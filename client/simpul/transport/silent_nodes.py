@@ -1,8 +1,7 @@
-"""Rules for finding out that a node has fallen silent while a request waits there: its process hangs, or its host was
-switched off.
+"""Detects that a node has become unresponsive during a long poll: its process hangs, or its host was switched off.
 
-Such a node closes no connection, and a request can wait for minutes. So the client asks the node now and then whether
-it still lives. If not, the waiting requests are sent to another node.
+Such a node closes no connection, and a request can wait for minutes. So the client probes the node's liveness
+periodically. If the probe fails, the waiting requests are sent to another node.
 """
 
 from __future__ import annotations
@@ -10,8 +9,8 @@ from __future__ import annotations
 from simpul.transport.call import Call, read
 
 CHECKED_EVERY_S = 5.0
-ANSWERS_WITHIN_S = 3.0
-LIVES = read("/livez")
+PROBE_TIMEOUT_S = 3.0
+LIVENESS_PROBE = read("/livez")
 
 
 def is_watched(call: Call) -> bool:

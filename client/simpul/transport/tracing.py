@@ -24,7 +24,7 @@ else:
 MESSAGE_HEADER = "traceparent"
 _SYSTEM = {"messaging.system": "simpul"}
 _LINKS_MAX = 100
-"""Of one request: it may be about a thousand messages."""
+"""The limit for one request, which may concern a thousand messages."""
 _EXPECTED_CODES = frozenset(
     {
         "fill_superseded",

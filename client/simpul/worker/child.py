@@ -48,7 +48,7 @@ class _Parent:
 
 
 class _AttemptInChild(Attempt):
-    """Receives a cancel only when the function polls for it. A listening thread would slow down every job."""
+    """Receives a cancellation only when the function polls for it. A listening thread would slow down every job."""
 
     def __init__(self, message: Delivered, worker_name: str, parent: _Parent) -> None:
         super().__init__(message, worker_name)
@@ -86,7 +86,9 @@ def _serve(parent: _Parent) -> None:
     if not isinstance(load, Load):
         return
     sys.path[:] = load.path
-    workers = {(one.topic.name, one.topic.subscription): (one, is_async(one)) for one in load.program.load()}
+    workers = {
+        (worker.topic.name, worker.topic.subscription): (worker, is_async(worker)) for worker in load.program.load()
+    }
     loop = asyncio.Runner()
     parent.send(Ready())
     try:

@@ -1,6 +1,6 @@
 """A small process that kills the children of a worker when the worker has gone, even by SIGKILL.
 
-A child cannot see to that itself, because a function that holds the GIL stops all its threads. The worker writes a line
+A child cannot do that itself, because a function that holds the GIL stops all its threads. The worker writes a line
 with the id of each child that begins, and with the negative id of each that has ended. This file runs as a script, so
 it imports nothing of Simpul.
 """

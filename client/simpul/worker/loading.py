@@ -28,15 +28,15 @@ class Program(msgspec.Struct, frozen=True):
 
     def load(self) -> list[RegisteredWorker]:
         """Imports the program. Raises NoWorkers, and whatever the import raises."""
-        workers: list[RegisteredWorker] = [one for client in self._clients() for one in client._workers]
+        workers: list[RegisteredWorker] = [worker for client in self._clients() for worker in client._workers]
         if self.log_level is not None and not logging.getLogger("simpul").hasHandlers():
             logging.basicConfig(level=self.log_level, format="%(asctime)s %(levelname)s %(name)s: %(message)s")
-        known = sorted({one.topic.name for one in workers})
+        known = sorted({worker.topic.name for worker in workers})
         if not known:
-            raise NoWorkers(f"{self.target} has nothing to work on: decorate a function with `sp.task(topic)` there")
+            raise NoWorkers(f"{self.target} has no tasks or workers: decorate a function with `sp.task(topic)` there")
         if unknown := sorted(set(self.topics).difference(known)):
             raise NoWorkers(f"{self.target} has nothing for {', '.join(unknown)}. Its topics are {', '.join(known)}")
-        return [one for one in workers if not self.topics or one.topic.name in self.topics]
+        return [worker for worker in workers if not self.topics or worker.topic.name in self.topics]
 
     def _clients(self) -> list[Any]:
         path, _, name = self.target.partition(":")

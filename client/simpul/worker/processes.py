@@ -31,9 +31,9 @@ from simpul.worker.loading import Program
 
 CANCELLED_WITHIN_S = 5.0
 """How long the function of a cancelled job has to stop by itself. Then its process is killed."""
-_ENDS_WITHIN_S = 5.0
+_EXIT_TIMEOUT_S = 5.0
 """How long a child that is no longer needed has to run its exit handlers."""
-_DIES_WITHIN_S = 1.0
+_CRASH_EXIT_TIMEOUT_S = 1.0
 _POLL_S = 0.01
 _PAUSE_S = 1.0
 """The pause after a child that could not start."""
@@ -66,11 +66,11 @@ class _Child(asyncio.BufferedProtocol):
         self._reader = Reader()
         self._buffer = memoryview(bytearray(READ_BYTES))
         """A plain protocol would allocate 256 KiB for each frame."""
-        self._line: asyncio.Transport
+        self._transport: asyncio.Transport
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
-        self._line = cast("asyncio.Transport", transport)
-        self._line.write(Load(self._pool.program, list(map(str, sys.path))).encoded())
+        self._transport = cast("asyncio.Transport", transport)
+        self._transport.write(Load(self._pool.program, list(map(str, sys.path))).encoded())
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._pool.forget(self)
@@ -81,7 +81,7 @@ class _Child(asyncio.BufferedProtocol):
 
     def buffer_updated(self, nbytes: int) -> None:
         self._reader.add(self._buffer[:nbytes])
-        while not self._line.is_closing() and (frame := self._reader.next()) is not None:
+        while not self._transport.is_closing() and (frame := self._reader.next()) is not None:
             if isinstance(frame, Ended) and self.job is not None:
                 self._ended(self.job, frame)
             elif isinstance(frame, Progress) and self.job is not None:
@@ -104,11 +104,11 @@ class _Child(asyncio.BufferedProtocol):
         self.job, attempt = job, job.attempt
         job.share.began(attempt, self)
         work = Work(attempt.message.topic, attempt.message.subscription, attempt.worker_name, attempt.delivery)
-        self._line.write(work.encoded())
+        self._transport.write(work.encoded())
 
     def interrupt(self, attempt: Attempt) -> None:
         if isinstance(attempt.interruption, JobCancelled):
-            self._line.write(Cancel().encoded())
+            self._transport.write(Cancel().encoded())
             asyncio.get_running_loop().call_later(CANCELLED_WITHIN_S, self._kill_for, attempt)
         else:
             self._kill_for(attempt)
@@ -117,19 +117,19 @@ class _Child(asyncio.BufferedProtocol):
         if self.job is not None and self.job.attempt is attempt and not self.gone.is_set():
             self._pool.forget(self)
             guardian.kill(self.process.pid)
-            self._line.abort()
+            self._transport.abort()
 
     def dismiss(self) -> None:
         """Lets the process end by itself."""
         self.is_dismissed = True
         self._pool.forget(self)
-        self._line.close()
+        self._transport.close()
 
     async def reap(self) -> int:
         """Waits for the end of the process, and returns its exit code. After any but an orderly end, the programs that
         it has started are killed, because another attempt of its job may begin soon.
         """
-        ends_at = steady_s() + (_ENDS_WITHIN_S if self.is_dismissed else _DIES_WITHIN_S)
+        ends_at = steady_s() + (_EXIT_TIMEOUT_S if self.is_dismissed else _CRASH_EXIT_TIMEOUT_S)
         while self.process.poll() is None and steady_s() < ends_at:  # noqa: ASYNC110 - only a thread could wait for it
             await asyncio.sleep(_POLL_S)
         if not self.is_dismissed or self.process.poll() is None:
@@ -151,10 +151,10 @@ class Share:
 
     @property
     def concurrency(self) -> int:
-        """The processes that no other topic uses. While jobs keep ending, one message may wait for its turn."""
+        """The processes that no other topic uses. While jobs keep ending, one message may wait for a free process."""
         pool = self._pool
         own = len(self._running) + len(pool.idle)
-        return own or int(steady_s() < pool.moved_at + STUCK_S)
+        return own or int(steady_s() < pool.last_free_at + STUCK_S)
 
     def begin(self, attempt: Attempt) -> None:
         if self._pool.idle:
@@ -177,7 +177,7 @@ class Share:
         if attempt in self._running:
             self._running[attempt][1].interrupt(attempt)
 
-    def take_back(self) -> Iterator[Attempt]:
+    def withdraw_waiting(self) -> Iterator[Attempt]:
         waiting = self._pool.waiting
         self._pool.waiting = deque(job for job in waiting if job.share is not self)
         return (job.attempt for job in waiting if job.share is self)
@@ -195,13 +195,13 @@ class Processes:
         self.max_jobs = max_jobs or math.inf
         self.idle: list[_Child] = []
         self.waiting: deque[_Job] = deque()
-        self.moved_at = -math.inf
+        self.last_free_at = -math.inf
         """When a child became free last."""
         self.count = count
         self._shares: list[Share] = []
         self._is_over = False
         self._commands = [_own_command(), _CHILD_COMMAND] if rerun else [_CHILD_COMMAND]
-        """The ways to start a child. They are tried in turn until one works."""
+        """The ways to start a child. They are tried in order until one works."""
         self._start_error: ChildProcessError | None = None
         self._guardian: subprocess.Popen[bytes]
 
@@ -211,9 +211,9 @@ class Processes:
 
     def offer(self, child: _Child) -> None:
         """Takes a child that is free."""
-        self.moved_at = steady_s()
+        self.last_free_at = steady_s()
         # The topic that has waited longest asks for messages first.
-        for share in sorted(self._shares, key=lambda one: one.began_at):
+        for share in sorted(self._shares, key=lambda share: share.began_at):
             share.owner.wake()
         if self.waiting:
             child.begin(self.waiting.popleft())
@@ -233,9 +233,9 @@ class Processes:
         host = cast("asyncio.Task[None]", asyncio.current_task())
         command = [sys.executable, "-I", "-S", guardian.__file__]
         self._guardian = _start(command, stdin=subprocess.PIPE)
-        places: list[asyncio.Task[None]] = []
+        supervisors: list[asyncio.Task[None]] = []
         try:
-            places += [asyncio.create_task(self._supervise_child(host)) for _ in range(self.count)]
+            supervisors += [asyncio.create_task(self._supervise_child(host)) for _ in range(self.count)]
             yield
             self._is_over = True
             leaving = [child.process for child in self.idle]
@@ -249,9 +249,9 @@ class Processes:
             host.uncancel()
             raise self._start_error from None
         finally:
-            for place in places:
-                place.cancel()
-            await asyncio.gather(*places, return_exceptions=True)
+            for supervisor in supervisors:
+                supervisor.cancel()
+            await asyncio.gather(*supervisors, return_exceptions=True)
             self._guardian.communicate()
 
     async def _supervise_child(self, host: asyncio.Task[None]) -> None:
@@ -264,7 +264,7 @@ class Processes:
                 was_ready = False
             if self._is_over or self._start_error is not None:
                 return
-            if attempt >= _START_ATTEMPTS and self.moved_at == -math.inf:
+            if attempt >= _START_ATTEMPTS and self.last_free_at == -math.inf:
                 self._start_error = ChildProcessError(
                     f"No child process of the worker has started in {attempt} attempts. Their errors are above. Each "
                     f"child must be able to import {self.program.target} by itself."
@@ -282,16 +282,16 @@ class Processes:
 
     async def _run_child(self, command: tuple[str, ...]) -> bool:
         """Runs a child until it has ended. Returns whether it had loaded the program."""
-        line, its_line = socket.socketpair()
-        with line:
-            with its_line:
-                process = _start_child(command, its_line)
+        connection, child_connection = socket.socketpair()
+        with connection:
+            with child_connection:
+                process = _start_child(command, child_connection)
             try:
                 self._notify_guardian(process.pid)
                 _, child = await asyncio.get_running_loop().create_connection(
-                    lambda: _Child(self, command, process), sock=line.dup()
+                    lambda: _Child(self, command, process), sock=connection.dup()
                 )
-                line.close()
+                connection.close()
                 await child.gone.wait()
                 code = await child.reap()
             finally:
@@ -320,12 +320,12 @@ def _start(
     if sys.platform == "win32":
         flags = subprocess.CREATE_NEW_PROCESS_GROUP
         return subprocess.Popen(command, bufsize=0, stdin=stdin, env=env, creationflags=flags)
-    else:  # noqa: RET505 - tells mypy
+    else:  # noqa: RET505 - for mypy
         return subprocess.Popen(command, bufsize=0, stdin=stdin, env=env, pass_fds=pass_fds, start_new_session=True)
 
 
-def _start_child(command: tuple[str, ...], line: socket.socket) -> subprocess.Popen[bytes]:
-    descriptor = str(line.fileno())
+def _start_child(command: tuple[str, ...], connection: socket.socket) -> subprocess.Popen[bytes]:
+    descriptor = str(connection.fileno())
     if command == _CHILD_COMMAND:
         words, env = [*command, descriptor], None
     else:
@@ -334,10 +334,10 @@ def _start_child(command: tuple[str, ...], line: socket.socket) -> subprocess.Po
         process = _start(words, stdin=subprocess.PIPE, env=env)
         assert process.stdin is not None  # noqa: S101 - it is a pipe
         with process.stdin:
-            process.stdin.write(line.share(process.pid))
+            process.stdin.write(connection.share(process.pid))
         return process
-    else:  # noqa: RET505 - tells mypy
-        return _start(words, stdin=subprocess.DEVNULL, pass_fds=(line.fileno(),), env=env)
+    else:  # noqa: RET505 - for mypy
+        return _start(words, stdin=subprocess.DEVNULL, pass_fds=(connection.fileno(),), env=env)
 
 
 def _own_command() -> tuple[str, ...]:

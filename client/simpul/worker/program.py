@@ -33,9 +33,9 @@ def run_worker(
     `target` is a module, such as "shop.tasks". "shop.tasks:name" names one client there, or a function that is called
     with `arguments` and returns a client. `topics` selects some of its topics.
 
-    With `processes`, so many child processes run the functions, each one job at a time. Each imports `target` anew, and
-    is replaced after `max_jobs` jobs. Without, they run in this process, up to `concurrency` at a time for each topic.
-    With a `log_level`, a program that sets up no logging logs to the standard error.
+    With `processes`, this many child processes run the functions, each one job at a time. Each imports `target` anew,
+    and is replaced after `max_jobs` jobs. Without, they run in this process, up to `concurrency` at a time for each
+    topic. With a `log_level`, a program that sets up no logging logs to the standard error.
 
     With `rerun`, each child runs the command line of this program again, up to this call, with SIMPUL_WORKER_CHILD set.
     So it has what the program prepares. Raises ChildProcessError if no child ever starts.
@@ -44,17 +44,17 @@ def run_worker(
         serve_if_rerun()
     for name, number in {"processes": processes, "max_jobs": max_jobs, "concurrency": concurrency}.items():
         if number is not None and (not isinstance(number, int) or number < 1):
-            raise ValueError(f"{name}: {number!r} is no whole number of 1 or more")
+            raise ValueError(f"{name}: {number!r} is not an integer of 1 or more")
     if processes is None and max_jobs is not None:
         raise ValueError("max_jobs replaces child processes: name their number in `processes`")
     if processes is not None and concurrency is not None:
         raise ValueError("Each process runs one job at a time: give `processes` or `concurrency`")
-    if not all(isinstance(one, str) for one in arguments):
-        raise TypeError(f"arguments: {arguments!r} are not all texts. Name the options, as in processes=4")
+    if not all(isinstance(argument, str) for argument in arguments):
+        raise TypeError(f"arguments: {arguments!r} are not all strings. Name the options, as in processes=4")
     program = Program(target, arguments, tuple(require_list("topics", topics)), log_level)
     workers = program.load()
     if concurrency is not None:
-        workers = [one._replace(options=replace(one.options, concurrency=concurrency)) for one in workers]
+        workers = [worker._replace(options=replace(worker.options, concurrency=concurrency)) for worker in workers]
     if processes is not None:
         _require_distinct(workers)
     asyncio.run(_run(workers, None if processes is None else Processes(program, processes, max_jobs, rerun=rerun)))
@@ -62,7 +62,7 @@ def run_worker(
 
 def _require_distinct(workers: list[RegisteredWorker]) -> None:
     """A child finds its function by the name of the topic."""
-    for (topic, _), count in Counter((one.topic.name, one.topic.subscription) for one in workers).items():
+    for (topic, _), count in Counter((worker.topic.name, worker.topic.subscription) for worker in workers).items():
         if count > 1:
             raise NoWorkers(f"{count} clients have a function for {topic}: name one of them, as in shop.tasks:sp")
 
@@ -73,11 +73,13 @@ async def _run(workers: list[RegisteredWorker], processes: Processes | None) -> 
         by_client.setdefault(worker.topic._client, []).append(worker)
     async with AsyncExitStack() as stack:
         crews = []
-        for client, own in by_client.items():
-            pool: MakePool = Tasks if is_async(own[0]) else Threads
-            sender = await stack.enter_async_context(client if is_async(own[0]) else async_twin(client))
+        for client, group in by_client.items():
+            pool: MakePool = Tasks if is_async(group[0]) else Threads
+            sender = await stack.enter_async_context(client if is_async(group[0]) else async_twin(client))
             crews.append(
-                Crew(sender, own, pool) if processes is None else Crew(sender, own, processes.share, processes.count)
+                Crew(sender, group, pool)
+                if processes is None
+                else Crew(sender, group, processes.share, processes.count)
             )
         if processes is not None:
             await stack.enter_async_context(processes.running())

@@ -237,7 +237,7 @@ def test_a_url_names_nodes_key_and_authority_and_its_key_is_not_shown(url, addre
     [
         ("simpul://n1?ssl=true", "Leave out ssl"),
         ("simpul://n1/shop;simpul://n2/blog", "differ in their prefix"),
-        *((f"simpul://:hunter{mark}hunter@n1/0", "password .* is no API key") for mark in ("", *"/?#@")),
+        *((f"simpul://:hunter{mark}hunter@n1/0", "password .* is not an API key") for mark in ("", *"/?#@")),
         ("redis://:hunter?hunter@n1/0", "not the URL of a cluster"),
     ],
 )

@@ -228,7 +228,7 @@ def test_a_message_with_an_id_is_stored_once(sp: Simpul, name: Name) -> None:
 def test_who_names_a_topic_that_does_not_exist_is_asked_whether_that_is_its_name(sp: Simpul, name: Name) -> None:
     for words in (["peek"], ["redrive"], ["purge", "--yes"], ["pause"]):
         wrong = name()
-        assert f"simpul: {wrong} has no messages, and nothing was set for it" in run("queue", *words, wrong).stderr
+        assert f"simpul: {wrong} has no messages and no settings" in run("queue", *words, wrong).stderr
     topic = sp.topic(name(), max_length=3)
     topic.publish(1)
     for words in (["redrive"], ["pause"], ["resume"]):
@@ -240,7 +240,7 @@ def test_who_names_a_topic_whose_messages_are_in_subscriptions_is_told_so(sp: Si
     topic.subscribe("mail")
     topic.publish(1)
     for words in (["status"], ["peek"], ["redrive"], ["pause"]):
-        assert "you name with --subscription: mail\n" in run("queue", *words, topic.name).stderr
+        assert "you select with --subscription: mail\n" in run("queue", *words, topic.name).stderr
         assert run("queue", *words, topic.name, "--subscription", "mail").stderr == ""
 
 

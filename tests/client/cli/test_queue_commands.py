@@ -42,7 +42,7 @@ def test_a_job_is_followed_and_cancelled(queue, sp: Simpul, name: Name, nodes: l
     )
     assert 'progress    {"step":2}' in queue("find", topic.name, "j", "--wait", "10ms", code=3).stdout
     assert f"simpul queue cancel {topic.name} j" in queue("purge", topic.name, "--id", "j", "--yes").stderr
-    assert queue("cancel", topic.name, "nothing", "j", code=1).stdout == "j: its worker is told to stop\n"
+    assert queue("cancel", topic.name, "nothing", "j", code=1).stdout == "j: its worker is asked to stop\n"
     job.ack(result=[7])
     assert json.loads(queue("find", topic.name, "j", "--wait", "60", "--json").stdout)["result"] == [7]
     assert "it was done before" in queue("cancel", topic.name, "j", code=1).stderr
@@ -75,7 +75,7 @@ def test_settings_and_times_are_read_in_their_usual_spellings(queue, sp: Simpul,
     topic = sp.topic(name())
     queue("settings", topic.name, "rate=20", "per=1m", "Key-Rate=2", "keep_finished_ms=5000", "max_length=")
     assert topic.status().settings.items() >= {"rate": 20, "per": 60, "key_rate": 2, "keep": 5}.items()
-    assert "is no setting" in queue("settings", topic.name, "rat=1", code=2).stderr
+    assert "is not a setting" in queue("settings", topic.name, "rat=1", code=2).stderr
     assert "is not a time" in queue("publish", topic.name, "1", "--at", "soon", code=2).stderr
 
 

@@ -69,7 +69,7 @@ def test_a_value_that_is_too_large_is_logged_and_leaves_no_older_one(
     [
         ("redis://localhost", {}, "does not begin with http"),
         ("", {"CLIENT_CLASS": ""}, "no option CLIENT_CLASS"),
-        ("", {"COMPUTE": "long"}, "compute: 'long' is no number of seconds"),
+        ("", {"COMPUTE": "long"}, "compute: 'long' is not a number of seconds"),
         ("", {"STRONG": "maybe"}, "strong: 'maybe' is neither True nor False"),
     ],
 )

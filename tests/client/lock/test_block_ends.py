@@ -201,7 +201,7 @@ async def test_a_task_does_not_wait_for_a_lock_on_its_own_exit_stack(asp: AsyncS
     async with AsyncExitStack() as stack:
         await stack.enter_async_context(lock)
         began_s = time.monotonic()
-        with pytest.raises(LockHeld, match="held by this very task"):
+        with pytest.raises(LockHeld, match="already held by this task"):
             await stack.enter_async_context(lock)
         assert time.monotonic() - began_s < DEADLINE_S / 2
 

@@ -442,7 +442,7 @@ def test_work_is_done_once_only_where_its_end_can_be_seen(sp: Simpul, name: Name
 
 
 async def test_nobody_waits_for_the_end_of_a_block_that_it_is_in(sp: Simpul, asp: AsyncSimpul, name: Name) -> None:
-    lock, own = name(), r"held by this very (thread.*Use AsyncSimpul|task.*reentrant=True)"
+    lock, own = name(), r"already held by this (thread.*Use AsyncSimpul|task.*reentrant=True)"
     with sp.lock(lock, wait=0), sp.lock(name()), pytest.raises(LockHeld, match=own):
         sp.lock(lock, wait=None).acquire()
     async with asp.lock(lock, wait=0):
@@ -453,7 +453,7 @@ async def test_nobody_waits_for_the_end_of_a_block_that_it_is_in(sp: Simpul, asp
 
 
 def test_who_shares_an_owner_name_is_not_told_to_share_the_lock(sp: Simpul, name: Name) -> None:
-    lock, said = name(), r"same name, nightly.*Leave `owner` out"
+    lock, said = name(), r"same name, nightly.*Omit `owner`"
     with sp.lock(lock, owner="nightly"), pytest.raises(LockHeld, match=said) as told:
         sp.lock(lock, owner="nightly", wait=0).acquire()
     assert "reentrant" not in str(told.value)

@@ -134,7 +134,7 @@ def test_one_that_cannot_hold_yet_keeps_no_message_out(
     topic.publish_many([1, 2, 3])
     shorter = Simpul(sp._nodes.urls).topic(topic.name, max_length=2)
     assert [message.data for message in shorter.consume()] == [1]
-    assert f"{topic.name} keeps its settings until this program begins again" in caplog.text
+    assert f"{topic.name} keeps its settings until this program restarts" in caplog.text
 
 
 def test_the_status_of_a_topic_says_what_holds_as_configure_takes_it(sp: Simpul, name: Name) -> None:
@@ -148,5 +148,5 @@ def test_the_status_of_a_topic_says_what_holds_as_configure_takes_it(sp: Simpul,
 
 def test_every_setting_of_the_api_has_a_type_and_others_are_refused_at_once(sp: Simpul) -> None:
     assert list(get_type_hints(TopicSettings)) == list(FIELDS)
-    with pytest.raises(TypeError, match=r"max_retries is no setting.*max_deliveries"):
+    with pytest.raises(TypeError, match=r"max_retries is not a topic setting.*max_deliveries"):
         sp.topic("reports", max_retries=3)  # type: ignore[call-overload]

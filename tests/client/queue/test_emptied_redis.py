@@ -30,7 +30,7 @@ def looks(monkeypatch: pytest.MonkeyPatch) -> list[None]:
         yield from watch(self)
         done.append(None)
 
-    monkeypatch.setattr(declarations, "LOOK_EVERY_S", 0.02)
+    monkeypatch.setattr(declarations, "POLL_INTERVAL_S", 0.02)
     monkeypatch.setattr(Declarations, "watch", counted)
     return done
 
@@ -119,7 +119,7 @@ def test_what_others_have_chosen_since_stays_and_publishes_in_between_wait_in_th
     redis, node = own
     sp = AsyncSimpul(node.url)
     topic = sp.topic(name(), max_deliveries=3, visibility=20)
-    monkeypatch.setattr(declarations, "LOOK_EVERY_S", 600)
+    monkeypatch.setattr(declarations, "POLL_INTERVAL_S", 600)
     for step in (topic.publish("before"), topic.subscribe("mail"), topic.schedule("tick", 1, every=3600)):
         asyncio.run(step)
     empty(redis, node)

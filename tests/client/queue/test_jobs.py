@@ -182,7 +182,7 @@ def test_a_thread_hears_of_a_cancel_and_is_left_behind_after_its_time(sp: Simpul
         assert job.cancel()
         with pytest.raises(JobCancelled):
             job.result(DEADLINE_S)
-        with pytest.raises(JobFailed, match=r"TimeLimitExceeded: .* 0\.05 s\. Its thread goes on") as failed:
+        with pytest.raises(JobFailed, match=r"TimeLimitExceeded: .* 0\.05 s\. Its thread keeps running") as failed:
             hanging.result(DEADLINE_S)
         assert "in hang\n" in failed.value.traceback
         assert sp.enqueue(topic, "a.b", [1], {"c": 2}).result(DEADLINE_S) == ["a.b", [1], {"c": 2}]
@@ -274,7 +274,7 @@ def resize(path: str, width: int) -> None: ...
 MISTAKES: list[tuple[Callable[[Simpul, Any], object], str]] = [
     (lambda _, task: task.enqueue("a.png"), r"resize\(\): missing a required argument: 'width'"),
     (lambda _, task: task.enqueue("a.png", "200"), r"resize\(\): width: Expected `int`, got `str`"),
-    (lambda _, task: task.options(countdown=5), "countdown is no option of a job: use delay"),
+    (lambda _, task: task.options(countdown=5), "countdown is not a job option: use delay"),
     (lambda _, task: task.options(delay=1, at=1).enqueue("a", 1), "`delay` or `at`, not both"),
     (lambda _, task: task.options(at=datetime(2031, 1, 1)).enqueue("a", 1), "has no time zone"),
     (lambda sp, _: sp.task("images")(resize), "has a task resize already"),
@@ -283,7 +283,7 @@ MISTAKES: list[tuple[Callable[[Simpul, Any], object], str]] = [
     (lambda sp, _: sp.task("images", max_retries=3), r"use topic\(name, max_deliveries=\.\.\.\)"),
     (lambda sp, _: sp.topic("images").worker(print), "cannot have both tasks and a worker"),
     (lambda sp, _: sp.topic("mails").worker(timeout=3), r"timeout: use time_limit\. "),
-    (lambda sp, _: sp.enqueue("images", "resize", "a.png"), r"Give one argument as \['a\.png'\]"),
+    (lambda sp, _: sp.enqueue("images", "resize", "a.png"), r"Pass a single argument as \['a\.png'\]"),
     (lambda sp, task: sp.batch([task.call("a", 1)], then=sp.task(resize).call("a", 1)), "A batch has one topic"),
     (lambda sp, task: sp.batch([], then=task.options(delay=1).call("a", 1)), "neither `delay` nor `at`"),
     (lambda *_: current_job(), "There is no current job"),

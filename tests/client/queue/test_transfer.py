@@ -150,7 +150,7 @@ def test_bad_input_is_refused_with_its_line(sp: Simpul, name: Name) -> None:
         '{"to":"ada"}\n': "line 1 is not the beginning of an export",
         '{"simpul_export":2}\n': "format 2, and this release reads 1",
         '{"simpul_export":1}\n' + line(): "line 2: a line with `queue` must come before",
-        HEAD + line()[:30]: "line 4 is no line of an export",
+        HEAD + line()[:30]: "line 4 is not a valid export line",
         HEAD + "{}\n": "line 4 must have exactly one",
         HEAD + line(prority=1): "line 4 .*prority",
         HEAD + line() + line(priority=10) + END: "line 5: .*priority",

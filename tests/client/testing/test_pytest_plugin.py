@@ -223,7 +223,7 @@ def test_a_server_that_does_not_answer_is_asked_once(suite: pytest.Pytester, mon
     monkeypatch.setenv("SIMPUL_TEST_URL", "http://127.0.0.1:1")
     done = suite.runpytest_subprocess()
     done.assert_outcomes(errors=7)
-    done.stdout.fnmatch_lines("*SIMPUL_TEST_URL is http://127.0.0.1:1. No node answers*")
+    done.stdout.fnmatch_lines("*SIMPUL_TEST_URL is http://127.0.0.1:1. No node responds*")
 
 
 def test_a_server_is_started_when_none_is_named_and_ends_however_the_tests_end(
@@ -351,7 +351,7 @@ def test_mistakes_are_explained_before_anything_moves(simpul):
     tomorrow = datetime.now() + timedelta(days=1)
     for arguments, advice in [
         ({"to": tomorrow}, "has no time zone"),
-        ({"to": tomorrow.date()}, "is no datetime"),
+        ({"to": tomorrow.date()}, "is not a datetime"),
         ({"to": 1_000_000_000}, "only moves forward"),
         ({"seconds": tomorrow}, "advance.to="),
         ({"seconds": 1e12}, "100 years"),

@@ -147,7 +147,7 @@ def test_an_optional_request_asks_each_node_once() -> None:
 def test_when_the_time_is_over_the_last_refusal_is_raised() -> None:
     one = exchange(timeout_s=0)
     one.begin()
-    with pytest.raises(NoAnswer, match=r"^No node answered POST /lock/acquire at .*: cut off\.") as unanswered:
+    with pytest.raises(NoAnswer, match=r"^No node responded to POST /lock/acquire at .*: cut off\.") as unanswered:
         one.failed("cut off")
     assert unanswered.value.retry == "same-id"
     with pytest.raises(BY_CODE["no_delegation"]):
@@ -161,9 +161,9 @@ def test_nothing_was_sent_to_nodes_that_took_no_connection() -> None:
         one.failed("Connection refused", was_sent=False)
     assert unanswered.value.retry == "later"
     assert unanswered.value.__suppress_context__
-    with pytest.raises(NoAnswer, match="may have been carried out"):
+    with pytest.raises(NoAnswer, match="may have been executed"):
         one.failed("cut off")
-    with pytest.raises(NoAnswer, match="may have been carried out"):
+    with pytest.raises(NoAnswer, match="may have been executed"):
         one.failed("Connection refused", was_sent=False)
 
 
@@ -224,18 +224,18 @@ def test_the_log_says_once_that_no_node_answers_and_once_that_one_does_again(
     for one in exchanges:
         one.on_response(200, None, b"{}")
     assert [record.getMessage() for record in caplog.records] == [
-        "No node answers at http://n1, http://n2, http://n3: Connection refused. Requests are tried again.",
-        "A node answers again, after 4 s.",
+        "No node responds at http://n1, http://n2, http://n3: Connection refused. Requests are being retried.",
+        "A node responds again, after 4 s.",
     ]
 
 
 def test_what_is_no_node_is_called_so() -> None:
     one = exchange(timeout_s=0)
     node = one.begin()[0]
-    with pytest.raises(SimpulError, match=f"^{node} does not answer as a Simpul node: HTTP 200, # HELP simpul"):
+    with pytest.raises(SimpulError, match=f"^{node} does not respond like a Simpul node: HTTP 200, # HELP simpul"):
         one.on_response(200, None, b"# HELP simpul_requests_total\n# TYPE")
     with pytest.raises(
-        SimpulError, match=f'^{node} does not answer as a Simpul node: HTTP 404, {{"detail":"Not Found"}}'
+        SimpulError, match=f'^{node} does not respond like a Simpul node: HTTP 404, {{"detail":"Not Found"}}'
     ):
         one.on_response(404, None, b'{"detail":"Not Found"}')
 
@@ -345,7 +345,7 @@ def test_the_advice_is_about_the_addresses_that_were_asked(monkeypatch: pytest.M
     monkeypatch.delenv("SIMPUL_URL", raising=False)
     for given, variable, said in (
         ("http://n1", "http://n2", "these are their addresses"),
-        (None, "http://n2", "SIMPUL_URL names them"),
+        (None, "http://n2", "SIMPUL_URL lists them"),
         (None, "", "`simpul up`.*SIMPUL_URL"),
     ):
         monkeypatch.setenv("SIMPUL_URL", variable)

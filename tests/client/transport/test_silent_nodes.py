@@ -64,7 +64,7 @@ async def test_a_wait_that_goes_on_at_another_node_ends_with_an_answer(
     urls: list[str], nodes: list[NodeProcess], name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """More than the client's `timeout` passes at the first node. So the whole wait does not fit in once more."""
-    monkeypatch.setattr("simpul.aio.connections.ANSWERS_WITHIN_S", 1.5)
+    monkeypatch.setattr("simpul.aio.connections.PROBE_TIMEOUT_S", 1.5)
     lock, shared = name(), name()
     async with AsyncSimpul(urls, timeout=1.0) as asp:
         asked, other = apart(nodes, asp._nodes)

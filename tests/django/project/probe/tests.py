@@ -83,7 +83,7 @@ class Tasks(SimpulMixin, TestCase):
         job = sp.enqueue("django:default", "probe.tasks.connection")
         tasks.note.enqueue(1)
         self.simpul.drain()
-        self.assertRegex(job.status().reason, "unknown task .* is no task")
+        self.assertRegex(job.status().reason, "unknown task .* is not a task")
 
     def test_an_unknown_result_does_not_exist(self):
         for result_id in ("", "123", f"default.{'0' * 24}", f"\0.{'0' * 24}"):

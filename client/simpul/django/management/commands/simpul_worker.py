@@ -22,9 +22,9 @@ class Command(BaseCommand):
             "--queue", action="append", default=[], help="Only this queue; may be repeated. Default: all of QUEUES."
         )
         how = parser.add_mutually_exclusive_group()
-        how.add_argument("--processes", type=_count, help="Run the tasks in so many child processes.")
-        how.add_argument("--concurrency", type=_count, help="Run them in so many threads for each queue. Default: 1.")
-        parser.add_argument("--max-jobs", type=_count, help="Replace a child process after so many tasks.")
+        how.add_argument("--processes", type=_count, help="Run the tasks in this many child processes.")
+        how.add_argument("--concurrency", type=_count, help="Run them in this many threads for each queue. Default: 1.")
+        parser.add_argument("--max-jobs", type=_count, help="Replace a child process after this many tasks.")
 
     def execute(self, *args: Any, **options: Any) -> Any:
         if "SIMPUL_WORKER_CHILD" in os.environ:  # the parent has reported all this
@@ -65,5 +65,5 @@ class Command(BaseCommand):
 
 def _count(text: str) -> int:
     if not text.isdecimal() or int(text) < 1:
-        raise ArgumentTypeError(f"{text} is no whole number of 1 or more")
+        raise ArgumentTypeError(f"{text} is not an integer of 1 or more")
     return int(text)
