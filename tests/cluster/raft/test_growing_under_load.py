@@ -103,8 +103,8 @@ def _promote(by: NodeProcess, node: NodeProcess, **fields: str) -> None:
 
 
 def test_no_request_fails_while_nodes_come_and_go(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("simpul.transport.nodes.FIRST_LOOK_S", 0.5)
-    monkeypatch.setattr("simpul.transport.nodes.LOOK_EVERY_S", 0.5)
+    monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", 0.5)
+    monkeypatch.setattr("simpul.transport.nodes.REFRESH_EVERY_S", 0.5)
     with redis_server(tmp_path / "redis") as redis, growing(tmp_path, redis.url) as cluster:
         first = cluster.add()
         with Load(first.url) as load:
