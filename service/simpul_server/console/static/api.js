@@ -2,8 +2,8 @@
 
 const KEY = "simpul-key";
 const NUMBER_OR_TEXT = /"(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*/g;
-// No value of a user begins so.
 // No user value starts with this prefix.
+const MARK = `exact-${Math.random().toString(36).slice(2)}:`;
 
 /** The key is stored per tab, so the next person to open the browser does not get it. */
 export const key = {
