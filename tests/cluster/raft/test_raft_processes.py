@@ -244,4 +244,4 @@ def test_a_node_whose_disk_hangs_for_good_ends_and_says_so(tmp_path: Path, nodes
     hangs.touch()
     assert decide(others(nodes, node)[0], 4567).status == 200
     assert ended(node) == 1
-    assert "the disk has not answered a write for" in node.log.read_text().splitlines()[-1]
+    assert "the disk has not completed a write for" in node.log.read_text().splitlines()[-1]
