@@ -34,7 +34,7 @@ from simpul_server.decisions.status.metrics import decision_metrics
 from simpul_server.decisions.status.node_health import ProbedHealth
 from simpul_server.duties import Duty, DutyScheduler
 from simpul_server.duties.quarantine import LiftQuarantine
-from simpul_server.duties.queues import TendQueues
+from simpul_server.duties.queues import ProcessDueQueues
 from simpul_server.duties.recording import RecordEvents
 from simpul_server.duties.schedules import FireSchedules
 from simpul_server.errors import SimpulError
@@ -190,7 +190,7 @@ def assemble(config: Config, open_disk: OpenDisk = Writer.open) -> NodeContext:
     own_topics = OwnTopics(scripts, primaries, authority.owned)
     topic_metrics = TopicMetrics(own_topics, queues.waiting_consumers, config.topic_series_max)
     on_due: dict[bytes, Duty] = {
-        b"due": TendQueues(scripts, queues.topics, queues.moves),
+        b"due": ProcessDueQueues(scripts, queues.topics, queues.moves),
         b"timetable": FireSchedules(scripts, queues.topics, queues.fan_out, queues.rates),
     }
     event_streams = EventStreams(watchers_max)
@@ -252,7 +252,7 @@ async def _count(context: NodeContext) -> Counted:
     if traffic.has_queue_requests:
         with suppress(SimpulError):
             messages = await context.topic_listing.totals()
-    return Counted(traffic.answered(), traffic.answered(500), context.waiting.parked, *messages)
+    return Counted(traffic.response_count(), traffic.response_count(500), context.waiting.parked, *messages)
 
 
 def _core(config: Config, open_disk: OpenDisk) -> _Core:
@@ -353,7 +353,7 @@ def _on_resubscribed(context: NodeContext) -> None:
     """Rechecks everything after a gap in the subscription, during which publications were lost."""
     context.waiting.renew_now()
     context.waiting_consumers.wake_all()
-    context.duties.look()
+    context.duties.wake_all()
     context.watching.read_now()
 
 
@@ -370,18 +370,18 @@ def _listen(core: _Core, context: NodeContext, on_due: dict[bytes, Duty]) -> Non
         if key.startswith(DUE):
             prefix, _, kind = key.removeprefix(DUE).rpartition(b":")
             if kind in on_due:
-                duties.look_at(prefix, on_due[kind])
+                duties.wake_partitions(prefix, on_due[kind])
             return
-        waiting.heard_wake(key)
-        watching.heard_wake(key)
+        waiting.on_wake(key)
+        watching.on_wake(key)
         if key.startswith(EVERY):
-            duties.look_at(key.removeprefix(EVERY))
+            duties.wake_partitions(key.removeprefix(EVERY))
 
     subscriber = context.subscriber
-    subscriber.hear(core.keys.wake_channel, on_wake)
-    subscriber.hear(waiting.channel, waiting.heard_notice)
-    subscriber.hear(waiting_consumers.channel, waiting_consumers.heard)
-    subscriber.hear(waiting_consumers.job_notices.channel, waiting_consumers.job_notices.heard)
+    subscriber.subscribe(core.keys.wake_channel, on_wake)
+    subscriber.subscribe(waiting.channel, waiting.on_notice)
+    subscriber.subscribe(waiting_consumers.channel, waiting_consumers.on_message)
+    subscriber.subscribe(waiting_consumers.job_notices.channel, waiting_consumers.job_notices.on_message)
     caches = context.caches
     for begin_anew in (waiting_consumers.wake_all, caches.begin_anew, waiting.begin_anew, watching.begin_anew):
         core.fence.on_generation(begin_anew)

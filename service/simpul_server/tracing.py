@@ -17,7 +17,7 @@ from simpul_server.api.operation import Operation, Perform, Services
 from simpul_server.api.remote_caller import RemoteCaller
 from simpul_server.http.exchange import Exchange
 from simpul_server.http.operation_endpoint import OperationEndpoint
-from simpul_server.http.problem import Answer
+from simpul_server.http.problem import HttpResponse
 from simpul_server.queue.delivery.consume import Deliveries, Delivery
 from simpul_server.queue.publishing.message import Message
 
@@ -38,7 +38,7 @@ class TracedOperation(OperationEndpoint):
         performs, kind = self.operation.performs, operation.request
         performs[kind] = partial(_perform, performs[kind], operation.package == "simpul_server.queue")
 
-    async def answer(self, exchange: Exchange, caller: RemoteCaller) -> Answer:
+    async def handle(self, exchange: Exchange, caller: RemoteCaller) -> HttpResponse:
         sent = {name.decode(): value.decode("latin-1") for name, value in exchange.head.headers if name in _CONTEXT}
         with trace.get_tracer("simpul.node").start_as_current_span(
             self._span_name,
@@ -48,7 +48,7 @@ class TracedOperation(OperationEndpoint):
             record_exception=False,  # a client that has left is no error
             set_status_on_exception=False,
         ) as span:
-            response = await super().answer(exchange, caller)
+            response = await super().handle(exchange, caller)
             span.set_attribute("http.response.status_code", response[0])
             if response[0] >= 500:
                 span.set_status(trace.StatusCode.ERROR)

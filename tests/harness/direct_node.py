@@ -93,14 +93,14 @@ class DirectSubscriber:
         self._link = link
         self._handlers: dict[bytes, tuple[Callable[[bytes], None], Callable[[bool], None]]] = {}
 
-    def hear(
+    def subscribe(
         self, channel: bytes, handler: Callable[[bytes], None], on_change: Callable[[bool], None] = lambda _: None
     ) -> None:
         assert self._link.ask("SUBSCRIBE", channel)[0] == b"subscribe"
         self._handlers[channel] = handler, on_change
         on_change(True)
 
-    def hear_no_more(self, channel: bytes) -> None:
+    def unsubscribe(self, channel: bytes) -> None:
         self.skip()
         _, on_change = self._handlers.pop(channel)
         assert self._link.ask("UNSUBSCRIBE", channel)[0] == b"unsubscribe"
@@ -167,7 +167,7 @@ class DirectNode:
         self.near = NearCache(entries_max=100, bytes_max=100_000, bound_ms=60_000)
         names = KeyNames(self.scripts, self.keys, self.scripts.primaries)
         self.subscriber = DirectSubscriber(DirectLink(link.port))
-        self.subscriber.hear(waiting.channel, waiting.heard)
+        self.subscriber.subscribe(waiting.channel, waiting.on_message)
         self.turned_away = 0
         """Readers that could not wait for a value, because too many others do."""
         readers = WaitingReaders(10, self._turn_away)

@@ -126,7 +126,7 @@ class FencedRedis:
     def partitions_of(self, link: Primary) -> tuple[Partition, ...]:
         return self.keys.partitions[self.links.index(link) :: len(self.links)]
 
-    def heed(self, error: str) -> None:
+    def handle_error_reply(self, error: str) -> None:
         self.heeded.append(error)
 
     def values(self, kind: str) -> list[str | None]:

@@ -13,7 +13,7 @@ from simpul_server.decisions.member import Member
 from simpul_server.raft.disk.storage import Compact, Identity, Job, Loaded, Save
 from simpul_server.raft.peers.channel import Answer, Request
 from simpul_server.raft.peers.connection import Connection, Unreachable
-from simpul_server.raft.peers.listener import Answering, Listener
+from simpul_server.raft.peers.listener import Listener, PeerHandler
 from simpul_server.raft.peers.transport import Counts
 from simpul_server.raft.state import Stored
 from simpul_server.runtime.histogram import LatencyHistogram
@@ -76,7 +76,7 @@ class Wire:
         """To whom, and the path."""
         self.open: dict[Connection, str] = {}
         """The connections that were used and not closed, with the path of the last request."""
-        self.more_answers: dict[str, dict[str, Answering]] = {}
+        self.more_answers: dict[str, dict[str, PeerHandler]] = {}
         self.ended: list[str] = []
         """Members whose processes had to end."""
         self._folder = folder

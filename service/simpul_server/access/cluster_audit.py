@@ -7,7 +7,7 @@ import msgspec
 
 from simpul_server.api.audit_log import LATEST_BYTES_MAX, AuditEntry, AuditLog
 from simpul_server.raft.messages import NodeId
-from simpul_server.raft.peers.connection import ask_once
+from simpul_server.raft.peers.connection import request_once
 from simpul_server.raft.peers.network import Network
 
 PATH = "/raft/audit"
@@ -40,7 +40,7 @@ class ClusterAudit:
         return _encode([*chain(*self._own.latest())])
 
     async def _fetch(self, node: NodeId) -> list[AuditEntry] | None:
-        response = await ask_once(self._network, node, PATH, b"", DEADLINE_S, answer_bytes_max=ANSWER_BYTES_MAX)
+        response = await request_once(self._network, node, PATH, b"", DEADLINE_S, response_bytes_max=ANSWER_BYTES_MAX)
         try:
             return None if response is None or response.refusal else _decode(response.body)
         except msgspec.DecodeError:

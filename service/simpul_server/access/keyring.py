@@ -32,7 +32,7 @@ class Leader(Protocol):
     """What a node knows about the leader of the cluster."""
 
     @property
-    def heard_at_s(self) -> float:
+    def last_contact_s(self) -> float:
         """Send time of the last report that a leader acknowledged."""
 
 
@@ -71,7 +71,7 @@ class Keyring:
 
     def refusal(self) -> KeysUnconfirmed | None:
         """The error that every client gets now, unless it has the root key. None if clients are served."""
-        silent_s = steady_s() - self._leader.heard_at_s
+        silent_s = steady_s() - self._leader.last_contact_s
         return KeysUnconfirmed(silent_s=round(silent_s)) if silent_s > SILENT_S_MAX and not self.is_open else None
 
     def _is_check_needed(self) -> bool:
@@ -92,7 +92,7 @@ class Keyring:
         access = self._known.get(authorization) or self._find(authorization)
         if access.expires_at_s != _FOREVER_S and wall_s() >= access.expires_at_s:
             raise _expired(access)
-        silent_s = steady_s() - self._leader.heard_at_s
+        silent_s = steady_s() - self._leader.last_contact_s
         if silent_s > SILENT_S_MAX and access is not ANYBODY and access.key_id != ROOT_ID:
             raise KeysUnconfirmed(silent_s=round(silent_s))
         return access

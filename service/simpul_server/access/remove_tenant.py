@@ -6,9 +6,9 @@ import msgspec
 
 from simpul_server.access.context import AccessContext
 from simpul_server.access.fields import ERRORS, KeyId
-from simpul_server.api.answer_guarantees import DECIDED
 from simpul_server.api.caller import Caller
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
 from simpul_server.cluster.fields import RequestId
 from simpul_server.decisions.replicated.commands import RemoveTenant

@@ -1,7 +1,7 @@
 """The caller of an operation.
 
 A response may grant a lock or deliver a message. If it does not reach the caller, that is rolled back immediately.
-Such an operation registers its rollback with `Caller.on_unheard`.
+Such an operation registers its rollback with `Caller.on_response_lost`.
 """
 
 import asyncio
@@ -29,10 +29,10 @@ class Caller:
     """What the caller may do."""
 
     async def wait(self, waiting: Coroutine[Any, Any, Result], kind: WaitKind = "requests") -> Result:
-        """Run the part of an operation that waits. Raises what `parked` and `while_there` raise."""
+        """Run the part of an operation that waits. Raises what `parked` and `while_connected` raise."""
         try:
             with self.parked(kind):
-                return await self.while_there(waiting)
+                return await self.while_connected(waiting)
         finally:
             waiting.close()
 
@@ -44,13 +44,13 @@ class Caller:
         """Whether `parked` would accept the request now."""
         return True
 
-    async def while_there(self, waiting: Coroutine[Any, Any, Result]) -> Result:
+    async def while_connected(self, waiting: Coroutine[Any, Any, Result]) -> Result:
         """Run a coroutine, and cancel it if the caller disconnects or its key becomes invalid. Then raises CallerGone,
         KeyUnknown or KeyExpired."""
         return await waiting
 
-    def on_unheard(self, take_back: Callable[[], None]) -> None:
-        """Register `take_back`, which undoes what the response grants. It is called if the response does not reach the
+    def on_response_lost(self, rollback: Callable[[], None]) -> None:
+        """Register `rollback`, which undoes what the response grants. It is called if the response does not reach the
         caller.
         """
 
@@ -58,7 +58,7 @@ class Caller:
 PRESENT = Caller()
 
 
-class TakeBacks:
+class Rollbacks:
     """Background tasks that continue after their caller has disconnected."""
 
     def __init__(self) -> None:

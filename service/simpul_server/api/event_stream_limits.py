@@ -21,7 +21,7 @@ class EventStreams:
         self._closed = asyncio.Event()
 
     @contextmanager
-    def one_more(self, watched: Sequence[str]) -> Iterator[None]:
+    def track(self, watched: Sequence[str]) -> Iterator[None]:
         """Count a stream while it is open. Raises NodeStopping or WatchersFull."""
         if self._closed.is_set():
             raise NodeStopping(resource=", ".join(watched))

@@ -12,8 +12,8 @@ from typing import Any, NamedTuple, TypeVar, get_args, get_type_hints
 
 import msgspec
 
-from simpul_server.api.answer_guarantees import Guarantee
 from simpul_server.api.caller import Caller
+from simpul_server.api.response_guarantees import Guarantee
 from simpul_server.api.scope import Needs
 from simpul_server.errors import SimpulError
 
@@ -28,7 +28,7 @@ class Example(NamedTuple):
     """A request with a possible reply."""
 
     request: Mapping[str, Any]
-    answer: msgspec.Struct
+    response: msgspec.Struct
 
 
 class NoFields(msgspec.Struct):
@@ -93,7 +93,7 @@ class Variant(Declared):
 class Operation(Declared):
     """One POST operation of the API."""
 
-    answer: Guarantee
+    guarantee: Guarantee
     """What the caller may rely on after a successful response."""
     _: KW_ONLY
     name: str

@@ -4,8 +4,8 @@ from collections.abc import AsyncGenerator, Callable
 from dataclasses import KW_ONLY, dataclass
 from typing import Any, NamedTuple
 
-from simpul_server.api.answer_guarantees import SHOWN, Guarantee
 from simpul_server.api.operation import Declared, declared_in
+from simpul_server.api.response_guarantees import SHOWN, Guarantee
 from simpul_server.errors import SimpulError
 
 
@@ -23,7 +23,7 @@ class Read(Declared):
     """An example response; None for a stream of events."""
     errors: tuple[type[SimpulError], ...] = ()
     """Its own errors, not counting those for an invalid URL."""
-    answer: Guarantee = SHOWN
+    guarantee: Guarantee = SHOWN
     """What the caller may rely on after a successful response."""
     asks_redis: bool = True
     is_brief: bool = False

@@ -35,7 +35,7 @@ class RemoteCaller(Caller):
 
     connection: CallerConnection
     tenant_use: TenantUse | None = None
-    take_back: Callable[[], None] | None = None
+    rollback: Callable[[], None] | None = None
     """Undoes what the response grants. The transport calls it if the response does not reach the caller."""
 
     def authenticate(self, path: str, *, needs_key: bool) -> Access:
@@ -60,8 +60,8 @@ class RemoteCaller(Caller):
     def is_abandoned(self) -> bool:
         return self.connection.is_abandoned
 
-    def on_unheard(self, take_back: Callable[[], None]) -> None:
-        self.take_back = take_back
+    def on_response_lost(self, rollback: Callable[[], None]) -> None:
+        self.rollback = rollback
 
     async def wait_for_admission(self, admission: Awaitable[object]) -> None:
         """Wait until the request may begin or be refused. Raises CallerGone."""
@@ -79,7 +79,7 @@ class RemoteCaller(Caller):
     def may_park(self) -> bool:
         return self.tenant_use is None or self.tenant_use.may_park("requests")
 
-    async def while_there(self, waiting: Coroutine[Any, Any, Result]) -> Result:
+    async def while_connected(self, waiting: Coroutine[Any, Any, Result]) -> Result:
         # The work runs in the request's own task, so its result is sent in the same event-loop iteration.
         task = cast("asyncio.Task[Any]", asyncio.current_task())
         reasons: list[Exception] = []

@@ -24,7 +24,7 @@ class Traffic:
     connections: int = 0
     limits_met: LimitCounts = field(default_factory=LimitCounts)
 
-    def answered(self, status_from: int = 0) -> int:
+    def response_count(self, status_from: int = 0) -> int:
         """The number of requests that got this status or a higher one."""
         counts = (item for by_status in self.responses.values() for item in by_status.items())
         return sum(number for status, number in counts if status >= status_from)

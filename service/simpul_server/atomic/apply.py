@@ -6,9 +6,9 @@ from typing import NamedTuple
 
 import msgspec
 
-from simpul_server.api.answer_guarantees import GROUP
 from simpul_server.api.names import identity_of
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import GROUP
 from simpul_server.api.scope import NeedOfEach
 from simpul_server.atomic.fields import (
     AckMessage,
@@ -49,7 +49,7 @@ from simpul_server.limits import INTEGER_MAX, SMALL_RESULT_BYTES_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.delivery import receipt_format
 from simpul_server.queue.refusals import refusal
-from simpul_server.runtime.loop_turns import Turn
+from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
@@ -107,11 +107,11 @@ async def apply(services: AtomicContext, request: AtomicRequest) -> AtomicDone:
     queues.require_fields_of(messages)
     ids = queues.ids_of(messages, request.request_id)
     plan = Plan(caches.keys, request, ids, queues.topics.get)
-    turn = Turn()
+    turn = TimeSlice()
     for number, item in enumerate(request.operations):
         plan.add(number, item)
         if turn.is_over:
-            await turn.pass_on()
+            await turn.yield_to_loop()
     of = plan.partition
     identity = identity_of("atomic", request, request.request_id)
     stores = any(map(_stores, request.operations))

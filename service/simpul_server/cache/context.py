@@ -22,8 +22,10 @@ from simpul_server.store.scripts.scripts import Scripts
 class Subscriptions(Protocol):
     """The part of the subscriber that is used here."""
 
-    def hear(self, channel: bytes, handler: Callable[[bytes], None], on_change: Callable[[bool], None]) -> None: ...
-    def hear_no_more(self, channel: bytes) -> None: ...
+    def subscribe(
+        self, channel: bytes, handler: Callable[[bytes], None], on_change: Callable[[bool], None]
+    ) -> None: ...
+    def unsubscribe(self, channel: bytes) -> None: ...
 
 
 class CacheContext:
@@ -90,10 +92,10 @@ class CacheContext:
 
     def subscribe(self) -> None:
         """Subscribe to invalidations. Until Redis has confirmed this, no copy is served."""
-        self._subscriptions.hear(self.keys.invalidate_channel, self._listener(), self._on_subscription_change)
+        self._subscriptions.subscribe(self.keys.invalidate_channel, self._listener(), self._on_subscription_change)
 
     def unsubscribe(self) -> None:
-        self._subscriptions.hear_no_more(self.keys.invalidate_channel)
+        self._subscriptions.unsubscribe(self.keys.invalidate_channel)
 
     def _on_subscription_change(self, is_subscribed: bool) -> None:
         if is_subscribed:

@@ -215,4 +215,4 @@ def _oldest(
 async def _refresh_memory(link: Link) -> None:
     info = await link.execute("INFO", "memory")
     if isinstance(info, bytes):
-        link.memory.heard(info)
+        link.memory.update(info)

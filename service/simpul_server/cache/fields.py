@@ -27,7 +27,7 @@ REQUEST_TEXTS = {
     "value": "Any JSON. It is stored byte for byte.",
     "consistency": "`local` accepts the copy of this node. `strong` reads from Redis.",
 }
-ANSWER_TEXTS = {
+RESPONSE_TEXTS = {
     "found": "Whether there is a value.",
     "version": "Version of the value.",
     "source": "`local` if the copy of this node was used, `redis` if Redis was asked.",

@@ -31,7 +31,7 @@ from simpul_server.keys import Partition
 from simpul_server.runtime import system_calls
 from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.keyed_waiters import KeyedWaiters
-from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.time_slices import StepScheduler
 from simpul_server.runtime.wakeup import Wakeup
 from simpul_server.store.scripts.script_reply import Reply
 
@@ -90,7 +90,7 @@ class Filler:
         self._lease_timers: dict[bytes, asyncio.TimerHandle] = {}
         """For each key, the timer that wakes its readers if the filler never stores a value."""
         self._reads: ReadCoalescer[tuple[bytes, int, int], tuple[Reply, Entry | None]] = ReadCoalescer()
-        self._throttle = SharedTurns(WOKEN_PER_ITERATION)
+        self._throttle = StepScheduler(WOKEN_PER_ITERATION)
         self.watches = Watches(self._throttle)
         """Readers that wait for any change of their keys. The same events wake them."""
         self.is_closing = False

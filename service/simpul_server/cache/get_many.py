@@ -6,9 +6,9 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
-from simpul_server.api.answer_guarantees import READ
 from simpul_server.api.names import Name, encode_names
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import READ
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.fields import Consistency

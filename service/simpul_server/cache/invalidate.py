@@ -5,9 +5,9 @@ from typing import Annotated, Any, Literal
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
-from simpul_server.api.answer_guarantees import STORED
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import STORED
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.prefix_removal import PrefixRemoval

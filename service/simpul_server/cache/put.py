@@ -7,10 +7,10 @@ from typing import Annotated, Any, Literal
 import msgspec
 from msgspec import UNSET, Meta, Raw, UnsetType
 
-from simpul_server.api.answer_guarantees import STORED
 from simpul_server.api.names import Name, RequestId, RequestIdentity, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
+from simpul_server.api.response_guarantees import STORED
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.evictable_writes import Skipped, stored_size, write_or_skip

@@ -7,10 +7,10 @@ from typing import Annotated, Any, ClassVar, NamedTuple
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
-from simpul_server.api.answer_guarantees import STORED
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
+from simpul_server.api.response_guarantees import STORED
 from simpul_server.api.scope import Need, NeedOfEach
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.evictable_writes import Skipped, stored_size, write_or_skip
@@ -18,7 +18,7 @@ from simpul_server.cache.fields import FOR_EVER_MS, Lifetime, Version
 from simpul_server.error_registry import FieldInvalid, PayloadTooLarge, RequestIdReused, StoreNearlyFull
 from simpul_server.keys import Partition
 from simpul_server.limits import MPUT_MAX
-from simpul_server.runtime.loop_turns import Turn
+from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.scripts.multi_call_requests import all_at_once
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
@@ -135,7 +135,7 @@ async def put_many(caches: CacheContext, request: PutManyRequest) -> PutManyDone
 async def _checked(caches: CacheContext, request: PutManyRequest) -> dict[Partition, list[_Item]]:
     by_partition: dict[Partition, list[_Item]] = {}
     seen: set[bytes] = set()
-    turn = Turn()
+    turn = TimeSlice()
     for position, item in enumerate(request.items):
         key = encode_name(f"items[{position}].key", item.key)
         if key in seen:
@@ -150,5 +150,5 @@ async def _checked(caches: CacheContext, request: PutManyRequest) -> dict[Partit
         arguments = (value, item.ttl_ms or FOR_EVER_MS, b"" if item.if_version is None else item.if_version)
         by_partition.setdefault(partition, []).append(_Item(position, partition.cache + key, *arguments))
         if turn.is_over:
-            await turn.pass_on()
+            await turn.yield_to_loop()
     return by_partition

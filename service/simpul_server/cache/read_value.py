@@ -5,9 +5,9 @@ from typing import Annotated
 import msgspec
 from msgspec import Meta
 
-from simpul_server.api.answer_guarantees import READ
 from simpul_server.api.names import Name
 from simpul_server.api.read import Versioned, read
+from simpul_server.api.response_guarantees import READ
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.fields import Consistency
@@ -31,7 +31,7 @@ class ReadValueRequest(msgspec.Struct, forbid_unknown_fields=True):
     "/cache/{key}",
     name="readValue",
     needs=(Need("cache:read", "key"),),
-    answer=READ,
+    guarantee=READ,
     errors=(KeyAbsent,),
     example={"x": 1},
     is_brief=True,

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 
 from simpul_server.runtime.keyed_waiters import KeyedWaiters
-from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.time_slices import StepScheduler
 from simpul_server.runtime.wakeup import Wakeup
 
 
@@ -24,7 +24,7 @@ class Watch:
 
 
 class Watches:
-    def __init__(self, throttle: SharedTurns) -> None:
+    def __init__(self, throttle: StepScheduler) -> None:
         self._by_key: KeyedWaiters[Watch] = KeyedWaiters()
         self._throttle = throttle
 

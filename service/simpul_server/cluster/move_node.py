@@ -4,9 +4,9 @@ from typing import Annotated
 
 import msgspec
 
-from simpul_server.api.answer_guarantees import DECIDED
 from simpul_server.api.caller import Caller
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
 from simpul_server.cluster.fields import DECISION_ERRORS, NodeChanged, Url
 from simpul_server.decisions.authority import Authority

@@ -38,7 +38,7 @@ from simpul_server.decisions.recovery.token_file import TokenFile
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys, Partition
 from simpul_server.raft.messages import NodeId
-from simpul_server.raft.peers.listener import JOIN_PATH, Answering
+from simpul_server.raft.peers.listener import JOIN_PATH, PeerHandler
 from simpul_server.runtime.clock import steady_s
 from simpul_server.settings.config import Config
 from simpul_server.store.lua_build.bundle import ScriptSet
@@ -160,7 +160,7 @@ class Authority:
         """The position of this node among the members."""
         return sum(node < self.member.id for node in self.member.members.names)
 
-    def answers(self) -> dict[str, Answering]:
+    def answers(self) -> dict[str, PeerHandler]:
         """Handlers for requests from other nodes, by path."""
         return {
             **self.member.answers(),
@@ -186,7 +186,7 @@ class Authority:
             self.member.runner.begin()
         await self.leader.move_member(url, to, by=by)
 
-    def _leader_handlers(self) -> dict[str, Answering]:
+    def _leader_handlers(self) -> dict[str, PeerHandler]:
         return {reports.PATH: self.reconciler.receive, leader_requests.PATH: self.leader_requests.handle}
 
     def owner_of(self, partition: Partition) -> str | None:

@@ -27,7 +27,7 @@ from simpul_server.raft.event_history import Chronicle
 from simpul_server.raft.members import Members, name_of
 from simpul_server.raft.messages import Message, NodeId
 from simpul_server.raft.peers.connection import Connection, Unreachable
-from simpul_server.raft.peers.listener import JOIN_PATH, Answering
+from simpul_server.raft.peers.listener import JOIN_PATH, PeerHandler
 from simpul_server.raft.peers.network import Network
 from simpul_server.raft.peers.transport import PATHS, Events, Transport
 from simpul_server.raft.runner import Runner, Timing
@@ -193,7 +193,7 @@ class Member:
         for path in (storage_path(self.config), Path(f"{storage_path(self.config)}-journal")):
             path.unlink(missing_ok=True)
 
-    def answers(self) -> dict[str, Answering]:
+    def answers(self) -> dict[str, PeerHandler]:
         """Handlers for requests from other nodes, by path."""
         return {**dict.fromkeys(PATHS, self.transport.receive), decide.PATH: self.decisions.receive}
 

@@ -7,8 +7,8 @@ from typing import Annotated
 import hiredis
 import msgspec
 
-from simpul_server.api.answer_guarantees import CHANGED
 from simpul_server.api.operation import operation
+from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.duties import DutyScheduler
 from simpul_server.error_registry import FieldInvalid
@@ -52,7 +52,7 @@ async def advance(
             raise FieldInvalid(field="ms", reason="would move the time more than 100 years from the real time")
     if not request.ms:
         return Advanced(now_ms, is_done=True)
-    subscriber.begin_anew()
+    subscriber.resubscribe()
     return Advanced(now_ms, is_done=await duties.catch_up(DUTIES_S_MAX))
 
 

@@ -21,7 +21,7 @@ DUE_TOPICS = Script("queue.due_topics")
 PROCESS_DUE = Script("queue.process_due")
 
 
-class TendQueues:
+class ProcessDueQueues:
     def __init__(self, scripts: Scripts, topics: Topics, moves: DeadLetterMoves) -> None:
         self._scripts = scripts
         self._topics = topics

@@ -48,7 +48,7 @@ def check_duty(reply: Reply, partition: Partition) -> None:
 
 
 class DutyScheduler(background.Daemon, work="duties"):
-    """Duties of one node. Call `look` whenever there may be work earlier than expected."""
+    """Duties of one node. Call `wake_all` whenever there may be work earlier than expected."""
 
     def __init__(self, me: str, machine: DecisionMachine, keys: Keys, duties: Sequence[Duty]) -> None:
         self._me = me
@@ -74,7 +74,7 @@ class DutyScheduler(background.Daemon, work="duties"):
     def assigned(self) -> DutyAssignment:
         return DutyAssignment(self._machine.state.assignment, self._me)
 
-    def look(self) -> None:
+    def wake_all(self) -> None:
         """Schedule every duty of every owned partition immediately."""
         self._due = []
         self._next.clear()
@@ -84,7 +84,7 @@ class DutyScheduler(background.Daemon, work="duties"):
                 self._schedule(now, duty, partition)
         self._woken.set()
 
-    def look_at(self, prefix: bytes, duty: Duty | None = None) -> None:
+    def wake_partitions(self, prefix: bytes, duty: Duty | None = None) -> None:
         """Schedule this duty, or all duties, immediately in the owned partitions whose keys begin with `prefix`."""
         for partition in self._own():
             if partition.fence.startswith(prefix):
@@ -115,7 +115,7 @@ class DutyScheduler(background.Daemon, work="duties"):
         now = state.assignment, state.generation, state.setting("lock_history")
         if now != self._known:
             self._known = now
-            self.look()
+            self.wake_all()
 
     def _schedule(self, due_at: float, duty: Duty, partition: Partition) -> None:
         number = self._next[duty, partition] = next(self._numbers)

@@ -14,7 +14,7 @@ from simpul_server.keys import Partition
 from simpul_server.queue.listing.measured_rates import Rates
 from simpul_server.queue.publishing.fan_out import FanOut
 from simpul_server.queue.schedules.schedule_spec import options_of, parse
-from simpul_server.queue.schedules.schedule_times import turn
+from simpul_server.queue.schedules.schedule_times import due_ticks
 from simpul_server.queue.topics import Topic, Topics
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.scripts.script_call import Script
@@ -72,7 +72,7 @@ class FireSchedules:
         topic_name, _, name = member.decode(errors="replace").partition("\0")
         try:
             times, spec = parse(kept)
-            fired, next_at = turn(times, spec.missed, tick, now_ms)
+            fired, next_at = due_ticks(times, spec.missed, tick, now_ms)
             options = [options_of(spec, name, at) for at in fired]
         except Exception as error:  # a schedule that cannot be used must not end the task
             self._log_unusable(name, topic_name, error)
@@ -115,6 +115,6 @@ class FireSchedules:
             )
             return reply
 
-        reply = await self._fan_out.until_known(topic, send)
+        reply = await self._fan_out.retry_until_current(topic, send)
         check_duty(reply, topic.partition)
         return reply

@@ -63,7 +63,7 @@ async def _counted(
     events: Callable[[str], AsyncGenerator[bytes, None]],
     last_event_id: str,
 ) -> AsyncGenerator[bytes, None]:
-    with streams.one_more(watched):
+    with streams.track(watched):
         async with aclosing(events(last_event_id)) as found:
             async for chunk in found:
                 yield chunk

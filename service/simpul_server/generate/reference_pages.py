@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 
 import yaml
 
-from simpul_server.api import answer_guarantees, limit_counts
+from simpul_server.api import limit_counts, response_guarantees
 from simpul_server.api.scope import VERBS, Scope
 from simpul_server.catalog import OPERATIONS, READS, SECTIONS
 from simpul_server.generate.errors import ENTRIES
@@ -51,9 +51,9 @@ def _limits_page() -> str:
 
 def _answers_page() -> str:
     parts = {
-        "guarantees": table(("answer", "you may count on", "while"), answer_guarantees.ALL),
+        "guarantees": table(("answer", "you may count on", "while"), response_guarantees.ALL),
         "successes": table(
-            ("answer", "requests"), ((item.name, ", ".join(_with(item))) for item in answer_guarantees.SUCCESSES)
+            ("answer", "requests"), ((item.name, ", ".join(_with(item))) for item in response_guarantees.SUCCESSES)
         ),
     }
     for retry in ("later", "no", "same-id"):
@@ -66,12 +66,12 @@ def _answers_page() -> str:
     return with_parts("docs/reference/answers.md", parts)
 
 
-def _with(guarantee: answer_guarantees.Guarantee) -> Iterator[str]:
+def _with(guarantee: response_guarantees.Guarantee) -> Iterator[str]:
     """The requests whose responses give this guarantee."""
     for operation in OPERATIONS:
-        if operation.answer is guarantee:
+        if operation.guarantee is guarantee:
             yield f"[`POST {operation.path}`](api.md#post-{operation.path.replace('/', '')})"
-    yield from (f"`GET {read.path}`" for read in READS if read.answer is guarantee)
+    yield from (f"`GET {read.path}`" for read in READS if read.guarantee is guarantee)
 
 
 def _redis_user_page() -> str:

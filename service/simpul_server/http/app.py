@@ -29,7 +29,7 @@ from simpul_server.http.read_endpoint import ReadEndpoint
 from simpul_server.http.routes import Routes
 from simpul_server.http.trusted_hosts import TrustedHosts
 from simpul_server.runtime import background
-from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.time_slices import StepScheduler
 from simpul_server.settings.config import Config
 
 LONG_REQUESTS_PER_ITERATION = 4
@@ -51,7 +51,7 @@ class Application(Starlette):
         endpoint: type[OperationEndpoint] = OperationEndpoint,
     ) -> None:
         self.services = services
-        self._turns = SharedTurns(LONG_REQUESTS_PER_ITERATION)
+        self._turns = StepScheduler(LONG_REQUESTS_PER_ITERATION)
         self.endpoints = Routes(
             (endpoint(operation, services) for operation in operations),
             (

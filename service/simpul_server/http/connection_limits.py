@@ -14,7 +14,7 @@ from typing import NamedTuple, Protocol
 from simpul_server.api.limit_counts import CONNECTIONS
 from simpul_server.api.traffic import Traffic
 from simpul_server.runtime import background
-from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.time_slices import StepScheduler
 from simpul_server.settings.config import Config
 
 CHECK_INTERVAL_S = 1.0
@@ -121,8 +121,8 @@ class Clients:
         self._is_memory_check_scheduled = False
         self._is_stopping = False
         self._searched = 0
-        self.disconnects = SharedTurns(DISCONNECTS_PER_ITERATION)
-        self.parsing = SharedTurns(PARSED_PER_ITERATION)
+        self.disconnects = StepScheduler(DISCONNECTS_PER_ITERATION)
+        self.parsing = StepScheduler(PARSED_PER_ITERATION)
 
     async def watch(self) -> None:
         """Check all connections periodically, until cancelled."""

@@ -12,7 +12,7 @@ from simpul_server.api.remote_caller import CallerGone, RemoteCaller
 from simpul_server.http.body import read_body
 from simpul_server.http.exchange import Exchange, Head
 from simpul_server.http.http_caller import AsgiCaller
-from simpul_server.http.problem import Answer, Headers, headers_of
+from simpul_server.http.problem import Headers, HttpResponse, headers_of
 from simpul_server.settings.config import Config
 
 
@@ -27,7 +27,7 @@ class Endpoint:
         self._keyring: Keyring = services[Keyring]
         self._body_bytes_max: int = services[Config].body_bytes_max
 
-    async def answer(self, exchange: Exchange, caller: RemoteCaller, /) -> Answer:
+    async def handle(self, exchange: Exchange, caller: RemoteCaller, /) -> HttpResponse:
         """Raises CallerGone."""
         raise NotImplementedError
 
@@ -36,7 +36,7 @@ class Endpoint:
         raise NotImplementedError
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        """The endpoint as an ASGI application. `simpul_server.http.protocol` calls `answer` directly."""
+        """The endpoint as an ASGI application. `simpul_server.http.protocol` calls `handle` directly."""
         target, headers = b"%b?%b" % (scope["raw_path"], scope["query_string"]), scope["headers"]
         caller = AsgiCaller(self._keyring, scope, receive)
         try:
@@ -46,9 +46,9 @@ class Endpoint:
             return
 
     async def _respond(self, _: Scope, exchange: Exchange, caller: AsgiCaller, send: Send, /) -> None:
-        response = await self.answer(exchange, caller)
-        if caller.take_back is not None and await caller.has_disconnected():
-            caller.take_back()
+        response = await self.handle(exchange, caller)
+        if caller.rollback is not None and await caller.has_disconnected():
+            caller.rollback()
         else:
             await send_response(send, *response)
 

@@ -53,7 +53,7 @@ class StreamEndpoint(ReadEndpoint):
                 return
             await send({"type": "http.response.start", "status": 200, "headers": _HEADERS})
             try:
-                await caller.while_there(_send_all(_OPENING + first_events, _while_admitted(events, caller), send))
+                await caller.while_connected(_send_all(_OPENING + first_events, _while_admitted(events, caller), send))
             except (KeyExpired, KeyUnknown):
                 await _send(send, b"", is_last=True)
             except TimeoutError:

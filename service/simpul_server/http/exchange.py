@@ -11,7 +11,7 @@ from simpul_server.api.request import Fields
 from simpul_server.errors import SimpulError
 from simpul_server.http.body import UNREADABLE
 from simpul_server.http.compression import takes_gzip
-from simpul_server.http.problem import Answer, Headers
+from simpul_server.http.problem import Headers, HttpResponse
 
 _FOR_FIELDS = frozenset((b"idempotency-key", b"if-match", b"if-none-match"))
 
@@ -21,7 +21,7 @@ class RequestHandler(Protocol):
 
     operation: BoundOperation
 
-    async def answer(self, exchange: "Exchange", caller: RemoteCaller, /) -> Answer: ...
+    async def handle(self, exchange: "Exchange", caller: RemoteCaller, /) -> HttpResponse: ...
 
     async def decode(self, exchange: "Exchange", /) -> Any: ...
 

@@ -29,7 +29,7 @@ from simpul_server.http.endpoint import Endpoint
 from simpul_server.http.exchange import Exchange
 from simpul_server.http.field_hints import FieldHints
 from simpul_server.http.loose_bodies import LooseFields, decoders_of_whole_numbers, in_utf8
-from simpul_server.http.problem import Answer, Headers, headers_of, problem
+from simpul_server.http.problem import Headers, HttpResponse, headers_of, problem
 from simpul_server.http.text_count import TextCount
 
 LONG_BYTES = 256 * 1024
@@ -80,7 +80,7 @@ class OperationEndpoint(Endpoint):
         self._variant = _OtherForm(declared.variant) if declared.variant else None
         self._texts, self._loose, self._hints, self._may_be_long = checks_of(declared.requests, declared.replies)
 
-    async def answer(self, exchange: Exchange, caller: RemoteCaller) -> Answer:
+    async def handle(self, exchange: Exchange, caller: RemoteCaller) -> HttpResponse:
         takes_gzip = exchange.head.takes_gzip  # a request that waits forgets its head
         try:
             reply = self._encode(await invoke(self.operation, exchange, caller))
@@ -176,7 +176,7 @@ async def _pause_after(body: bytes) -> None:
         await asyncio.sleep(0)
 
 
-async def _long(reply: bytes, *, asks_gzip: bool) -> Answer:
+async def _long(reply: bytes, *, asks_gzip: bool) -> HttpResponse:
     if asks_gzip and (packed := await gzipped(reply)) is not None:
         return 200, [*headers_of(packed), *GZIPPED], packed
     if len(reply) > LONG_BYTES:

@@ -24,7 +24,7 @@ CLOSE = (b"connection", b"close")
 _encode = msgspec.json.Encoder().encode
 
 Headers = list[tuple[bytes, bytes]]
-Answer = tuple[int, Headers | None, bytes]
+HttpResponse = tuple[int, Headers | None, bytes]
 """Status, headers and body. None means the headers of a plain 200."""
 JSON = "application/json"
 

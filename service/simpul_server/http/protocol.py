@@ -90,18 +90,18 @@ class OperationsProtocol(Connection):
         caller = ConnectedCaller(self.keyring, exchange.head.authorization, self)
         caller.refusal = exchange.refusal
         try:
-            status, headers, body = await endpoint.answer(exchange, caller)
+            status, headers, body = await endpoint.handle(exchange, caller)
             exchange.response_complete = True
-            take_back = caller.take_back
-            is_gone = exchange.disconnected or self.transport.is_closing() or (take_back and self._has_hung_up())
+            rollback = caller.rollback
+            is_gone = exchange.disconnected or self.transport.is_closing() or (rollback and self._has_hung_up())
             if not is_gone:
                 self._write(exchange, status, headers, body)
                 if not self.flow.write_paused:
                     return
                 await self.flow.drain()
                 is_gone = self._is_cut_short
-            if is_gone and take_back:
-                take_back()
+            if is_gone and rollback:
+                rollback()
         except CallerGone:
             return
         except Exception:

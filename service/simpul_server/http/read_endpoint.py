@@ -13,9 +13,9 @@ from simpul_server.http.compression import GZIP_BYTES_MIN, GZIPPED, gzipped
 from simpul_server.http.conditions import entity_tag, is_listed
 from simpul_server.http.endpoint import Endpoint
 from simpul_server.http.exchange import Exchange
-from simpul_server.http.problem import JSON, Answer, Headers, headers_of, problem
+from simpul_server.http.problem import JSON, Headers, HttpResponse, headers_of, problem
 from simpul_server.http.query import UrlReader
-from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.time_slices import StepScheduler
 
 _encode = msgspec.json.Encoder().encode
 
@@ -24,13 +24,13 @@ class ReadEndpoint(Endpoint):
     is_streamed = False
     """Whether only the ASGI application can handle it."""
 
-    def __init__(self, read: Read, services: Services, turns: SharedTurns) -> None:
+    def __init__(self, read: Read, services: Services, turns: StepScheduler) -> None:
         super().__init__(read, services)
         self.read = read
         self._request_in = UrlReader(read).request
         self._turns = None if read.is_brief else turns
 
-    async def answer(self, exchange: Exchange, caller: RemoteCaller) -> Answer:
+    async def handle(self, exchange: Exchange, caller: RemoteCaller) -> HttpResponse:
         head = exchange.head
         try:
             found = await invoke(self.operation, exchange, caller)
@@ -54,7 +54,7 @@ class ReadEndpoint(Endpoint):
         return self._request_in(path, query)
 
 
-def _unless_known(found: Versioned, headers: Headers) -> Answer:
+def _unless_known(found: Versioned, headers: Headers) -> HttpResponse:
     """Responds with a value, unless the client already has this version. The value is not compressed, because the ETag
     identifies these exact bytes. Raises FieldInvalid.
     """

@@ -5,11 +5,11 @@ from typing import Annotated, Literal, cast
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
-from simpul_server.api.answer_guarantees import LEASE
 from simpul_server.api.caller import PRESENT, Caller
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation, variant_of
 from simpul_server.api.payload import check_payload
+from simpul_server.api.response_guarantees import LEASE
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import (
     FieldInvalid,

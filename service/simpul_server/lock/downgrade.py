@@ -4,9 +4,9 @@ from typing import Literal
 
 import msgspec
 
-from simpul_server.api.answer_guarantees import LEASE
 from simpul_server.api.names import Name, RequestId, identity_of
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import LEASE
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import (
     LeaseNotCovered,

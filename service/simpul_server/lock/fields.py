@@ -36,7 +36,7 @@ REQUEST_TEXTS = {
     "resource": "Name of the lock.",
     "owner": "Name of the lock's owner. Use the same name to renew and release the lock.",
 }
-ANSWER_TEXTS = {
+RESPONSE_TEXTS = {
     "resource": "Name of the lock.",
     "owner": "Name of the lock's owner.",
     "mode": "Mode in which the lock is held.",

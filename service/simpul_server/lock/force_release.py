@@ -10,10 +10,10 @@ from typing import Literal
 
 import msgspec
 
-from simpul_server.api.answer_guarantees import RELEASED
 from simpul_server.api.caller import Caller
 from simpul_server.api.names import Name, RequestId, encode_name
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import RELEASED
 from simpul_server.api.scope import Need
 from simpul_server.decisions.replicated.commands import ForceRelease
 from simpul_server.error_registry import DecisionUnknown, NoSuchHold, NotCommitted, OutcomeUnknown, RequestIdReused

@@ -6,9 +6,9 @@ from typing import Any, Literal
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from simpul_server.api.answer_guarantees import RELEASED
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation, variant_of
+from simpul_server.api.response_guarantees import RELEASED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import LockNotHeld, TokenStale
 from simpul_server.errors import SimpulError

@@ -5,9 +5,9 @@ from typing import Any, Literal, NamedTuple
 
 import msgspec
 
-from simpul_server.api.answer_guarantees import LEASE
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation, variant_of
+from simpul_server.api.response_guarantees import LEASE
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import (
     LeaseNotCovered,

@@ -8,10 +8,10 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import Meta
 
-from simpul_server.api.answer_guarantees import LEASE
 from simpul_server.api.caller import PRESENT, Caller
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import LEASE
 from simpul_server.api.scope import Access, Need
 from simpul_server.error_registry import (
     LeaseNotCovered,
@@ -168,7 +168,7 @@ class _Upgrade:
             result = await queued.wait_for_result(deadline)
         except BaseException:
             if queued.leave():
-                context.waiting.take_backs.start(leaving())
+                context.waiting.rollbacks.start(leaving())
             raise
         # A script that refuses does not remove the place in the queue, for example if the hold ended during the wait.
         if queued.leave() and (result is None or not result.is_ok):

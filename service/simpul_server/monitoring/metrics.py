@@ -11,8 +11,8 @@ from prometheus_client.registry import Collector
 from simpul_server.api.read import Text, read
 from simpul_server.api.scope import Need
 from simpul_server.runtime.clock import busy_s, steady_s
-from simpul_server.runtime.loop_turns import Turn
 from simpul_server.runtime.shielding import shielded
+from simpul_server.runtime.time_slices import TimeSlice
 
 PAUSE_FACTOR = 4
 """After each render, pause for this multiple of its duration."""
@@ -58,12 +58,12 @@ class Metrics:
                 await asyncio.sleep(self._pauses_until_s - steady_s())
             finally:
                 self._next = None  # requests from here on get a later page
-            texts, took_s, turn, began_s = [], 0.0, Turn(), busy_s()
+            texts, took_s, turn, began_s = [], 0.0, TimeSlice(), busy_s()
             for metric in self.registry.collect():
                 texts.append(generate_latest(_Collected(lambda metric=metric: [metric])))  # type: ignore[misc]
                 if turn.is_over:
                     took_s += busy_s() - began_s
-                    await turn.pass_on()
+                    await turn.yield_to_loop()
                     began_s = busy_s()
             self._pauses_until_s = steady_s() + PAUSE_FACTOR * (took_s + busy_s() - began_s)
             return b"".join(texts)

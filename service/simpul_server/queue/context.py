@@ -19,7 +19,7 @@ from simpul_server.queue.refusals import refusal
 from simpul_server.queue.request_batcher import RequestBatcher
 from simpul_server.queue.topics import Topics
 from simpul_server.runtime import system_calls
-from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.time_slices import StepScheduler
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
@@ -53,7 +53,7 @@ class QueueContext:
         self.waiting_consumers = waiting_consumers
         self.rates = rates
         self.owner_of = owner_of
-        self.cron_throttle = SharedTurns(1)
+        self.cron_throttle = StepScheduler(1)
         """Lets one request per event-loop iteration search for cron ticks, because the ticks of a rare expression are
         slow to find."""
         # 80 random bits per process and a counter keep the ids of two processes apart.

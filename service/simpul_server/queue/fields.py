@@ -87,7 +87,7 @@ REQUEST_TEXTS = {
     "already in the topic, or was published within the topic's `dedup_ms`.",
     "key": "Ordering key. Messages with the same key are delivered one at a time, in order.",
 }
-ANSWER_TEXTS = {
+RESPONSE_TEXTS = {
     "topic": "Name of the topic.",
     "id": "Id of the message.",
     "name": "Name of the schedule in its topic.",

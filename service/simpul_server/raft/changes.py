@@ -11,7 +11,7 @@ from simpul_server.raft.messages import EntryKind, NodeId
 from simpul_server.raft.quorum import majority
 from simpul_server.raft.ready import Proposed, Role
 
-ANSWER_HEARTBEATS = 2
+RESPONSIVE_HEARTBEATS = 2
 """A member that was silent for longer does not count towards the majority for a change."""
 
 
@@ -113,7 +113,7 @@ class Changes(Leader):
         if node == self.id:
             return True
         peer = self.peers[node]
-        return peer.match > 0 and peer.silent_ticks <= ANSWER_HEARTBEATS * self.config.heartbeat_ticks
+        return peer.match > 0 and peer.silent_ticks <= RESPONSIVE_HEARTBEATS * self.config.heartbeat_ticks
 
     def refuse_lost_quorum(self, node: NodeId, members: Members) -> None:
         """Raises ChangeRefused if too few of `members` respond to commit even this change."""

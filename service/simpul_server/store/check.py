@@ -109,7 +109,7 @@ class Check:
                 offers = await examine(send, server, info, self._rights)
                 await self._write_and_publish(send, server, partition)
                 memory = MemoryLimit(self._memory_percent_max, lambda: None)
-                memory.heard(info)
+                memory.update(info)
                 memory.take(0)
                 began_s = perf_counter()
                 await send("PING")

@@ -26,7 +26,7 @@ class Cluster:
 
     def __init__(self, *, is_open: bool = False) -> None:
         self.machine = DecisionMachine()
-        self.heard_at_s = steady_s()
+        self.last_contact_s = steady_s()
         self.keyring = Keyring(self.machine, [SECRET], is_open=is_open, leader=self)
 
     def decide(self, command: commands.Command) -> commands.Outcome:
@@ -151,7 +151,7 @@ def test_an_open_node_needs_no_key_until_keys_are_enforced() -> None:
 def test_the_root_key_may_do_everything_also_without_a_leader() -> None:
     cluster = Cluster()
     made = cluster.key("lock:use:")
-    cluster.heard_at_s -= SILENT_S_MAX + 1
+    cluster.last_contact_s -= SILENT_S_MAX + 1
     root = cluster.keyring.access_of(header(Credential.root(SECRET)))
     assert all(root.allows(verb) for verb in VERBS)
     with pytest.raises(KeysUnconfirmed):
@@ -160,7 +160,7 @@ def test_the_root_key_may_do_everything_also_without_a_leader() -> None:
 
 def test_a_header_for_a_proxy_passes_an_open_node_without_a_leader() -> None:
     cluster = Cluster(is_open=True)
-    cluster.heard_at_s -= SILENT_S_MAX + 1
+    cluster.last_contact_s -= SILENT_S_MAX + 1
     assert cluster.keyring.access_of(b"Basic c2FyaTpvcmRlcnM=") is ANYBODY
 
 

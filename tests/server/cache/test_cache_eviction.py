@@ -48,12 +48,12 @@ class EvictingNode(DirectNode):
     def fill_to(self, percent: int) -> None:
         """Let data that cannot be evicted take this share of the memory."""
         self.maxmemory, self.other_bytes = 10**8, percent * 10**6
-        self.link.memory.heard(self._info())
+        self.link.memory.update(self._info())
 
     async def evict(self, keep: int = 0) -> None:
         """Set a `maxmemory` at which eviction stops with `keep` values left, and let the node evict."""
         self.maxmemory, self.other_bytes = keep * VALUE_BYTES * 100 // 73 + 2, 0 if keep else 2
-        self.link.memory.heard(self._info())
+        self.link.memory.update(self._info())
         await self.caches.evictor.maintain(self.link)
         self.fill_to(0)
 
@@ -123,7 +123,7 @@ async def test_value_that_is_rewritten_after_it_was_listed_is_not_evicted(node: 
         node.next_millisecond()
 
     async def rewrite() -> None:
-        node.link.memory.heard(b"maxmemory:0\r\n")  # as another node would, which still sees room
+        node.link.memory.update(b"maxmemory:0\r\n")  # as another node would, which still sees room
         await node.put("a")
 
     node.scripts.before["cache.evict"] = rewrite

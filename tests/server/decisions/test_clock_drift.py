@@ -56,10 +56,10 @@ def test_a_lease_that_a_node_reports_is_waited_for(rates: Rates, monkeypatch: py
     granted, statuses = Leases(), NodeStatuses(lambda: real_s * rates.leader)
     granted.granted(b"lock", b"owner", 1, "exclusive", TTL_S * 1000, sent_at=0.0)
     ends_at_s = TTL_S / rates.holder
-    for heard_at_s in (0.0, 200.0, 400.0):
-        real_s = heard_at_s
+    for last_contact_s in (0.0, 200.0, 400.0):
+        real_s = last_contact_s
         statuses.record(report(2, granted.left_ms()), state_of(2))
-        real_s = heard_at_s + 100
+        real_s = last_contact_s + 100
         left_s = statuses.old_leases_left_ms(state_of(2)) / 1000
         assert real_s + left_s / rates.redis >= ends_at_s
 

@@ -80,8 +80,8 @@ async def test_a_look_does_one_duty_of_one_partition_once_and_what_was_planned_i
     await other.until(2)
     await settled()
     for _ in range(looks):
-        round_.look_at(KEYS.partitions[9].fence.removesuffix(b"fence"), looked_at)
-    round_.look_at(KEYS.partitions[8].fence.removesuffix(b"fence"), looked_at)
+        round_.wake_partitions(KEYS.partitions[9].fence.removesuffix(b"fence"), looked_at)
+    round_.wake_partitions(KEYS.partitions[8].fence.removesuffix(b"fence"), looked_at)
     await looked_at.until(3)
     await settled()
     assert (sorted(looked_at.done), sorted(other.done)) == ([3, 9, 9], [3, 9])

@@ -138,4 +138,4 @@ def test_every_request_and_answer_has_a_short_example() -> None:
 def test_each_example_shows_an_answer_of_its_operation() -> None:
     for operation in OPERATIONS:
         examples = (*operation.examples, *(operation.variant.examples if operation.variant else ()))
-        assert {type(example.answer) for example in examples} <= set(operation.replies), operation.path
+        assert {type(example.response) for example in examples} <= set(operation.replies), operation.path

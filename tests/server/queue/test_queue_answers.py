@@ -19,9 +19,9 @@ class Leaving(Caller):
     def __init__(self) -> None:
         self.is_told = False
 
-    def on_unheard(self, take_back: Any) -> None:
+    def on_response_lost(self, rollback: Any) -> None:
         self.is_told = True
-        take_back()
+        rollback()
 
 
 async def publish(node: DirectNode, *data: Any, topic: str = "t", **more: Any) -> None:
@@ -236,7 +236,7 @@ async def test_what_a_caller_that_left_was_given_is_ready_again(node: DirectNode
     ):
         caller = Leaving()
         await node.ask("/queue/consume", caller, topic="t", **ask)
-        await node.queues.waiting_consumers.take_backs.stop()
+        await node.queues.waiting_consumers.rollbacks.stop()
         assert caller.is_told
         assert (await state(node))["ready"] == 2
     nobody = Leaving()

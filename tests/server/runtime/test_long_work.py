@@ -7,7 +7,7 @@ from typing import Any
 
 import pytest
 
-from simpul_server.runtime import loop_turns
+from simpul_server.runtime import time_slices
 from tests.harness.direct_node import DirectNode
 
 MANY = 40
@@ -45,7 +45,7 @@ async def test_who_takes_long_passes_on_after_each_step(
 ) -> None:
     await publish_one_by_one(node)
     fast = await turns_of(ask(node))
-    monkeypatch.setattr(loop_turns, "steady_s", count().__next__)  # a second for every look at the clock
+    monkeypatch.setattr(time_slices, "steady_s", count().__next__)  # a second for every look at the clock
     assert await turns_of(ask(node)) >= fast + steps
 
 

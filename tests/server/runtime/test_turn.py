@@ -3,12 +3,12 @@
 import asyncio
 from functools import partial
 
-from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.time_slices import StepScheduler
 
 
 def test_a_turn_has_so_many_steps_and_the_others_follow_in_their_order() -> None:
     async def run() -> list[list[int]]:
-        turns, steps, seen = SharedTurns(3), list[int](), list[list[int]]()
+        turns, steps, seen = StepScheduler(3), list[int](), list[list[int]]()
         for number in range(7):
             turns.call(partial(steps.append, number))
         while len(steps) < 7:
@@ -20,7 +20,7 @@ def test_a_turn_has_so_many_steps_and_the_others_follow_in_their_order() -> None
 
 
 async def test_a_task_that_gave_up_keeps_nobody_waiting() -> None:
-    turns = SharedTurns(1)
+    turns = StepScheduler(1)
     await turns.next()
     first, second = asyncio.create_task(turns.next()), asyncio.create_task(turns.next())
     await asyncio.sleep(0)

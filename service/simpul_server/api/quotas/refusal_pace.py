@@ -6,8 +6,8 @@ from collections import deque
 from collections.abc import Callable
 
 from simpul_server.runtime.clock import steady_s
-from simpul_server.runtime.loop_turns import SharedTurns
 from simpul_server.runtime.rate import Rate
+from simpul_server.runtime.time_slices import StepScheduler
 
 REFUSED_PER_S_MIN = 200
 TICK_S = 0.002
@@ -24,7 +24,7 @@ class RefusalPace:
         """Refusals per second. This is at least the number that were due at once, so that each is sent within a
         second."""
         self._rate = Rate()
-        self._turns = SharedTurns(STEPS_PER_ITERATION)
+        self._turns = StepScheduler(STEPS_PER_ITERATION)
 
     def call(self, refuse: Callable[[], object]) -> None:
         """Send a refusal, at once if the rate allows it, otherwise later."""

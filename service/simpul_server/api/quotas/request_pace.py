@@ -9,8 +9,8 @@ from typing import Protocol
 
 from simpul_server.api.quotas.refusal_pace import RefusalPace
 from simpul_server.runtime.clock import steady_s
-from simpul_server.runtime.loop_turns import SharedTurns
 from simpul_server.runtime.rate import Rate
+from simpul_server.runtime.time_slices import StepScheduler
 
 WAIT_S_MAX = 1.0
 """Longest time that a request waits for admission. Requests that would wait longer are refused, within a second at
@@ -42,7 +42,7 @@ class RequestPace:
         self._waiting: deque[Request] = deque()
         self._refusals = RefusalPace()
         self._is_tick_scheduled = False
-        self._turns = SharedTurns(STEPS_PER_ITERATION)
+        self._turns = StepScheduler(STEPS_PER_ITERATION)
 
     def allows(self, request: Request) -> bool:
         """Whether the request may begin now. If not, its function `begin` or `refuse` is called later."""

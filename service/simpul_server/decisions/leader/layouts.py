@@ -178,7 +178,7 @@ class Layouts:
         replies = await link.execute_all(calls)
         for reply in replies:
             if isinstance(reply, hiredis.ReplyError):
-                self._primaries.heed(str(reply))
+                self._primaries.handle_error_reply(str(reply))
                 self._progress.pop(link, None)
                 raise refusal(str(reply), link.address)
         return replies

@@ -13,7 +13,7 @@ _EMPTYINGS = (MISSING, "was emptied", "lost keys in")
 """Stored generations have these words, so they must stay."""
 
 
-def tells_of_emptying(why: str) -> bool:
+def reports_empty_partition(why: str) -> bool:
     """Whether the reason of a generation says that a partition was found empty."""
     return any(words in why for words in _EMPTYINGS)
 

@@ -20,7 +20,7 @@ from simpul_server.error_registry import (
     NotCommitted,
     QuorumAtRisk,
 )
-from simpul_server.raft.changes import ANSWER_HEARTBEATS
+from simpul_server.raft.changes import RESPONSIVE_HEARTBEATS
 from simpul_server.raft.core import Raft
 from simpul_server.raft.errors import ChangeRefused, Obstacle, Refused, UnknownMember
 from simpul_server.raft.messages import NodeId
@@ -105,7 +105,7 @@ class Membership:
 
     async def _replaced(self, gone: str, url: str) -> list[NodeId]:
         """The silent voters at `gone`; an empty list if the node at `url` has replaced them before."""
-        await self._wait_heartbeats(ANSWER_HEARTBEATS + 2)
+        await self._wait_heartbeats(RESPONSIVE_HEARTBEATS + 2)
         if not self._runner.leads():
             raise NotCommitted(reason="this node is no longer the leader")
         members = self._runner.members
@@ -140,7 +140,7 @@ class Membership:
             await asyncio.sleep(self._runner.heartbeat_s)
 
     def _is_responsive(self, node: NodeId) -> bool:
-        return self._runner.silent_s(node) <= ANSWER_HEARTBEATS * self._runner.heartbeat_s
+        return self._runner.silent_s(node) <= RESPONSIVE_HEARTBEATS * self._runner.heartbeat_s
 
     async def remove(self, url: str) -> None:
         """Remove a member. Raises MemberUnknown or QuorumAtRisk."""
@@ -218,7 +218,7 @@ class Membership:
         """Makes a change and waits until it is committed. Retries after transient refusals."""
         obstacle = ""
         # By then, every member that was gone at the time of the request is known to be silent.
-        await self._wait_heartbeats(ANSWER_HEARTBEATS + 1)
+        await self._wait_heartbeats(RESPONSIVE_HEARTBEATS + 1)
         try:
             async with asyncio.timeout(CHANGE_S):
                 while True:

@@ -10,7 +10,7 @@ from contextlib import suppress
 from simpul_server.decisions.decide import Decisions
 from simpul_server.error_registry import NotCommitted
 from simpul_server.raft.messages import NodeId
-from simpul_server.raft.peers.connection import ask_once
+from simpul_server.raft.peers.connection import request_once
 from simpul_server.raft.peers.network import Network
 
 PATH = "/raft/catch-up"
@@ -24,7 +24,7 @@ class CatchUp:
 
     async def everywhere(self) -> None:
         """Return when each node has applied all earlier decisions, or has not done so within DEADLINE_S."""
-        others = (ask_once(self._network, node, PATH, b"", DEADLINE_S) for node in self._network.others)
+        others = (request_once(self._network, node, PATH, b"", DEADLINE_S) for node in self._network.others)
         await asyncio.gather(self._here(), *others)
 
     async def _here(self) -> None:

@@ -36,7 +36,7 @@ class Delegation:
         self._leases = leases
         self._usual_ms = usual_ms
         self._steps_ms = (usual_ms, *_STEPS_MS)
-        self.heard_at_s = self._started_at = steady_s()
+        self.last_contact_s = self._started_at = steady_s()
         """Time when the last report was sent that a leader acknowledged."""
         self._was_extended = False
         self._lowering: asyncio.Task[None] | None = None
@@ -47,7 +47,7 @@ class Delegation:
 
     def extend(self, sent_at: float, delegation_ms: int) -> None:
         """Extend the delegation after a leader has acknowledged the report sent at `sent_at`."""
-        self.heard_at_s = max(self.heard_at_s, sent_at)
+        self.last_contact_s = max(self.last_contact_s, sent_at)
         self._was_extended = self._was_extended or delegation_ms > 0
         self.ends_at = max(self.ends_at, sent_at + delegation_ms / 1000)
 
@@ -84,7 +84,7 @@ class Delegation:
         if now > self.ends_at:
             if self._refusal is not None:
                 raise self._refusal.with_traceback(None)
-            raise NoDelegation(silent_ms=round((now - self.heard_at_s) * 1000))
+            raise NoDelegation(silent_ms=round((now - self.last_contact_s) * 1000))
 
     async def obtain(self, ttl_ms: int) -> None:
         """Announce leases of this length if the present announcement is shorter. Raises LeaseNotCovered or

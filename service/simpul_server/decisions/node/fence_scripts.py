@@ -72,7 +72,7 @@ class FenceScripts:
         if isinstance(reply, hiredis.ReplyError) and str(reply).startswith("NOSCRIPT"):
             reply = await link.execute("EVAL", self._scripts[name].source, *command[2:])
         if isinstance(reply, hiredis.ReplyError):
-            self._primaries.heed(str(reply))
+            self._primaries.handle_error_reply(str(reply))
             if is_lack_of_rights(str(reply)):
                 link.doubt_rights()
             error = refusal(str(reply), link.address)

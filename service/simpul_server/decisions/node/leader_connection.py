@@ -6,7 +6,7 @@ from collections.abc import Mapping
 
 from simpul_server.raft.messages import NodeId
 from simpul_server.raft.peers.connection import Connection, Unreachable
-from simpul_server.raft.peers.listener import Answering
+from simpul_server.raft.peers.listener import PeerHandler
 from simpul_server.raft.peers.network import Network
 from simpul_server.raft.runner import Runner
 
@@ -20,7 +20,7 @@ class NotDelivered(Unreachable):
 class LeaderConnection:
     """Sends one request at a time on each path. Other requests are queued."""
 
-    def __init__(self, me: NodeId, runner: Runner, network: Network, handlers: Mapping[str, Answering]) -> None:
+    def __init__(self, me: NodeId, runner: Runner, network: Network, handlers: Mapping[str, PeerHandler]) -> None:
         """`handlers` are this node's own handlers by path, for use when it leads."""
         self._me = me
         self._runner = runner

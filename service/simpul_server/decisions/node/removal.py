@@ -13,7 +13,7 @@ from simpul_server.error_registry import NodeMoved, NodeRemoved, RaftStranger
 from simpul_server.errors import SimpulError
 from simpul_server.raft.messages import NodeId
 from simpul_server.raft.peers.channel import Answer
-from simpul_server.raft.peers.connection import ask_once
+from simpul_server.raft.peers.connection import request_once
 from simpul_server.runtime import background
 
 log = logging.getLogger("simpul.raft")
@@ -71,7 +71,7 @@ class RemovalWatch(background.Daemon, work="watching for its own removal"):
         return 2 * len(refusals) > len(voters)
 
     async def _ask(self, node: NodeId) -> Answer | None:
-        return await ask_once(self._member.network, node, PATH, b"", DEADLINE_S)
+        return await request_once(self._member.network, node, PATH, b"", DEADLINE_S)
 
     def _conclude(self, refusal: SimpulError | None) -> None:
         if type(refusal) is not type(self.refusal):

@@ -11,7 +11,7 @@ from simpul_server.decisions.replicated.commands import StageScripts
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.error_registry import ScriptSetNotInstalled
 from simpul_server.raft.messages import NodeId
-from simpul_server.raft.peers.connection import ask_once
+from simpul_server.raft.peers.connection import request_once
 from simpul_server.raft.peers.network import Network
 from simpul_server.store.lua_build import bundle
 from simpul_server.store.lua_build.bundle import ScriptSet
@@ -49,7 +49,9 @@ class ScriptSources:
 
     async def _ask(self, node: NodeId, version: str) -> bytes:
         asked = version.encode()
-        response = await ask_once(self._network, node, PATH, asked, DEADLINE_S, answer_bytes_max=REQUEST_BYTES_MAX)
+        response = await request_once(
+            self._network, node, PATH, asked, DEADLINE_S, response_bytes_max=REQUEST_BYTES_MAX
+        )
         if response is None or response.refusal or not response.body:
             return b""
         try:

@@ -93,7 +93,7 @@ async def check(primaries: Primaries, authority: Authority) -> NodeHealth:
     storing, concerned_of_storing = (store, concerned) if store or not full else (full[0], len(full))
     locks = store or _refusal_of_locks(authority, probes, shown)
     caches = _refusal_for_lost(authority, [number for probe in probes for number in probe.lost_versions])
-    is_stranded = concerned == PARTITIONS and steady_s() - authority.delegation.heard_at_s > LEADERLESS_S
+    is_stranded = concerned == PARTITIONS and steady_s() - authority.delegation.last_contact_s > LEADERLESS_S
     return NodeHealth(store, concerned, locks, storing, concerned_of_storing, caches, shown, is_stranded)
 
 

@@ -79,7 +79,7 @@ def _elsewhere(module: str, name: str, *, is_request: bool) -> Iterator[str]:
     common one of all other fields with this name. A response often repeats fields of its request."""
     noun = ".".join(module.split(".")[:2])
     fields = sys.modules.get(f"{noun}.fields")
-    yield getattr(fields, "REQUEST_TEXTS" if is_request else "ANSWER_TEXTS", {}).get(name, "")
+    yield getattr(fields, "REQUEST_TEXTS" if is_request else "RESPONSE_TEXTS", {}).get(name, "")
     for modules in (frozenset([module]), _modules(noun)):
         for wanted in (is_request, True):
             texts = [field_texts(kind)[name] for kind in _structs(modules, wanted) if name in field_texts(kind)]

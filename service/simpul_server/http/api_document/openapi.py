@@ -8,9 +8,9 @@ from typing import Any, NamedTuple
 import msgspec
 
 from simpul_server import __version__
-from simpul_server.api.answer_guarantees import GROUP, READ, Guarantee
 from simpul_server.api.operation import Example, Operation
 from simpul_server.api.read import EventStream, Read, Text, Versioned, read
+from simpul_server.api.response_guarantees import GROUP, READ, Guarantee
 from simpul_server.api.scope import FOR_EVERYBODY, Needs, needs_in_words
 from simpul_server.error_registry import (
     BY_CODE,
@@ -222,7 +222,7 @@ def _post(operation: Operation) -> dict[str, Any]:
     described: dict[str, Any] = {
         "operationId": operation.name,
         "summary": operation.summary,
-        "description": _describe_guarantee(operation.answer, operation.needs),
+        "description": _describe_guarantee(operation.guarantee, operation.needs),
         "requestBody": {
             "required": True,
             "content": {
@@ -240,7 +240,7 @@ def _post(operation: Operation) -> dict[str, Any]:
 
 
 def _json_content(kinds: tuple[type[msgspec.Struct], ...], examples: Iterable[Example]) -> dict[str, Any]:
-    responses = (msgspec.json.decode(msgspec.json.encode(example.answer)) for example in examples)
+    responses = (msgspec.json.decode(msgspec.json.encode(example.response)) for example in examples)
     return {"application/json": {"schema": any_response_of(kinds), "examples": _numbered(responses)}}
 
 
@@ -263,7 +263,7 @@ def _get(declared: Read) -> dict[str, Any]:
     described: dict[str, Any] = {
         "operationId": declared.name,
         "summary": declared.summary,
-        "description": _describe_guarantee(declared.answer, declared.needs),
+        "description": _describe_guarantee(declared.guarantee, declared.needs),
         "responses": _responses(_content_of(declared), errors),
         "parameters": [
             *(

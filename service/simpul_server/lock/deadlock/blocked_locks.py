@@ -13,8 +13,8 @@ from simpul_server.errors import SimpulError
 from simpul_server.lock.deadlock.detector import DeadlockDetector
 from simpul_server.lock.deadlock.graph import oldest_blocker
 from simpul_server.lock.deadlock.wait_graph_reader import WaitGraphReader
-from simpul_server.runtime.loop_turns import Turn
 from simpul_server.runtime.prometheus_helpers import gauge
+from simpul_server.runtime.time_slices import TimeSlice
 
 log = logging.getLogger("simpul.lock")
 
@@ -62,11 +62,11 @@ class BlockedLocks:
 
     async def _held_longest(self, oldest_tokens: Mapping[str, int]) -> list[str]:
         """The locks to read. A hold may be younger than the one that was seen, but never older."""
-        ages, turn = list[tuple[float, str]](), Turn()
+        ages, turn = list[tuple[float, str]](), TimeSlice()
         for resource, token in list(oldest_tokens.items()):
             ages.append((self._age_s(resource, token), resource))
             if turn.is_over:
-                await turn.pass_on()
+                await turn.yield_to_loop()
         return [resource for age_s, resource in heapq.nlargest(READ_MAX, ages) if age_s >= SHOWN_FROM_S]
 
     def _age_s(self, resource: str, token: int) -> float:

@@ -17,7 +17,7 @@ from simpul_server.lock.forgotten_holders import forgotten_for_ms
 from simpul_server.raft.messages import NodeId
 from simpul_server.raft.peers.connection import Unreachable
 from simpul_server.raft.runner import Runner
-from simpul_server.runtime.loop_turns import Turn
+from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.topology.primaries import Primaries
 
 PATH = "/raft/waits/shown"
@@ -123,13 +123,13 @@ class Overview:
         names = {graph_reader.keys_of(name).lock: name for waiter in known for name in resources[waiter]}
         queues = await graph_reader.read(names.values())
         wanted = set(known)
-        shown, turn = [], Turn()
+        shown, turn = [], TimeSlice()
         for lock, queue in queues.items():
             for at, wait in enumerate(queue.waits):
                 if wait.waiter in wanted:
                     shown.append(self._shown(names[lock], queue, at, graph_reader.now_ms))
                     if turn.is_over:  # a lock may have ten thousand holders
-                        await turn.pass_on()
+                        await turn.yield_to_loop()
         state = self._runner.soft_state
         return LockWaits(
             leader=state.leader or "",

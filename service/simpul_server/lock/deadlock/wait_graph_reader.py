@@ -7,7 +7,7 @@ from simpul_server.keys import Keys
 from simpul_server.lock.deadlock.graph import Hold, Wait, WaitQueue
 from simpul_server.lock.deadlock.wait_reports import ReportedWait
 from simpul_server.lock.lock_keys import LockKeys
-from simpul_server.runtime.loop_turns import Turn
+from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
@@ -50,7 +50,7 @@ class WaitGraphReader:
         graph: dict[bytes, WaitQueue] = {}
         locks: dict[str, bytes] = {}
         visited: set[bytes] = set()
-        next_, turn = set(owners), Turn()
+        next_, turn = set(owners), TimeSlice()
         while next_:
             visited |= next_
             # Sorted, so that the same waits are always read in the same order.
@@ -62,7 +62,7 @@ class WaitGraphReader:
             for resource in theirs:
                 blockers.update(_blocking_owners(graph[locks[resource]], next_))
                 if turn.is_over:
-                    await turn.pass_on()
+                    await turn.yield_to_loop()
             next_ = {blocker for blocker in blockers - visited if waits_of(blocker)}
         return graph, {lock: resource for resource, lock in locks.items()}
 

@@ -9,7 +9,7 @@ from simpul_server.lock.deadlock.overview import PATH, Overview, OverviewClient
 from simpul_server.lock.deadlock.wait_graph_reader import WaitGraphReader
 from simpul_server.lock.deadlock.wait_reporter import WaitReporter
 from simpul_server.raft.messages import NodeId
-from simpul_server.raft.peers.listener import Answering
+from simpul_server.raft.peers.listener import PeerHandler
 from simpul_server.raft.peers.network import Network
 from simpul_server.raft.runner import Runner
 from simpul_server.store.scripts.scripts import Scripts
@@ -35,7 +35,7 @@ class Deadlocks:
         self.wait_reporter = WaitReporter(me, runner, self._leader)
         self.overview_client = OverviewClient(self._leader)
 
-    def answers(self) -> dict[str, Answering]:
+    def answers(self) -> dict[str, PeerHandler]:
         """Handlers for requests of other nodes, by path."""
         return {wait_reports.PATH: self.detector.receive, PATH: self.overview.answer}
 

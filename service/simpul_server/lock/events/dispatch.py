@@ -26,7 +26,7 @@ from simpul_server.lock.events.watcher import (
 )
 from simpul_server.lock.waiting.parked_requests import EVERY
 from simpul_server.runtime import background
-from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.time_slices import StepScheduler
 from simpul_server.store.scripts.scripts import Scripts
 
 STATE_READS_MAX = 3
@@ -40,8 +40,8 @@ STREAMS_PER_ITERATION = 32
 class Subscriptions(Protocol):
     """The part of the subscriber that is used here."""
 
-    def hear(self, channel: bytes, handler: Callable[[bytes], None]) -> None: ...
-    def hear_no_more(self, channel: bytes) -> None: ...
+    def subscribe(self, channel: bytes, handler: Callable[[bytes], None]) -> None: ...
+    def unsubscribe(self, channel: bytes) -> None: ...
 
 
 class Watching:
@@ -68,8 +68,8 @@ class Watching:
         self._positions: dict[tuple[Partition, ...], bytes] = {}
         """Encoded positions of watchers that have got all events, by their partitions. Valid until the next event is
         read."""
-        self._reading = SharedTurns(READERS_PER_ITERATION)
-        self._sending = SharedTurns(STREAMS_PER_ITERATION)
+        self._reading = StepScheduler(READERS_PER_ITERATION)
+        self._sending = StepScheduler(STREAMS_PER_ITERATION)
 
     @property
     def watchers(self) -> int:
@@ -167,7 +167,7 @@ class Watching:
         for partition in watcher.partitions:
             self._users[partition] -= 1
             if not self._users[partition]:
-                self._subscriptions.hear_no_more(partition.lock_events)
+                self._subscriptions.unsubscribe(partition.lock_events)
                 background.finite(self._readers.pop(partition).stop(), "closing an event reader")
 
     def close(self) -> None:
@@ -181,7 +181,7 @@ class Watching:
 
     # Messages from Redis
 
-    def heard_wake(self, message: bytes) -> None:
+    def on_wake(self, message: bytes) -> None:
         """Check the watched holds again, because a quarantine has ended or was shortened."""
         if message.startswith(EVERY):
             for partition, reader in self._readers.items():
@@ -205,7 +205,7 @@ class Watching:
         reader = self._readers.get(partition)
         if reader is None:
             reader = self._readers[partition] = EventReader(self._scripts, partition, self, self._reading)
-            self._subscriptions.hear(partition.lock_events, reader.on_message)
+            self._subscriptions.subscribe(partition.lock_events, reader.on_message)
         return reader
 
     def is_watched(self, name: bytes) -> bool:

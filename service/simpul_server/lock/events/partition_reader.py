@@ -24,7 +24,7 @@ from simpul_server.keys import Partition, Place
 from simpul_server.limits import LOCK_EVENTS_KEEP_MS, LOCK_EVENTS_MAX
 from simpul_server.lock.events.entries import Entry, LockEvent, OpenHold, OpenHolds, read_entry
 from simpul_server.runtime import background
-from simpul_server.runtime.loop_turns import SharedTurns, Turn
+from simpul_server.runtime.time_slices import StepScheduler, TimeSlice
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
@@ -83,7 +83,7 @@ class EventSink(Protocol):
 
 
 class EventReader:
-    def __init__(self, scripts: Scripts, partition: Partition, sink: EventSink, turns: SharedTurns) -> None:
+    def __init__(self, scripts: Scripts, partition: Partition, sink: EventSink, turns: StepScheduler) -> None:
         """`turns` are shared with the readers of other partitions, because Redis replies to all of them at the same
         moment."""
         self.partition = partition
@@ -230,7 +230,7 @@ class EventReader:
         for entry in entries:
             if step is None or step.is_over:
                 await self._turns.next()
-                step = Turn(_STEP_S)
+                step = TimeSlice(_STEP_S)
                 if epoch != self.epoch:
                     return False
             self._take(read_entry(entry, self.partition.lock))
@@ -282,7 +282,7 @@ class EventReader:
             for hold in self._holds:
                 if step is None or step.is_over:
                     await self._turns.next()
-                    step = Turn(_STEP_S)
+                    step = TimeSlice(_STEP_S)
                 is_due = again or (hold.lock, hold.token) not in self._timers
                 if is_due and self._sink.is_watched(self._name_of(hold.lock)):
                     # Each check is a script call, so the checks are spread over time.

@@ -15,7 +15,7 @@ from simpul_server.api.names import encode_name
 from simpul_server.error_registry import FieldInvalid
 from simpul_server.keys import Keys, Partition
 from simpul_server.lock.events.partition_reader import EventReader, RecentEvent
-from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.time_slices import StepScheduler
 
 QUEUED_MAX = 4_096
 """Largest number of events queued for one client. Clients share the events, so each queued event costs a slow client
@@ -81,7 +81,7 @@ class Interruption(NamedTuple):
 class Watcher:
     """Event stream of one client."""
 
-    def __init__(self, watched: WatchedLocks, keys: Keys, turns: SharedTurns) -> None:
+    def __init__(self, watched: WatchedLocks, keys: Keys, turns: StepScheduler) -> None:
         """`turns` are shared with the other streams of this node, because thousands of clients may watch the same
         lock."""
         self.names = {encode_name("lock", name): name for name in watched.locks}

@@ -78,7 +78,7 @@ class Acquisition:
             lock = claim.next_group[getattr(self._refused, "number", 1) - 1]
             await claim.roll_back()
             raise refusal(lock.resource, self._refused, claim.request.request_id, claim.positions.get(lock.lock))
-        self._caller.on_unheard(claim.roll_back_later)
+        self._caller.on_response_lost(claim.roll_back_later)
         return [hold for result in claim.taken for hold in result.holds]
 
     async def _advance(self, state: State, pause_at: State | None = None) -> State:

@@ -225,7 +225,7 @@ class Claim:
         """Roll back all grants and queue places in the background, for a caller that has disconnected or that got
         OutcomeUnknown."""
         if self.taken or self.is_pending:
-            self._context.waiting.take_backs.start(self._withdraw_all())
+            self._context.waiting.rollbacks.start(self._withdraw_all())
 
     async def roll_back(self, because: SimpulError | None = None) -> None:
         """Roll back all grants and queue places. Raises OutcomeUnknown if some of it may still be held."""

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from operator import gt
 
-from simpul_server.api.caller import TakeBacks
+from simpul_server.api.caller import Rollbacks
 from simpul_server.api.scope import ANYBODY, Access
 from simpul_server.error_registry import LockWaitersFull, NodeStopping
 from simpul_server.errors import SimpulError
@@ -23,7 +23,7 @@ from simpul_server.lock.deadlock.wait_reporter import WaitReporter
 from simpul_server.lock.deadlock.wait_reports import ReportedWait, refusal
 from simpul_server.lock.lock_keys import Group, LockKeys
 from simpul_server.runtime import background, system_calls
-from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.time_slices import StepScheduler
 from simpul_server.runtime.wakeup import Wakeup
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
@@ -125,15 +125,15 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         """When the last acknowledged renewal was sent, or when the first request began to wait."""
         self._renew_requested = asyncio.Event()
         self._has_waiters = asyncio.Event()
-        self.take_backs = TakeBacks()
-        self._turns = SharedTurns(STEPS_PER_ITERATION)
+        self.rollbacks = Rollbacks()
+        self._turns = StepScheduler(STEPS_PER_ITERATION)
         self.withdrawals = Withdrawals(self._by_waiter.__contains__, on_postponed=wait_reporter.report_ends_now)
         self._count = self._arrivals = 0
         self._is_closed = False
 
     async def stop(self) -> None:
         await super().stop()
-        await self.take_backs.stop()
+        await self.rollbacks.stop()
         await self.withdrawals.stop()
         for queue in self._queues.values():
             queue.cancel_timer()
@@ -220,7 +220,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
 
     # Messages from Redis
 
-    def heard_notice(self, message: bytes) -> None:
+    def on_notice(self, message: bytes) -> None:
         """Handle a message to a waiter. `waiter ` means that it is its turn. `waiter why` means that its wait was ended
         because of a deadlock."""
         waiter, _, why = message.partition(b" ")
@@ -230,7 +230,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
             else:
                 self._turns.call(parked.wake)
 
-    def heard_wake(self, message: bytes) -> None:
+    def on_wake(self, message: bytes) -> None:
         """Handle the key of a lock that becomes free earlier than announced, or a prefix of keys whose quarantine has
         changed."""
         if not message.startswith(EVERY):
@@ -330,7 +330,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
                             parked.is_queued = False
                 for notice in reply.notices:
                     if notice.waiter:
-                        self.heard_notice(notice.waiter + b" " + notice.about)
+                        self.on_notice(notice.waiter + b" " + notice.about)
                     else:
                         self.start_hand_over(notice.about)
                 if cursor == b"0":

@@ -6,9 +6,9 @@ from typing import Annotated, Literal, get_args
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
-from simpul_server.api.answer_guarantees import SHOWN
 from simpul_server.api.names import Name
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import SHOWN
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import FieldInvalid, SubscriptionUnknown
 from simpul_server.limits import NACK_ERROR_LENGTH_MAX, NAME_BYTES_MAX, TRACEBACK_CHARS_MAX

@@ -5,11 +5,11 @@ from typing import Annotated, Any
 import msgspec
 from msgspec import Meta
 
-from simpul_server.api.answer_guarantees import PUBLISHED
 from simpul_server.api.caller import Caller
 from simpul_server.api.names import Name, RequestId, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
+from simpul_server.api.response_guarantees import PUBLISHED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import (
     FieldInvalid,
@@ -26,7 +26,7 @@ from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.publishing.outgoing import HEADERS_OF_DEAD_LETTERS
 from simpul_server.queue.records import RESULT_DROPPED
 from simpul_server.runtime.clock import wall_s
-from simpul_server.runtime.loop_turns import Turn
+from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.multi_call_requests import Changes
 from simpul_server.store.scripts.script_call import Script
@@ -85,14 +85,14 @@ async def import_messages(queues: QueueContext, request: ImportRequest, caller: 
 
     A pause, `max_length` and `dedup_ms` do not apply.
     """
-    messages, turn = [], Turn()
+    messages, turn = [], TimeSlice()
     for position, message in enumerate(request.messages):
         messages.append(_as_stored(f"messages[{position}].", message))
         # Whoever redrives such a letter publishes it there.
         if message.headers and "dead-topic" in message.headers:
             caller.access.require("queue:publish", message.headers["dead-topic"])
         if turn.is_over:
-            await turn.pass_on()
+            await turn.yield_to_loop()
     stored = list((await queues.call(IMPORT, request, messages=msgspec.msgpack.encode(messages))).stored)
     identities = CallIdentities(IMPORT.name, request, request.request_id)
     with Changes(are_made=True):

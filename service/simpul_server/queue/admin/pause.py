@@ -5,9 +5,9 @@ from typing import Any
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from simpul_server.api.answer_guarantees import CHANGED
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import FieldMissing, SubscriptionUnknown
 from simpul_server.queue.admin.settings import DEFAULT, Configured, TopicSettings, change

@@ -5,9 +5,9 @@ from typing import Annotated, Any, Literal
 import msgspec
 from msgspec import Meta
 
-from simpul_server.api.answer_guarantees import SHOWN
 from simpul_server.api.names import Name
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import SHOWN
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import SubscriptionUnknown
 from simpul_server.limits import PEEK_MAX, TOPIC_LENGTH_MAX

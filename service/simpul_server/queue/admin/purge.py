@@ -5,9 +5,9 @@ from typing import Literal
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from simpul_server.api.answer_guarantees import CHANGED
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import FieldInvalid, FieldMissing, SubscriptionUnknown
 from simpul_server.limits import QUEUE_MOVE_MAX

@@ -5,9 +5,9 @@ from typing import Literal
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from simpul_server.api.answer_guarantees import CHANGED
 from simpul_server.api.names import Name, RequestId, encode_name
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.delivery.nack import ErrorText, Traceback, call_with_failure

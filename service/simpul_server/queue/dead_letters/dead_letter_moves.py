@@ -279,11 +279,11 @@ class DeadLetterMoves:
             )
             return reply
 
-        reply = await self._fan_out.until_known(to, send)
+        reply = await self._fan_out.retry_until_current(to, send)
         if reply.code == "claim_expired" and not is_same_server:
             elapsed_ms = round((steady_s() - claim.requested_at_s) * 1000)
             until = reply.now_ms + _REMOTE_CLAIM_MS - elapsed_ms
-            reply = await self._fan_out.until_known(to, send)
+            reply = await self._fan_out.retry_until_current(to, send)
         if reply.code == "claim_expired":
             raise ClaimExpired(topic=source.name, limit_ms=CLAIM_MS)
         if reply.code == "subscription_unknown":

@@ -5,10 +5,10 @@ from functools import partial
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from simpul_server.api.answer_guarantees import PUBLISHED
 from simpul_server.api.caller import Caller
 from simpul_server.api.names import Name, RequestId, encode_name
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import PUBLISHED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import (
     ClaimExpired,

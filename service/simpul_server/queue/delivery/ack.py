@@ -8,11 +8,11 @@ from typing import Annotated, Any, Literal
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
-from simpul_server.api.answer_guarantees import ACKNOWLEDGED
 from simpul_server.api.caller import PRESENT, Caller
 from simpul_server.api.names import Name, RequestId, RequestIdentity, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
+from simpul_server.api.response_guarantees import ACKNOWLEDGED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import (
     AlreadyAcked,
@@ -41,7 +41,7 @@ from simpul_server.queue.fields import CONSUMER_DEFAULT, TOPIC_DEFAULT, ConsumeM
 from simpul_server.queue.publishing.outgoing import pack_texts
 from simpul_server.queue.refusals import receipt_refusal, refusal
 from simpul_server.queue.topics import Topic
-from simpul_server.runtime.loop_turns import Turn
+from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.lua_build.lua_header import OK
 from simpul_server.store.scripts.multi_call_requests import Changes, promises_no_change
@@ -242,11 +242,11 @@ async def _results_of(request: AckRequest) -> list[bytes]:
     if isinstance(request.results, list) and len(request.results) != len(request.receipts):
         reason = f"has {len(request.results)} items for {len(request.receipts)} receipts; send null for no result"
         raise FieldInvalid(field="results", reason=reason)
-    results, turn = [], Turn()
+    results, turn = [], TimeSlice()
     for position, result in enumerate(request.results or ()):
         results.append(checked_result(f"results[{position}]", result))
         if turn.is_over:
-            await turn.pass_on()
+            await turn.yield_to_loop()
     return results
 
 

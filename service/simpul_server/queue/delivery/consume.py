@@ -10,10 +10,10 @@ from typing import Any
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from simpul_server.api.answer_guarantees import DELIVERED
 from simpul_server.api.caller import PRESENT, Caller
 from simpul_server.api.names import Name, RequestId, RequestIdentity, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import DELIVERED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import ConsumersFull, RequestIdReused, SubscriptionUnknown
 from simpul_server.limits import VISIBILITY_MS_DEFAULT
@@ -157,11 +157,11 @@ class ConsumeCall:
             while not waiting.is_closed:
                 if messages := await self.take(waiter.id, SESSION_MS):
                     return messages
-                if not await caller.while_there(waiter.woken.wait(ends_at)):
+                if not await caller.while_connected(waiter.woken.wait(ends_at)):
                     break
             return await self.take(waiter.id)
         except BaseException:
-            waiting.take_backs.start(self._withdraw(waiter))
+            waiting.rollbacks.start(self._withdraw(waiter))
             raise
         finally:
             waiting.leave(waiter)
@@ -180,8 +180,8 @@ def requeue_if_response_lost(
     """Return the deliveries. If the response does not reach the caller, the messages become ready again. `identity`
     belongs to the request that took them."""
     if deliveries:
-        take_backs = queues.waiting_consumers.take_backs
-        caller.on_unheard(lambda: take_backs.start(_undeliver(queues, topic, identity, deliveries)))
+        rollbacks = queues.waiting_consumers.rollbacks
+        caller.on_response_lost(lambda: rollbacks.start(_undeliver(queues, topic, identity, deliveries)))
     return deliveries
 
 

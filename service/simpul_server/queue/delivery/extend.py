@@ -5,10 +5,10 @@ from typing import Literal
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from simpul_server.api.answer_guarantees import DELIVERED
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
+from simpul_server.api.response_guarantees import DELIVERED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import ExtensionTooLong, PayloadTooLarge, StoreNearlyFull
 from simpul_server.limits import PROGRESS_BYTES_MAX

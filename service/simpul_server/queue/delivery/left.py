@@ -2,9 +2,9 @@
 
 import msgspec
 
-from simpul_server.api.answer_guarantees import SHOWN
 from simpul_server.api.names import Name
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import SHOWN
 from simpul_server.api.scope import Need
 from simpul_server.limits import DELIVERY_TOTAL_MS_MAX, VISIBILITY_MS_MAX
 from simpul_server.queue.admin.inspect import check_known

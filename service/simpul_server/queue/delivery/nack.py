@@ -6,9 +6,9 @@ from typing import Annotated, Any, Literal
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
-from simpul_server.api.answer_guarantees import CHANGED
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import StoreNearlyFull
 from simpul_server.limits import BODY_BYTES_MAX, NACK_ERROR_LENGTH_MAX, TINY_TEXT_BYTES_MAX, TRACEBACK_CHARS_MAX

@@ -11,14 +11,14 @@ import asyncio
 import logging
 from itertools import count
 
-from simpul_server.api.caller import TakeBacks
+from simpul_server.api.caller import Rollbacks
 from simpul_server.error_registry import ConsumersFull
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys, Partition
 from simpul_server.queue.jobs.job_notices import JobNotices
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime import background, system_calls
-from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.time_slices import StepScheduler
 from simpul_server.runtime.wakeup import Wakeup
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
@@ -57,16 +57,16 @@ class WaitingConsumers(background.Daemon, work="renewing the sessions of consume
         """Channel on which this node learns of messages for its consumers."""
         self._parked: dict[bytes, WaitingConsumer] = {}
         self._numbers = count(1)
-        self._throttle = SharedTurns(WOKEN_PER_ITERATION)
+        self._throttle = StepScheduler(WOKEN_PER_ITERATION)
         self.job_notices = JobNotices(keys, self._throttle, parked_max)
         """Requests that wait for jobs. They are woken and ended together with the consumers."""
-        self.take_backs = TakeBacks()
+        self.rollbacks = Rollbacks()
         self.withdrawals = Withdrawals(self._parked.__contains__)
         self.is_closed = False
 
     async def stop(self) -> None:
         await super().stop()
-        await self.take_backs.stop()
+        await self.rollbacks.stop()
         await self.withdrawals.stop()
 
     @property
@@ -85,7 +85,7 @@ class WaitingConsumers(background.Daemon, work="renewing the sessions of consume
     def leave(self, consumer: WaitingConsumer) -> None:
         self._parked.pop(consumer.id, None)
 
-    def heard(self, message: bytes) -> None:
+    def on_message(self, message: bytes) -> None:
         """Wake the consumer whose id was received."""
         consumer = self._parked.get(message)
         if consumer is not None:

@@ -5,10 +5,10 @@ from typing import Annotated
 import msgspec
 from msgspec import Meta
 
-from simpul_server.api.answer_guarantees import PUBLISHED
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
+from simpul_server.api.response_guarantees import PUBLISHED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import (
     BY_CODE,

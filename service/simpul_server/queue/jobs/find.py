@@ -6,10 +6,10 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
-from simpul_server.api.answer_guarantees import SHOWN
 from simpul_server.api.caller import PRESENT, Caller
 from simpul_server.api.names import Name, encode_name
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import SHOWN
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import ConsumersFull, MessageNotKept, MessageUnknown, SubscriptionUnknown
 from simpul_server.limits import CONSUME_WAIT_MS_MAX

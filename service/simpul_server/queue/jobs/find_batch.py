@@ -4,9 +4,9 @@ from typing import Literal
 
 import msgspec
 
-from simpul_server.api.answer_guarantees import SHOWN
 from simpul_server.api.names import Name, encode_name
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import SHOWN
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import BatchUnknown
 from simpul_server.queue.context import QueueContext

@@ -6,10 +6,10 @@ from typing import Annotated
 import msgspec
 from msgspec import Meta
 
-from simpul_server.api.answer_guarantees import SHOWN
 from simpul_server.api.caller import PRESENT, Caller
 from simpul_server.api.names import Name, RequestId, encode_name, encode_names
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import SHOWN
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import ConsumersFull, StoreNearlyFull, SubscriptionUnknown
 from simpul_server.limits import (

@@ -12,7 +12,7 @@ from simpul_server.error_registry import ConsumersFull
 from simpul_server.keys import Keys
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime.keyed_waiters import KeyedWaiters
-from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.time_slices import StepScheduler
 from simpul_server.runtime.wakeup import Wakeup
 
 State = TypeVar("State")
@@ -32,7 +32,7 @@ def cancelled(topic: Topic, consumer: bytes) -> bytes:
 
 
 class JobNotices:
-    def __init__(self, keys: Keys, throttle: SharedTurns, waiting_max: int) -> None:
+    def __init__(self, keys: Keys, throttle: StepScheduler, waiting_max: int) -> None:
         """`throttle` spreads the work when all have to check again."""
         self.channel = keys.wake_channel + b":jobs"
         self._throttle = throttle
@@ -67,7 +67,7 @@ class JobNotices:
         finally:
             del self._waiting[woken]
 
-    def heard(self, notice: bytes) -> None:
+    def on_message(self, notice: bytes) -> None:
         for woken in self._by_notice.get(notice):
             self._throttle.call(woken.set)
 

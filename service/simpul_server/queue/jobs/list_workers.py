@@ -15,7 +15,7 @@ from simpul_server.limits import NAME_BYTES_MAX, PARTITION_WORKERS_MAX, WORKER_L
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.jobs.heartbeat import About
 from simpul_server.queue.topics import Topic
-from simpul_server.runtime.loop_turns import Turn
+from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.scripts.multi_call_requests import few_at_a_time
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Record, Reply
@@ -107,7 +107,7 @@ async def list_workers(queues: QueueContext, request: ListWorkersRequest, caller
     """Workers that send heartbeats, with their topics and the messages that they are running."""
     partitions = [queues.topics.get(request.topic).partition] if request.topic else queues.partitions
     read_all = await few_at_a_time((_pages(queues, partition) for partition in partitions), _PARTITIONS_AT_ONCE)
-    by_name, turn = defaultdict[str, dict[str, Record]](dict), Turn()
+    by_name, turn = defaultdict[str, dict[str, Record]](dict), TimeSlice()
     for pages in read_all:
         for page in pages:
             for entry in page.workers:
@@ -116,7 +116,7 @@ async def list_workers(queues: QueueContext, request: ListWorkersRequest, caller
                 if name > request.after and request.topic in ("", topic) and caller.access.allows("queue:read", topic):
                     by_name[name][queue] = entry
             if turn.is_over:
-                await turn.pass_on()
+                await turn.yield_to_loop()
     names = heapq.nsmallest(request.limit, by_name)
     workers: dict[tuple[str, str | None], ListedWorker] = {}
     topics = {queue: queues.topics.stored_as(queue) for name in names for queue in by_name[name]}

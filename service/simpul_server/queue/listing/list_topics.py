@@ -30,7 +30,7 @@ from simpul_server.queue.listing.topic_history import TOPICS_KEPT, TopicHistory,
 from simpul_server.queue.listing.topic_summaries import Summary, summary_of
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime.clock import wall_s
-from simpul_server.runtime.loop_turns import Turn
+from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.scripts.scripts import Scripts
 
 CURSOR_CHARS_MAX = 2_048
@@ -167,7 +167,7 @@ class TopicListing:
         after = PageEnd.decode(cursor, sort) if cursor else None
         lists = await self._in_order(sort)
         behind: Any = () if after is None else (after.rank, after.name, _BEHIND_ALL)
-        candidates, turn = [], Turn()
+        candidates, turn = [], TimeSlice()
         for ranked in lists:
             matching = (
                 entry
@@ -176,7 +176,7 @@ class TopicListing:
             )
             candidates.append(list(islice(matching, limit + 1)))
             if turn.is_over:
-                await turn.pass_on()
+                await turn.yield_to_loop()
         chosen = list(islice(heapq.merge(*candidates), limit + 1))
         names: dict[Partition, list[Name]] = {}
         for _, name, number in chosen[:limit]:
@@ -197,14 +197,14 @@ class TopicListing:
 
         Raises store errors.
         """
-        depth, dead, largest, turn = 0, 0, list[tuple[Summary, Partition]](), Turn()
+        depth, dead, largest, turn = 0, 0, list[tuple[Summary, Partition]](), TimeSlice()
         for partition, summaries in zip(self._keys.partitions, await self._summaries.get(), strict=True):
             depth += sum(summary.depth for summary in summaries)
             dead += sum(summary.dead for summary in summaries)
             found = chain(largest, ((summary, partition) for summary in summaries))
             largest = heapq.nlargest(TOPICS_KEPT, found, key=lambda pair: pair[0].depth + pair[0].dead)
             if turn.is_over:
-                await turn.pass_on()
+                await turn.yield_to_loop()
         self._history.keep(int(wall_s() * 1000), await self._with_rates(largest))
         return depth, dead
 
@@ -285,12 +285,12 @@ async def _sorted_in_chunks(
 ) -> list[list[Ranked]]:
     """Sort each partition in chunks, because one partition may have all topics, and sorting a hundred thousand at once
     blocks the event loop too long."""
-    chunks, turn = [], Turn()
+    chunks, turn = [], TimeSlice()
     for number, values in partitions:
         for start in range(0, len(values), SORTED_AT_ONCE):
             chunks.append(sorted((*ranked(value), number) for value in values[start : start + SORTED_AT_ONCE]))
             if turn.is_over:
-                await turn.pass_on()
+                await turn.yield_to_loop()
     return chunks
 
 

@@ -14,7 +14,7 @@ from simpul_server.api.event_stream_limits import QUIET_S, EventStreams, as_text
 from simpul_server.errors import SimpulError
 from simpul_server.queue.admin.inspect import TopicState, state_of
 from simpul_server.queue.context import QueueContext
-from simpul_server.runtime.loop_turns import SharedTurns
+from simpul_server.runtime.time_slices import StepScheduler
 
 log = logging.getLogger("simpul.queue")
 
@@ -62,7 +62,7 @@ class WatchedTopics:
 
     def __init__(self, queues: QueueContext, streams: EventStreams) -> None:
         self.streams = streams
-        self.throttle = SharedTurns(STREAMS_PER_ITERATION)
+        self.throttle = StepScheduler(STREAMS_PER_ITERATION)
         self._queues = queues
         self._topics: dict[str, WatchedTopic] = {}
 

@@ -40,9 +40,9 @@ class FanOut:
             keys = self.queue_keys(topic)
             return self._scripts.call(FAN_OUT, topic, request, keys=keys, is_fresh=1 if is_fresh else b"", **arguments)
 
-        return await self.until_known(topic, send)
+        return await self.retry_until_current(topic, send)
 
-    async def until_known(self, topic: Topic, send: Callable[[], Awaitable[Reply]]) -> Reply:
+    async def retry_until_current(self, topic: Topic, send: Callable[[], Awaitable[Reply]]) -> Reply:
         """Call `send` until the subscriptions that this node knows are the current ones, and return its last reply.
 
         `send` publishes to the known queues of the topic. If the reply names other subscriptions, they are recorded and

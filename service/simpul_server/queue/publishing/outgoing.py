@@ -11,7 +11,7 @@ from simpul_server.api.payload import check_payload
 from simpul_server.error_registry import FieldInvalid, PayloadTooLarge
 from simpul_server.limits import HEADERS_BYTES_MAX
 from simpul_server.queue.publishing.message import OutgoingMessage
-from simpul_server.runtime.loop_turns import Turn
+from simpul_server.runtime.time_slices import TimeSlice
 
 DEAD_LETTER_CAUSE_HEADERS = ("dead-reason", "dead-attempts", "dead-consumer", "dead-error", "dead-traceback")
 HEADERS_OF_DEAD_LETTERS = frozenset(("dead-topic", "dead-subscription", "dead-id", *DEAD_LETTER_CAUSE_HEADERS))
@@ -46,14 +46,14 @@ async def batch_arguments(messages: list[OutgoingMessage], ids: list[str]) -> di
     """Script arguments for several messages. Raises the same errors as `arguments`."""
     batch: list[bytes] = []
     options: list[PublishOptions | None] = []
-    turn = Turn()
+    turn = TimeSlice()
     for position, message in enumerate(messages):
         prefix = f"messages[{position}]."
         delay = b"%d" % delay_of(prefix, message) if message.delay_ms or message.deliver_at_ms else b"0"
         batch += (ids[position].encode(), delay, check_payload(prefix + "data", message.data))
         options.append(options_of(prefix, message))
         if turn.is_over:
-            await turn.pass_on()
+            await turn.yield_to_loop()
     return {"batch": pack_texts(batch), "options": _pack(options) if any(options) else b""}
 
 

@@ -6,9 +6,9 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
-from simpul_server.api.answer_guarantees import PUBLISHED
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import PUBLISHED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import (
     BatchTooLarge,

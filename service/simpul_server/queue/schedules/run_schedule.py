@@ -2,9 +2,9 @@
 
 import msgspec
 
-from simpul_server.api.answer_guarantees import PUBLISHED
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import PUBLISHED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import ScheduleUnknown, StoreNearlyFull, TopicFull, TopicPaused, TopicSubscribed
 from simpul_server.limits import SCHEDULES_MAX
@@ -64,7 +64,7 @@ async def run_schedule(queues: QueueContext, request: RunScheduleRequest) -> Sch
         )
         return reply
 
-    reply = await queues.fan_out.until_known(topic, send)
+    reply = await queues.fan_out.retry_until_current(topic, send)
     if reply.code == "schedule_unknown":
         raise ScheduleUnknown(topic=request.topic, name=request.name)
     if not reply.is_ok:

@@ -8,10 +8,10 @@ from cronsim import CronSimError
 from msgspec import Meta
 from simpul.queue.cron import normalised
 
-from simpul_server.api.answer_guarantees import CHANGED
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
+from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import (
     FieldInvalid,

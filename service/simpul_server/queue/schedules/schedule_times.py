@@ -172,7 +172,7 @@ def _zone_stem(name: str) -> str:
     return name.strip().lower().replace(" ", "_")
 
 
-class Turn(NamedTuple):
+class DueTicks(NamedTuple):
     """What to do about a tick that is due."""
 
     fired: list[int]
@@ -180,7 +180,7 @@ class Turn(NamedTuple):
     next_at: int | None
 
 
-def turn(times: Times, missed: MissedTicks, tick: int, now_ms: int) -> Turn:
+def due_ticks(times: Times, missed: MissedTicks, tick: int, now_ms: int) -> DueTicks:
     """Decide which of the due ticks to publish. `tick` is the next tick and not later than `now_ms`.
 
     With `all`, every due tick is published. With `once`, the last one is published for all of them. With `skip`, the
@@ -190,9 +190,9 @@ def turn(times: Times, missed: MissedTicks, tick: int, now_ms: int) -> Turn:
         fired = [tick]
         for at in times.following(tick):
             if at > now_ms or len(fired) == COPIED_AT_ONCE_MAX:
-                return Turn(fired, at)
+                return DueTicks(fired, at)
             fired.append(at)
-        return Turn(fired, None)
+        return DueTicks(fired, None)
     last = times.latest(now_ms, tick)
     is_fired = missed == "once" or last > now_ms - MISSED_AFTER_MS
-    return Turn([last] if is_fired else [], times.after(last))
+    return DueTicks([last] if is_fired else [], times.after(last))

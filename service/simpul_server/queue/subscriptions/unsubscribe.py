@@ -4,9 +4,9 @@ from contextlib import suppress
 
 import msgspec
 
-from simpul_server.api.answer_guarantees import CHANGED
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import SubscriptionUnknown, TopicInUse
 from simpul_server.queue.admin.purge import PURGE

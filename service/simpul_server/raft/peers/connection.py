@@ -21,10 +21,10 @@ class Unreachable(Exception):
 class Connection:
     """A connection to `node`. Only one caller at a time may use it."""
 
-    def __init__(self, network: Network, node: NodeId, answer_bytes_max: int) -> None:
+    def __init__(self, network: Network, node: NodeId, response_bytes_max: int) -> None:
         self._network = network
         self._node = node
-        self._payload_bytes_max = answer_bytes_max + OVERHEAD_BYTES
+        self._payload_bytes_max = response_bytes_max + OVERHEAD_BYTES
         self._channel: Channel | None = None
 
     async def post(self, path: str, body: bytes, deadline_s: float) -> Answer:
@@ -82,11 +82,11 @@ class Connection:
             self._channel = None
 
 
-async def ask_once(
-    network: Network, node: NodeId, path: str, body: bytes, deadline_s: float, *, answer_bytes_max: int = 4 << 10
+async def request_once(
+    network: Network, node: NodeId, path: str, body: bytes, deadline_s: float, *, response_bytes_max: int = 4 << 10
 ) -> Answer | None:
     """Send a rare request, on a connection of its own. Returns None if the node does not respond."""
-    connection = Connection(network, node, answer_bytes_max)
+    connection = Connection(network, node, response_bytes_max)
     try:
         return await connection.post(path, body, deadline_s)
     except Unreachable:

@@ -33,12 +33,12 @@ PROVE_S = 5.0
 GOODBYE_S = 1.0
 LOG_EVERY_S = 60.0
 
-Answering = Callable[[NodeId, bytes], Awaitable[bytes]]
+PeerHandler = Callable[[NodeId, bytes], Awaitable[bytes]]
 """Handles a request of the node with that URL. If it raises a SimpulError, its text is sent instead."""
 
 
 class Listener:
-    def __init__(self, network: Network, handlers: Mapping[str, Answering], counts: Counts) -> None:
+    def __init__(self, network: Network, handlers: Mapping[str, PeerHandler], counts: Counts) -> None:
         """`handlers` maps each path to its handler."""
         self._network = network
         self._handlers = handlers

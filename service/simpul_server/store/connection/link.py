@@ -385,8 +385,8 @@ class Link(background.Daemon, work="redis link"):
             self.send(_INFO_MEMORY).add_done_callback(self._on_memory_info)
 
     def _update_memory(self, info: bytes) -> None:
-        self.memory.heard(info)
-        self.lease_memory.heard(info)
+        self.memory.update(info)
+        self.lease_memory.update(info)
 
     def _on_memory_info(self, reply: "asyncio.Future[Any]") -> None:
         # Without a reply, the earlier values stay valid until the next check.

@@ -43,7 +43,7 @@ def refuse_long_lease(limit_percent: int, resumes_percent: int) -> SimpulError:
 
 
 class MemoryLimit:
-    """The limit for one server. `request_info` requests the memory section of INFO, which is then passed to `heard`."""
+    """The limit for one server. `request_info` requests the memory section of INFO, which is passed to `update`."""
 
     def __init__(
         self,
@@ -116,7 +116,7 @@ class MemoryLimit:
             self._until_refresh = math.inf
             self._request_info()
 
-    def heard(self, info: bytes) -> None:
+    def update(self, info: bytes) -> None:
         found = fields_of(info)
         maxmemory = int(found.get("maxmemory") or 0)
         self._evictable_since_poll = 0

@@ -3,7 +3,7 @@ every put sends a message to every node, so a message may cost only microseconds
 
 Redis does not store publications for a disconnected subscriber. So components that must not miss a message start
 over: `on_up` runs whenever all channels are subscribed again. A component that needs to know exactly since when
-its own channel is subscribed gives `hear` a function for that.
+its own channel is subscribed gives `subscribe` a function for that.
 """
 
 import asyncio
@@ -100,20 +100,20 @@ class Subscriber(background.Daemon, work="redis subscriber"):
         """The transport of the connection, while `is_up`."""
         self.is_up = False
 
-    def hear(self, channel: bytes, handler: Handler, on_change: OnChange | None = None) -> None:
+    def subscribe(self, channel: bytes, handler: Handler, on_change: OnChange | None = None) -> None:
         """Subscribe a handler to a channel, now or as soon as there is a connection."""
         self._handlers[channel] = handler
         if on_change is not None:
             self._on_change[channel] = on_change
         self._send(b"SUBSCRIBE", channel)
 
-    def hear_no_more(self, channel: bytes) -> None:
+    def unsubscribe(self, channel: bytes) -> None:
         del self._handlers[channel]
         if channel in self._on_change:
             self._on_change.pop(channel)(False)
         self._send(b"UNSUBSCRIBE", channel)
 
-    def begin_anew(self) -> None:
+    def resubscribe(self) -> None:
         """Resubscribe as after a gap, in which anything may have changed without a message."""
         if self.is_up:
             self._interrupt()

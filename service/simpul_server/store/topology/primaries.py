@@ -71,7 +71,7 @@ class Primaries(Routes):
         """A subscriber that stays at the server of one of the links, wherever their addresses lead."""
         validate = partial(self._validate_subscription, timeout_s)
         subscriber = Subscriber(
-            self.heard_at, client_name=client_name, timeout_s=timeout_s, on_up=on_up, validate=validate
+            self.subscription_server, client_name=client_name, timeout_s=timeout_s, on_up=on_up, validate=validate
         )
         self._subscribers.append(subscriber)
         return subscriber
@@ -99,7 +99,7 @@ class Primaries(Routes):
 
         return is_current
 
-    async def heard_at(self) -> Server:
+    async def subscription_server(self) -> Server:
         """A primary at which to subscribe. In a cluster, any one works, because publications are sent to all its nodes.
         Waits until one is connected.
         """
@@ -115,7 +115,7 @@ class Primaries(Routes):
         """The redirection of a refused call; None if Redis is not a cluster."""
         return Redirection(self.finder, partition) if isinstance(self.finder, Cluster) else None
 
-    def heed(self, error: str) -> None:
+    def handle_error_reply(self, error: str) -> None:
         """Handle an error reply that another component received. Refreshes the map if the error shows it is stale.
         Other calls may be waiting for this one's work, and would not notice the change themselves."""
         if isinstance(self.finder, Cluster) and error.startswith(("MOVED", "CLUSTERDOWN")):

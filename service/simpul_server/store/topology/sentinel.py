@@ -74,7 +74,7 @@ class Sentinels:
                 callback(join(host, port))
 
         for subscriber in self._subscribers:
-            subscriber.hear(_SWITCHED, switched)
+            subscriber.subscribe(_SWITCHED, switched)
 
     def start(self) -> None:
         for subscriber in self._subscribers:

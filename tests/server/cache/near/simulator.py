@@ -187,11 +187,11 @@ class Subscription:
     handler: Callable[[bytes], None] | None = None
     on_change: Callable[[bool], None] = lambda _: None
 
-    def hear(self, _: bytes, handler: Callable[[bytes], None], on_change: Callable[[bool], None]) -> None:
+    def subscribe(self, _: bytes, handler: Callable[[bytes], None], on_change: Callable[[bool], None]) -> None:
         self.handler, self.on_change = handler, on_change
         self.said.append(True)
 
-    def hear_no_more(self, _: bytes) -> None:
+    def unsubscribe(self, _: bytes) -> None:
         self.handler = None
         self.said.append(False)
         self.on_change(False)

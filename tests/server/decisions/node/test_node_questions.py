@@ -130,10 +130,10 @@ class TestScriptSources:
     async def test_scripts_come_only_from_an_installation_that_has_them(
         self, version: str, offered: Answer | None, is_staged: bool, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        async def ask_once(*_: Any, **__: Any) -> Answer | None:
+        async def request_once(*_: Any, **__: Any) -> Answer | None:
             return offered
 
-        monkeypatch.setattr(script_sources, "ask_once", ask_once)
+        monkeypatch.setattr(script_sources, "request_once", request_once)
         log = Log()
         decisions: Any = log
         network: Any = SimpleNamespace(others=(A, B))

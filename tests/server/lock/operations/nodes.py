@@ -226,16 +226,16 @@ class LockNode:
             outcome_keep_ms=60_000,
         )
         self.watching = Watching(self.scripts, redis.keys, self, partial(state_of, self.locks))
-        self.hear(redis.keys.wake_channel, self.waiting.heard_wake)
-        self.hear(self.waiting.channel, self.waiting.heard_notice)
+        self.subscribe(redis.keys.wake_channel, self.waiting.on_wake)
+        self.subscribe(self.waiting.channel, self.waiting.on_notice)
 
     # As Subscriber
 
-    def hear(self, channel: bytes, handler: Callable[[bytes], None]) -> None:
+    def subscribe(self, channel: bytes, handler: Callable[[bytes], None]) -> None:
         self._handlers[channel] = handler
         self._say(b"SUBSCRIBE", channel)
 
-    def hear_no_more(self, channel: bytes) -> None:
+    def unsubscribe(self, channel: bytes) -> None:
         del self._handlers[channel]
         self._say(b"UNSUBSCRIBE", channel)
 

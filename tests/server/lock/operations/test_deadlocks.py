@@ -17,7 +17,7 @@ from simpul_server.lock.deadlock import wait_reporter
 from simpul_server.lock.deadlock.detector import RETRY_DELAY_S
 from simpul_server.lock.deadlock.wait_reporter import ENDS_AFTER_S, GRACE_S
 from simpul_server.lock.deadlock.wiring import Deadlocks
-from simpul_server.runtime.loop_turns import TURN_S, Turn
+from simpul_server.runtime.time_slices import SLICE_S, TimeSlice
 from tests.server.lock.operations.nodes import LockNode, loading
 
 EVERYTHING = (b"",)
@@ -107,13 +107,13 @@ async def test_other_requests_are_served_while_long_queues_are_explored_or_shown
     loop: Any = asyncio.get_running_loop()
 
     def take_long(*_: Any) -> int:
-        loop.pass_time(2 * TURN_S)
+        loop.pass_time(2 * SLICE_S)
         return 0
 
     await leader.hold(x="alice")
     leader.wait("bob", "x")
     leader.node.link.before["lock.blockers"] = take_long
-    with patch.object(Turn, "pass_on") as passed_on:
+    with patch.object(TimeSlice, "yield_to_loop") as passed_on:
         await asyncio.sleep(1)
         assert passed_on.await_count == 1
         with patch.object(leader.node.tokens.grant_times, "age_ms", take_long):

@@ -16,7 +16,7 @@ from simpul_server.lock.deadlock.reported_waits import ReportedWaits
 from simpul_server.lock.deadlock.wait_graph_reader import WaitGraphReader
 from simpul_server.lock.deadlock.wait_reports import ReportedWait, WaitReport
 from simpul_server.lock.list_locks import Cursor, LockListing
-from simpul_server.runtime.loop_turns import Turn
+from simpul_server.runtime.time_slices import TimeSlice
 from tests.harness.virtual_time import turns_of
 from tests.server.lock.operations.nodes import LockNode, Redis, at_once, loading, lost
 
@@ -240,7 +240,7 @@ class TestBlockedLocks:
             detector.reported.saw(name, queue)
         assert await shown() == {"old": 60}
         turns = await turns_of(blocked.refresh())
-        monkeypatch.setattr(Turn, "is_over", True)
+        monkeypatch.setattr(TimeSlice, "is_over", True)
         assert await turns_of(blocked.refresh()) >= turns + 2, "other requests are answered between the locks"
         one.link.before["lock.blockers"] = loading
         assert await shown() == {}, "rather than old numbers"

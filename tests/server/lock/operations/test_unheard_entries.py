@@ -18,11 +18,11 @@ ENTRY = {**LOCK, "reentrant": True, "timeout": 0}
 class Leaving(Caller):
     """A caller that does not get its answer. The test decides when the node notices that."""
 
-    def on_unheard(self, take_back: Callable[[], None]) -> None:
-        self._take_back = take_back
+    def on_response_lost(self, rollback: Callable[[], None]) -> None:
+        self._rollback = rollback
 
     async def leave(self) -> None:
-        self._take_back()
+        self._rollback()
         await asyncio.sleep(0.01)
 
 

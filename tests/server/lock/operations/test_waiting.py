@@ -58,7 +58,7 @@ async def test_a_lock_that_is_free_earlier_than_announced_passes_on_at_once(one:
     asked = await begin_to_wait(one, "bob")
     keys, began_s = lock_keys(one.redis.keys, "r"), steady_s()
     one.redis.valkey.command("DEL", keys.lock)
-    one.waiting.heard_wake(EVERY + keys.partition.lock if by_prefix else keys.lock)
+    one.waiting.on_wake(EVERY + keys.partition.lock if by_prefix else keys.lock)
     assert await asked
     assert steady_s() == began_s
 
@@ -232,7 +232,7 @@ async def test_a_node_that_stops_gives_back_first_what_it_must_and_then_calls_no
     one.link.before["lock.withdraw"] = loading
     await one.refusal("acquire", resource="r", owner="carol", timeout=1)
     began_s = steady_s()
-    one.waiting.take_backs.start(asyncio.sleep(0.5))
+    one.waiting.rollbacks.start(asyncio.sleep(0.5))
     await one.waiting.stop()
     assert steady_s() - began_s == pytest.approx(0.5)
     one.link.calls.clear()
@@ -246,7 +246,7 @@ async def test_a_node_without_waiters_calls_nothing_and_sets_no_timer(one: LockN
     await one.refusal("acquire", resource="r", owner="bob", timeout=1)
     await asyncio.sleep(2)
     one.link.calls.clear()
-    one.waiting.heard_wake(lock_keys(one.redis.keys, "r").lock)  # the node has forgotten the lock
+    one.waiting.on_wake(lock_keys(one.redis.keys, "r").lock)  # the node has forgotten the lock
     loop = asyncio.get_running_loop()
     with patch.object(loop, "call_at", wraps=loop.call_at) as timers:
         await asyncio.sleep(10)

@@ -20,7 +20,7 @@ from simpul_server.lock.events.stream import RETRY_DELAY_S, lock_events
 from simpul_server.lock.events.watcher import QueuedEvent, WatchedLocks, Watcher
 from simpul_server.lock.inspect import InspectRequest, inspect
 from simpul_server.runtime import background
-from simpul_server.runtime.loop_turns import SharedTurns, Turn
+from simpul_server.runtime.time_slices import StepScheduler, TimeSlice
 from simpul_server.store.scripts.script_call import Script
 from tests.harness.virtual_time import turns_of, until
 from tests.server.lock.operations.nodes import LockNode, Redis, at_once, loading
@@ -227,7 +227,7 @@ async def test_a_lost_hold_is_told_when_its_quarantine_ends_early(redis: Redis, 
     await asyncio.sleep(5)
     await client.hears("gap", "state")
     partition = redis.keys.partition_of(b"r")
-    one.hear(redis.keys.wake_channel, one.watching.heard_wake)
+    one.subscribe(redis.keys.wake_channel, one.watching.on_wake)
     await one.scripts.call(Script("fence.shorten_quarantine"), partition, quarantine_ms=0)
     await client.hears("lost", within_s=0.1)
 
@@ -599,13 +599,13 @@ class TestSlowClients:
     async def test_only_so_many_events_are_kept_for_it(self, redis: Redis, monkeypatch: pytest.MonkeyPatch) -> None:
         monkeypatch.setattr(watcher, "QUEUED_MAX", 3)
         monkeypatch.setattr(watcher, "SENT_AT_ONCE", 2)
-        slow = queued(redis, SharedTurns(1), 3)
+        slow = queued(redis, StepScheduler(1), 3)
         assert (slow.is_too_slow, len(slow.take()), len(slow.take())) == (False, 2, 1)
-        slow = queued(redis, SharedTurns(1), 4)
+        slow = queued(redis, StepScheduler(1), 4)
         assert (slow.is_too_slow, len(slow.take())) == (True, 1)
 
 
-def queued(redis: Redis, turns: SharedTurns, count: int) -> Watcher:
+def queued(redis: Redis, turns: StepScheduler, count: int) -> Watcher:
     """A watcher with so many events to send."""
     made = Watcher(WatchedLocks(("r",)), redis.keys, turns)
     for number in range(count):
@@ -615,7 +615,7 @@ def queued(redis: Redis, turns: SharedTurns, count: int) -> Watcher:
 
 class TestOtherRequestsAreAnsweredInBetween:
     async def test_streams_take_turns_and_many_events_wake_a_stream_once(self, redis: Redis) -> None:
-        turns = SharedTurns(1)
+        turns = StepScheduler(1)
         busy = queued(redis, turns, 100)
         assert await turns_of(turns.next()) == 0
         assert await turns_of(asyncio.gather(*(busy.wait_for_events() for _ in range(20)))) >= 19
@@ -636,10 +636,10 @@ class TestOtherRequestsAreAnsweredInBetween:
         self, redis: Redis, one: LockNode, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         """A loss of data between two steps ends the work on the events from before it."""
-        monkeypatch.setattr(Turn, "is_over", True)
+        monkeypatch.setattr(TimeSlice, "is_over", True)
         asked: list[bytes] = []
         audience: Any = SimpleNamespace(is_watched=asked.append, publish=lambda *_: None, interrupt=lambda *_: None)
-        reader = EventReader(one.scripts, redis.keys.partition_of(b"{g}"), audience, SharedTurns(1))
+        reader = EventReader(one.scripts, redis.keys.partition_of(b"{g}"), audience, StepScheduler(1))
         await reader.read()
         for number in range(20):
             await take(one, f"{{g}}{number}")

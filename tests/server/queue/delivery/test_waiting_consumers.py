@@ -51,7 +51,7 @@ async def test_a_consumer_that_is_woken_in_vain_waits_again(node: DirectNode) ->
     asking = await begin(node)
     node.scripts.calls.clear()
     node.queues.waiting_consumers.wake_all()
-    node.queues.waiting_consumers.heard(b"somebody who has left")
+    node.queues.waiting_consumers.on_message(b"somebody who has left")
     await settled()
     assert not asking.done()
     assert node.scripts.calls == ["queue.consume"] * 2, "the second with the keys that one needs who waits"
@@ -74,7 +74,7 @@ async def test_who_leaves_loses_the_place(node: DirectNode, is_unknown: bool) ->
         await node.ask("/queue/unsubscribe", topic="t", subscription="s")
     asking.cancel()
     await settled()
-    await node.queues.waiting_consumers.take_backs.stop()
+    await node.queues.waiting_consumers.rollbacks.stop()
     assert (await counts(node), node.queues.waiting_consumers.parked) == ((0, 0), 0)
     assert not node.queues.waiting_consumers.withdrawals._pending
 
@@ -149,7 +149,7 @@ async def test_an_outcome_that_is_unknown_ends_the_wait_and_the_place(node: Dire
     node.queues.waiting_consumers.wake_all(node.keys.partition_of(b"t"))
     with pytest.raises(OutcomeUnknown):
         await asking
-    await node.queues.waiting_consumers.take_backs.stop()
+    await node.queues.waiting_consumers.rollbacks.stop()
     assert await counts(node) == (0, 0)
 
 
@@ -173,5 +173,5 @@ async def test_a_consumer_whose_key_ended_during_a_call_takes_no_later_message(n
     await node.ask("/queue/settings", topic="t", max_length=10)
     node.scripts.before["queue.consume"] = at_its_join
     assert (await node.refusal("/queue/consume", Revoked(), topic="t", wait_ms=LONG_MS)).code == "key_unknown"
-    await node.queues.waiting_consumers.take_backs.stop()
+    await node.queues.waiting_consumers.rollbacks.stop()
     assert await counts(node) == (1, 0)

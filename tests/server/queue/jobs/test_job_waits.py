@@ -21,7 +21,7 @@ async def running(node: DirectNode, *ids: str, **more: Any) -> list[str]:
 async def test_a_wait_ends_with_the_job_even_if_the_notice_is_lost(node: DirectNode, is_heard: bool) -> None:
     (receipt,) = await running(node, "j", keep_finished_ms=60_000)
     waiting, looked = node.queues.waiting_consumers, asyncio.Event()
-    node.subscriber.hear(waiting.job_notices.channel, waiting.job_notices.heard)
+    node.subscriber.subscribe(waiting.job_notices.channel, waiting.job_notices.on_message)
     node.scripts.after["queue.find"] = looked.set
     found = asyncio.create_task(node.ask("/queue/find", topic="t", id="j", wait_ms=60_000))
     await looked.wait()

@@ -12,7 +12,7 @@ from hypothesis import strategies as st
 from simpul.queue.cron import normalised
 
 from simpul_server.limits import COPIED_AT_ONCE_MAX, MISSED_AFTER_MS
-from simpul_server.queue.schedules.schedule_times import Times, Turn, canonical_zone, turn, zone_names, zone_of
+from simpul_server.queue.schedules.schedule_times import DueTicks, Times, canonical_zone, due_ticks, zone_names, zone_of
 
 BERLIN = "Europe/Berlin"
 HOUR_MS = 3_600_000
@@ -239,20 +239,20 @@ EVERY = Times(every_ms=60_000)
 
 def test_a_tick_in_time_is_published_whatever_is_said_of_missed_ones() -> None:
     for missed in ("once", "skip", "all"):
-        assert turn(EVERY, missed, 60_000, 60_000 + MISSED_AFTER_MS - 1) == Turn([60_000], 120_000)
+        assert due_ticks(EVERY, missed, 60_000, 60_000 + MISSED_AFTER_MS - 1) == DueTicks([60_000], 120_000)
 
 
 def test_of_missed_ticks_the_last_all_or_none_are_published() -> None:
     late = 300_000 + MISSED_AFTER_MS
-    assert turn(EVERY, "once", 60_000, late) == Turn([300_000], 360_000)
-    assert turn(EVERY, "skip", 60_000, late) == Turn([], 360_000)
-    assert turn(EVERY, "skip", 60_000, late - 1) == Turn([300_000], 360_000)
-    assert turn(EVERY, "all", 60_000, late) == Turn([60_000, 120_000, 180_000, 240_000, 300_000], 360_000)
-    assert turn(EVERY, "all", 60_000, 120_000) == Turn([60_000, 120_000], 180_000)
+    assert due_ticks(EVERY, "once", 60_000, late) == DueTicks([300_000], 360_000)
+    assert due_ticks(EVERY, "skip", 60_000, late) == DueTicks([], 360_000)
+    assert due_ticks(EVERY, "skip", 60_000, late - 1) == DueTicks([300_000], 360_000)
+    assert due_ticks(EVERY, "all", 60_000, late) == DueTicks([60_000, 120_000, 180_000, 240_000, 300_000], 360_000)
+    assert due_ticks(EVERY, "all", 60_000, 120_000) == DueTicks([60_000, 120_000], 180_000)
 
 
 def test_many_missed_ticks_are_published_a_bounded_number_at_a_time() -> None:
-    fired, next_at = turn(EVERY, "all", 60_000, 10**9)
+    fired, next_at = due_ticks(EVERY, "all", 60_000, 10**9)
     assert len(fired) == COPIED_AT_ONCE_MAX
     assert next_at == 60_000 * (COPIED_AT_ONCE_MAX + 1)
 
@@ -260,4 +260,4 @@ def test_many_missed_ticks_are_published_a_bounded_number_at_a_time() -> None:
 def test_the_last_tick_has_none_after_it() -> None:
     times = Times(every_ms=60_000, ends_at_ms=130_000)
     for missed in ("once", "all"):
-        assert turn(times, missed, 120_000, 500_000) == Turn([120_000], None)
+        assert due_ticks(times, missed, 120_000, 500_000) == DueTicks([120_000], None)

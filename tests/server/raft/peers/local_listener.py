@@ -3,7 +3,7 @@
 import socket
 from collections.abc import Mapping
 
-from simpul_server.raft.peers.listener import Answering, Listener
+from simpul_server.raft.peers.listener import Listener, PeerHandler
 from simpul_server.raft.peers.network import Network
 from simpul_server.raft.peers.transport import Counts
 from simpul_server.settings.config import PEER_PORT_OFFSET
@@ -25,7 +25,7 @@ def network(me: str, *others: str, secret: str = SECRET, cluster: str = "c") -> 
     return Network(cluster, me, others, [secret])
 
 
-async def listen(at: socket.socket, by: Network, answers: Mapping[str, Answering]) -> Listener:
+async def listen(at: socket.socket, by: Network, answers: Mapping[str, PeerHandler]) -> Listener:
     listener = Listener(by, answers, Counts())
     await listener.start(at)
     return listener

@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, NamedTuple
 
-from simpul_server.raft.changes import ANSWER_HEARTBEATS
+from simpul_server.raft.changes import RESPONSIVE_HEARTBEATS
 from simpul_server.raft.core import Raft
 from simpul_server.raft.election import ANSWERS
 from simpul_server.raft.members import Members
@@ -194,7 +194,7 @@ class Checker:
                 lacks = entry.index - 1 - other.disk.last
                 caught_up = lacks <= core.config.promotion_lag_entries
                 self._require(caught_up, "votes for the caught up", "{} lacks {} entries", other.id, lacks)
-        contact, limit = self.seen[member.id].contact, ANSWER_HEARTBEATS * core.config.heartbeat_ticks
+        contact, limit = self.seen[member.id].contact, RESPONSIVE_HEARTBEATS * core.config.heartbeat_ticks
         heard = sum(node == core.id or core.ticks - contact.get(node, core.ticks) <= limit for node in voters)
         self._require(heard > len(voters) // 2, "quorum for a change", "{} hears {} of {}", core.id, heard, voters)
 

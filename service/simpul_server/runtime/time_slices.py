@@ -6,34 +6,34 @@ from collections.abc import Callable
 
 from simpul_server.runtime.clock import steady_s
 
-TURN_S = 0.005
+SLICE_S = 0.005
 
 
-class Turn:
-    """One time slice. Check `is_over` between two steps, and `await pass_on()` if it is true."""
+class TimeSlice:
+    """One time slice. Check `is_over` between two steps, and `await yield_to_loop()` if it is true."""
 
     __slots__ = ("_ends_at_s",)
 
-    def __init__(self, seconds: float = TURN_S) -> None:
+    def __init__(self, seconds: float = SLICE_S) -> None:
         self._ends_at_s = steady_s() + seconds
 
     @property
     def is_over(self) -> bool:
         return steady_s() > self._ends_at_s
 
-    async def pass_on(self) -> None:
+    async def yield_to_loop(self) -> None:
         await asyncio.sleep(0)
-        self._ends_at_s = steady_s() + TURN_S
+        self._ends_at_s = steady_s() + SLICE_S
 
 
-class SharedTurns:
+class StepScheduler:
     """Runs steps of many tasks in the order in which they were requested, a few in each event-loop iteration.
 
     Use this for events that give thousands of tasks something to do at the same moment.
     """
 
-    def __init__(self, steps_per_turn: int) -> None:
-        self._steps_per_turn = self._left = steps_per_turn
+    def __init__(self, steps_per_iteration: int) -> None:
+        self._steps_per_iteration = self._left = steps_per_iteration
         self._waiting: deque[Callable[[], object]] = deque()
         self._is_counting = False
 
@@ -59,17 +59,17 @@ class SharedTurns:
     def _has_room(self) -> bool:
         if not self._is_counting:
             self._is_counting = True
-            asyncio.get_running_loop().call_soon(self._begin_turn)
+            asyncio.get_running_loop().call_soon(self._begin_iteration)
         if self._left:
             self._left -= 1
             return True
         return False
 
-    def _begin_turn(self) -> None:
-        steps = min(self._steps_per_turn, len(self._waiting))
-        self._left = self._steps_per_turn - steps
+    def _begin_iteration(self) -> None:
+        steps = min(self._steps_per_iteration, len(self._waiting))
+        self._left = self._steps_per_iteration - steps
         self._is_counting = steps > 0
         if steps:
-            asyncio.get_running_loop().call_soon(self._begin_turn)
+            asyncio.get_running_loop().call_soon(self._begin_iteration)
         for _ in range(steps):
             self._waiting.popleft()()
