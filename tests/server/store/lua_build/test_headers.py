@@ -37,11 +37,16 @@ OF_A_LIST = {"queue.save_report", "queue.heartbeat"}
 
 OF_IDLENESS = {"queue.expire_subscription"}
 """It decides by the time of Redis alone, so any node may call it any number of times."""
-KNOWN_OTHERWISE = OF_IDLENESS | OF_A_LIST | OF_THE_LEADER | OF_A_LINE | OF_A_MOVE | OF_THE_CACHE | OF_EVENTS
+OF_EVICTION = {"cache.evict", "cache.record_reads"}
+"""Nodes call them, not clients, and a retry does no harm."""
+KNOWN_OTHERWISE = (
+    OF_EVICTION | OF_IDLENESS | OF_A_LIST | OF_THE_LEADER | OF_A_LINE | OF_A_MOVE | OF_THE_CACHE | OF_EVENTS
+)
 
 UNPACKED_WHOLE = {
     *("redis.call", "option"),  # a fixed number of values
-    *("fields_of", "deliveries", "ends", "fields"),  # two for each of a chunk, of 500 at the most
+    *("fields_of", "deliveries", "ends", "fields"),  # two for each of a chunk of 500, or three for each of 250
+    *("delivery_fields", "acked"),  # one for each of a chunk of 250
     *("asked", "marks", "ids"),  # one for each of a chunk, of 500 at the most
     *("forgotten", "late", "running", "topics", "ended"),  # read with a LIMIT of 100 at the most
     *("values", "tokens", "codes", "held", "endings"),  # three for each of 16 locks at the most
