@@ -5,6 +5,7 @@ import pytest
 from simpul_server.decisions.node import reporter
 from simpul_server.decisions.replicated import commands
 from tests.cluster.data_loss.test_restarted_node import acquire
+from tests.simulator.releases import newer_scripts
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 TWO_HOURS_MS = 7_200_000
@@ -101,5 +102,17 @@ def test_no_node_is_suspended_while_a_member_has_release_0_4_0(cluster: TimedClu
     )
     cluster.pass_time(3)
     dead.node.crash()
+    cluster.pass_time(LEASES_END_S)
+    assert leader.node.context.member.machine.state.version <= 5
+
+
+@on_virtual_time
+def test_no_node_is_suspended_until_the_upgrade_is_completed(cluster: TimedCluster) -> None:
+    """A node that is stopped to go back to its former release must still be able to read the log."""
+    for node in cluster.nodes:
+        node.upgrade(newer_scripts())
+    leader, going_back, _ = cluster.leader_and_followers()
+    cluster.pass_time(3)
+    going_back.stop()
     cluster.pass_time(LEASES_END_S)
     assert leader.node.context.member.machine.state.version <= 5

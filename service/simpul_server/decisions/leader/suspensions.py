@@ -64,11 +64,9 @@ class Suspensions:
     def _can_all_read(self) -> bool:
         """Whether the members can read these commands.
 
-        A node that died before this term cannot report its release. It counts as upgraded once the upgrade was
-        completed by activating the scripts of this release.
+        The upgrade must have been completed by activating the scripts of this release. Until then, a silent node may
+        have an earlier release, or be going back to one.
         """
         state, latest, version = self._machine.state, self._node_statuses.latest, SINCE[SuspendNode]
-        is_upgraded = state.script_set == self._shipped
-        return state.version >= version or all(
-            latest[node].report.log_version >= version if node in latest else is_upgraded for node in self._members()
-        )
+        reported = (latest[node].report.log_version for node in self._members() if node in latest)
+        return state.version >= version or (state.script_set == self._shipped and min(reported, default=0) >= version)
