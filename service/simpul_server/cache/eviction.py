@@ -24,6 +24,7 @@ from simpul_server.cache.near.near_cache import NearCache
 from simpul_server.errors import SimpulError
 from simpul_server.keys import PARTITIONS, Partition
 from simpul_server.runtime import background
+from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.connection.link import Link
 from simpul_server.store.scripts.multi_call_requests import all_at_once
 from simpul_server.store.scripts.script_call import Script
@@ -32,9 +33,9 @@ from simpul_server.store.topology.primaries import Primaries
 
 log = logging.getLogger("simpul.cache")
 
-LIST_EVICTABLE = Script("cache.list_evictable")
-EVICT = Script("cache.evict")
-RECORD_READS = Script("cache.record_reads")
+LIST_EVICTABLE = Script("cache.list_evictable", rank=Rank.BULK)
+EVICT = Script("cache.evict", rank=Rank.BULK)
+RECORD_READS = Script("cache.record_reads", rank=Rank.BULK)
 
 PAGE_MIN, PAGE_MAX = 8, 256
 """How many members of one eviction index a call lists or evicts."""

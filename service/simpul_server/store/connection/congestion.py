@@ -34,6 +34,9 @@ class Rank(IntEnum):
     """A client releases, acknowledges or renews something. Refusing the call would cause more work."""
     BEGINNING = 2
     """A client wants something new. If the call is refused, the client can retry later."""
+    BULK = 3
+    """One of many calls of a request or task that goes to all partitions. Refusing it would leave the work half done,
+    so it is never held back. It takes no room in the window, or a few such requests would shut out all others."""
 
 
 class CongestionWindow:
@@ -77,6 +80,6 @@ class CongestionWindow:
         """How many calls Redis completes in this time if it is fully loaded. Otherwise there is no limit."""
         return self._per_s * seconds
 
-    def _room(self) -> tuple[int, int, int]:
+    def _room(self) -> tuple[int, int, int, int]:
         limit = self._calls_max
-        return limit, min(2 * self._size, limit), min(self._size, limit)
+        return limit, min(2 * self._size, limit), min(self._size, limit), limit

@@ -40,6 +40,7 @@ POLL_EVERY_S = 0.02
 WATCH_EVERY_S = 0.2
 
 _INCOMPLETE = object()
+_BULK = Rank.BULK  # faster than the attribute of an enum
 
 
 class _Held(NamedTuple):
@@ -104,6 +105,9 @@ class Multiplexer(asyncio.Protocol):
         blocked event loop does not make it old."""
         self._own: set[asyncio.Future[Any]] = set()
         """The node's own calls. They wait for as long as Redis replies at all."""
+        self._bulk: deque[int] = deque()
+        """The positions of bulk calls among all calls on this connection. Those that have their replies are removed
+        lazily."""
         self._first_sent_s: float | None = None
         """When a call was sent on the idle connection; None once it has its reply."""
         self._close_reason = "not connected yet"
@@ -116,6 +120,15 @@ class Multiplexer(asyncio.Protocol):
     def has_room(self, rank: Rank) -> bool:
         """Whether a call would certainly be sent now, and not held back."""
         return len(self._waiting) < self._window.room[rank] and not self._is_paused
+
+    def _is_window_full(self, rank: Rank) -> bool:
+        self._forget_finished_bulk()
+        in_flight = len(self._waiting)
+        return in_flight - len(self._bulk) >= self._window.room[rank] or in_flight >= self._in_flight_max
+
+    def _forget_finished_bulk(self) -> None:
+        while self._bulk and self._bulk[0] < self._replies:
+            self._bulk.popleft()
 
     def attach(self, transport: asyncio.Transport) -> None:
         """Take over a transport on which no reply is outstanding."""
@@ -130,7 +143,8 @@ class Multiplexer(asyncio.Protocol):
         if self._transport is None:
             raise StoreUnavailable(address=self._address, reason=self._close_reason)
         waiting = self._waiting
-        if len(waiting) >= self._window.room[rank] or (self._is_paused and self._is_buffer_full()):
+        is_full = len(waiting) >= self._window.room[rank] and self._is_window_full(rank)
+        if is_full or (self._is_paused and self._is_buffer_full()):
             return self._hold_back(packed, rank)
         if not waiting:
             self._progress_at = self._round_began_s = self._first_sent_s = self._loop.time()
@@ -148,6 +162,10 @@ class Multiplexer(asyncio.Protocol):
             future = self._loop.create_future()
             if not rank:
                 self._own.add(future)
+            elif rank is _BULK:
+                self._own.add(future)
+                self._forget_finished_bulk()
+                self._bulk.append(self._replies + len(waiting))
         waiting.append(future)
         return future
 
@@ -177,7 +195,7 @@ class Multiplexer(asyncio.Protocol):
             self._held_since_s = now_s
         held_max = self._window.capacity_in(self._held_s_max(now_s))
         if (
-            rank is Rank.OWN
+            rank in (Rank.OWN, Rank.BULK)
             or self.in_flight >= self._in_flight_max
             or len(held) >= held_max
             or (self._is_paused and self._is_buffer_full())
@@ -195,8 +213,8 @@ class Multiplexer(asyncio.Protocol):
 
     def _send_held(self) -> None:
         """Sends held calls while there is room."""
-        held, waiting = self._held, self._waiting
-        while held and not self._is_paused and len(waiting) < self._window.room[held[0].rank]:
+        held = self._held
+        while held and not self._is_paused and not self._is_window_full(held[0].rank):
             call = held.popleft()
             if not call.future.done():
                 self.send(call.packed, future=call.future)

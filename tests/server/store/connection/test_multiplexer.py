@@ -202,6 +202,15 @@ async def test_calls_that_end_something_and_the_nodes_own_go_before_those_that_b
         assert b"".join(received) == sent, "what was refused was not sent"
 
 
+async def test_bulk_calls_leave_the_window_to_other_clients() -> None:
+    async with connected(silence) as (shared, _):
+        bulk = [shared.send(call(number), Rank.BULK) for number in range(64)]
+        beginning = [shared.send(call(number), Rank.BEGINNING) for number in range(CALLS_MIN + 1)]
+        shared.close("enough")
+        errors = await asyncio.gather(*bulk, *beginning, return_exceptions=True)
+        assert [type(error) for error in errors] == [OutcomeUnknown] * (64 + CALLS_MIN) + [StoreUnavailable]
+
+
 async def test_a_call_that_was_held_back_when_the_connection_ended_changed_nothing() -> None:
     async with connected(silence) as (shared, _):
         futures = [shared.send(call(number), Rank.BEGINNING) for number in range(CALLS_MIN + 1)]
