@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Coroutine, Iterable
+from contextlib import closing
 from types import TracebackType
 from typing import Any, TypeVar
 
@@ -73,7 +74,8 @@ async def few_at_a_time(calls: Iterable[Coroutine[Any, Any, Value]], at_once_max
     semaphore = asyncio.Semaphore(at_once_max)
 
     async def limited(call: Coroutine[Any, Any, Value]) -> Value:
-        async with semaphore:
-            return await call
+        with closing(call):  # if it is cancelled before it begins, Python would warn that it was never awaited
+            async with semaphore:
+                return await call
 
     return await asyncio.gather(*(limited(call) for call in calls))
