@@ -8,9 +8,10 @@
 -- Messages with fewer ready ones before them are no backlog, and reserve nothing.
 local backlog_min = 100
 
--- What the record of a delivery, an entry in a sorted set, a reason, and a short result or error need. Each of them has the id.
-local function reserve_memory(messages, id)
-  redis.call("HSET", messages, reserve_field .. id, string.rep(" ", 300 + 2 * #id))
+-- A dead letter needs the record of its delivery, an entry in a sorted set, a reason and the start of an error. Each but the error
+-- has the id. A message that is kept as finished needs room for a short result, too.
+local function reserve_memory(messages, id, is_kept)
+  redis.call("HSET", messages, reserve_field .. id, string.rep(" ", (is_kept and 300 or 200) + 2 * #id))
 end
 
 -- A message that waits for its retry has used most of its reserve.

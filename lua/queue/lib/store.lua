@@ -179,7 +179,7 @@ local function store(queue, id, delay_ms, data, options, at, is_held)
   local length = not (is_held or is_delayed) and acquire_key_slot(queue, id, options.key)
     and make_ready(queue, id, options.priority)
   if queue.reserves and not (length and length <= backlog_min) then -- rare
-    reserve_memory(queue.messages, id)
+    reserve_memory(queue.messages, id, options.keep_ms or queue.config.keep_finished_ms)
   end
   return 1
 end

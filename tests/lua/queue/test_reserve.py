@@ -31,7 +31,13 @@ PUBLISHES: dict[str, Callable[..., object]] = {
 def test_message_behind_a_backlog_reserves_memory_if_the_node_asks(run: Runner, way: str, reserves: object) -> None:
     run.publish(*FIRST, reserves=reserves)
     PUBLISHES[way](run, reserves=reserves)
-    assert reserved(run) == ({"m": 302} if reserves else {})
+    assert reserved(run) == ({"m": 202} if reserves else {})
+
+
+def test_message_that_is_kept_reserves_room_for_a_result(run: Runner) -> None:
+    run.configure(topic="topic", request_id="", keep_finished_ms=60_000)
+    run.publish(*FIRST, "m", reserves=1)
+    assert reserved(run) == {"m": 302}
 
 
 ENDS: dict[str, Callable[[Runner], object]] = {
