@@ -8,12 +8,12 @@ from uuid import uuid4
 
 import pytest
 
-from simpul_server.limits import DRAIN_OUTCOME_KEEP_MS
 from tests.cluster.overload.test_nearly_full import MIB, used
 from tests.harness.redis_servers import ask
 from tests.harness.support import NodeProcess, RedisServer, cluster, wait_until
 
 ERROR = "ValueError: " + "é" * 200
+CONSUMER = "mail-worker-7d9f8c6b5d-x2k4q.production:12345"
 TRACEBACK = "t" * 2_000
 
 
@@ -42,11 +42,13 @@ def retry_later(node: NodeProcess, receipts: list[str]) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("end", "state"), [(succeed, "done"), (fail, "dead"), (retry_later, "delayed")])
+@pytest.mark.parametrize(
+    ("end", "state", "is_kept"), [(succeed, "done", True), (fail, "dead", False), (retry_later, "delayed", False)]
+)
 def test_draining_small_jobs_stays_below_maxmemory(
-    tmp_path: Path, server: RedisServer, end: Callable[[NodeProcess, list[str]], None], state: str
+    tmp_path: Path, server: RedisServer, end: Callable[[NodeProcess, list[str]], None], state: str, *, is_kept: bool
 ) -> None:
-    backlog = {"topic": "t", "messages": [{"data": 1, "keep_finished_ms": 600_000}] * 50}
+    backlog = {"topic": "t", "messages": [{"data": 1, **({"keep_finished_ms": 600_000} if is_kept else {})}] * 50}
     ids, peak = [], 0.0
     with cluster(tmp_path, server.url, nodes=1) as (node,):
         # The scripts are loaded by now. A refusal that comes and goes shows that the node knows the limit.
@@ -57,14 +59,14 @@ def test_draining_small_jobs_stays_below_maxmemory(
         while (response := node.post("/queue/publish", backlog)).status == 200:
             ids += response.json["ids"]
         assert len(ids) > 500
-        while messages := post(node, "consume", max=50)["messages"]:
+        while messages := post(node, "consume", max=50, consumer=CONSUMER)["messages"]:
             end(node, [message["receipt"] for message in messages])
             peak = max(peak, used(server))
         assert peak < 1
         assert {node.ok("/queue/find", topic="t", id=name)["state"] for name in (ids[0], ids[-1])} == {state}
 
 
-@pytest.mark.parametrize("percent", [50, 87, 93])
+@pytest.mark.parametrize("percent", [50, 87, 93, 97])
 def test_optional_data_is_dropped_by_the_share_of_memory(tmp_path: Path, server: RedisServer, percent: int) -> None:
     results = {"tiny": "r", "small": "r" * 1_000, "large": "r" * 2_000}
     ask(server, "SETRANGE", "filler", 20 * MIB, "x")  # so that the jobs do not change the share
@@ -75,15 +77,15 @@ def test_optional_data_is_dropped_by_the_share_of_memory(tmp_path: Path, server:
         ask(server, "CONFIG", "SET", "maxmemory", ask(server, "INFO", "memory")["used_memory"] * 100 // percent)
         wait_until(partial(accepts_publishes, node, percent == 50), "the node to poll the memory")
 
-        node.ok("/queue/ack", topic="t", receipts=receipts, results=list(results.values()), request_id="ack")
-        (outcome,) = ask(server, "KEYS", "*:outcome:ack") or [b"expired"]
-        assert (ask(server, "PTTL", outcome) <= DRAIN_OUTCOME_KEEP_MS) == (percent == 93)
+        batch_ack = {"topic": "t", "receipts": receipts, "results": list(results.values()), "request_id": "ack"}
+        assert node.ok("/queue/ack", **batch_ack)["ack"]
+        assert node.ok("/queue/ack", **batch_ack)["ack"], "a retry gets the first outcome at any share"
         ack = {"op": "queue.ack", "topic": "t", "receipt": grouped, "result": results["small"]}
         node.ok("/atomic", operations=[ack])
         fail(node, [failing])
 
         found = {name: node.ok("/queue/find", topic="t", id=name) for name in (*results, "grouped", "failing")}
         dropped = [name for name, job in found.items() if job.get("result_dropped")]
-        assert dropped == {50: [], 87: ["large"], 93: ["small", "large", "grouped"]}[percent]
+        assert dropped == {50: [], 87: ["large"]}.get(percent, ["small", "large", "grouped"])
         assert found["failing"].get("traceback") == (TRACEBACK if percent == 50 else None)
-        assert found["failing"]["error"] == (ERROR[:36] + "..." if percent == 93 else ERROR)
+        assert found["failing"]["error"] == {93: ERROR[:36] + "...", 97: "ValueError: ..."}.get(percent, ERROR)

@@ -257,7 +257,8 @@ def checked_result(field: str, result: msgspec.Raw | UnsetType) -> bytes:
 
 
 def _identity(queues: QueueContext, topic: Topic, request: AckRequest) -> RequestIdentity:
-    return queues.memory.drain_identity(topic.partition, identity_of("queue.ack", request, request.request_id))
+    identity = identity_of("queue.ack", request, request.request_id)
+    return queues.memory.drain_identity(topic.partition, identity, request.max if request.then else 0)
 
 
 def _count_acks(queues: QueueContext, topic: Topic, done: Acked | BatchAcked) -> Acked | BatchAcked:

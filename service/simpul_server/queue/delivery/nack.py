@@ -1,5 +1,6 @@
 """Reject a delivery (nack), which requeues its message."""
 
+from contextlib import suppress
 from functools import partial
 from typing import Annotated, Any, Literal
 
@@ -11,7 +12,7 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import StoreNearlyFull
-from simpul_server.limits import BODY_BYTES_MAX, NACK_ERROR_LENGTH_MAX, TINY_TEXT_BYTES_MAX, TRACEBACK_CHARS_MAX
+from simpul_server.limits import BODY_BYTES_MAX, NACK_ERROR_LENGTH_MAX, TRACEBACK_CHARS_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
@@ -107,13 +108,11 @@ async def call_with_failure(
     call, error_bytes = partial(queues.call_on_delivery, **arguments), _encoded(error)
     # Older scripts keep no traceback, and must still release the delivery.
     traceback_bytes = _encoded(traceback[-TRACEBACK_CHARS_MAX:]) if traceback and queues.supports_jobs else b""
-    if not traceback_bytes and len(error_bytes) <= TINY_TEXT_BYTES_MAX:
-        return await call(NACK, request, error=error_bytes)
-    try:
-        return await call(_NACK_AND_STORE, request, error=error_bytes, traceback=traceback_bytes)
-    except StoreNearlyFull:
-        partition = queues.topics.get(request.topic, request.subscription).partition
-        return await call(NACK, request, error=queues.memory.error_when_nearly_full(partition, error_bytes))
+    if traceback_bytes:
+        with suppress(StoreNearlyFull):
+            return await call(_NACK_AND_STORE, request, error=error_bytes, traceback=traceback_bytes)
+    partition = queues.topics.get(request.topic, request.subscription).partition
+    return await call(NACK, request, error=queues.memory.error_when_nearly_full(partition, error_bytes))
 
 
 def _encoded(text: str | UnsetType | None) -> bytes:

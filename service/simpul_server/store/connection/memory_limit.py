@@ -66,6 +66,8 @@ class MemoryLimit:
         self.points_above: float | None = None
         """Percentage points by which memory use was above the limit at the last poll: negative below it, None without
         `maxmemory`."""
+        self.free_bytes = math.inf
+        """The memory that was free at the last poll, but at least a hundredth of `maxmemory`."""
         self.excess_bytes = 0.0
         """How many bytes eviction should free; 0 if it need not run."""
         self.is_eviction_near = False
@@ -126,6 +128,7 @@ class MemoryLimit:
             self._update(used, maxmemory)
         else:
             self._left = self._until_refresh = self._evictable_room = self._evictable_share = math.inf
+            self.free_bytes = math.inf
             self.points_above, self.excess_bytes, self.is_eviction_near = None, 0.0, False
         self.on_update()
 
@@ -137,6 +140,7 @@ class MemoryLimit:
         self._evictable_share = (self._percent_max * point - used) / _WRITING_NODES
         self._until_refresh = maxmemory * _REFRESH_EVERY
         self.points_above = 100 * used / maxmemory - self._percent_max
+        self.free_bytes = max(maxmemory - used, point)
         evicts_from = self._evicts_percent * point
         self.is_eviction_near = used >= evicts_from / 2
         self.excess_bytes = used - evicts_from + EVICTED_POINTS * point if used > evicts_from else 0.0

@@ -76,6 +76,7 @@ class Scripts:
         self._links = primaries.table
         self._fences = fences
         self._cluster = ClusterValues(keys, outcome_keep_ms)
+        self.outcome_keep_ms = outcome_keep_ms
         self._active: Mapping[str, LuaScript] = {}
         self._commands: dict[str, Commands] = {}
         self._fence = b""
