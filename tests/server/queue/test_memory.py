@@ -28,7 +28,7 @@ def test_outcomes_are_kept_as_long_as_they_fit_at_their_rate(
     monkeypatch: pytest.MonkeyPatch, percent: int, per_s: int, deliveries: int, expected_s: float
 ) -> None:
     limit = MemoryLimit(85, lambda: None)
-    limit.heard(b"used_memory:%d\r\nmaxmemory:%d\r\n" % (GB * percent // 100, GB))
+    limit.update(b"used_memory:%d\r\nmaxmemory:%d\r\n" % (GB * percent // 100, GB))
     scripts: Any = SimpleNamespace(memory_limit=lambda _: limit, outcome_keep_ms=KEEP_MS)
     queue_memory, partition = memory.QueueMemory(scripts), Keys("test").partitions[0]
     times = [number / per_s for number in range(5 * per_s)]
