@@ -19,9 +19,9 @@ from typing import NamedTuple
 from simpul import Simpul, SimpulError
 
 from simpul_server.decisions.recovery.leases import RELEASES_REMEMBERED_MAX
-from tests.chaos.proxy import Proxy, ProxyThread
 from tests.cluster.raft_cluster import complete_replicas, leader_of
 from tests.cluster.traffic import consume_all
+from tests.harness.proxy import Proxy, ProxyThread
 from tests.harness.redis_servers import SERVICE, Watched, ask, watched
 from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, RedisServer, cluster, wait_until
 

@@ -25,10 +25,10 @@ from rich.table import Table
 
 from tests.chaos.nemeses import data_loss, nodes, redis_connections, redis_without_loss
 from tests.chaos.nemeses.registry import Fault
-from tests.chaos.proxy import FROM_TARGET, Proxy, ProxyThread
 from tests.chaos.world import Setup, World, wait_until_ready, world
 from tests.client.lock.held_and_wanted import TOLD_BY, Trial, hold_while
 from tests.cluster.raft_cluster import joined, kill, pause, resume
+from tests.harness.proxy import FROM_TARGET, Proxy, ProxyThread
 
 LOCKS = 40
 """Of one round."""

@@ -8,8 +8,8 @@ import pytest
 from simpul import AsyncSimpul, LockLost, Simpul
 from simpul.common import clock
 
-from tests.chaos.proxy import Proxy, ProxyThread
 from tests.client.lock.held_and_wanted import TOLD_BY, Trial, hold_while
+from tests.harness.proxy import Proxy, ProxyThread
 from tests.harness.support import NodeProcess, RedisServer
 
 TTL_S = 4.0

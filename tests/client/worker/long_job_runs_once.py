@@ -17,7 +17,7 @@ from rich.progress import track
 from simpul import AsyncSimpul
 from simpul.aio.topic import AsyncMessage
 
-from tests.chaos.proxy import Proxy, ProxyThread
+from tests.harness.proxy import Proxy, ProxyThread
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, cluster, redis_server, wait_until
 
 PARTS = 100

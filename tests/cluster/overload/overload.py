@@ -10,7 +10,7 @@ from typing import NamedTuple
 
 import hiredis
 
-from tests.chaos.proxy import ProxyThread
+from tests.harness.proxy import ProxyThread
 from tests.harness.support import RedisServer
 
 _PING = b"PING\r\n"
