@@ -1,7 +1,8 @@
-"""TCP proxies whose target and manners can be changed while connections are open.
+"""A TCP proxy that injects network faults between real processes: resets, delays, partitions and lost responses.
 
-All of them run on one thread with a loop of its own, so that they go on while a test blocks. A proxy stands before
-Redis or a node under an address that stays the same; its methods may be called from any thread.
+It stands before Redis or a node at a stable address, and its methods may be called from any thread. Proxies run on a
+thread with its own event loop, so they keep forwarding while a test blocks. Use this one unless you must edit INFO
+(`redis_proxy`) or hold, drop and duplicate single replies (`tests/server/cache/near/redis_proxy.py`).
 """
 
 from __future__ import annotations
@@ -64,7 +65,8 @@ class Proxy:
 
     def __init__(self, thread: ProxyThread, target_port: int) -> None:
         self._thread = thread
-        self._target_port = target_port
+        self.target_port = target_port
+        """New connections go there. Setting it leaves the open ones alone, unlike `retarget`."""
         self._refusing = False
         self._delay_s = 0.0
         self._mute: set[str] = set()
@@ -84,12 +86,12 @@ class Proxy:
 
     def retarget(self, port: int) -> None:
         """Another server from now on; connections to the old one end, as when an address moves."""
-        self._target_port = port
+        self.target_port = port
         self.drop()
 
-    def drop(self) -> None:
-        """Reset every open connection; new ones are taken."""
-        self._thread.call(self._drop())
+    def drop(self, *, links: bool = True, subscriptions: bool = True) -> None:
+        """Reset the open connections; new ones are accepted. `links` are those that have not subscribed."""
+        self._thread.call(self._drop(links, subscriptions))
 
     def refuse(self) -> None:
         """Reset every open connection, and every new one."""
@@ -125,16 +127,15 @@ class Proxy:
         if spoilt:
             self.drop()
 
-    async def _drop(self) -> None:
-        self._end_connections()
+    async def _drop(self, links: bool, subscriptions: bool) -> None:
+        for connection in list(self._open):
+            if subscriptions if connection.has_subscribed else links:
+                connection.abort()
 
     def close(self) -> None:
         """Listen no more, and end every connection. To be called on the loop of the proxies."""
         self._thread.loop.remove_reader(self._listener)
         self._listener.close()
-        self._end_connections()
-
-    def _end_connections(self) -> None:
         for connection in list(self._open):
             connection.abort()
 
@@ -159,7 +160,11 @@ class Proxy:
             return
         connection = _Connection(self, client)
         self._open.add(connection)
-        connection.begin(self._target_port, self._open.discard)
+        connection.begin(self.target_port, self._open.discard)
+
+    async def edit_reply(self, chunk: bytes, rest: asyncio.StreamReader) -> bytes:
+        """Return what the client gets for a chunk from the target. A subclass may read more from `rest`."""
+        return chunk
 
     async def pump(self, connection: _Connection, direction: str, source: asyncio.StreamReader, to: Any) -> None:
         while chunk := await source.read(CHUNK_BYTES):
@@ -171,7 +176,7 @@ class Proxy:
             if self._delay_s:
                 await asyncio.sleep(self._delay_s)
             if direction not in self._mute:
-                to.write(chunk)
+                to.write(await self.edit_reply(chunk, source) if direction == FROM_TARGET else chunk)
                 await to.drain()
         to.close()
 

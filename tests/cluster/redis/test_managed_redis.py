@@ -50,10 +50,9 @@ def test_a_lost_grant_is_not_given_again_by_another_node_where_no_id_changes(tmp
         older = stack.enter_context(redis_server(tmp_path / "older"))
         lock = {"resource": "r", "timeout": 0}
         wait_until(lambda: first.post("/lock/acquire", {**lock, "owner": "a"}).status == 200, "the grant")
-        proxies[0].close()  # the node that knows of the grant cannot look for it
+        proxies[0].refuse()  # the node that knows of the grant cannot look for it
         for proxy in proxies[1:]:
-            proxy.target = older
-            proxy.cut()
+            proxy.retarget(older.port)
 
         def answer():
             got = second.post("/lock/acquire", {**lock, "owner": "b"})
@@ -111,7 +110,7 @@ def test_link_and_subscription_move_together_when_the_address_leads_to_another_s
         proxied(server) as proxy,
         cluster(tmp_path, proxy.url, nodes=1),
     ):
-        proxy.target = other
-        proxy.cut(**{stays: False})
+        proxy.target_port = other.port
+        proxy.drop(**{stays: False})
         wait_until(lambda: other.kept_client().pubsub_channels("*wake*"), "the subscription to move")
         wait_until(lambda: (clients(server), clients(other)) == (set(), {"simpul-n1", "simpul-n1-sub"}), "both to move")

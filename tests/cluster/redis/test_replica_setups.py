@@ -99,7 +99,7 @@ def test_promoting_a_replica_with_priority_0_is_reported_as_a_possible_loss(tmp_
     ):
         wait_until(lambda: "replica_excluded" in risks(node), "the backup to be left out")
         ok(node.post("/lock/acquire", {"resource": "held", "owner": "alice", "ttl_ms": 600_000}))
-        endpoint.target = backup
+        endpoint.target_port = backup.port
         primary.kill()
         ask(backup, "REPLICAOF", "NO", "ONE")
         wait_until(lambda: node.get("/readyz").json.get("data_losses"), "the report")
