@@ -1,18 +1,17 @@
-"""The queues and caches of a node over a real server, without the rest of the node.
+"""The queue and cache operations of one node on a real Redis, without HTTP, Raft or a fence that moves.
 
-The scripts, and all that calls them, are the real ones. Only the connection is not: it waits for the reply, so nothing
-else runs during a call. A test takes milliseconds, and decides between which two calls something happens.
+The scripts and their callers are real. The connection blocks, so a test takes milliseconds and decides between which
+two calls something happens. Use it first for a rule of queues or caches. For locks use
+`tests/server/lock/operations/nodes.py`, and for what HTTP adds `tests/server/http/loop_node.py`.
 """
 
 import asyncio
 import itertools
-import socket
 from collections.abc import Callable
 from inspect import iscoroutinefunction
 from types import SimpleNamespace
 from typing import Any, cast
 
-import hiredis
 import msgspec
 import pytest
 
@@ -35,7 +34,7 @@ from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.scripts.script_call import Place, Request, Script
 from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.topology.primaries import Primaries
-from tests.harness.support import DEADLINE_S
+from tests.harness.blocking_redis import BlockingRedis
 
 _PACKAGES = ("simpul_server.queue", "simpul_server.cache")
 _API: dict[str, Declared] = {one.path: one for package in _PACKAGES for one in operations_in(package)}
@@ -47,7 +46,7 @@ _INSTALL = Script("fence.install")
 _numbers = itertools.count(1)
 
 
-class DirectLink:
+class DirectLink(BlockingRedis):
     """Stands for Link."""
 
     address = "directly"
@@ -55,17 +54,14 @@ class DirectLink:
     incarnation = SimpleNamespace(run_id="1")
 
     def __init__(self, port: int) -> None:
-        self.port = port
-        self._socket = socket.create_connection(("127.0.0.1", port), timeout=DEADLINE_S)
-        self._reader = hiredis.Reader()
+        super().__init__(port)
         self.memory = SimpleNamespace(refusal=None, take=lambda _: None, points_above=None)
         self.sent = b""
         """The last call of a script."""
 
     async def send(self, packed: bytes, *_: Any) -> Any:
         self.sent = packed
-        self._socket.sendall(packed)
-        return self.read()
+        return self.ask_packed(packed)
 
     def flush(self) -> None:
         return
@@ -73,23 +69,11 @@ class DirectLink:
     async def execute(self, *command: Any) -> Any:
         return self.ask(*command)
 
-    def ask(self, *command: Any) -> Any:
-        self._socket.sendall(hiredis.pack_command(command))
-        return self.read()
-
-    def read(self) -> Any:
-        while (reply := self._reader.gets()) is False:
-            self._reader.feed(self._socket.recv(1 << 16))
-        return reply
-
-    def close(self) -> None:
-        self._socket.close()
-
 
 class DirectSubscriber:
     """Stands for Subscriber. A message is handed over when the test says so."""
 
-    def __init__(self, link: DirectLink) -> None:
+    def __init__(self, link: BlockingRedis) -> None:
         self._link = link
         self._handlers: dict[bytes, tuple[Callable[[bytes], None], Callable[[bool], None]]] = {}
 
@@ -166,7 +150,7 @@ class DirectNode:
         self.queues = QueueContext(self.scripts, self.keys, waiting, rates, lambda _: self.owner)
         self.near = NearCache(entries_max=100, bytes_max=100_000, bound_ms=60_000)
         names = KeyNames(self.scripts, self.keys, self.scripts.primaries)
-        self.subscriber = DirectSubscriber(DirectLink(link.port))
+        self.subscriber = DirectSubscriber(BlockingRedis(link.port))
         self.subscriber.subscribe(waiting.channel, waiting.on_message)
         self.turned_away = 0
         """Readers that could not wait for a value, because too many others do."""

@@ -1,12 +1,13 @@
-"""Redis as the cluster fences it: the real scripts on a real server, and a connection that a test can break.
+"""The two dependencies of the control plane: a real Redis whose connection a test can break, and a log without Raft.
 
+Use it for one component of `decisions/` that reads or installs fences, or that proposes commands. `Log` commits each
+command at once; if elections or a lost majority matter, use `raft_members`. No client operation runs here.
 Two primaries may share the server: each has half of the partitions.
 """
 
 from __future__ import annotations
 
 import itertools
-import socket
 from collections.abc import Callable, Iterable, Sequence
 from types import SimpleNamespace
 from typing import Any
@@ -22,19 +23,18 @@ from simpul_server.keys import COUNTER_BITS, PARTITIONS, Keys, Partition
 from simpul_server.runtime.clock import wall_s
 from simpul_server.store.connection.incarnation import Incarnation
 from simpul_server.store.lua_build.bundle import pack, shipped
+from tests.harness.blocking_redis import BlockingRedis
 from tests.harness.small_script_set import small_set
-from tests.harness.support import DEADLINE_S
 
 _numbers = itertools.count(1)
 SET = small_set(1)
 
 
-class Primary:
+class Primary(BlockingRedis):
     """Stands for Link. Each call is answered at once."""
 
     def __init__(self, port: int, name: str) -> None:
-        self._socket = socket.create_connection(("127.0.0.1", port), timeout=DEADLINE_S)
-        self._reader = hiredis.Reader()
+        super().__init__(port)
         self.address = name
         self.incarnation: Incarnation | None = Incarnation(
             f"run of {name}", f"data of {name}", "", "master", "9", False
@@ -87,12 +87,6 @@ class Primary:
     async def execute_all(self, calls: Iterable[Sequence[Any]]) -> list[Any]:
         return [await self.execute(*call) for call in calls]
 
-    def ask(self, *command: Any) -> Any:
-        self._socket.sendall(hiredis.pack_command(command))
-        while (reply := self._reader.gets()) is False:
-            self._reader.feed(self._socket.recv(1 << 16))
-        return reply
-
     def wait_for(self, replicas: tuple[str, ...], minimum: int) -> None:
         assert (replicas, minimum) == ((), 0), "it has no replicas"
 
@@ -104,9 +98,6 @@ class Primary:
 
     def doubt_rights(self) -> None:
         self.has_doubtful_rights = True
-
-    def close(self) -> None:
-        self._socket.close()
 
 
 _NAMES = {script.sha: name for name, script in shipped().scripts.items() if name.startswith("fence.")}

@@ -1,4 +1,9 @@
-"""The members of a cluster in one process: real Raft with the cluster's decisions, and messages without sockets."""
+"""Real Raft runners with the decision state machine in one process, without sockets, Redis or background tasks.
+
+Use it for one component, such as proposals or the reconciler, that the test builds on a real leader. The test itself
+supplies registrations and reports. For what a member does on its own, use `wired_members`; if Raft does not matter,
+`fenced_redis.Log`.
+"""
 
 import asyncio
 from collections.abc import Callable

@@ -1,4 +1,8 @@
-"""Members as nodes have them, in one process: what one sends reaches the handlers of the other, without sockets."""
+"""The production `Member` of several nodes in one process. Peer requests reach the real handlers without sockets.
+
+Use it for what a member does on its own: founding, joining, restarting from its disk, and noticing its removal.
+`raft_members` has Raft alone, which leaves the test in control of what is proposed. Neither has a Redis.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""A node inside of this process, so that a test can look into its loop and speak to it in two ways."""
+"""A whole node on a thread of the test's process, with real sockets and real time.
+
+Use it for the HTTP tier, or to patch or inspect a running node. For the rules of an operation
+`tests/harness/direct_node.py` is cheaper. To kill or restart nodes, use the processes of `tests/harness/support.py`.
+"""
 
 import asyncio
 import contextlib

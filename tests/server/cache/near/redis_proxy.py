@@ -1,7 +1,7 @@
-"""A way to Redis on which single answers and messages can be held back, dropped and doubled, and connections killed.
+"""A Redis proxy that holds, drops and duplicates single replies and pub/sub messages.
 
-It runs on the loop of the test, and tells the node's two kinds of connection apart: the one that subscribes carries
-messages, all others carry calls.
+Use it to script a race step by step: it parses RESP and runs on the test's event loop. For faults of whole connections
+use `tests/harness/proxy.py`. A connection that subscribes carries MESSAGES, and the others carry CALLS.
 """
 
 from __future__ import annotations

@@ -1,7 +1,8 @@
-"""The locks of several nodes in one process: the real scripts in a real Valkey, on the time of the event loop.
+"""The lock operations of several nodes in one process, on virtual time, with a real Valkey whose clock follows it.
 
-Only the connections are not real. A call is answered before anything else runs, so a test decides between which two
-calls something happens.
+Use it for a rule of locks: waits, expiry, and holds after a data loss. A call returns before anything else runs, so a
+test decides between which two calls something happens. Unlike `tests/harness/direct_node.py` it needs Linux and a C
+compiler. The test plays the leader; for whole nodes on virtual time use `tests/simulator/timed.py`.
 """
 
 from __future__ import annotations
