@@ -1,27 +1,15 @@
-"""A job that takes longer than its message is hidden for, while Redis fails over to a replica.
+"""A job that outlasts its visibility timeout while Redis fails over to a replica."""
 
-    python -m tests.client.worker.long_job_runs_once --visibility 30 --times 20
-
-has a job of ten minutes with a visibility of 30 s, and fails if it was begun a second time.
-"""
-
-import argparse
 import asyncio
 import contextlib
-import sys
-import tempfile
 from collections.abc import AsyncIterator, Callable, Iterator
 from pathlib import Path
 
-from rich.progress import track
 from simpul import AsyncSimpul
 from simpul.aio.topic import AsyncMessage
 
 from tests.harness.proxy import Proxy, ProxyThread
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, cluster, redis_server, wait_until
-
-PARTS = 100
-"""Of the job, for the progress bar."""
 
 
 @contextlib.asynccontextmanager
@@ -65,8 +53,8 @@ def _is_in_step(replica: RedisServer) -> bool:
         return bool(client.info("replication").get("master_link_status") == "up")
 
 
-async def attempts(url: str, fail_over: Callable[[], None], visibility_s: float, parts: Iterator[float]) -> list[int]:
-    """Which deliveries of one message began. Its job sleeps for each of `parts`; after the first Redis fails over."""
+async def attempts(url: str, fail_over: Callable[[], None], visibility_s: float, job_s: float) -> list[int]:
+    """Which deliveries of one message began. Redis fails over as its job begins, which goes on for `job_s`."""
     begun: list[int] = []
     async with AsyncSimpul(url) as sp:
         topic, has_begun, is_over = sp.topic("jobs"), asyncio.Event(), asyncio.Event()
@@ -80,31 +68,13 @@ async def attempts(url: str, fail_over: Callable[[], None], visibility_s: float,
         await topic.publish("long")
         async with working(sp):
             await has_begun.wait()
-            await asyncio.sleep(next(parts))
             await asyncio.to_thread(fail_over)
-            for part_s in parts:
-                await asyncio.sleep(part_s)
+            await asyncio.sleep(job_s)
             is_over.set()
         assert await topic.peek("ready") == await topic.peek("inflight") == []
     return begun
 
 
-def run(folder: Path, visibility_s: float, parts: Iterator[float]) -> list[int]:
+def run(folder: Path, visibility_s: float, job_s: float) -> list[int]:
     with redis_that_fails_over(folder) as (redis_url, fail_over), cluster(folder, redis_url, nodes=1) as nodes:
-        return asyncio.run(attempts(nodes[0].url, fail_over, visibility_s, parts))
-
-
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--visibility", type=float, default=3.0, help="seconds")
-    parser.add_argument("--times", type=float, default=20.0, help="how many times as long the job takes")
-    options = parser.parse_args()
-    part_s = options.visibility * options.times / PARTS
-    with tempfile.TemporaryDirectory() as folder:
-        begun = run(Path(folder), options.visibility, iter(track([part_s] * PARTS, "the job")))
-    print(f"A job of {part_s * PARTS:g} s with a visibility of {options.visibility:g} s began {len(begun)} time(s).")
-    return 0 if begun == [1] else 1
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+        return asyncio.run(attempts(nodes[0].url, fail_over, visibility_s, job_s))

@@ -168,9 +168,8 @@ async def has_handled_all(topic: AsyncTopic) -> bool:
 
 
 def test_a_job_runs_once_though_it_outlasts_its_visibility_and_redis_fails_over(tmp_path: Path) -> None:
-    """`python -m tests.client.worker.long_job_runs_once` has one that takes 20 times as long as its visibility."""
     visibility_s = 4.0
-    assert long_job_runs_once.run(tmp_path, visibility_s, iter((0, 1.5 * visibility_s))) == [1]
+    assert long_job_runs_once.run(tmp_path, visibility_s, job_s=1.5 * visibility_s) == [1]
 
 
 def test_a_busy_process_that_is_asked_to_end_loses_and_repeats_nothing(
