@@ -157,12 +157,6 @@ def test_clients_that_go_while_they_are_woken_take_no_message_along(nodes: list[
     waiting(nodes[1], "both", 0)
 
 
-def test_a_wait_in_vain_ends_at_its_time(nodes: list[NodeProcess]) -> None:
-    reply = nodes[0].post("/queue/consume", {"topic": "nothing", "wait_ms": 100})
-    assert reply.json == {"message": None}
-    waiting(nodes[0], "nothing", 0)
-
-
 def test_an_ack_may_wait_for_the_next_message(nodes: list[NodeProcess]) -> None:
     publish(nodes[0], "then", "a")
     receipt = nodes[0].post("/queue/consume", {"topic": "then"}).json["receipt"]

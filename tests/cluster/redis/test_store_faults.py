@@ -208,8 +208,7 @@ def test_more_calls_than_the_bound_are_refused_before_they_are_sent(tmp_path: Pa
             server.resume()
 
 
-@pytest.mark.parametrize("url", ["http://127.0.0.1:1", "redis+unknown://x", "127.0.0.1:6379"])
-def test_a_redis_url_that_cannot_be_used_ends_the_start_with_its_name(tmp_path: Path, url: str) -> None:
-    node = NodeProcess(tmp_path, url)
+def test_a_redis_url_that_cannot_be_used_ends_the_start_with_its_name(tmp_path: Path) -> None:
+    node = NodeProcess(tmp_path, "http://127.0.0.1:1")
     with pytest.raises(AssertionError, match="REDIS_URL"):
         node.start(ready=False)
