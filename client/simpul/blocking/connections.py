@@ -7,13 +7,13 @@ import ssl
 import sys
 from collections import defaultdict, deque
 from collections.abc import Mapping
-from contextlib import nullcontext
+from functools import lru_cache
 from http.client import HTTPConnection, HTTPException, HTTPSConnection, RemoteDisconnected
 from urllib.parse import urlsplit
 from weakref import finalize
 
 from simpul.blocking.silent_nodes import SilentNodes
-from simpul.blocking.wire import read, write
+from simpul.blocking.wire import RequestWriter, read
 from simpul.transport.call import Call
 from simpul.transport.nodes import Headers
 from simpul.transport.response_errors import ConnectionFailed
@@ -27,7 +27,7 @@ _Idle = defaultdict[str, deque[HTTPConnection]]
 
 class Connections:
     def __init__(self, headers: Headers, tls: ssl.SSLContext | None) -> None:
-        self._headers = headers
+        self._writer_for = lru_cache(lambda url: RequestWriter(url, headers.of(url)))
         self._tls = tls
         self._idle: _Idle = defaultdict(deque)
         self._silent_nodes = SilentNodes(self._is_alive)
@@ -53,10 +53,15 @@ class Connections:
             if not is_reused:
                 connection.connect()
             was_sent = True
-            connection.sock.settimeout(response_timeout_s)
-            write(connection.sock, url, call, {**self._headers.of(url), **headers})
-            with self._silent_nodes.watch(url, connection.sock) if is_watched(call) else nullcontext():
-                response = read(connection.sock)
+            sock = connection.sock
+            if sock.gettimeout() != response_timeout_s:  # setting it is a system call
+                sock.settimeout(response_timeout_s)
+            self._writer_for(url).write(sock, call, headers)
+            if is_watched(call):
+                with self._silent_nodes.watch(url, sock):
+                    response = read(sock)
+            else:
+                response = read(sock)
         except (OSError, HTTPException) as error:
             connection.close()
             _close_all(self._idle[url])
