@@ -132,5 +132,5 @@ def measure(stage: Stage) -> Iterator[str]:
     for kind in KINDS[-2:] if stage.options.quick else KINDS:  # each kind starts two clusters
         with Stage(stage.options) as own:
             rows += rows_of(own, kind)
-    yield table(["", "CPU µs", "of that with a tenth", "bytes for each, nodes", "Redis"], rows)
-    yield table(["ms", "answer", "longest script"], [dead_letters(stage)])
+    yield table(["", "CPU µs", "ratio to a tenth the size", "bytes for each, nodes", "Redis"], rows)
+    yield table(["ms", "response", "longest script"], [dead_letters(stage)])

@@ -319,7 +319,7 @@ DIFFERENCES: dict[str, tuple[Scenario, list[Any]]] = {
     "a timeout above a year": (long_timeout, [MISSING, 3, 1]),
     "`incr_version`": (timeout_of_a_new_version, [MISSING, False, True]),
     "`touch(key, None)` of a key without a timeout": (touch_without_timeout, [False, False, True]),
-    "`incr` of a value that is no number": (incr_of_text, ["ResponseError", "TypeError", "TypeError"]),
+    "`incr` of a value that is not a number": (incr_of_text, ["ResponseError", "TypeError", "TypeError"]),
     "`incr` above 53 bits": (large_counter, [(12, 12), (1, 12), (12, 12)]),
     "return values": (return_values, [(None, [], None, True), (True, None, 1, None), (True, [], 1, None)]),
     "a key above 400 bytes, or with unprintable characters": (long_key_and_pattern, [MISSING, (1, 0, 1), (0, 0, None)]),

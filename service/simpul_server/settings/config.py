@@ -1,7 +1,6 @@
 """A node's settings. They are read once from the environment, checked, and never changed while the node runs.
 
-Names without the SIMPUL_ prefix come from the original service with the same API, so deployments for that service also
-start this one.
+Names without the SIMPUL_ prefix are kept for compatibility with existing deployments.
 """
 
 import os
