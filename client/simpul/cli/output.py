@@ -3,24 +3,18 @@
 from __future__ import annotations
 
 import json
-import re
 import sys
 from typing import Any
 
 import click
 import msgspec
 
-_CONTROL = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]")
-"""Control characters other than tab and line feed, and the characters that reorder text."""
+from simpul.common.terminal_text import CONTROL, escaped
 
 
 def echo(text: object, *, err: bool = False) -> None:
     """Print text for people, with its control characters escaped."""
     click.echo(escaped(str(text)), err=err)
-
-
-def escaped(text: str) -> str:
-    return _CONTROL.sub(lambda found: ascii(found[0])[1:-1], text.replace("\r\n", "\n"))
 
 
 def echo_data(value: Any) -> None:
@@ -39,7 +33,7 @@ def as_line(value: Any) -> str:
 def compact(value: Any) -> str:
     """The value as JSON on one line. A `msgspec.Raw` keeps the digits of its numbers."""
     text = msgspec.json.format(msgspec.json.encode(value), indent=-1).decode()
-    return _CONTROL.sub(lambda found: f"\\u{ord(found[0]):04x}", text)
+    return CONTROL.sub(lambda found: f"\\u{ord(found[0]):04x}", text)
 
 
 def one_line(text: str) -> str:

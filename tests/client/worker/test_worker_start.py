@@ -1,4 +1,4 @@
-"""A worker whose child processes cannot start."""
+"""The start of a worker: child processes that fail, and the log that it sets up."""
 
 import subprocess
 import sys
@@ -36,3 +36,20 @@ def test_worker_exits_with_an_error_if_no_child_ever_starts(
     assert done.returncode == 1
     assert "name 'prepared' is not defined" in done.stderr
     assert done.stderr.splitlines()[-1].startswith("ChildProcessError: No child process of the worker has started")
+
+
+LOGGING = """
+import logging
+from simpul import Simpul
+from simpul.worker.loading import Program
+
+sp = Simpul()
+sp.task("unused")(len)
+Program("__main__:sp", log_level="INFO").load()
+logging.getLogger("simpul").error("unknown task %s", "\\x1b[2J", exc_info=ValueError("\\x9b2J\\r"))
+"""
+
+
+def test_the_log_of_a_worker_escapes_control_characters() -> None:
+    log = subprocess.check_output([sys.executable, "-c", LOGGING], stderr=subprocess.STDOUT)
+    assert log.endswith(b"unknown task \\x1b[2J\nValueError: \\x9b2J\\r\n")
