@@ -11,7 +11,7 @@ import threading
 import traceback
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping
-from contextvars import copy_context
+from contextvars import Context, copy_context
 from functools import partial
 from queue import Empty, SimpleQueue
 from typing import Protocol
@@ -126,7 +126,7 @@ class Threads:
     def __init__(self, worker: RegisteredWorker, owner: Owner) -> None:
         self.concurrency = worker.options.concurrency
         self._worker = worker
-        self._context = copy_context()
+        self._context = _context_for_threads()
         self._owner = owner
         self._loop = asyncio.get_running_loop()
         self._waiting: SimpleQueue[Attempt | None] = SimpleQueue()
@@ -192,3 +192,14 @@ class Threads:
         self._is_woken = False
         while self._ended:
             self._owner.handled(*self._ended.popleft())
+
+
+def _context_for_threads() -> Context:
+    """A copy of the current context without Django's thread-local state, such as its cache connections. With asgiref
+    3.9, all threads that inherit those variables would share the same objects.
+    """
+    context = Context()
+    for variable, value in copy_context().items():
+        if variable.name != "asgiref.local":
+            context.run(variable.set, value)
+    return context

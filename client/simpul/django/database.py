@@ -24,14 +24,15 @@ class JobConnections:
 
     async def __aenter__(self) -> None:
         """As in an ASGI request, the job's queries get their own thread, so no other job shares its connections."""
-        await self._own_thread.__aenter__()  # type: ignore[no-untyped-call]
+        if not _is_in_test():
+            await self._own_thread.__aenter__()  # type: ignore[no-untyped-call]
 
     async def __aexit__(self, *error: object) -> None:
-        try:
-            if not _is_in_test():
+        if not _is_in_test():
+            try:
                 await sync_to_async(connections.close_all)()
-        finally:
-            await self._own_thread.__aexit__(*error)  # type: ignore[no-untyped-call]
+            finally:
+                await self._own_thread.__aexit__(*error)  # type: ignore[no-untyped-call]
 
 
 def _close_old_connections() -> None:

@@ -58,3 +58,28 @@ def test_jobs_run_inside_the_hooks_in_a_fresh_context_and_dead_letters_reach_sen
         assert "killed by SIGKILL" in exceptions_of[extra[0]][-1]["value"]
     if mode == "drain":
         assert (exceptions_of[extra[0]][-1]["type"], extra[0].status().attempts) == ("UnknownTask", 1)
+
+
+THREAD_LOCAL = """
+import contextvars, os, signal, sys
+from simpul import Simpul
+
+# With asgiref 3.9, every thread that inherits the variable of a `Local` shares its data.
+variables = [contextvars.ContextVar(name, default=None) for name in ("tenant", "asgiref.local")]
+for variable in variables:
+    variable.set("start")
+sp = Simpul(sys.argv[1])
+
+@sp.task(sys.argv[2])
+def show():
+    print(*(variable.get() for variable in variables))
+    os.kill(os.getpid(), signal.SIGTERM)
+
+show.enqueue()
+sp.run_workers()
+"""
+
+
+def test_threads_of_a_worker_do_not_share_the_thread_locals_of_django(urls: list[str], name) -> None:
+    command = [sys.executable, "-c", THREAD_LOCAL, urls[0], name()]
+    assert subprocess.check_output(command, text=True, timeout=DEADLINE_S) == "start None\n"
