@@ -105,6 +105,24 @@ def test_children_run_tasks_whatever_manage_py_prepares(
         assert jobs[1].status().attempts == 2
 
 
+LAUNCHER = """
+import os
+from django.core.management import execute_from_command_line
+
+os.environ["DJANGO_SETTINGS_MODULE"] = "shop.settings"
+print("started", file=open("starts", "a"), flush=True)
+execute_from_command_line(["manage.py", "simpul_worker", "--processes", "1"])
+"""
+
+
+def test_children_do_not_rerun_a_program_that_starts_the_worker_itself(tmp_path: Path, nodes: str) -> None:
+    project = create_project(tmp_path)
+    (project / "launch.py").write_text(LAUNCHER)
+    with Simpul(nodes) as sp, worker(project, nodes, "launch.py"):
+        assert sp.enqueue("django:default", "shop.tasks.send_receipt", [1], keep=60).result(START_MOST_S)
+    assert (project / "starts").read_text() == "started\n"
+
+
 @pytest.fixture
 def postgres_port() -> Iterator[int]:
     initdb = shutil.which("initdb") or next(Path("/usr/lib/postgresql").glob("*/bin/initdb"), None)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import sys
 from argparse import ArgumentParser, ArgumentTypeError
 from typing import Any
 
@@ -15,6 +16,12 @@ from simpul.django.tasks import SimpulBackend
 
 class Command(BaseCommand):
     help = "Runs the tasks of a SimpulBackend until SIGTERM or Ctrl-C, and then finishes those that have begun."
+    _is_whole_program = False
+    """False if other code starts this command. What else that code does must not be repeated by child processes."""
+
+    def run_from_argv(self, argv: list[str]) -> None:
+        self._is_whole_program = argv[1] in sys.orig_argv
+        super().run_from_argv(argv)
 
     def add_arguments(self, parser: ArgumentParser) -> None:
         parser.add_argument("--backend", default="default", help="The name in TASKS.")
@@ -55,8 +62,7 @@ class Command(BaseCommand):
                 backend,
                 *queues,
                 topics=[tasks.topic_of(name) for name in queues],
-                # A program that uses call_command may do other things first, which must not be repeated.
-                rerun=self._called_from_command_line,
+                rerun=self._is_whole_program,
                 **{name: options[name] for name in ("processes", "concurrency", "max_jobs")},
             )
         except ChildProcessError as error:
