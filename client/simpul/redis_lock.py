@@ -78,20 +78,24 @@ class Lock:
         wait = self.blocking_timeout if blocking_timeout is None else blocking_timeout
         may_wait = (self.blocking if blocking is None else blocking) and (wait is None or wait > 0)
         owner = uuid.uuid4().hex if token is None else _owner(token)
-        # The first request does not wait, so that an outage raises an error after the client's timeout.
-        hold = self._request(owner, 0) or (self._request(owner, wait) if may_wait else None)
+        # The first request rides out a failover. An outage during the wait raises an error after the same timeout.
+        hold = self._request(self._client, owner, 0)
+        if hold is None and may_wait:
+            hold = self._request(self._client.with_fail_fast(), owner, wait)
         if hold is None:
             return False
         self._holds = {owner: hold}
         self.local.token = owner.encode()
         return True
 
-    def _request(self, owner: str, wait: float | None) -> Hold | None:
+    def _request(self, client: Simpul, owner: str, wait: float | None) -> Hold | None:
         try:
             if not self.timeout or self.timeout > _LEASE_S_MAX:
-                return self._client.lock(self.name, wait=wait, owner=owner).acquire()
+                held = client.lock(self.name, wait=wait, owner=owner).acquire()
+                held._client = self._client  # renewals and the release must not fail fast
+                return held
             options = LockOptions((self.name,), ttl=_lease_s(self.timeout), wait=wait, owner=owner)
-            return Hold(options, owner, self._client._run(options.acquire(owner, "", "thread", ())))
+            return Hold(options, owner, client._run(options.acquire(owner, "", "thread", ())))
         except (LockHeld, LockQuarantine):
             return None
 

@@ -2,6 +2,7 @@
 
 import os
 import sys
+from itertools import chain, repeat
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -10,7 +11,9 @@ import pytest
 from simpul import NoAnswer, SimpulError
 from simpul.blocking.connections import Connections
 from simpul.django.cache import SimpulCache
+from simpul.errors import StoreUnavailable
 
+from tests.client.test_both_clients import serving
 from tests.django.in_process import django_settings
 from tests.harness.support import DEFAULT_FLAVOUR, cluster, free_port, redis_server
 
@@ -99,3 +102,11 @@ def test_a_full_cache_evicts_only_values_that_can_be_computed_again(
             if number % 100 == 99 and {key for key in cache.keys("*") if not key.startswith("page-")} <= kept:
                 break
         assert cache.get_many([*kept, "set", "set_many", "get_or_set"]).keys() == kept
+
+
+@pytest.mark.parametrize("timeout", [None, 60])
+def test_a_waiting_lock_raises_once_an_outage_has_outlasted_the_timeout(timeout: float | None) -> None:
+    held, down = (409, {}, {"code": "lock_held", "retry": "later"}), {"code": "store_unavailable", "retry": "later"}
+    responses = chain([held], repeat((503, {}, down), 20), repeat((400, {}, {"code": "field_invalid", "retry": "no"})))
+    with serving(lambda _: next(responses)) as node, pytest.raises(StoreUnavailable):
+        SimpulCache(node.url, {"OPTIONS": {"timeout": 0.3}}).lock("k", timeout=timeout).acquire()
