@@ -202,6 +202,20 @@ def a_pattern_removes_long_keys(cache: Any) -> Any:
 
 
 @IN_DJANGO_REDIS.append
+def a_pattern_keeps_state_under_other_long_keys(cache: Any) -> Any:
+    keys = [f"{kind}{end}" for kind in ("lock", "nx", "count", "sum", "state", "many") for end in ("x" * 400, "\n")]
+    for end in ("x" * 400, "\n"):
+        cache.add(f"lock{end}", 1, 600)
+        cache.set(f"nx{end}", "worker", nx=True)
+        cache.set(f"count{end}", 0)
+        cache.incr(f"sum{end}", ignore_key_check=True)
+        cache.get_or_set(f"state{end}", "on", None)
+        cache.set_many({f"many{end}": "on"}, None)
+    removed = [cache.delete_pattern(pattern) for pattern in ("other*", "*other*", "lock?", "s*x")]
+    return removed, sorted(cache.get_many(keys))
+
+
+@IN_DJANGO_REDIS.append
 def locks_exclude_each_other(cache: Any) -> Any:
     results = []
     for timeout in (None, 60, 10**6):
@@ -288,7 +302,7 @@ def incr_of_text(cache: Any) -> Any:
 
 
 def long_key_and_pattern(cache: Any) -> Any:
-    cache.set("page" * 200, 1)
+    cache.set("page" * 200, 0.5)
     return len(cache.keys("page*")), cache.delete_pattern("other*"), cache.get("page" * 200)
 
 
@@ -322,7 +336,10 @@ DIFFERENCES: dict[str, tuple[Scenario, list[Any]]] = {
     "`incr` of a value that is not a number": (incr_of_text, ["ResponseError", "TypeError", "TypeError"]),
     "`incr` above 53 bits": (large_counter, [(12, 12), (1, 12), (12, 12)]),
     "return values": (return_values, [(None, [], None, True), (True, None, 1, None), (True, [], 1, None)]),
-    "a key above 400 bytes, or with unprintable characters": (long_key_and_pattern, [MISSING, (1, 0, 1), (0, 0, None)]),
+    "a key above 400 bytes, or with unprintable characters": (
+        long_key_and_pattern,
+        [MISSING, (1, 0, 0.5), (0, 0, None)],
+    ),
     "`?` in a pattern": (wildcard, [MISSING, [], ["é"]]),
     "a lock": (lock_as_key, [MISSING, (True, False), (False, True)]),
     "`extend(replace_ttl=True)` of a lock": (shortened_lock, [MISSING, True, False]),

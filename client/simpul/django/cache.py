@@ -12,7 +12,8 @@ from django.core.cache.backends.base import DEFAULT_TIMEOUT, default_key_func
 
 from simpul import Simpul
 from simpul.django.cache_core import CoreCache, on_outage
-from simpul.django.cache_keys import KeyPattern, escape_pattern, hashed_prefix, is_valid_name, scope_of
+from simpul.django.cache_keys import KeyPattern, escape_pattern, is_valid_name, scope_of
+from simpul.django.hashed_keys import HashedKeys
 
 if TYPE_CHECKING:
     from simpul.redis_lock import Lock
@@ -50,8 +51,7 @@ class SimpulCache(CoreCache):
     @on_outage(False)
     def persist(self, key: Any, version: int | None = None) -> bool:
         """Removes the timeout of a key. Returns whether it had one."""
-        name = self._name(key, version)
-        return self._writer.ttl(name) not in (None, inf) and self._writer.expire(name, None)
+        return self._writer.ttl(self._name(key, version)) not in (None, inf) and self.touch(key, None, version)
 
     def expire(self, key: Any, timeout: float | timedelta | None, version: int | None = None) -> bool:
         return self.touch(key, timeout, version)
@@ -82,7 +82,7 @@ class SimpulCache(CoreCache):
     ) -> int:
         """Removes the keys that match, and returns their number.
 
-        Keys that are stored under their hash cannot be compared. They are all removed, so that none stays stale.
+        Hashed keys whose original is unknown are removed too, so that none stays stale. They are not counted.
         """
         prefix = self.key_prefix if prefix is None else prefix
         scope, parsed = scope_of(prefix), self._pattern(pattern, version, prefix)
@@ -90,8 +90,9 @@ class SimpulCache(CoreCache):
             removed = self._writer.invalidate(prefix=scope + parsed.prefix)
         else:
             removed = self._remove(scope + key for key in _matching(self._writer, scope, parsed))
-        self._writer.invalidate(prefix=hashed_prefix(scope))
-        return removed
+        matching, unknown = HashedKeys(self._writer, scope).candidates(parsed)
+        self._remove(unknown)
+        return removed + self._remove(matching)
 
     def _pattern(self, pattern: str, version: int | None, prefix: str) -> KeyPattern:
         escaped_version = escape_pattern(self.version if version is None else version)
@@ -103,5 +104,6 @@ class SimpulCache(CoreCache):
 def _matching(client: Simpul, scope: str, pattern: KeyPattern) -> list[str]:
     """The matching keys, without the scope."""
     names = client.list_keys(scope + pattern.prefix) if is_valid_name(scope + pattern.prefix) else []
-    keys = (name.removeprefix(scope) for name in names if not name.startswith(hashed_prefix(scope)))
+    hashed = HashedKeys(client, scope).prefix
+    keys = (name.removeprefix(scope) for name in names if not name.startswith(hashed))
     return [key for key in keys if pattern.matches(key)]

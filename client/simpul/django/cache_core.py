@@ -16,8 +16,9 @@ from asgiref.sync import sync_to_async
 from django.core.cache.backends.base import DEFAULT_TIMEOUT, BaseCache, default_key_func
 
 from simpul import SimpulError
-from simpul.django.cache_keys import is_session_key, name_of, scope_of
+from simpul.django.cache_keys import is_session_key, is_valid_name, scope_of
 from simpul.django.connection import client_at, options_of
+from simpul.django.hashed_keys import HashedKeys
 from simpul.errors import BodyTooLarge, KeyAbsent, PayloadTooLarge, ValueNotInteger, VersionMismatch
 
 _OPTIONS = {
@@ -78,6 +79,7 @@ class CoreCache(BaseCache):
         # A write whose failure is ignored must not hold up every request of a long outage either.
         self._writer = self._reader if self._ignores_outages else self._client
         self._scope = scope_of(self.key_prefix)
+        self._hashed = HashedKeys(self._reader, self._scope)
 
     def get(self, key: Any, default: Any = None, version: int | None = None) -> Any:
         try:
@@ -111,24 +113,28 @@ class CoreCache(BaseCache):
         """Returns whether the value is stored. With `nx` the key must be missing, and with `xx` it must exist."""
         if nx and xx:
             raise ValueError("set: a key cannot be both missing (nx) and present (xx)")
-        name, ttl = self._name(key, version), self._ttl(timeout)
+        ttl = self._ttl(timeout)
+        evictable = not (nx or xx) and self._is_evictable(key, value, ttl)
+        name = self._name(key, version, 0 if evictable else ttl)
         if nx:
             return self._add(name, _encode(value), ttl)
         if ttl == 0:
             return bool(self._remove([name]))
         if xx:
             return self._replace(name, _encode(value), ttl)
-        return self._put(name, _encode(value), ttl, evictable=self._is_evictable(key, value, ttl))
+        return self._put(name, _encode(value), ttl, evictable=evictable)
 
     def set_many(
         self, data: Mapping[Any, Any], timeout: Any = DEFAULT_TIMEOUT, version: int | None = None
     ) -> list[Any]:
         """Returns the keys of the values that are too large, or all keys if an outage is ignored."""
-        keys, ttl = {self._name(key, version): key for key in data}, self._ttl(timeout)
+        ttl, keys = self._ttl(timeout), {}
         groups: dict[bool, dict[str, int | bytes]] = {}
-        for name, key in keys.items():
-            groups.setdefault(self._is_evictable(key, data[key], ttl), {})[name] = _encode(data[key])
         try:
+            for key, value in data.items():
+                evictable = self._is_evictable(key, value, ttl)
+                name = self._name(key, version, 0 if evictable else ttl)
+                keys[name], groups.setdefault(evictable, {})[name] = key, _encode(value)
             if ttl == 0:
                 self._remove(keys)
                 return []
@@ -142,8 +148,9 @@ class CoreCache(BaseCache):
             return list(data)
 
     def add(self, key: Any, value: Any, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> bool:
+        ttl = self._ttl(timeout)
         try:
-            return self._add(self._name(key, version), _encode(value), self._ttl(timeout))
+            return self._add(self._name(key, version, ttl), _encode(value), ttl)
         except SimpulError as error:
             if is_session_key(key):
                 raise  # after False, Django would try 10,000 other session keys
@@ -155,7 +162,7 @@ class CoreCache(BaseCache):
         ttl = self._ttl(timeout)
         if ttl == 0:
             return super().get_or_set(key, default, timeout, version)
-        name, evictable = self._name(key, version), self._is_evictable(key, default, ttl)
+        evictable = self._is_evictable(key, default, ttl)
         is_started, computed = False, None
 
         def compute() -> int | bytes:
@@ -165,16 +172,17 @@ class CoreCache(BaseCache):
             return computed
 
         try:
+            name = self._name(key, version, 0 if evictable else ttl)
             stored = self._reader.get_or_put(
                 name, compute, ttl=ttl, compute=self._compute_s, type=_STORED, strong=self._strong, evictable=evictable
             )
             if evictable and isinstance(computed, int):
-                self._protect_counter(name, computed, ttl)
+                self._protect_counter(self._name(key, version, ttl), computed, ttl)
         except SimpulError as error:
             if is_started and computed is None:
                 raise  # from `default`
             if isinstance(error, _TOO_LARGE):
-                _warn_of_size(name, error)
+                _warn_of_size(self._name(key, version), error)
             else:
                 self._raise_unless_ignored(error)
             stored = compute() if computed is None else computed
@@ -182,13 +190,14 @@ class CoreCache(BaseCache):
 
     @on_outage(False)
     def touch(self, key: Any, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> bool:
-        name, ttl = self._name(key, version), self._ttl(timeout)
+        ttl = self._ttl(timeout)
+        name = self._name(key, version, ttl)
         return bool(self._remove([name])) if ttl == 0 else self._writer.expire(name, ttl)
 
     @on_outage(None)
     def incr(self, key: Any, delta: int = 1, version: int | None = None, *, ignore_key_check: bool = False) -> Any:
         """With `ignore_key_check`, a missing key counts as 0."""
-        name = self._name(key, version)
+        name = self._name(key, version, None if ignore_key_check else 0)
         try:
             if _is_counter(delta):
                 with suppress(ValueNotInteger):
@@ -220,12 +229,16 @@ class CoreCache(BaseCache):
     aincr = _in_thread("incr")
     adelete_many = _in_thread("delete_many")
 
-    def _name(self, key: Any, version: int | None) -> str:
-        """The key in the cluster."""
+    def _name(self, key: Any, version: int | None, kept_s: float | None = 0) -> str:
+        """The key in the cluster. `kept_s` is the lifetime of a value that will be written and must stay."""
         full_key: str = self.make_and_validate_key(key, version)
         if self.key_func is default_key_func:
             full_key = full_key.removeprefix(f"{self.key_prefix}:")
-        return name_of(self._scope, full_key)
+        if is_valid_name(name := self._scope + full_key):
+            return name
+        if kept_s != 0:
+            self._hashed.keep_original(full_key, kept_s)
+        return self._hashed.name_of(full_key)
 
     def _ttl(self, timeout: Any) -> float | None:
         """The lifetime in seconds: None for no expiry, and 0 for a value that expires at once."""

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import re
 from contextlib import suppress
 from functools import cache
@@ -24,17 +23,6 @@ def scope_of(key_prefix: object) -> str:
 
 def is_valid_name(name: str) -> bool:
     return name.isprintable() and len(name.encode()) <= _NAME_BYTES_MAX
-
-
-def hashed_prefix(scope: str) -> str:
-    """The start of the names of keys that nodes would refuse, and that are therefore replaced by their hash."""
-    return f"{scope}#"
-
-
-def name_of(scope: str, key: str) -> str:
-    if is_valid_name(scope + key):
-        return scope + key
-    return hashed_prefix(scope) + hashlib.sha256(key.encode(errors="surrogatepass")).hexdigest()
 
 
 def is_session_key(key: object) -> bool:

@@ -9,6 +9,8 @@ from typing import Any
 from django.conf import settings
 from django.core import checks
 
+from simpul.django.connection import OF_REDIS
+
 _KNOWN = {
     "CACHES": ("BACKEND", "LOCATION", "OPTIONS", "TIMEOUT", "KEY_PREFIX", "KEY_FUNCTION", "VERSION"),
     "TASKS": ("BACKEND", "LOCATION", "OPTIONS", "QUEUES", "ENQUEUE_ON_COMMIT"),
@@ -31,6 +33,13 @@ def _unknown_settings() -> Iterator[Any]:
                     hint=f"Did you mean {similar[0]}?" if similar else "Remove it, or move it into OPTIONS.",
                     id="simpul.W001",
                 )
+            for name in params.get("OPTIONS") or ():
+                if hint := OF_REDIS.get(name.lower()):
+                    yield checks.Warning(
+                        f"Simpul ignores {setting}[{alias!r}]['OPTIONS'][{name!r}].",
+                        hint=f"It is an option for Redis. {hint}",
+                        id="simpul.W001",
+                    )
 
 
 def _django_redis_settings() -> Iterator[Any]:

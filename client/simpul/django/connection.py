@@ -13,6 +13,19 @@ from django.core.exceptions import ImproperlyConfigured
 from simpul import Simpul
 
 _OF_CLIENT = {"key": None, "tls": None, "timeout": 10.0}
+OF_REDIS = {
+    **dict.fromkeys(("socket_timeout", "socket_connect_timeout"), "Use the option `timeout` instead."),
+    **dict.fromkeys(("password", "username"), "Use the option `key` instead."),
+    "db": "Use KEY_PREFIX instead.",
+    **dict.fromkeys(("client_class", "redis_client_class", "redis_client_kwargs", "parser_class"), "Remove it."),
+    **dict.fromkeys(("connection_factory", "connection_pool_class", "connection_pool_kwargs"), "Remove it."),
+    **dict.fromkeys(("pool_class", "max_connections", "retry_on_timeout", "health_check_interval"), "Remove it."),
+    **dict.fromkeys(("sentinels", "sentinel_kwargs", "replica_read_only", "close_connection"), "Remove it."),
+    **dict.fromkeys(("compressor", "pickle_version"), "Remove it."),
+}
+"""Options of django-redis and of Django's RedisCache that are safe to ignore, with the hint of the system check. Other
+unknown ones raise an error: a program must not run with a misspelled `tls` or `prefix`, or unpickle instead of using
+its serializer."""
 _TIMES = ("timeout", "compute", "keep", "time_limit")
 _SWITCHES = {**dict.fromkeys(("true", "yes", "on", "1"), True), **dict.fromkeys(("false", "no", "off", "0"), False)}
 
@@ -20,12 +33,12 @@ _SWITCHES = {**dict.fromkeys(("true", "yes", "on", "1"), True), **dict.fromkeys(
 def options_of(given: Mapping[str, Any] | None, defaults: Mapping[str, Any]) -> dict[str, Any]:
     """The options by their names in lower case, with those of the client. Raises ImproperlyConfigured."""
     known = {**_OF_CLIENT, **defaults}
-    if unknown := [name for name in given or () if name.lower() not in known]:
+    if unknown := [name for name in given or () if name.lower() not in known | OF_REDIS]:
         raise ImproperlyConfigured(
             f"Simpul has no option {', '.join(unknown)}. Leave that out of OPTIONS, which takes {', '.join(known)}."
         )
     lower = {name.lower(): value for name, value in (given or {}).items()}
-    return known | {name: parse_setting(name, value, known[name]) for name, value in lower.items()}
+    return known | {name: parse_setting(name, value, known[name]) for name, value in lower.items() if name in known}
 
 
 def parse_setting(name: str, value: Any, default: Any) -> Any:

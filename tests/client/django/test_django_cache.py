@@ -11,8 +11,10 @@ import pytest
 from django.core.exceptions import ImproperlyConfigured
 from simpul import Simpul
 from simpul.django.cache import SimpulCache
+from simpul.django.checks import check_settings
 from simpul.django.connection import options_of
 
+from tests.django.in_process import django_settings
 from tests.harness.support import DEADLINE_S
 
 
@@ -68,12 +70,13 @@ def test_a_value_that_is_too_large_is_logged_and_leaves_no_older_one(
     ("location", "options", "said"),
     [
         ("redis://localhost", {}, "does not begin with http"),
-        ("", {"CLIENT_CLASS": ""}, "no option CLIENT_CLASS"),
+        ("", {"TSL": "ca.pem"}, "no option TSL"),
+        ("", {"SERIALIZER": "django_redis.serializers.json.JSONSerializer"}, "no option SERIALIZER"),
         ("", {"COMPUTE": "long"}, "compute: 'long' is not a number of seconds"),
         ("", {"STRONG": "maybe"}, "strong: 'maybe' is neither True nor False"),
     ],
 )
-def test_settings_that_are_left_from_redis_are_named(location: str, options: dict, said: str) -> None:
+def test_invalid_settings_are_named(location: str, options: dict, said: str) -> None:
     with pytest.raises(ImproperlyConfigured, match=said):
         SimpulCache(location, {"OPTIONS": options})
 
@@ -84,3 +87,30 @@ def test_times_and_switches_may_be_texts_as_they_come_from_the_environment(cache
     assert [options[name.lower()] for name in given] == [2.5, False, 3600, None, "7"]
     caches[0].set("page", "new", "3600")
     assert caches[0].get("page") == "new"
+
+
+def test_ignored_settings_and_options_of_redis_give_a_check_warning(urls: list[str], name: Callable[[], str]) -> None:
+    options = {"CLIENT_CLASS": "django_redis.client.DefaultClient", "SOCKET_TIMEOUT": 5, "db": 1, "strong": True}
+    params = {"BACKEND": "simpul.django.cache.SimpulCache", "KEY_PREFIX": name(), "TIMOUT": 5, "OPTIONS": options}
+    assert SimpulCache(urls, params).add("page", 1)
+    with django_settings(CACHES={"default": params}):
+        assert [(warning.msg.rpartition("[")[2], warning.hint) for warning in check_settings()] == [
+            ("'TIMOUT'].", "Did you mean TIMEOUT?"),
+            ("'CLIENT_CLASS'].", "It is an option for Redis. Remove it."),
+            ("'SOCKET_TIMEOUT'].", "It is an option for Redis. Use the option `timeout` instead."),
+            ("'db'].", "It is an option for Redis. Use KEY_PREFIX instead."),
+        ]
+
+
+@pytest.mark.filterwarnings("ignore::django.core.cache.CacheKeyWarning")
+def test_the_original_of_a_hashed_key_outlives_its_value(caches: list[SimpulCache], sp: Simpul) -> None:
+    cache, key = caches[0], "x" * 500
+
+    def spare_s() -> float:
+        value, original = sp.list_keys(cache._scope)
+        return sp.ttl(original) - min(sp.ttl(value), 300 * 24 * 3600)
+
+    cache.add(key, 1, 600)
+    for change in (lambda: cache.add(key, 1, 1), lambda: cache.touch(key, 6000), lambda: cache.persist(key)):
+        change()
+        assert spare_s() > 0
