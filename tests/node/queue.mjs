@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { AsyncLocalStorage } from "node:async_hooks";
 import { once } from "node:events";
 import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 
 import { currentJob, Reject, Simpul } from "simpul";
 
@@ -155,19 +156,26 @@ test("methods are tasks, also inherited ones, but constructors and getters are n
   }
 });
 
-test("jobs that block the event loop for longer than their visibility in total each run once", async (t) => {
-  const { sp } = client(t);
-  const topic = sp.topic("blocking");
-  await topic.publishMany(range(8).map((data) => ({ data })));
-  const [runs, completed] = [[], []];
-  const handle = ({ data, attempt }) => (runs.push([data, attempt]), block(750));
-  topic.worker(handle, { concurrency: 8, visibilityMs: 3000 }).on("completed", ({ data }) => completed.push(data));
-  await until(async () => runs.length > 8 || completed.length === 8);
-  assert.deepEqual(
-    runs,
-    range(8).map((data) => [data, 1]),
-  );
-});
+for (const when of ["at their start", "after they have all started"]) {
+  test(`jobs that block ${when}, for longer than their visibility in total, each run once`, async (t) => {
+    const topic = client(t).sp.topic(`blocking ${when}`);
+    await topic.publishMany(range(8).map((data) => ({ data })));
+    const [runs, completed, started] = [[], [], gate()];
+    const handle = async ({ data, attempt }) => {
+      if (runs.push([data, attempt]) === 8) started.open();
+      if (when === "at their start") return block(750);
+      await started.opened.then(() => sleep(1));
+      block(750);
+      await sleep(1); // so no job ends between two blocks
+    };
+    topic.worker(handle, { concurrency: 8, visibilityMs: 3000 }).on("completed", ({ data }) => completed.push(data));
+    await until(async () => runs.length > 8 || completed.length === 8);
+    assert.deepEqual(
+      runs,
+      range(8).map((data) => [data, 1]),
+    );
+  });
+}
 
 test("after a job that blocked, the next one starts when the ack is confirmed", async (t) => {
   const topic = client(t).sp.topic("acks-between-starts");

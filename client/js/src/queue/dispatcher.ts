@@ -16,6 +16,7 @@ import { sendHeartbeats } from "./heartbeat";
 import { Leases } from "./leases";
 import { Prefetch } from "./prefetch";
 import { type Emit, Settler } from "./settler";
+import { StallGuard } from "./stall-guard";
 
 /** How often leases and progress are checked, unless the visibility timeout needs it more often. */
 const TICK_MS = 200;
@@ -23,6 +24,8 @@ const TICK_MS = 200;
 const PREFETCH_WAIT_MS_MAX = 1_000;
 /** If two starts are this far apart, the first function may have blocked the event loop. */
 const BLOCKED_MS = 100;
+/** After the event loop has stalled for this fraction of the visibility timeout, a thread extends the leases. */
+const STALLED_AFTER = 1 / 6;
 /** Fetching pauses while this many finished deliveries are not settled yet. */
 const UNSETTLED_MAX = 2_000;
 
@@ -49,6 +52,7 @@ export class Dispatcher {
   private readonly leases: Leases;
   private readonly settler: Settler;
   private readonly fetcher: Fetcher;
+  private readonly stallGuard: StallGuard;
   /** The last delivery that was fetched with `mustRunAlone`. */
   private alone: Delivery | undefined;
   private lastFinishedAt = 0;
@@ -61,6 +65,8 @@ export class Dispatcher {
     this.leases = new Leases(channel, visibilityMs, () => this.changed.notify());
     this.settler = new Settler(channel, this.leases, emit);
     this.fetcher = new Fetcher(channel, { consumer: name, visibility_ms: visibilityMs }, this.stopping.signal);
+    const stallMs = Math.max(visibilityMs * STALLED_AFTER, BLOCKED_MS);
+    this.stallGuard = new StallGuard(stallMs, () => this.leases.extendWhileBlocked());
   }
 
   /** Resolves after `stop`, when all deliveries are settled. */
@@ -69,12 +75,13 @@ export class Dispatcher {
     const finished = new AbortController();
     const cancel = (id: string) => this.leases.cancel(id);
     const heartbeats = sendHeartbeats(this.channel, { consumer: name, concurrency }, cancel, finished.signal);
-    const ticker = setInterval(() => void this.maintain(), Math.min(visibilityMs / 20, TICK_MS));
+    const ticker = setInterval(() => this.tick(), Math.min(visibilityMs / 20, TICK_MS));
     try {
       await Promise.all([this.fetchLoop(), this.startLoop()]);
       await this.changed.until(() => this.leases.size === 0);
     } finally {
       clearInterval(ticker);
+      this.stallGuard.disable();
       finished.abort();
       await heartbeats;
     }
@@ -167,6 +174,12 @@ export class Dispatcher {
     await this.settler.requeue(this.buffer.splice(0));
   }
 
+  private tick(): void {
+    if (this.leases.size === 0) this.stallGuard.disable();
+    this.stallGuard.tick();
+    void this.maintain();
+  }
+
   /** Requeues what has waited too long, and extends the rest. */
   private maintain(): Promise<void> {
     const firstSurplus = Math.max(this.settings.concurrency - this.running.size, 0);
@@ -183,6 +196,7 @@ export class Dispatcher {
     const { run, timeLimitMs } = this.settings;
     const timeLimit = timeLimitMs < Infinity ? after(timeLimitMs, () => this.exceedTimeLimit(delivery)) : undefined;
     this.running.set(delivery, { startedAt: now(), timeLimit });
+    this.stallGuard.enable();
     // A resource of its own keeps what one job sets with `enterWith` from leaking into the next.
     new AsyncResource("SimpulJob")
       .runInAsyncScope(() => jobStorage.run(delivery.message, run, delivery.message))

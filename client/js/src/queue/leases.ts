@@ -62,6 +62,15 @@ export class Leases {
     await Promise.all(due);
   }
 
+  /** For a stalled event loop. The leases stay due, so `extendDue` learns afterwards whether they are still valid. */
+  extendWhileBlocked(): void {
+    const { transport, source } = this.channel;
+    const requests = [...this.leases.keys()].map(({ message: { receipt } }) => {
+      return { ...source, receipt, visibility_ms: this.visibilityMs };
+    });
+    if (requests.length > 0) transport.postWhileBlocked("/queue/extend", requests, this.visibilityMs);
+  }
+
   /** Sends the last progress, so that a finished job does not show an earlier one. Undefined if there is none. */
   flushProgress(delivery: Delivery): Promise<void> | undefined {
     const lease = this.leases.get(delivery);

@@ -32,11 +32,15 @@ export class Pool {
     return undefined;
   }
 
-  connect(node: string): Connection {
+  endpoint(node: string): Endpoint {
     const { key, logins, ca } = this.#credentials;
     const url = new URL(node);
     const authorization = key ? `Bearer ${key}` : logins.get(node);
-    const endpoint: Endpoint = { url, basePath: url.pathname.replace(/\/$/, ""), authorization, ca };
+    return { url, basePath: url.pathname.replace(/\/$/, ""), authorization, ca };
+  }
+
+  connect(node: string): Connection {
+    const endpoint = this.endpoint(node);
     return isIntercepted(endpoint) ? new NodeHttpConnection(endpoint) : new SocketConnection(endpoint);
   }
 

@@ -3,6 +3,7 @@
 import type { Answer, Path, Request, Schemas } from "../api";
 import { now, sleep } from "../clock";
 import { Condition } from "../condition";
+import { errorSummary } from "../error-text";
 import { toJson, withMembers } from "../json";
 import type { Logger } from "../log";
 import { Attempt, type AttemptPlan, type Failure, TIMED_OUT } from "./attempt";
@@ -13,6 +14,7 @@ import { Pool } from "./pool";
 import { parseObject } from "./refusals";
 import { INACTIVITY_MS, RetryPolicy } from "./retry-policy";
 import type { Addresses, Credentials } from "./settings";
+import { postFromThread } from "./thread";
 
 /** For how long an aborted caller tries to release what it may have been granted or sent. */
 export const CLEANUP_TIMEOUT_MS = 1_000;
@@ -123,6 +125,14 @@ export class Transport {
   /** Like `post`, for a request that is already encoded and does not wait. */
   async postJson<P extends Path>(path: P, json: string, options?: SendOptions): Promise<Answer<P>> {
     return (await this.send<Answer<P>>(path, () => json, 0, options)).response;
+  }
+
+  /** Sends each request once, even if the event loop stays blocked. Nobody learns the outcomes. */
+  postWhileBlocked<P extends Path>(path: P, requests: Request<P>[], timeoutMs: number): void {
+    const bodies = requests.map((request) => toJson(request, this.log, `The request to ${path}`));
+    postFromThread(this.pool.endpoint(this.nodes.choose()), path, bodies, timeoutMs, (error) =>
+      this.log.warnOnce(`Cannot send ${path} while the event loop is blocked: ${errorSummary(error)}`),
+    );
   }
 
   async get<Body>(path: string, query: Record<string, string | undefined> = {}, options?: SendOptions): Promise<Body> {
