@@ -4317,6 +4317,397 @@ paths:
       parameters:
       - *id001
       tags: *id003
+  /queue/signal:
+    post:
+      operationId: signalJob
+      summary: Send a signal to a job, before or while it waits for it.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
+
+
+        Needs the scope `queue:publish` for `topic`.'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/SignalRequest'
+            examples:
+              '1':
+                value:
+                  topic: t
+                  id: order-18
+                  name: approved
+                  data:
+                    by: ops
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Signalled'
+              examples:
+                '1':
+                  value:
+                    outcome: stored
+        '400':
+          description: 'Refused: `request_malformed`, `body_not_json`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '404':
+          description: 'Refused: `message_unknown`, `subscription_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '409':
+          description: 'Refused: `journal_full`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '413':
+          description: 'Refused: `payload_too_large`, `body_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '415':
+          description: 'Refused: `encoding_unsupported`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '422':
+          description: 'Refused: `field_invalid`, `field_missing`, `field_unknown`, `request_id_reused`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `store_nearly_full`, `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`,
+            `store_busy`, `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`,
+            `store_unsettled`, `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`,
+            `script_absent`, `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      parameters:
+      - *id001
+      tags: *id003
+  /queue/step:
+    post:
+      operationId: storeStep
+      summary: Store the result of a step, so that later attempts of the job skip it.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
+
+
+        Needs the scope `queue:consume` for `topic`.'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/StepRequest'
+            examples:
+              '1':
+                value:
+                  topic: t
+                  receipt: 1.1.1763890000123.order-17
+                  name: charge
+                  result:
+                    payment: p-1
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Step'
+              examples:
+                '1':
+                  value:
+                    name: charge
+                    state: done
+                    at_ms: 1763890000456
+                    result:
+                      payment: p-1
+        '400':
+          description: 'Refused: `request_malformed`, `body_not_json`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '404':
+          description: 'Refused: `subscription_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '409':
+          description: 'Refused: `receipt_expired`, `receipt_superseded`, `already_acked`, `journal_full`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '413':
+          description: 'Refused: `payload_too_large`, `body_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '415':
+          description: 'Refused: `encoding_unsupported`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '422':
+          description: 'Refused: `field_invalid`, `field_missing`, `field_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `store_nearly_full`, `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`,
+            `store_busy`, `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`,
+            `store_unsettled`, `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`,
+            `script_absent`, `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      tags: *id003
+  /queue/steps:
+    post:
+      operationId: readSteps
+      summary: Read the stored steps of a delivered job, in order to skip them.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
+
+
+        Needs the scope `queue:consume` for `topic`.'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/StepsRequest'
+            examples:
+              '1':
+                value:
+                  topic: t
+                  receipt: 1.1.1763890000123.order-17
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Journal'
+              examples:
+                '1':
+                  value:
+                    steps:
+                    - name: charge
+                      state: done
+                      at_ms: 1763890000456
+                      result:
+                        payment: p-1
+                    signals: []
+                    errors: []
+        '400':
+          description: 'Refused: `request_malformed`, `body_not_json`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '404':
+          description: 'Refused: `subscription_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '409':
+          description: 'Refused: `receipt_expired`, `receipt_superseded`, `already_acked`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '413':
+          description: 'Refused: `body_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '415':
+          description: 'Refused: `encoding_unsupported`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '422':
+          description: 'Refused: `field_invalid`, `field_missing`, `field_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`, `store_busy`,
+            `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`,
+            `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`,
+            `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      tags: *id003
   /queue/subscribe:
     post:
       operationId: createSubscription
@@ -4374,6 +4765,138 @@ paths:
                 $ref: '#/components/schemas/Problem'
         '409':
           description: 'Refused: `subscriptions_full`, `topic_in_use`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '413':
+          description: 'Refused: `body_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '415':
+          description: 'Refused: `encoding_unsupported`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '422':
+          description: 'Refused: `field_invalid`, `field_missing`, `field_unknown`, `request_id_reused`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`, `store_busy`,
+            `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`,
+            `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`,
+            `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      parameters:
+      - *id001
+      tags: *id003
+  /queue/suspend:
+    post:
+      operationId: suspendJob
+      summary: End a delivery until a sleep is over or a signal has come, or get the outcome of that step.
+      description: 'The change is applied. The response says what was changed. This holds while Redis keeps its data.
+
+
+        Needs the scope `queue:consume` for `topic`.'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/SuspendRequest'
+            examples:
+              '1':
+                value:
+                  topic: t
+                  receipt: 1.1.1763890000123.order-17
+                  name: approved
+                  kind: wait
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/Suspension'
+              examples:
+                '1':
+                  value:
+                    suspended: true
+                    step:
+                      name: approved
+                      state: waiting
+                      at_ms: 1763890000789
+        '400':
+          description: 'Refused: `request_malformed`, `body_not_json`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '404':
+          description: 'Refused: `subscription_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '409':
+          description: 'Refused: `receipt_expired`, `receipt_superseded`, `already_acked`, `journal_full`.'
           content:
             application/problem+json:
               schema:
@@ -11625,6 +12148,9 @@ components:
           description: 'End of the traceback with which it became a dead letter. Default: `""`.'
         progress:
           description: Last progress that its consumer reported. At most 16384 bytes.
+        journal:
+          $ref: '#/components/schemas/Journal'
+          description: Its steps and signals, and the errors of its last attempts, if it is a durable job.
         ended:
           type: string
           enum:
@@ -11660,6 +12186,118 @@ components:
       - published_ms
       - data
       additionalProperties: false
+    Journal:
+      type: object
+      description: What a durable job has stored, each list oldest first.
+      properties:
+        steps:
+          type: array
+          items:
+            $ref: '#/components/schemas/Step'
+          maxItems: 1000
+          description: Its steps.
+        signals:
+          type: array
+          items:
+            $ref: '#/components/schemas/Signal'
+          maxItems: 100
+          description: The signals that were sent to it.
+        errors:
+          type: array
+          items:
+            $ref: '#/components/schemas/FailedAttempt'
+          maxItems: 20
+          description: Its last failed attempts.
+      required:
+      - steps
+      - signals
+      - errors
+    Step:
+      type: object
+      description: A stored result, a sleep, or a wait for a signal.
+      properties:
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the step, unique in its job. A wait has the name of its signal.
+        state:
+          type: string
+          enum:
+          - done
+          - received
+          - sleeping
+          - slept
+          - timed_out
+          - waiting
+          description: '`done` for a result; `sleeping`, then `slept`; `waiting`, then `received` or `timed_out`.'
+        at_ms:
+          type: integer
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: When it was stored, in milliseconds since 1970.
+        until_ms:
+          type:
+          - integer
+          - 'null'
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: When the sleep ends or the wait times out, in milliseconds since 1970.
+        result:
+          description: Result of a `done` step, byte for byte.
+      required:
+      - name
+      - state
+      - at_ms
+    Signal:
+      type: object
+      description: A signal that was sent to the job.
+      properties:
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the signal.
+        at_ms:
+          type: integer
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: When it was stored, in milliseconds since 1970.
+        data:
+          description: Its data, byte for byte.
+      required:
+      - name
+      - at_ms
+      - data
+    FailedAttempt:
+      type: object
+      description: An attempt that was nacked with an error, or that timed out.
+      properties:
+        attempt:
+          type: integer
+          minimum: 0
+          maximum: 1000000000
+          format: int64
+          description: Number of the attempt. It starts again at 1 after a redrive.
+        at_ms:
+          type: integer
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: When it failed, in milliseconds since 1970.
+        error:
+          type: string
+          maxLength: 300
+          description: Beginning of the error.
+      required:
+      - attempt
+      - at_ms
+      - error
     KickRequest:
       type: object
       description: 'Which messages to make ready: those in `ids`, or the first `max`.'
@@ -12305,6 +12943,104 @@ components:
           minLength: 1
           description: Makes it safe to repeat the request. A repeat with the same id gets the result of the first request.
       additionalProperties: false
+    SignalRequest:
+      type: object
+      description: Which signal to send to which job.
+      properties:
+        id:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Id of the job.
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the signal.
+        data:
+          description: 'Any JSON, which the job gets. Without it: null. At most 1048576 bytes.'
+        topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Name of the topic. Default: `"default"`.'
+        subscription:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Subscription of the topic. Without it: the topic''s own queue.'
+        request_id:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Makes it safe to repeat the request. A repeat with the same id gets the result of the first request.
+      required:
+      - id
+      - name
+      additionalProperties: false
+    StepRequest:
+      type: object
+      description: Which result to store.
+      properties:
+        receipt:
+          type: string
+          maxLength: 600
+          minLength: 1
+          description: Identifies one delivery. Each delivery has a receipt of its own.
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the step, unique in its job.
+        result:
+          description: 'Result of the step: any JSON. At most 1048576 bytes.'
+        topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Name of the topic. Default: `"default"`.'
+        subscription:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Subscription of the topic. Without it: the topic''s own queue.'
+      required:
+      - receipt
+      - name
+      - result
+      additionalProperties: false
+    StepsRequest:
+      type: object
+      description: Whose steps to read.
+      properties:
+        receipt:
+          type: string
+          maxLength: 600
+          minLength: 1
+          description: Identifies one delivery. Each delivery has a receipt of its own.
+        topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Name of the topic. Default: `"default"`.'
+        subscription:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Subscription of the topic. Without it: the topic''s own queue.'
+      required:
+      - receipt
+      additionalProperties: false
     SubscribeRequest:
       type: object
       description: Which subscription to create.
@@ -12339,6 +13075,57 @@ components:
       required:
       - topic
       - subscription
+      additionalProperties: false
+    SuspendRequest:
+      type: object
+      description: What the job waits for.
+      properties:
+        receipt:
+          type: string
+          maxLength: 600
+          minLength: 1
+          description: Identifies one delivery. Each delivery has a receipt of its own.
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the step, unique in its job. A wait ends with the signal of this name.
+        kind:
+          type: string
+          enum:
+          - sleep
+          - wait
+          description: Whether the job sleeps, or waits for a signal.
+        duration_ms:
+          type: integer
+          minimum: 0
+          maximum: 31622400000
+          format: int64
+          description: Milliseconds of the sleep, or until the wait times out, from the first request with this name. Without
+            it, a wait has no timeout.
+        topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Name of the topic. Default: `"default"`.'
+        subscription:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'Subscription of the topic. Without it: the topic''s own queue.'
+        request_id:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Makes it safe to repeat the request. A repeat with the same id gets the result of the first request.
+      required:
+      - receipt
+      - name
+      - kind
       additionalProperties: false
     UndeliverRequest:
       type: object
@@ -14119,6 +14906,11 @@ components:
           description: End of the traceback with which it became a dead letter.
         progress:
           description: Last progress that its consumer reported.
+        journal:
+          anyOf:
+          - $ref: '#/components/schemas/Journal'
+          - type: 'null'
+          description: Its steps and signals, and the errors of its last attempts, if it is a durable job.
         ended:
           type:
           - string
@@ -14271,6 +15063,9 @@ components:
           description: Whether its result was not stored because Redis was nearly full.
         progress:
           description: Last progress that its consumer reported with /queue/extend.
+        journal:
+          $ref: '#/components/schemas/Journal'
+          description: Its steps and signals, and the errors of its last attempts, if it is a durable job.
       required:
       - id
       - message
@@ -14775,6 +15570,21 @@ components:
       - name
       - next_ms
       - scheduled
+    Signalled:
+      type: object
+      description: Outcome of the signal.
+      properties:
+        outcome:
+          type: string
+          enum:
+          - duplicate
+          - ended
+          - late
+          - stored
+          description: 'Only with `stored` does the job get this signal. `duplicate`: it has an earlier one of this name.
+            `late`: its wait has timed out. `ended`: it is finished, or is a dead letter that moves to another topic.'
+      required:
+      - outcome
     Subscribed:
       type: object
       description: The topic has the subscription.
@@ -14788,6 +15598,21 @@ components:
       required:
       - subscribed
       - created
+    Suspension:
+      type: object
+      description: Whether the job must stop, or how the step has ended.
+      properties:
+        suspended:
+          type: boolean
+          description: '`true`: the delivery has ended, so stop the work and send no ack. `false`: the step is over, so continue.'
+        step:
+          $ref: '#/components/schemas/Step'
+          description: The step as it is stored. If the name was used for another kind of step, this is that step.
+        data:
+          description: Data of the signal, if the state is `received`.
+      required:
+      - suspended
+      - step
     Undelivered:
       type: object
       description: The messages are as if these deliveries had never happened.

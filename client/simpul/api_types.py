@@ -28,6 +28,8 @@ LOCK_WAIT_S_MAX = 300.0
 NACK_ERROR_LENGTH_MAX = 2000
 MESSAGE_HEADERS_MAX = 32
 PROGRESS_BYTES_MAX = 16384
+STEP_BYTES_MAX = 262144
+STEPS_MAX = 1000
 RESULT_BYTES_MAX = 1048576
 HEARTBEAT_TOPICS_MAX = 32
 PUT_MANY_MAX = 1000
@@ -393,6 +395,32 @@ class ExportRequest(Request):
     cursor: str | None = None
 
 
+class Step(Struct, kw_only=True, omit_defaults=True):
+    name: str
+    state: str
+    at_ms: int
+    until_ms: int | None = None
+    result: Raw | UnsetType = UNSET
+
+
+class Signal(Struct, kw_only=True, omit_defaults=True):
+    name: str
+    at_ms: int
+    data: Raw
+
+
+class FailedAttempt(Struct, kw_only=True, omit_defaults=True):
+    attempt: int
+    at_ms: int
+    error: str
+
+
+class Journal(Struct, kw_only=True, omit_defaults=True):
+    steps: list[Step]
+    signals: list[Signal]
+    errors: list[FailedAttempt]
+
+
 class ExportedMessage(Struct, kw_only=True, omit_defaults=True):
     id: str
     state: str
@@ -411,6 +439,7 @@ class ExportedMessage(Struct, kw_only=True, omit_defaults=True):
     reason: str | None = None
     traceback: str | None = None
     progress: Raw | UnsetType = UNSET
+    journal: Journal | None = None
     ended: str | None = None
     finished_ms: int | None = None
     result: Raw | UnsetType = UNSET
@@ -471,6 +500,7 @@ class Found(Struct, kw_only=True):
     result: Raw | UnsetType = UNSET
     result_dropped: bool | None = None
     progress: Raw | UnsetType = UNSET
+    journal: Journal | None = None
 
 
 class FindBatchRequest(Request):
@@ -535,6 +565,7 @@ class ImportedMessage(Struct, kw_only=True, omit_defaults=True):
     reason: str | None = None
     traceback: str | None = None
     progress: Raw | UnsetType = UNSET
+    journal: Journal | None = None
     ended: str | None = None
     finished_ms: int | None = None
     result: Raw | UnsetType = UNSET
@@ -801,6 +832,36 @@ class SettingsRequest(Request):
     request_id: str | None = None
 
 
+class SignalRequest(Request):
+    path = "/queue/signal"
+    id: str
+    name: str
+    data: Raw | UnsetType = UNSET
+    topic: str | None = None
+    subscription: str | None = None
+    request_id: str | None = None
+
+
+class Signalled(Struct, kw_only=True):
+    outcome: str
+
+
+class StepRequest(Request):
+    path = "/queue/step"
+    receipt: str
+    name: str
+    result: Raw
+    topic: str | None = None
+    subscription: str | None = None
+
+
+class StepsRequest(Request):
+    path = "/queue/steps"
+    receipt: str
+    topic: str | None = None
+    subscription: str | None = None
+
+
 class SubscribeRequest(Request):
     path = "/queue/subscribe"
     topic: str
@@ -812,6 +873,23 @@ class SubscribeRequest(Request):
 class Subscribed(Struct, kw_only=True):
     subscribed: bool
     created: bool
+
+
+class SuspendRequest(Request):
+    path = "/queue/suspend"
+    receipt: str
+    name: str
+    kind: str
+    duration_ms: int | None = None
+    topic: str | None = None
+    subscription: str | None = None
+    request_id: str | None = None
+
+
+class Suspension(Struct, kw_only=True):
+    suspended: bool
+    step: Step
+    data: Raw | UnsetType = UNSET
 
 
 class UndeliverRequest(Request):

@@ -479,6 +479,18 @@ class ExtensionTooLong(SimpulError):
     most_ms: int
 
 
+class JournalFull(SimpulError):
+    """Job has too many steps or signals."""
+
+    code = "journal_full"
+    status = 409
+    retry = "no"
+    id: str
+    topic: str
+    limit: int
+    unit: str
+
+
 class TopicFull(SimpulError):
     """Topic is full."""
 
@@ -1238,6 +1250,7 @@ BY_CODE: dict[str, type[SimpulError]] = {
     "receipt_expired": ReceiptExpired,
     "receipt_superseded": ReceiptSuperseded,
     "extension_too_long": ExtensionTooLong,
+    "journal_full": JournalFull,
     "topic_full": TopicFull,
     "batch_too_large": BatchTooLarge,
     "topic_paused": TopicPaused,

@@ -851,6 +851,24 @@ class ExtensionTooLong(SimpulError):
         super().__init__(id=id, topic=topic, most_ms=most_ms, **shown)
 
 
+class JournalFull(SimpulError):
+    """Job has too many steps or signals."""
+
+    code = "journal_full"
+    status = 409
+    title = "Job has too many steps or signals"
+    detail_template = (
+        'Job {id} of topic {topic} would exceed its limit of {limit} {unit}. Nothing was stored, and its earlier steps and signals stay.'
+    )
+    action = (
+        'Store large values elsewhere and pass a reference, or continue the work in a new job.'
+    )
+    retry = "no"
+
+    def __init__(self, *, id: Any, topic: Any, limit: Any, unit: Any, **shown: Any) -> None:
+        super().__init__(id=id, topic=topic, limit=limit, unit=unit, **shown)
+
+
 class TopicFull(SimpulError):
     """Topic is full."""
 
@@ -2231,6 +2249,7 @@ BY_CODE: dict[str, type[SimpulError]] = {
     ReceiptExpired.code: ReceiptExpired,
     ReceiptSuperseded.code: ReceiptSuperseded,
     ExtensionTooLong.code: ExtensionTooLong,
+    JournalFull.code: JournalFull,
     TopicFull.code: TopicFull,
     BatchTooLarge.code: BatchTooLarge,
     TopicPaused.code: TopicPaused,

@@ -134,10 +134,20 @@ SMALL_RESULT_BYTES_MAX = 1024
 DRAIN_MARGIN_POINTS = 5
 """How many percentage points above the limit for publishes acks and nacks may fill with optional data."""
 TINY_TEXT_BYTES_MAX = 64
-"""A `result` or `error` up to this size is always stored. Messages of a backlog reserve memory for it."""
-DRAIN_OUTCOME_KEEP_MS = 2_000
-"""How long the outcome of a consume, ack, nack or extension is kept while the drain margin is used up."""
+"""A `result` up to this size is always stored. Above the drain margin, an `error` is cut to it."""
 PROGRESS_BYTES_MAX = 16 * 1024
+STEPS_MAX = 1_000
+"""Steps of one job, including its sleeps and waits."""
+SIGNALS_MAX = 100
+"""Signals of one job."""
+STEP_BYTES_MAX = 256 * 1024
+"""The `result` of one step, or the `data` of one signal."""
+JOURNAL_BYTES_MAX = 1024 * 1024
+"""All steps and signals of one job together, with their names."""
+JOURNAL_ERRORS_MAX = 20
+"""How many errors of its last attempts a job with steps keeps."""
+JOURNAL_ERROR_BYTES_MAX = 300
+"""How much of each of these errors is kept."""
 TRACEBACK_CHARS_MAX = 8_000
 """The end of a `traceback` that a dead letter keeps."""
 BATCH_OPEN_MS_DEFAULT = 60 * 60 * 1000

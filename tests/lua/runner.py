@@ -847,7 +847,7 @@ class Runner:
         queues = [f"{topic}\1{one}" for one in to] or [topic]
         keys += [self.keys_of(queue, "")[kind] for queue in queues for kind in QUEUE_KEYS]
         options = pack([(one.priority, 0, one.key, one.headers.decode()) for _, one in messages])
-        argv: list[Any] = [self.fence, subscription, claimed_until, options]
+        argv: list[Any] = [self.fence, subscription, claimed_until, options, ""]
         for id_of_move, one in messages:
             argv += (id_of_move, one.id, one.data)
         code, *fields = self.evalsha(self.scripts["queue.move_in"], keys, argv)

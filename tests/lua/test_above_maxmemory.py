@@ -12,7 +12,7 @@ PASSING = [
     *("lock.raise_token_counter", "queue.consume", "queue.consume_each", "queue.ack", "queue.ack_each"),
     *("queue.ack_consume", "queue.nack", "queue.extend", "queue.undeliver", "queue.cancel", "queue.purge"),
     *("queue.withdraw", "queue.renew_session", "queue.due_topics", "queue.process_due", "queue.unsubscribe"),
-    "queue.expire_subscription",
+    *("queue.expire_subscription", "queue.steps", "queue.suspend"),
 ]
 HOLDS = {
     "plain": ("exclusive", ""),

@@ -52,6 +52,10 @@ MUTATIONS: dict[str, Once] = {
     "queue.nack": lambda run, rid: run.hand_back("m1", request_id=rid),
     "queue.configure": lambda run, rid: run.configure(max_deliveries=3, request_id=rid),
     "queue.cancel": lambda run, rid: run.call("queue.cancel", "topic", id="m1", request_id=rid),
+    "queue.suspend": lambda run, rid: run.call(
+        "queue.suspend", "topic", name="s", state="sleeping", duration_ms=9_000, **bare("m1"), request_id=rid
+    ),
+    "queue.signal": lambda run, rid: run.call("queue.signal", "topic", id="m1", name="s", data="1", request_id=rid),
     "queue.batch": lambda run, rid: batch(run, "new", request_id=rid),
     "queue.kick": lambda run, rid: run.kick("delayed", request_id=rid),
     "queue.purge": lambda run, rid: run.purge("ready", request_id=rid),
@@ -132,6 +136,8 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
     "queue.publish_each": lambda run: run.publish_each("new", "newer", ids="ab"),
     "queue.consume_each": lambda run: run.consume_each("c1", "c2", ids="ab"),
     "queue.ack_each": lambda run: run.ack_each("m1", "m2", ids="ab"),
+    "queue.steps": lambda run: run.call("queue.steps", "topic", **bare("m1")),
+    "queue.step": lambda run: run.call("queue.step", "topic", name="s", result="1", **bare("m1")),
     "queue.due_topics": lambda run: run.due_topics(),
     "queue.process_due": lambda run: run.process_due(),
     "queue.expire_subscription": lambda run: run.call("queue.expire_subscription", "topic\1s", subscription="s"),

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import threading
 import time
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextvars import copy_context
 from datetime import UTC, date, datetime
@@ -45,6 +46,8 @@ _POLL_INTERVAL_S = 0.01
 _TICK_S = 0.001
 """The server counts milliseconds."""
 _WAITING: tuple[State, ...] = ("ready", "delayed", "waiting", "inflight")
+before_drain: set[Callable[[], None]] = set()
+"""Functions that `drain` calls before each round. With them, an integration publishes the jobs that it holds back."""
 
 
 @explains_arguments
@@ -139,6 +142,8 @@ class SimpulFixture(blocking.Simpul):
         """
         handled, policy = 0, _RetryPolicy(retry=retry or pauses, pauses=pauses)
         while True:
+            for publish in list(before_drain):
+                publish()
             before = handled
             for client in list(clients):
                 for worker in client._workers:

@@ -8,9 +8,9 @@
 --   place=0: its score; in the list of ready messages, its position from 1
 -- Replies:
 --   OK more member:bytes place:text messages[id:text score:text record:bytes expires_at:digits delivered:bytes reason:text
---     has_turn follows_batch job:bytes result:bytes progress:bytes traceback:text]: more = 1 if a page follows, and the
---     arguments for it. score: the time that belongs to the part. has_turn = 1 if the message is claimed or held back. The
---     other values are described in queue/lib/record; each may be empty
+--     has_turn follows_batch job:bytes result:bytes progress:bytes traceback:text journal?:bytes]: more = 1 if a page follows,
+--     and the arguments for it. score: the time that belongs to the part. has_turn = 1 if the message is claimed or held back.
+--     The other values are described in queue/lib/record; each may be empty
 -- Complexity: O(n log m) with n messages in a page, at most 100, and m messages of the queue; O(m / 100) to find a place in
 --   the list. Reads up to 1 MiB and one more message
 -- Retry: read-only
@@ -91,19 +91,19 @@ for at = 1, #found, 2 do
   end
   reply[3], reply[4] = member, score
   local id = part == "waiting" and ordering_member_id(member) or member
-  local record, delivered, reason, job, result, progress, traceback = unpack(redis.call(
+  local record, delivered, reason, job, result, progress, traceback, journal = unpack(redis.call(
     "HMGET", KEYS.messages, id, delivery_field .. id, reason_field .. id, job_field .. id, result_field .. id,
-    progress_field .. id, traceback_field .. id
+    progress_field .. id, traceback_field .. id, journal_field .. id
   ))
   if record and not is_elsewhere(id) then
     local _, expires_at = attributes_of(record)
     local follows_batch = part == "waiting" and string.sub(ordering_member_key(member), 1, 1) == batch_field
     record = record .. (KEYS.shared and (redis.call("HGET", KEYS.shared, id) or "null") or "")
-    bytes = bytes + #record + #(result or "") + #(progress or "") + #(traceback or "")
+    bytes = bytes + #record + #(result or "") + #(progress or "") + #(traceback or "") + #(journal or "")
     for _, value in ipairs({
       id, part == "finished" and string.format("%.0f", score - finished_band) or score, record,
       string.format("%.0f", expires_at), delivered or "", without_claim(reason), reason and 1 or 0, follows_batch and 1 or 0,
-      job or "", result or "", progress or "", traceback or "",
+      job or "", result or "", progress or "", traceback or "", journal or "",
     }) do
       reply[#reply + 1] = value
     end

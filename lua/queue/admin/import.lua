@@ -5,7 +5,7 @@
 -- ARGV:
 --   messages: packed, each by name: id, data, state (ready, delayed, dead or finished), published_ms, priority, expires_at,
 --     key, headers; at_ms: when it is due, when it died, or until when it is kept. If it has them: attempts, consumer,
---     delivered_ms, error; reason, traceback, job, result, progress as in queue/lib/record
+--     delivered_ms, error; reason, traceback, job, result, progress, journal as in queue/lib/record
 -- Replies:
 --   OK stored[]: for each message 1; 0 when it is there already; -1 when another message has its id; -2 when it has expired.
 --     At the read budget only the first ones have a value: call again for the others
@@ -60,6 +60,7 @@ local function write_fields(message)
     [job_field] = message.job and cmsgpack.pack(message.job),
     [result_field] = message.result,
     [progress_field] = message.progress,
+    [journal_field] = message.journal,
   }) do
     redis.call("HSET", queue.messages, field .. id, value)
   end
@@ -67,7 +68,7 @@ local function write_fields(message)
     redis.call("HSET", queue.shared, id, message.data)
     redis.call("HINCRBY", queue.shared, "\1" .. id, 1)
   end
-  if message.job or message.progress then
+  if message.job or message.progress or message.journal then
     mark_jobs(queue)
   end
   if was_sent_here(record) then

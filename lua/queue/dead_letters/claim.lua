@@ -9,10 +9,11 @@
 --   max: maximum number of messages, at most 100
 --   id?+: of a message, empty = the first ones
 -- Replies:
---   OK claimed_until:digits count more unexamined? letters[id:text delivered:bytes record:bytes reason:text traceback?:text]:
---     end of the claim in ms since 1970; count = number of messages that this request has claimed, including its earlier calls;
---     more = 1 when there are other dead letters, 2 when there may be more among the ready messages; unexamined = number of given
---     ids that the call did not reach; delivered is described in queue/lib/record; reason = redrive for a message that was ready
+--   OK claimed_until:digits count more unexamined? letters[id:text delivered:bytes record:bytes reason:text traceback?:text
+--     journal?:bytes]: end of the claim in ms since 1970; count = number of messages that this request has claimed, including
+--     its earlier calls; more = 1 when there are other dead letters, 2 when there may be more among the ready messages;
+--     unexamined = number of given ids that the call did not reach; delivered and journal are described in queue/lib/record;
+--     reason = redrive for a message that was ready
 -- Complexity: O(n log m) with n = 1000 messages examined, or the ids, and m in the topic; see also queue/lib/read_budget
 -- Retry: safe with the same request id; a retry claims what is left of the same messages
 --- @use lib/idempotency, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/read_budget
@@ -48,7 +49,10 @@ local function examine(id, is_ready)
   if is_selected then
     record = record .. count_read(queue, queue.shared and (redis.call("HGET", queue.shared, id) or "null"))
     reason = is_ready and "redrive" or without_claim(reason)
-    found[#found + 1] = { id = id, delivered = delivered or "", record = record, reason = reason, is_ready = is_ready }
+    local journal = count_read(queue, queue.config.has_jobs and redis.call("HGET", messages, journal_field .. id))
+    found[#found + 1] = {
+      id = id, delivered = delivered or "", record = record, reason = reason, is_ready = is_ready, journal = journal,
+    }
   end
 end
 
@@ -148,7 +152,7 @@ for place, letter in ipairs(found) do
   redis.call("HSET", messages, reason_field .. letter.id, with_claim(letter.reason, claimed_to))
   outcome[#outcome + 1] = letter.id
   local traceback = redis.call("HGET", messages, traceback_field .. letter.id) or ""
-  for _, value in ipairs({ letter.id, letter.delivered, letter.record, letter.reason, traceback }) do
+  for _, value in ipairs({ letter.id, letter.delivered, letter.record, letter.reason, traceback, letter.journal }) do
     reply[#reply + 1] = value
   end
 end

@@ -8,6 +8,7 @@
 --   subscription?: the only subscription that gets them, empty = all queues that get published messages
 --   claimed_until?: end of their claim by the clock of this server, in ms since 1970; empty = they are not claimed
 --   options?: for each message priority, ttl_ms, key and headers, packed; empty = no message has any
+--   journals?: for each message its journal or an empty text, packed; empty = no message has one
 --   id+: id of the message, made for this move
 --   name?+: requested id in this topic, empty = use the id above
 --   data+: its payload, opaque bytes
@@ -15,7 +16,8 @@
 --   OK stored: number of messages that were new
 --   CLAIM_EXPIRED now_ms: refused: the claim has ended; now_ms is the time of this server
 -- Complexity: O(n s log m) with n messages, at most 100, s subscriptions, at most 16, and m messages of one
---- @use lib/clock, queue/lib/due, queue/lib/ending, queue/lib/fan_out, queue/lib/options, queue/lib/record
+--- @use lib/clock, queue/lib/due, queue/lib/ending, queue/lib/fan_out, queue/lib/options, queue/lib/queue
+--- @use queue/lib/record
 local now_ms, subscription, remembered_ms = redis_now_ms(), ARGV.subscription, 3600000
 local queues, config, is_current = queues_from(
   KEYS, FIRST.part, KEYS.topic_settings, KEYS.due, KEYS.sessions, KEYS.shared, now_ms
@@ -79,9 +81,10 @@ end
 make_room(queues, excess)
 
 local options = unpack_options(ARGV.options)
+local journals = ARGV.journals ~= "" and cmsgpack.unpack(ARGV.journals) or {}
 for _, at in ipairs(new) do
-  local id, name = ARGV[at], ARGV[at + 1]
-  local own = named_options(options[(at - FIRST.id) / 3 + 1])
+  local id, name, number = ARGV[at], ARGV[at + 1], (at - FIRST.id) / 3 + 1
+  local own, journal = named_options(options[number]), journals[number] or ""
   own.keep_ms = name ~= "" and remove_moved_job(name) or nil
   local known_as = name ~= "" and not is_taken(name) and name or id
   for _, queue in ipairs(queues) do
@@ -89,8 +92,12 @@ for _, at in ipairs(new) do
     redis.call("ZREM", queue.seen, known_as)
     redis.call("HSET", queue.flow, "sent_here", 1)
   end
-  store_for_all(queues, known_as, "0", ARGV[at + 2], own, at, present)
+  local is_stored = store_for_all(queues, known_as, "0", ARGV[at + 2], own, at, present) == 1
   for _, queue in ipairs(queues) do
+    if is_stored and journal ~= "" then
+      mark_jobs(queue)
+      redis.call("HSET", queue.messages, journal_field .. known_as, journal)
+    end
     redis.call("ZADD", queue.seen, now_ms + remembered_ms, id)
     wake_owner_by(queue, now_ms + remembered_ms)
   end

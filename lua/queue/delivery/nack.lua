@@ -17,8 +17,8 @@
 -- Replies:
 --   OK state:text delay_ms: ready, delayed, dead, expired or cancelled
 -- Complexity: O(log m) with m messages of the topic that are delayed, in flight, dead or have attributes
---- @use lib/idempotency, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/last_errors, queue/lib/message
---- @use queue/lib/poison_messages, queue/lib/queue, queue/lib/receipt, queue/lib/record, queue/lib/reserve
+--- @use lib/idempotency, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/journal, queue/lib/last_errors
+--- @use queue/lib/message, queue/lib/poison_messages, queue/lib/queue, queue/lib/receipt, queue/lib/record, queue/lib/reserve
 --- @use queue/lib/subscription, queue/lib/waiting_consumers
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
@@ -46,6 +46,9 @@ end
 local priority, expires_at, key = attributes_of_delivery(delivered)
 local delay_ms = ARGV.backs_off == "1" and config.backoff_ms and back_off() or tonumber(ARGV.delay_ms)
 local state = "ready"
+if config.has_jobs and (error_text ~= "" or reason ~= "") then
+  journal_error(queue, id, attempt_of(delivered), error_text ~= "" and error_text or reason)
+end
 redis.call("ZREM", queue.inflight, id)
 if is_uncounted or replaces_error then
   local updated = replaces_error and with_error(delivered, error_text) or delivered

@@ -5,10 +5,10 @@
 --   id: of the message
 -- Replies:
 --   OK now_ms state:text ahead at_ms:digits delivered:bytes record:bytes reason:text traceback?:text job?:bytes result?:bytes
---     progress?:bytes is_kept?: Redis time; the state: ready, delayed, inflight, waiting, dead or finished; ahead = number of
---     messages before a ready one, or, for a waiting one, the messages of its ordering key that wait before it or hold a
---     slot, or the pending members of its batch, -1 = not known; is_kept = 1 if it is kept after its end; the other fields as in
---     queue.peek and queue/lib/record
+--     progress?:bytes is_kept? journal?:bytes: Redis time; the state: ready, delayed, inflight, waiting, dead or finished;
+--     ahead = number of messages before a ready one, or, for a waiting one, the messages of its ordering key that wait before
+--     it or hold a slot, or the pending members of its batch, -1 = not known; is_kept = 1 if it is kept after its end; the other
+--     fields as in queue.peek and queue/lib/record
 --   MESSAGE_UNKNOWN: there is no such message
 -- Complexity: O(log m) with m messages; searches the first 1000 of the list of ready ones
 -- Retry: read-only
@@ -68,4 +68,5 @@ local keep_ms = job and cmsgpack.unpack(job).keep_ms or config.keep_finished_ms 
 return {
   OK, redis_now_ms(), state, ahead, at_ms, delivered or "", record, without_claim(reason),
   traceback or "", job or "", result or "", progress or "", keep_ms > 0 and 1 or 0,
+  redis.call("HGET", KEYS.messages, journal_field .. id) or "",
 }

@@ -32,7 +32,7 @@ local function end_message(queue, id, how, key, result, expires_at, is_deleted)
       )
     end
     if has_jobs then
-      redis.call("HDEL", messages, job_field .. id, result_field .. id, progress_field .. id)
+      redis.call("HDEL", messages, job_field .. id, result_field .. id, progress_field .. id, journal_field .. id)
     end
   end
   if how == "expired" then

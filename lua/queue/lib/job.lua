@@ -62,6 +62,9 @@ local function end_job(queue, id, how, result)
   local messages, now_ms = queue.messages, queue.now_ms
   local job = read_packed(messages, job_field .. id)
   local keep_ms = not job.state and (job.keep_ms or queue.config.keep_finished_ms) or 0
+  if job.group and read_packed(messages, coalesce_field .. job.group).id == id then
+    redis.call("HDEL", messages, coalesce_field .. job.group)
+  end
   if job.batch and not job.is_counted then -- rare
     job.is_counted = true
     local batch = read_packed(messages, batch_field .. job.batch)

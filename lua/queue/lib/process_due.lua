@@ -1,8 +1,8 @@
 -- Does the due work of a queue: timed-out deliveries become ready again, delays end, expired messages are removed, and consumers
 -- are woken. One call does a limited amount of work; what is left is due again at once. `due` stays correct: nothing falls due
 -- before the time that it has.
---- @use lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/last_errors, queue/lib/message
---- @use queue/lib/poison_messages, queue/lib/queue, queue/lib/rate, queue/lib/read_budget, queue/lib/record
+--- @use lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/journal, queue/lib/last_errors
+--- @use queue/lib/message, queue/lib/poison_messages, queue/lib/queue, queue/lib/rate, queue/lib/read_budget, queue/lib/record
 --- @use queue/lib/subscription, queue/lib/waiting_consumers
 local batch_max, retry_ms = 100, 1000
 
@@ -22,6 +22,9 @@ local function end_delivery(queue, id, delivered)
   if expires_at > 0 and expires_at <= queue.now_ms then
     end_message(queue, id, "expired", key)
     return queue.config.has_jobs
+  end
+  if queue.config.has_jobs then -- rare
+    journal_error(queue, id, attempt_of(delivered), vanished)
   end
   if deliveries_left <= 0 then
     mark_vanished(queue, id, delivered)

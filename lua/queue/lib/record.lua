@@ -21,12 +21,17 @@
 --                         for a finished message state and finished_ms
 --   result_field .. id    its result, empty if there is none. A message has this field exactly when it is finished
 --   progress_field .. id  what its consumer reported last
+--   journal_field .. id   its steps and signals (see queue/lib/journal)
+--   coalesce_field .. group  the newest message that was published with `coalesce` for a task and key, until it ends or is
+--                         buried; packed, by name: id, published_ms, priority. Its job_field has the `group`
 --   batch_field .. batch  a batch, packed, by name: total, pending, failed, and then_id once it is closed
 --
 -- Functions return single values and not a table, because a table costs Redis as much as a command.
 
 local delivery_field, reason_field, place_field, reserve_field = "\1", "\2", "\3", "\9"
 local job_field, result_field, progress_field, traceback_field, batch_field = "\4", "\5", "\6", "\7", "\8"
+local journal_field = "\11"
+local coalesce_field = "\14"
 
 -- The table in a packed field; an empty one if there is no such field.
 local function read_packed(messages, field)

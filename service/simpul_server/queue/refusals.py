@@ -34,6 +34,8 @@ def refusal(reply: Reply, topic: str, message_id: str = "", request_id: str | No
         details["limit"] = SCHEDULES_MAX
     elif code == "extension_too_long":
         details |= {"id": message_id, "most_ms": reply.most_ms}
+    elif code == "journal_full":
+        details |= {"id": message_id, "limit": reply.limit, "unit": reply.unit}
     elif code not in _TOPIC_CODES:
         return receipt_refusal(code, topic, message_id)
     return BY_CODE[code](**details)

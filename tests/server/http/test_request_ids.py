@@ -23,6 +23,7 @@ ON_TOPICS: dict[str, Bodies] = {
     "run-schedule": ({"name": "s"}, {"name": "t"}),
     "schedule": ({"name": "s", "data": 1, "every_ms": 600_000}, {"name": "s", "data": 2, "every_ms": 600_000}),
     "settings": ({"max_length": 5}, {"max_length": 6}),
+    "signal": ({"id": "a", "name": "s"}, {"id": "a", "name": "t"}),
     "subscribe": ({"subscription": "a"}, {"subscription": "b"}),
     "unschedule": ({"name": "s"}, {"name": "t"}),
     "unsubscribe": ({"subscription": "a"}, {"subscription": "b"}),
@@ -32,6 +33,7 @@ ON_DELIVERIES: dict[str, Bodies] = {
     "bury": ({"reason": "a"}, {"reason": "b"}),
     "extend": ({"visibility_ms": 60_000}, {"visibility_ms": 90_000}),
     "nack": ({"delay_ms": 60_000}, {"delay_ms": 90_000}),
+    "suspend": ({"name": "s", "kind": "wait"}, {"name": "t", "kind": "wait"}),
 }
 ON_KEYS: dict[str, Bodies] = {
     "expire": ({"ttl_ms": 60_000}, {}),
@@ -73,7 +75,7 @@ def _prepared(node: NodeProcess, path: str, about: dict[str, Any]) -> dict[str, 
     """What the operation needs is there; returns the fields that name it."""
     if path in ("/cache/expire", "/cache/touch"):
         node.post("/cache/put", {**about, "value": 1})
-    if path == "/queue/cancel":
+    if path in ("/queue/cancel", "/queue/signal"):
         node.post("/queue/publish", {**about, "id": "a", "data": 1})
     if path == "/queue/run-schedule":
         node.post("/queue/schedule", {**about, "name": "s", "data": 1, "every_ms": 600_000, "paused": True})

@@ -12,6 +12,7 @@ UPKEEP = frozenset(
     (
         *("/lock/renew", "/lock/downgrade", "/lock/release"),
         *("/queue/extend", "/queue/ack", "/queue/nack", "/queue/bury", "/queue/undeliver", "/queue/heartbeat"),
+        *("/queue/steps", "/queue/step", "/queue/suspend"),
     )
 )
 """Operations that are upkeep whatever their fields say."""

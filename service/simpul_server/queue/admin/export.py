@@ -18,6 +18,7 @@ from simpul_server.queue.admin.settings import is_subscription
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, KeepFinishedMs, Priority
 from simpul_server.queue.records import RESULT_DROPPED, FinishedState, Job, last_delivery, message_of
+from simpul_server.queue.steps.journal import Journal, decode_journal
 from simpul_server.queue.topics import Topic
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
@@ -68,6 +69,8 @@ class ExportedMessage(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=
     """End of the traceback with which it became a dead letter."""
     progress: msgspec.Raw | UnsetType = UNSET
     """Last progress that its consumer reported."""
+    journal: Journal | None = None
+    """Its steps and signals, and the errors of its last attempts, if it is a durable job."""
     ended: FinishedState | None = None
     """How a `finished` message ended."""
     finished_ms: MomentMs | None = None
@@ -187,6 +190,7 @@ def _exported(part: Part, stored: Record) -> ExportedMessage:
         reason=stored.reason if state in ("dead", "finished") else "",
         traceback=stored.traceback,
         progress=msgspec.Raw(stored.progress) if stored.progress else UNSET,
+        journal=decode_journal(stored.journal) if stored.journal else None,
         ended=job.state,
         finished_ms=job.finished_ms,
         result=UNSET if stored.result in (b"", RESULT_DROPPED) else msgspec.Raw(stored.result),

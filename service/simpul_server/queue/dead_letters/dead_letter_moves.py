@@ -71,6 +71,8 @@ class _Letter(NamedTuple):
     cause_headers: dict[str, str]
     last_delivered: str
     is_ready: bool
+    journal: str
+    """Its steps and signals, as they are stored."""
 
 
 class _Move(NamedTuple):
@@ -262,6 +264,7 @@ class DeadLetterMoves:
         options, items = _pack([_options(move) for move in moves]), list[Any]()
         for move in moves:
             items += (_id_of_move(source, move.letter), move.name, bytes(move.letter.message.data))
+        journals = [move.letter.journal for move in moves]
         is_same_server = self._scripts.are_on_one_server(source.partition, to.partition)
         script = MOVE_IN if is_same_server else MOVE_TO_ANOTHER_SERVER
         # On another server, the first call only asks for the time there.
@@ -276,6 +279,7 @@ class DeadLetterMoves:
                 subscription=to.subscription or "",
                 claimed_until=until,
                 options=options,
+                journals=_pack(journals) if any(journals) else b"",
             )
             return reply
 
@@ -314,7 +318,8 @@ def _letter(claimed: Record) -> _Letter:
         cause_headers["dead-error"] = last.error
     if claimed.traceback:
         cause_headers["dead-traceback"] = claimed.traceback
-    return _Letter(claimed.id, message, headers, cause_headers, last.time, claimed.reason == "redrive")
+    journal = claimed.journal.decode(errors="ignore") if claimed.journal else ""  # an error may end in a cut character
+    return _Letter(claimed.id, message, headers, cause_headers, last.time, claimed.reason == "redrive", journal)
 
 
 def _dead_letter_headers(source: Topic, letter: _Letter) -> dict[str, str]:

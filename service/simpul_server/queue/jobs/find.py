@@ -20,6 +20,7 @@ from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.jobs.job_notices import ended
 from simpul_server.queue.publishing.message import Message
 from simpul_server.queue.records import RESULT_DROPPED
+from simpul_server.queue.steps.journal import Journal, decode_journal
 from simpul_server.queue.topics import Topic
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
@@ -58,6 +59,8 @@ class Found(StoredMessage, kw_only=True):
     """Whether its result was not stored because Redis was nearly full."""
     progress: msgspec.Raw | UnsetType = UNSET
     """Last progress that its consumer reported with /queue/extend."""
+    journal: Journal | UnsetType = UNSET
+    """Its steps and signals, and the errors of its last attempts, if it is a durable job."""
 
 
 _WAITING = Found(
@@ -96,6 +99,7 @@ async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRES
         result=msgspec.Raw(reply.result) if reply.result and not is_dropped else UNSET,
         result_dropped=is_dropped,
         progress=msgspec.Raw(reply.progress) if reply.progress else UNSET,
+        journal=decode_journal(reply.journal) if reply.journal else UNSET,
     )
 
 

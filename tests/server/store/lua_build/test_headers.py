@@ -39,7 +39,9 @@ OF_IDLENESS = {"queue.expire_subscription"}
 """It decides by the time of Redis alone, so any node may call it any number of times."""
 OF_EVICTION = {"cache.evict", "cache.record_reads"}
 """Nodes call them, not clients, and a retry does no harm."""
-KNOWN_OTHERWISE = (
+OF_A_JOURNAL = {"queue.step", "queue.steps"}
+"""A step is known by its name: a repeat finds the stored one."""
+KNOWN_OTHERWISE = OF_A_JOURNAL | (
     OF_EVICTION | OF_IDLENESS | OF_A_LIST | OF_THE_LEADER | OF_A_LINE | OF_A_MOVE | OF_THE_CACHE | OF_EVENTS
 )
 

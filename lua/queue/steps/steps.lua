@@ -1,0 +1,27 @@
+--- queue.steps: read the journal of a delivered job, and begin an empty one if it has none.
+-- Promises: only the latest delivery reads it. From now on the errors of the job's attempts are added to it.
+-- KEYS: fence queue
+-- ARGV:
+--   id: of the message
+--   delivery: attempt and time of its delivery
+--   generation: generation of its delivery
+-- Replies:
+--   OK journal:bytes: see queue/lib/journal
+-- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
+-- Retry: always safe
+--- @use lib/memory, queue/lib/queue, queue/lib/receipt, queue/lib/record
+local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+if refusal then
+  return refusal
+end
+local code = look_up_receipt(queue, ARGV.id, ARGV.delivery, ARGV.generation, generation_of(ARGV.fence))
+if code ~= OK then
+  return { code }
+end
+local journal = redis.call("HGET", queue.messages, journal_field .. ARGV.id)
+if not journal then
+  ignore_maxmemory(queue.messages)
+  mark_jobs(queue)
+  redis.call("HSET", queue.messages, journal_field .. ARGV.id, "")
+end
+return { OK, journal or "" }

@@ -1,0 +1,1 @@
+"""Durable jobs: stored steps, sleeps and signals."""

@@ -1,0 +1,118 @@
+"""The journal of a durable job, as the API shows it and as scripts store it (lua/queue/lib/journal.lua)."""
+
+from typing import Annotated, Literal, cast
+
+import msgspec
+from msgspec import UNSET, Meta, UnsetType
+
+from simpul_server.api.names import Name, encode_name
+from simpul_server.api.payload import check_payload
+from simpul_server.error_registry import FieldInvalid, PayloadTooLarge
+from simpul_server.limits import JOURNAL_BYTES_MAX, JOURNAL_ERROR_BYTES_MAX, JOURNAL_ERRORS_MAX, SIGNALS_MAX, STEPS_MAX
+
+StepState = Literal["done", "sleeping", "slept", "waiting", "received", "timed_out"]
+_TimeMs = Annotated[int, Meta(ge=1, le=10**14)]
+_STEP, _SIGNAL, _ERROR = b"s", b"g", b"e"
+_IMPORTED_BYTES_MAX = JOURNAL_BYTES_MAX + 2 * STEPS_MAX
+"""The state of a step may get longer after the step was admitted."""
+
+
+class Step(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
+    """A stored result, a sleep, or a wait for a signal."""
+
+    name: Name
+    """Name of the step, unique in its job. A wait has the name of its signal."""
+    state: StepState
+    """`done` for a result; `sleeping`, then `slept`; `waiting`, then `received` or `timed_out`."""
+    at_ms: _TimeMs
+    """When it was stored, in milliseconds since 1970."""
+    until_ms: _TimeMs | None = None
+    """When the sleep ends or the wait times out, in milliseconds since 1970."""
+    result: msgspec.Raw | UnsetType = UNSET
+    """Result of a `done` step, byte for byte."""
+
+
+class Signal(msgspec.Struct, forbid_unknown_fields=True):
+    """A signal that was sent to the job."""
+
+    name: Name
+    """Name of the signal."""
+    at_ms: _TimeMs
+    """When it was stored, in milliseconds since 1970."""
+    data: msgspec.Raw
+    """Its data, byte for byte."""
+
+
+class FailedAttempt(msgspec.Struct, forbid_unknown_fields=True):
+    """An attempt that was nacked with an error, or that timed out."""
+
+    attempt: Annotated[int, Meta(ge=0, le=10**9)]
+    """Number of the attempt. It starts again at 1 after a redrive."""
+    at_ms: _TimeMs
+    """When it failed, in milliseconds since 1970."""
+    error: Annotated[str, Meta(max_length=JOURNAL_ERROR_BYTES_MAX)]
+    """Beginning of the error."""
+
+
+class Journal(msgspec.Struct, forbid_unknown_fields=True):
+    """What a durable job has stored, each list oldest first."""
+
+    steps: Annotated[list[Step], Meta(max_length=STEPS_MAX)]
+    """Its steps."""
+    signals: Annotated[list[Signal], Meta(max_length=SIGNALS_MAX)]
+    """The signals that were sent to it."""
+    errors: Annotated[list[FailedAttempt], Meta(max_length=JOURNAL_ERRORS_MAX)]
+    """Its last failed attempts."""
+
+
+def decode_journal(stored: bytes) -> Journal:
+    """Also takes single entries."""
+    journal = Journal([], [], [])
+    for entry in stored.split(b"\0")[1:]:
+        name, _, rest = entry[1:].partition(b"\1")
+        state, at_ms, until_ms, value = rest.split(b" ", 3)
+        if entry.startswith(_STEP):
+            result = msgspec.Raw(value) if value else UNSET
+            step = Step(name.decode(), cast(StepState, state.decode()), int(at_ms), int(until_ms) or None, result)
+            journal.steps.append(step)
+        elif entry.startswith(_SIGNAL):
+            journal.signals.append(Signal(name.decode(), int(at_ms), msgspec.Raw(value)))
+        else:  # the script may have cut the last character in two
+            journal.errors.append(FailedAttempt(int(name), int(at_ms), value.decode(errors="ignore")))
+    return journal
+
+
+def encode_journal(field: str, journal: Journal) -> bytes:
+    """The stored form of an imported journal. Raises FieldInvalid and PayloadTooLarge."""
+    for part, names in (("steps", [s.name for s in journal.steps]), ("signals", [s.name for s in journal.signals])):
+        if len(set(names)) < len(names):
+            raise FieldInvalid(field=f"{field}.{part}", reason="has a name twice")
+    signal_names, entries = {signal.name for signal in journal.signals}, []
+    for position, step in enumerate(journal.steps):
+        entries.append(_encode_step(f"{field}.steps[{position}]", step, has_signal=step.name in signal_names))
+    for position, signal in enumerate(journal.signals):
+        path = f"{field}.signals[{position}]"
+        name, data = encode_name(f"{path}.name", signal.name), check_payload(f"{path}.data", signal.data)
+        entries.append(_entry(_SIGNAL, name, "sent", signal.at_ms, data))
+    if (size := sum(map(len, entries))) > _IMPORTED_BYTES_MAX:
+        raise PayloadTooLarge(field=field, size_bytes=size, limit_bytes=JOURNAL_BYTES_MAX)
+    for failed in journal.errors:
+        error = failed.error.replace("\0", "").encode(errors="replace")
+        entries.append(_entry(_ERROR, b"%d" % failed.attempt, "failed", failed.at_ms, error))
+    return b"".join(entries)
+
+
+def _encode_step(path: str, step: Step, *, has_signal: bool) -> bytes:
+    if (step.state == "done") != isinstance(step.result, msgspec.Raw):
+        raise FieldInvalid(field=f"{path}.result", reason="must be given exactly if the state is done")
+    if step.state == "sleeping" and step.until_ms is None:
+        raise FieldInvalid(field=f"{path}.until_ms", reason="is needed for a sleep")
+    if step.state in ("waiting", "received") and has_signal != (step.state == "received"):
+        raise FieldInvalid(field=f"{path}.state", reason="must be received exactly if the job has this signal")
+    result = check_payload(f"{path}.result", step.result) if isinstance(step.result, msgspec.Raw) else b""
+    name = encode_name(f"{path}.name", step.name)
+    return _entry(_STEP, name, step.state, step.at_ms, result, until_ms=step.until_ms or 0)
+
+
+def _entry(section: bytes, name: bytes, state: str, at_ms: int, value: bytes, *, until_ms: int = 0) -> bytes:
+    return b"\0%b%b\1%b %d %d %b" % (section, name, state.encode(), at_ms, until_ms, value)

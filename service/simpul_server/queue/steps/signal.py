@@ -1,0 +1,65 @@
+"""Send a signal to a job."""
+
+from typing import Literal
+
+import msgspec
+from msgspec import UNSET, UnsetType
+
+from simpul_server.api.names import Name, RequestId, encode_name
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.payload import check_payload
+from simpul_server.api.response_guarantees import CHANGED
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import (
+    JournalFull,
+    MessageUnknown,
+    PayloadTooLarge,
+    StoreNearlyFull,
+    SubscriptionUnknown,
+)
+from simpul_server.limits import STEP_BYTES_MAX
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT
+from simpul_server.store.scripts.script_call import Script
+
+SIGNAL = Script("queue.signal", needs_memory=True)
+
+
+class SignalRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Which signal to send to which job."""
+
+    id: Name
+    """Id of the job."""
+    name: Name
+    """Name of the signal."""
+    data: msgspec.Raw | UnsetType = UNSET
+    """Any JSON, which the job gets. Without it: null."""
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    request_id: RequestId | None = None
+
+
+class Signalled(msgspec.Struct):
+    """Outcome of the signal."""
+
+    outcome: Literal["stored", "duplicate", "late", "ended"]
+    """Only with `stored` does the job get this signal. `duplicate`: it has an earlier one of this name. `late`: its
+    wait has timed out. `ended`: it is finished, or is a dead letter that moves to another topic."""
+
+
+@operation(
+    CHANGED,
+    name="signalJob",
+    needs=(Need("queue:publish", "topic"),),
+    errors=(JournalFull, MessageUnknown, PayloadTooLarge, StoreNearlyFull, SubscriptionUnknown),
+    payload_field="data",
+    examples=(
+        Example({"topic": "t", "id": "order-18", "name": "approved", "data": {"by": "ops"}}, Signalled("stored")),
+    ),
+)
+async def signal(queues: QueueContext, request: SignalRequest) -> Signalled:
+    """Send a signal to a job, before or while it waits for it."""
+    encode_name("id", request.id)
+    data = check_payload("data", request.data, STEP_BYTES_MAX) if isinstance(request.data, msgspec.Raw) else b"null"
+    reply = await queues.call(SIGNAL, request, id=request.id, name=encode_name("name", request.name), data=data)
+    return Signalled(reply.outcome)

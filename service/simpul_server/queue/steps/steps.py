@@ -1,0 +1,40 @@
+"""Read what earlier attempts of a delivered job have stored."""
+
+import msgspec
+
+from simpul_server.api.names import Name
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import CHANGED
+from simpul_server.api.scope import Need
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
+from simpul_server.queue.refusals import DELIVERY_ERRORS
+from simpul_server.queue.steps.journal import Journal, Step, decode_journal
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+
+STEPS = Script("queue.steps", rank=Rank.ENDING)
+EXAMPLE = Step("charge", "done", 1_763_890_000_456, result=msgspec.Raw(b'{"payment":"p-1"}'))
+
+
+class StepsRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """Whose steps to read."""
+
+    receipt: Receipt
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+
+
+@operation(
+    CHANGED,
+    name="readSteps",
+    needs=(Need("queue:consume", "topic"),),
+    errors=DELIVERY_ERRORS,
+    examples=(Example({"topic": "t", "receipt": "1.1.1763890000123.order-17"}, Journal([EXAMPLE], [], [])),),
+)
+async def steps(queues: QueueContext, request: StepsRequest) -> Journal:
+    """Read the stored steps of a delivered job, in order to skip them.
+
+    From then on, the errors of the job's attempts are stored with its steps.
+    """
+    return decode_journal((await queues.call_on_delivery(STEPS, request)).journal)

@@ -1,0 +1,77 @@
+"""Let a delivered job sleep, or wait for a signal."""
+
+from typing import Literal
+
+import msgspec
+from msgspec import UNSET, UnsetType
+
+from simpul_server.api.names import Name, RequestId, encode_name
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import CHANGED
+from simpul_server.api.scope import Need
+from simpul_server.error_registry import FieldMissing, JournalFull
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, Receipt
+from simpul_server.queue.refusals import DELIVERY_ERRORS
+from simpul_server.queue.steps.journal import Step, decode_journal
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+
+SUSPEND = Script("queue.suspend", rank=Rank.ENDING)
+
+
+class SuspendRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """What the job waits for."""
+
+    receipt: Receipt
+    name: Name
+    """Name of the step, unique in its job. A wait ends with the signal of this name."""
+    kind: Literal["sleep", "wait"]
+    """Whether the job sleeps, or waits for a signal."""
+    duration_ms: DelayMs | None = None
+    """Milliseconds of the sleep, or until the wait times out, from the first request with this name. Without it, a wait
+    has no timeout."""
+    topic: Name = TOPIC_DEFAULT
+    subscription: Name | None = None
+    request_id: RequestId | None = None
+
+
+class Suspension(msgspec.Struct):
+    """Whether the job must stop, or how the step has ended."""
+
+    suspended: bool
+    """`true`: the delivery has ended, so stop the work and send no ack. `false`: the step is over, so continue."""
+    step: Step
+    """The step as it is stored. If the name was used for another kind of step, this is that step."""
+    data: msgspec.Raw | UnsetType = UNSET
+    """Data of the signal, if the state is `received`."""
+
+
+@operation(
+    CHANGED,
+    name="suspendJob",
+    needs=(Need("queue:consume", "topic"),),
+    errors=(*DELIVERY_ERRORS, JournalFull),
+    examples=(
+        Example(
+            {"topic": "t", "receipt": "1.1.1763890000123.order-17", "name": "approved", "kind": "wait"},
+            Suspension(True, Step("approved", "waiting", 1_763_890_000_789)),
+        ),
+    ),
+)
+async def suspend(queues: QueueContext, request: SuspendRequest) -> Suspension:
+    """End a delivery until a sleep is over or a signal has come, or get the outcome of that step.
+
+    The job is `delayed` meanwhile. It keeps its ordering key, and the delivery does not count as an attempt.
+    """
+    if request.kind == "sleep" and request.duration_ms is None:
+        raise FieldMissing(field="duration_ms")
+    reply = await queues.call_on_delivery(
+        SUSPEND,
+        request,
+        name=encode_name("name", request.name),
+        state="sleeping" if request.kind == "sleep" else "waiting",
+        duration_ms=b"" if request.duration_ms is None else request.duration_ms,
+    )
+    stored = decode_journal(reply.entry + reply.signal)
+    return Suspension(bool(reply.is_suspended), stored.steps[0], stored.signals[0].data if stored.signals else UNSET)

@@ -1,0 +1,153 @@
+"""Steps, sleeps and signals of durable jobs, through the operations and the real scripts."""
+
+from typing import Any
+
+import pytest
+
+from simpul_server.error_registry import StoreNearlyFull
+from simpul_server.limits import (
+    JOURNAL_BYTES_MAX,
+    JOURNAL_ERRORS_MAX,
+    SIGNALS_MAX,
+    SMALL_RESULT_BYTES_MAX,
+    STEP_BYTES_MAX,
+    STEPS_MAX,
+)
+from tests.harness.direct_node import DirectNode
+
+HOUR_MS = 3_600_000
+
+
+async def deliver(node: DirectNode, topic: str = "t", **more: Any) -> dict[str, Any]:
+    """The fields that name the next delivery."""
+    return {"topic": topic, "receipt": (await node.ask("/queue/consume", topic=topic, **more))["receipt"]}
+
+
+async def start(node: DirectNode, **options: Any) -> dict[str, Any]:
+    await node.ask("/queue/publish", topic="t", id="j", data=0, **options)
+    return await deliver(node)
+
+
+async def find(node: DirectNode, topic: str = "t") -> Any:
+    return await node.ask("/queue/find", topic=topic, id="j")
+
+
+async def signal(node: DirectNode, name: str = "go", **more: Any) -> str:
+    return str((await node.ask("/queue/signal", topic="t", id="j", name=name, **more))["outcome"])
+
+
+async def test_first_result_of_a_step_stays_and_a_stale_receipt_stores_nothing(node: DirectNode) -> None:
+    first = await start(node)
+    await node.ask("/queue/step", **first, name="a b", result={"n": "x \1 y"})
+    await node.ask("/queue/nack", **first, error="boom")
+    second = await deliver(node)
+    assert (await node.refusal("/queue/step", **first, name="a", result=2)).code == "receipt_superseded"
+    assert (await node.ask("/queue/step", **second, name="a b", result=3))["result"] == {"n": "x \1 y"}
+    journal = await node.ask("/queue/steps", **second)
+    assert [step["name"] for step in journal["steps"]] == ["a b"]
+    assert [(failed["attempt"], failed["error"]) for failed in journal["errors"]] == [(1, "boom")]
+    await node.ask("/queue/ack", **second)
+    assert await node.ask("/queue/steps", **await start(node)) == {"steps": [], "signals": [], "errors": []}
+
+
+async def test_signal_wakes_a_waiting_job_which_kept_its_key_and_its_attempts(node: DirectNode) -> None:
+    await node.ask("/queue/settings", topic="t", max_deliveries=1)
+    delivery = await start(node, key="k")
+    await node.ask("/queue/publish", topic="t", id="next", data=0, key="k")
+    assert (await node.ask("/queue/suspend", **delivery, name="go", kind="wait"))["suspended"]
+    assert await signal(node, "other") == "stored"
+    assert (await node.ask("/queue/consume", topic="t"))["message"] is None
+    assert [await signal(node, data=7), await signal(node, data=8)] == ["stored", "duplicate"]
+    resumed = await node.ask("/queue/consume", topic="t")
+    assert (resumed["id"], resumed["attempt"]) == ("j", 1)
+    outcome = await node.ask("/queue/suspend", topic="t", receipt=resumed["receipt"], name="go", kind="wait")
+    assert (outcome["suspended"], outcome["step"]["state"], outcome["data"]) == (False, "received", 7)
+
+
+async def test_early_signal_ends_the_wait_at_once_and_a_timeout_is_final(node: DirectNode) -> None:
+    delivery = await start(node, keep_finished_ms=HOUR_MS)
+    await signal(node, "early", data=1)
+    assert (await node.ask("/queue/suspend", **delivery, name="early", kind="wait", duration_ms=0))["data"] == 1
+    for _ in range(2):
+        outcome = await node.ask("/queue/suspend", **delivery, name="go", kind="wait", duration_ms=0)
+        assert (outcome["suspended"], outcome["step"]["state"], await signal(node)) == (False, "timed_out", "late")
+    await node.ask("/queue/ack", **delivery)
+    assert await signal(node, "after") == "ended"
+
+
+async def test_sleep_keeps_its_first_end_when_the_job_is_kicked(node: DirectNode) -> None:
+    sleep = {"name": "nap", "kind": "sleep"}
+    first = await node.ask("/queue/suspend", **await start(node), **sleep, duration_ms=HOUR_MS)
+    await node.ask("/queue/kick", topic="t")
+    assert await node.ask("/queue/suspend", **await deliver(node), **sleep, duration_ms=0) == first
+    assert (await find(node))["until_ms"] == first["step"]["until_ms"]
+
+
+@pytest.mark.parametrize("is_in_flight", [True, False])
+async def test_cancel_ends_a_job_that_waits_or_is_about_to(node: DirectNode, is_in_flight: bool) -> None:
+    delivery = await start(node, keep_finished_ms=HOUR_MS)
+    requests = [("/queue/suspend", delivery | {"name": "go", "kind": "wait"}), ("/queue/cancel", {"id": "j"})]
+    for path, body in requests[::-1] if is_in_flight else requests:
+        await node.ask(path, **{"topic": "t", **body})
+    assert (await find(node))["state"] == "cancelled"
+
+
+@pytest.mark.parametrize("route", ["in place", "dead-letter topic", "export"])
+async def test_journal_survives_redrive_and_import(node: DirectNode, route: str) -> None:
+    delivery = await start(node)
+    await node.ask("/queue/step", **delivery, name="é", result=[1])
+    await node.ask("/queue/suspend", **delivery, name="nap", kind="sleep", duration_ms=0)
+    await signal(node, data={"by": "ops"})
+    await node.ask("/queue/bury", **delivery, error="x" + "é" * 400)
+    journal, topic = (await find(node))["journal"], "t"
+    assert [len(part) for part in journal.values()] == [2, 1, 1]
+    if route == "dead-letter topic":
+        await node.queues.moves.send_dead(node.queues.topics.get("t"), "grave")
+    elif route == "export":
+        topic, page = "copy", await node.ask("/queue/export", topic="t")
+        await node.ask("/queue/import", topic=topic, messages=page["messages"])
+    await node.ask("/queue/redrive", topic="grave" if route == "dead-letter topic" else topic)
+    assert await node.ask("/queue/steps", **await deliver(node, topic)) == journal
+
+
+async def test_limits_refuse_one_more_step_signal_or_byte_and_keep_the_rest(node: DirectNode) -> None:
+    journal = {
+        "steps": [{"name": str(n), "state": "done", "at_ms": 1, "result": n} for n in range(STEPS_MAX - 1)],
+        "signals": [{"name": str(n), "at_ms": 1, "data": n} for n in range(SIGNALS_MAX - 1)],
+        "errors": [{"attempt": n, "at_ms": 1, "error": "old"} for n in range(JOURNAL_ERRORS_MAX)],
+    }
+    message = {"id": "j", "state": "ready", "published_ms": 1, "data": 0, "journal": journal}
+    await node.ask("/queue/import", topic="t", messages=[message])
+    delivery = await deliver(node)
+    await node.ask("/queue/step", **delivery, name="last", result=0)
+    await signal(node)
+    refusals = [
+        await node.refusal("/queue/step", **delivery, name="more", result=0),
+        await node.refusal("/queue/suspend", **delivery, name="more", kind="wait"),
+        await node.refusal("/queue/signal", topic="t", id="j", name="more"),
+    ]
+    assert [refusal.code for refusal in refusals] == ["journal_full"] * 3
+    await node.ask("/queue/bury", **delivery, error="new")
+    stored = (await find(node))["journal"]
+    assert [len(part) for part in stored.values()] == [STEPS_MAX, SIGNALS_MAX, JOURNAL_ERRORS_MAX]
+    assert (stored["errors"][0]["attempt"], stored["errors"][-1]["error"]) == (1, "new")
+
+    await node.ask("/queue/publish", topic="t", data=0)
+    delivery, large = await deliver(node), "x" * (STEP_BYTES_MAX - 2)
+    assert (await node.refusal("/queue/step", **delivery, name="a", result=large + "x")).code == "payload_too_large"
+    for number in range(JOURNAL_BYTES_MAX // STEP_BYTES_MAX - 1):
+        await node.ask("/queue/step", **delivery, name=str(number), result=large)
+    assert (await node.refusal("/queue/step", **delivery, name="a", result=large)).code == "journal_full"
+
+
+async def test_nearly_full_redis_stores_only_small_steps(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
+    delivery = await start(node)
+
+    def refuse(_: int) -> None:
+        raise StoreNearlyFull(limit_percent=90, resumes_percent=85)
+
+    monkeypatch.setattr(node.link.memory, "take", refuse)
+    await node.ask("/queue/step", **delivery, name="small", result=1)
+    refusal = await node.refusal("/queue/step", **delivery, name="large", result="x" * SMALL_RESULT_BYTES_MAX)
+    assert refusal.code == "store_nearly_full"
+    assert (await node.ask("/queue/suspend", **delivery, name="go", kind="wait"))["suspended"]
