@@ -29,6 +29,7 @@ from simpul import (
     Reject,
     Retry,
     Simpul,
+    SimpulError,
     TaskCall,
     UnknownTask,
     around_every_job,
@@ -36,9 +37,11 @@ from simpul import (
 )
 from simpul.django.connection import client_at, options_of, parse_setting
 from simpul.django.database import JobConnections
+from simpul.django.outbox.store import Outbox, is_outage
 from simpul.django.task_api import TaskApi, api_of, calling_api
+from simpul.django.task_job import TaskJob
 
-_OPTIONS = {"prefix": "django", "keep": 24 * 60 * 60, "time_limit": None}
+_OPTIONS = {"prefix": "django", "keep": 24 * 60 * 60, "time_limit": None, "outbox": False, "outbox_database": "default"}
 _PRIORITY_STEPS = (-99, -49, -9, 0, 1, 2, 10, 50, 100)
 """The lowest of Django's priorities for each of a job's priorities 1 to 9. Small numbers are the most common."""
 _PRIORITY, _RUN_AFTER = "django-priority", "django-run-after"
@@ -85,6 +88,10 @@ class SimpulBackend:
         self.options = options_of(params.get("OPTIONS"), _OPTIONS)
         self.enqueue_on_commit = parse_setting("ENQUEUE_ON_COMMIT", params.get("ENQUEUE_ON_COMMIT"), False)
         self.client = client_at(params.get("LOCATION"), self.options, f"tasks {alias}")
+        self.outbox: Outbox | None = None
+        if self.options["outbox"]:
+            database, keep = self.options["outbox_database"], self.options["keep"]
+            self.outbox = Outbox(alias, database, self.client, self.topic_of, keep)
 
     def topic_of(self, queue: str) -> str:
         """The name of a queue's topic."""
@@ -105,29 +112,20 @@ class SimpulBackend:
         self.validate_task(task)  # type: ignore[attr-defined]
         self.serve(task.queue_name)  # for `drain()` in tests
         result = self._result(task, f"{task.queue_name}.{secrets.token_hex(12)}", args, kwargs, None)
-        if self.enqueue_on_commit and transaction.get_connection().in_atomic_block:
+        if self.outbox is not None:
+            _change(result, enqueued_at=timezone.now())
+            self.outbox.add(task.queue_name, _job_of(result))
+            # Outside a transaction the task is committed by now, so a receiver must not make the caller repeat it.
+            self._api.signals.task_enqueued.send_robust(self._sender, task_result=result)
+        elif self.enqueue_on_commit and transaction.get_connection().in_atomic_block:
             transaction.on_commit(partial(self._publish, result))
         else:
             self._publish(result)
         return result
 
     def _publish(self, result: Any) -> None:
-        task = result.task
-        at, headers = task.run_after, {_PRIORITY: str(int(task.priority))}
-        if at is not None:
-            headers[_RUN_AFTER] = at.isoformat()
         _change(result, enqueued_at=timezone.now())
-        self.client.enqueue(
-            self.topic_of(task.queue_name),
-            task.module_path,
-            result.args,
-            result.kwargs,
-            id=result.id,
-            at=at if at is None or timezone.is_aware(at) else timezone.make_aware(at),
-            priority=bisect_right(_PRIORITY_STEPS, task.priority),
-            keep=self.options["keep"],
-            headers=headers,
-        )
+        _job_of(result).publish(self.client, self.topic_of(result.task.queue_name), self.options["keep"])
         self._api.signals.task_enqueued.send(self._sender, task_result=result)
 
     def get_result(self, result_id: str) -> Any:
@@ -136,18 +134,22 @@ class SimpulBackend:
         if match is None or not match[1].isprintable() or len(match[1]) > 100:
             raise self._api.exceptions.TaskResultDoesNotExist(result_id)
         queue = match[1]
+        # The row is read first: if it is gone by now, the cluster has the job.
+        stored = self.outbox.find(match[0]) if self.outbox else None
         job = self.client.job(self.topic_of(queue), match[0])
         try:
             status = job.status()
             if status.state == "done" and status.result is None:
                 job.result(wait=0)  # only this distinguishes None from a result that was dropped
-        except (MessageUnknown, JobFailed) as error:
-            raise self._api.exceptions.TaskResultDoesNotExist(result_id) from error
-        try:
-            task, _ = _import_task(status.task or "")
-        except ImportError as error:
-            task = self._api.base.task(_missing(status.task or "", error), backend=self.alias, queue_name=queue)
-        task = self._as_enqueued(task, queue, status.headers)
+        except SimpulError as error:
+            if stored is not None and (isinstance(error, MessageUnknown) or is_outage(error)):
+                call, enqueued_at = stored
+                task = self._task_at(call.task, queue, call.headers)
+                return self._result(task, job.id, call.args, call.kwargs, enqueued_at)
+            if isinstance(error, (MessageUnknown, JobFailed)):
+                raise self._api.exceptions.TaskResultDoesNotExist(result_id) from error
+            raise
+        task = self._task_at(status.task or "", queue, status.headers)
         result = self._result(task, job.id, status.args, status.kwargs, status.enqueued_at)
         if status.attempts:
             _begin(result, status.attempts, status.worker or "", status.started_at)
@@ -187,6 +189,16 @@ class SimpulBackend:
         self._set_status(result, status)
         _change(result, finished_at=timezone.now())
         self._api.signals.task_finished.send_robust(self._sender, task_result=result)
+        if self.outbox is not None:
+            self.outbox.remove(result.id)
+
+    def _task_at(self, path: str, queue: str, headers: Mapping[str, str]) -> Any:
+        """The task as it was enqueued, or a stand-in if it has been removed from the code."""
+        try:
+            task, _ = _import_task(path)
+        except ImportError as error:
+            task = self._api.base.task(_missing(path, error), backend=self.alias, queue_name=queue)
+        return self._as_enqueued(task, queue, headers)
 
     def _as_enqueued(self, task: Any, queue: str, headers: Mapping[str, str]) -> Any:
         return task.using(
@@ -220,6 +232,16 @@ class SimpulBackend:
 def _backend_class(backend: Any, api: TaskApi) -> Any:
     attributes = {"_api": api, "_sender": backend, "__module__": backend.__module__}
     return types.new_class(backend.__name__, (backend, api.BaseTaskBackend), {}, lambda body: body.update(attributes))
+
+
+def _job_of(result: Any) -> TaskJob:
+    task = result.task
+    at, headers = task.run_after, {_PRIORITY: str(int(task.priority))}
+    if at is not None:
+        headers[_RUN_AFTER] = at.isoformat()
+        at = (at if timezone.is_aware(at) else timezone.make_aware(at)).timestamp()
+    priority = bisect_right(_PRIORITY_STEPS, task.priority)
+    return TaskJob(result.id, task.module_path, result.args, result.kwargs, at, priority, headers)
 
 
 def _run(alias: str, queue: str, call: TaskCall) -> Any:

@@ -1,0 +1,37 @@
+"""The model `OutboxTask`. It is defined on first use, so that this module can be imported before Django is set up."""
+
+from __future__ import annotations
+
+from functools import cache
+from typing import Any
+
+from django.db import models
+
+APP_NAME, APP_LABEL = "simpul.django.outbox", "simpul_outbox"
+
+
+@cache
+def outbox_model() -> Any:
+    class OutboxTask(models.Model):
+        """A task that has not ended. Times are in seconds since 1970, which no time zone setting affects."""
+
+        id = models.CharField(max_length=128, primary_key=True)
+        """Also the id of the job and of the task's result."""
+        backend = models.CharField(max_length=100)
+        queue = models.CharField(max_length=100)
+        job = models.TextField()
+        """A TaskJob as JSON. PostgreSQL's jsonb would reorder keys and refuse NUL characters."""
+        enqueued_at = models.FloatField()
+        check_at = models.FloatField(db_index=True)
+        """When a relay next looks the job up."""
+
+        class Meta:
+            app_label = APP_LABEL
+
+    return OutboxTask
+
+
+def __getattr__(name: str) -> Any:
+    if name != "OutboxTask":
+        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    return outbox_model()
