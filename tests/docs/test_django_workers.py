@@ -1,14 +1,11 @@
 """The workers of a project that follows the pages on Django and Celery, on three real nodes."""
 
-import os
 import shlex
-import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from pathlib import Path
-from tempfile import TemporaryDirectory
 
 import psycopg2
 import pytest
@@ -16,7 +13,8 @@ from simpul import Simpul
 
 from tests.django.guide_project import WORKER, create_project, environment, manage
 from tests.docs.pages import page
-from tests.harness.support import START_MOST_S, cluster, free_port, redis_server
+from tests.harness.postgres import postgres_server
+from tests.harness.support import START_MOST_S, cluster, redis_server
 
 pytestmark = pytest.mark.slow
 DJANGO_WORKER = shlex.split(WORKER)[1:]
@@ -125,18 +123,8 @@ def test_children_do_not_rerun_a_program_that_starts_the_worker_itself(tmp_path:
 
 @pytest.fixture
 def postgres_port() -> Iterator[int]:
-    initdb = shutil.which("initdb") or next(Path("/usr/lib/postgresql").glob("*/bin/initdb"), None)
-    if initdb is None:
-        pytest.skip("no PostgreSQL on this machine")
-    user, port = "postgres" if os.getuid() == 0 else None, free_port()  # it refuses to run as root
-    with TemporaryDirectory() as folder:
-        if user:
-            shutil.chown(folder, user)
-        subprocess.run([initdb, "-N", "-A", "trust", "-U", "postgres", folder], user=user, cwd=folder, check=True)
-        pg_ctl = [Path(initdb).with_name("pg_ctl"), "-D", folder, "-o", f"-p {port} -k {folder}", "-m", "immediate"]
-        subprocess.run([*pg_ctl, "start"], user=user, cwd=folder, check=True)
+    with postgres_server() as port:
         yield port
-        subprocess.run([*pg_ctl, "stop"], user=user, cwd=folder, check=True)
 
 
 ORM_JOBS = """

@@ -5,11 +5,13 @@ from __future__ import annotations
 import os
 import sys
 from argparse import ArgumentParser, ArgumentTypeError
+from contextlib import nullcontext
 from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError
 
 from simpul import run_worker
+from simpul.django.outbox.relay import relaying
 from simpul.django.task_api import default_api
 from simpul.django.tasks import SimpulBackend
 
@@ -34,7 +36,7 @@ class Command(BaseCommand):
         parser.add_argument("--max-jobs", type=_count, help="Replace a child process after this many tasks.")
 
     def execute(self, *args: Any, **options: Any) -> Any:
-        if "SIMPUL_WORKER_CHILD" in os.environ:  # the parent has reported all this
+        if _is_child():  # the parent has reported all this
             options |= {"skip_checks": True, "verbosity": 0}
         return super().execute(*args, **options)
 
@@ -57,16 +59,21 @@ class Command(BaseCommand):
             self.stdout.write(f"Running the tasks of {', '.join(queues)}. Stop with Ctrl-C or SIGTERM.")
             self.stdout.flush()
         try:
-            run_worker(
-                "simpul.django.worker:client",
-                backend,
-                *queues,
-                topics=[tasks.topic_of(name) for name in queues],
-                rerun=self._is_whole_program,
-                **{name: options[name] for name in ("processes", "concurrency", "max_jobs")},
-            )
+            with nullcontext() if tasks.outbox is None or _is_child() else relaying(tasks.outbox, queues):
+                run_worker(
+                    "simpul.django.worker:client",
+                    backend,
+                    *queues,
+                    topics=[tasks.topic_of(name) for name in queues],
+                    rerun=self._is_whole_program,
+                    **{name: options[name] for name in ("processes", "concurrency", "max_jobs")},
+                )
         except ChildProcessError as error:
             raise CommandError(str(error)) from error
+
+
+def _is_child() -> bool:
+    return "SIMPUL_WORKER_CHILD" in os.environ
 
 
 def _count(text: str) -> int:
