@@ -13280,6 +13280,13 @@ components:
           maximum: 60000
           format: int64
           description: 'Milliseconds to wait while another caller computes the value. Without it: `fill_ms`.'
+        max_age_ms:
+          type: integer
+          minimum: 0
+          maximum: 31536000000
+          format: int64
+          description: Accepts the copy of this node only if it reflects all writes from more than this many milliseconds
+            ago. With it, values have `fresh_ms`.
       required:
       - key
       additionalProperties: false
@@ -13394,6 +13401,13 @@ components:
         consistency:
           $ref: '#/components/schemas/Consistency'
           description: '`local` accepts the copy of this node. `strong` reads from Redis. Default: `"local"`.'
+        max_age_ms:
+          type: integer
+          minimum: 0
+          maximum: 31536000000
+          format: int64
+          description: Accepts the copy of this node only if it reflects all writes from more than this many milliseconds
+            ago. With it, values have `fresh_ms`.
       required:
       - keys
       additionalProperties: false
@@ -15681,6 +15695,11 @@ components:
         fill_token:
           type: string
           description: 'Fill token: you should compute the next value. Store it with this token.'
+        fresh_ms:
+          type: integer
+          format: int64
+          description: Milliseconds, counted from when the request was sent, for which the reader may serve this value itself.
+            Only with `max_age_ms`.
       required:
       - value
       - found
@@ -15773,6 +15792,11 @@ components:
         absent:
           type: boolean
           description: True if it is known that there is no value, because of `negative_ttl_ms`.
+        fresh_ms:
+          type: integer
+          format: int64
+          description: Milliseconds, counted from when the request was sent, for which the reader may serve this value itself.
+            Only with `max_age_ms`.
       required:
       - value
       - found

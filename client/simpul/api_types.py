@@ -947,6 +947,7 @@ class GetRequest(Request):
     stale_ms: int | None = None
     fill_ms: int | None = None
     wait_ms: int | None = None
+    max_age_ms: int | None = None
 
 
 class FoundValue(Struct, kw_only=True):
@@ -956,6 +957,7 @@ class FoundValue(Struct, kw_only=True):
     source: str
     stale: bool | None = None
     fill_token: str | None = None
+    fresh_ms: int | None = None
 
 
 class MissingValue(Struct, kw_only=True):
@@ -1003,6 +1005,7 @@ class GetManyRequest(Request):
     path = "/cache/mget"
     keys: list[str]
     consistency: str | None = None
+    max_age_ms: int | None = None
 
 
 class CacheEntry(Struct, kw_only=True):
@@ -1011,6 +1014,7 @@ class CacheEntry(Struct, kw_only=True):
     version: int | None = None
     source: str | None = None
     absent: bool | None = None
+    fresh_ms: int | None = None
 
 
 class GetManyDone(Struct, kw_only=True):

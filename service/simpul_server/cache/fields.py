@@ -16,6 +16,7 @@ Tags = Annotated[list[Name], Meta(max_length=TAGS_MAX)]
 Summand = Annotated[
     int, Meta(ge=-INTEGER_MAX, le=INTEGER_MAX, description="Number to add. A negative number subtracts.")
 ]
+MaxAge = Annotated[int, Meta(ge=0, le=CACHE_TTL_MS_MAX)]
 Consistency = Literal["local", "strong"]
 """`local` accepts the copy of a node, `strong` asks Redis."""
 
@@ -26,11 +27,19 @@ REQUEST_TEXTS = {
     "key": "Key of the value.",
     "value": "Any JSON. It is stored byte for byte.",
     "consistency": "`local` accepts the copy of this node. `strong` reads from Redis.",
+    "max_age_ms": (
+        "Accepts the copy of this node only if it reflects all writes from more than this many milliseconds ago. "
+        "With it, values have `fresh_ms`."
+    ),
 }
 RESPONSE_TEXTS = {
     "found": "Whether there is a value.",
     "version": "Version of the value.",
     "source": "`local` if the copy of this node was used, `redis` if Redis was asked.",
+    "fresh_ms": (
+        "Milliseconds, counted from when the request was sent, for which the reader may serve this value itself. "
+        "Only with `max_age_ms`."
+    ),
     "absent": "True if it is known that there is no value, because of `negative_ttl_ms`.",
 }
 """Meaning of a field in every request or response that has it, unless the field has its own description."""

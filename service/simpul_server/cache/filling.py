@@ -23,7 +23,7 @@ from simpul_server.cache.key_names import KeyNames
 from simpul_server.cache.near.near_cache import Entry, NearCache
 from simpul_server.cache.near.read_coalescing import ReadCoalescer
 from simpul_server.cache.near.reading import Reader
-from simpul_server.cache.value import FoundValue, MissingValue, response_of
+from simpul_server.cache.value import FoundValue, MissingValue, ValueSource, response_of
 from simpul_server.cache.watching import Watches
 from simpul_server.error_registry import StoreDiskFailed, StoreOutOfMemory, StoreTooFewReplicas
 from simpul_server.errors import SimpulError
@@ -42,6 +42,9 @@ WOKEN_PER_ITERATION = 32
 LEASE_END_S = 0.005
 """Margin after which a lease counts as ended, because the clocks of Redis and this node differ by up to
 milliseconds."""
+EARLY_REFRESH_SPAN = 3
+"""Readers keep no copy of a value that expires within this many times its computation time. Their reads must reach a
+node then, so that one of them is chosen to refresh it."""
 
 
 class ReadOptions(Protocol):
@@ -52,6 +55,7 @@ class ReadOptions(Protocol):
     stale_ms: int | None
     fill_ms: int | None
     wait_ms: int | None
+    max_age_ms: int | None
 
 
 class WaitingReaders:
@@ -140,9 +144,9 @@ class Filler:
                         await caller.wait(woken.wait(ends_at))
                 if request.consistency == "local":
                     # Another reader that was woken may have the value already.
-                    copy = self._near.get(key, partition.number, request.min_version)
+                    copy = self._near.get(key, partition.number, request.min_version, request.max_age_ms)
                     if copy is not None:
-                        return response_of(copy, "local")
+                        return self.fresh_response(request, copy, "local")
         finally:
             # Readers that were already woken need no timer: they set a new one if they wait again.
             if not self._parked.get(key):
@@ -166,7 +170,7 @@ class Filler:
         )
         if reply.state == "fresh":
             assert entry is not None  # noqa: S101 - what the script promises
-            return await self.refreshed(partition, key, request, response_of(entry, "redis"), entry), None
+            return await self.refreshed(partition, key, request, entry, "redis"), None
         found: FoundValue | MissingValue = (
             MissingValue() if entry is None else response_of(entry, "redis", is_stale=True)
         )
@@ -195,10 +199,19 @@ class Filler:
         except (StoreOutOfMemory, StoreTooFewReplicas, StoreDiskFailed):
             return await self._reader.read_or_fill(partition, key, fill_ms=0, stale_ms=stale_ms)
 
+    def fresh_response(self, request: ReadOptions, entry: Entry, source: ValueSource) -> FoundValue | MissingValue:
+        """The response for an entry that has not expired. If the reader keeps copies, it says for how long."""
+        response = response_of(entry, source)
+        if request.max_age_ms is not None and isinstance(response, FoundValue):
+            if request.fill_ms:
+                entry = entry._replace(expires_at=entry.expires_at - EARLY_REFRESH_SPAN * entry.delta_ms / 1000)
+            response.fresh_ms = self._near.fresh_ms(entry, is_copy=source == "local")
+        return response
+
     async def refreshed(
-        self, partition: Partition, key: bytes, request: ReadOptions, response: FoundValue | MissingValue, entry: Entry
+        self, partition: Partition, key: bytes, request: ReadOptions, entry: Entry, source: ValueSource
     ) -> FoundValue | MissingValue:
-        """Return the response, with a fill token if this reader should refresh a value that expires soon.
+        """Return the fresh response, with a fill token if this reader should refresh a value that expires soon.
 
         Each reader decides at random. The probability rises as expiry approaches, and with the time it takes to
         compute the value. So usually one of many readers begins in time (Vattani, Chierichetti, Lowenstein: Optimal
@@ -206,6 +219,7 @@ class Filler:
 
         If Redis cannot grant the token now, the response is still valid, and a later reader tries again.
         """
+        response = self.fresh_response(request, entry, source)
         if not request.fill_ms or not entry.delta_ms:
             return response
         if steady_s() - entry.delta_ms / 1000 * math.log(1.0 - system_calls.rng.random()) < entry.expires_at:

@@ -11,8 +11,8 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import READ
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
-from simpul_server.cache.fields import Consistency
-from simpul_server.cache.value import FoundValue, MissingValue, response_of
+from simpul_server.cache.fields import Consistency, MaxAge
+from simpul_server.cache.value import FoundValue, MissingValue
 from simpul_server.limits import CACHE_TTL_MS_MAX, FILL_MS_MAX, FILL_MS_MIN, INTEGER_MAX
 
 MinVersion = Annotated[int, Meta(ge=1, le=INTEGER_MAX, description="Version of a write that must be seen.")]
@@ -32,6 +32,7 @@ class GetRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Requests a lease of this many milliseconds to compute the value, if there is none."""
     wait_ms: Annotated[int, Meta(ge=0, le=FILL_MS_MAX)] | None = None
     """Milliseconds to wait while another caller computes the value. Without it: `fill_ms`."""
+    max_age_ms: MaxAge | None = None
 
 
 _VERSION = 68_719_476_737
@@ -60,12 +61,12 @@ async def get(caches: CacheContext, request: GetRequest, caller: Caller = PRESEN
         # A new value could not be stored, so no caller must wait for one.
         request = msgspec.structs.replace(request, fill_ms=None)
     if request.consistency == "local":
-        entry = caches.near.get(entry_key, partition.number, request.min_version)
+        entry = caches.near.get(entry_key, partition.number, request.min_version, request.max_age_ms)
         if entry is not None:
-            if entry.value and request.fill_ms is None:
+            if entry.value and request.fill_ms is None and request.max_age_ms is None:
                 return FoundValue(msgspec.Raw(entry.value), True, entry.version, "local")
-            return await caches.filler.refreshed(partition, entry_key, request, response_of(entry, "local"), entry)
+            return await caches.filler.refreshed(partition, entry_key, request, entry, "local")
     if request.fill_ms is not None or request.stale_ms is not None:
         return await caches.filler.get(partition, entry_key, request, caller)
     (found,) = await caches.reader.read(partition, (entry_key,), is_strong=request.consistency == "strong")
-    return MissingValue() if found is None else response_of(found, "redis")
+    return MissingValue() if found is None else caches.filler.fresh_response(request, found, "redis")

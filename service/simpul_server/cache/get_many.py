@@ -11,7 +11,7 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import READ
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
-from simpul_server.cache.fields import Consistency
+from simpul_server.cache.fields import Consistency, MaxAge
 from simpul_server.cache.near.near_cache import Entry
 from simpul_server.cache.value import ValueSource
 from simpul_server.error_registry import FieldInvalid
@@ -25,6 +25,7 @@ class GetManyRequest(msgspec.Struct, forbid_unknown_fields=True):
     keys: Annotated[list[Name], Meta(max_length=MGET_MAX)]
     """Keys of the values. The values may have 32 MiB together."""
     consistency: Consistency = "local"
+    max_age_ms: MaxAge | None = None
 
 
 class CacheEntry(msgspec.Struct):
@@ -36,6 +37,7 @@ class CacheEntry(msgspec.Struct):
     version: int | UnsetType = UNSET
     source: ValueSource | UnsetType = UNSET
     absent: Literal[True] | UnsetType = UNSET
+    fresh_ms: int | UnsetType = UNSET
 
 
 class GetManyDone(msgspec.Struct):
@@ -75,12 +77,13 @@ async def get_many(caches: CacheContext, request: GetManyRequest) -> GetManyDone
 async def read_entries(caches: CacheContext, request: GetManyRequest) -> list[CacheEntry]:
     found: list[CacheEntry | None] = [None] * len(request.keys)
     to_read: dict[Partition, list[tuple[int, bytes]]] = {}
+    is_local = request.consistency == "local"
     for position, key in enumerate(encode_names("keys", request.keys)):
         partition = caches.keys.partition_of(key)
         entry_key = partition.cache + key
-        entry = caches.near.get(entry_key, partition.number) if request.consistency == "local" else None
+        entry = caches.near.get(entry_key, partition.number, None, request.max_age_ms) if is_local else None
         if entry is not None:
-            found[position] = _to_cache_entry(entry, "local")
+            found[position] = _to_cache_entry(caches, request, entry, "local")
         else:
             to_read.setdefault(partition, []).append((position, entry_key))
     if len(to_read) == 1:  # a single call needs no task
@@ -104,10 +107,11 @@ async def _read_into(
     )
     for (position, _), entry in zip(wanted, entries, strict=True):
         if entry is not None:
-            found[position] = _to_cache_entry(entry, "redis")
+            found[position] = _to_cache_entry(caches, request, entry, "redis")
 
 
-def _to_cache_entry(entry: Entry, source: ValueSource) -> CacheEntry:
+def _to_cache_entry(caches: CacheContext, request: GetManyRequest, entry: Entry, source: ValueSource) -> CacheEntry:
     if not entry.value:
         return CacheEntry(_NULL, False, UNSET, UNSET, True)
-    return CacheEntry(msgspec.Raw(entry.value), True, entry.version, source)
+    fresh_ms = UNSET if request.max_age_ms is None else caches.near.fresh_ms(entry, is_copy=source == "local")
+    return CacheEntry(msgspec.Raw(entry.value), True, entry.version, source, UNSET, fresh_ms)

@@ -23,6 +23,7 @@ class FoundValue(msgspec.Struct):
     """The value has expired, but `stale_ms` accepts it."""
     fill_token: str | UnsetType = UNSET
     """Fill token: you should compute the next value. Store it with this token."""
+    fresh_ms: int | UnsetType = UNSET
 
 
 class MissingValue(msgspec.Struct):

@@ -78,8 +78,11 @@ class NearCache:
     def __len__(self) -> int:
         return len(self._entries)
 
-    def get(self, key: bytes, number: int, min_version: int | None = None) -> Entry | None:
-        """The copy of this key, if it may be served to a reader who must see the write of `min_version`."""
+    def get(
+        self, key: bytes, number: int, min_version: int | None = None, max_age_ms: int | None = None
+    ) -> Entry | None:
+        """The copy of this key, if it may be served to a reader who must see the write of `min_version`, and all
+        writes from more than `max_age_ms` ago."""
         self._used[number] = 1
         entry = self._entries.get(key)
         if entry is None:
@@ -98,6 +101,9 @@ class NearCache:
             # writes to this key, so the copy is new enough.
             self.misses += 1
             return None
+        if max_age_ms is not None and self._latest_at(entry) <= now - max_age_ms / 1000:
+            self.misses += 1
+            return None
         self._entries.move_to_end(key)
         self.hits += 1
         if entry.is_evictable:
@@ -108,6 +114,18 @@ class NearCache:
         """Whether the copy may no longer be served even by the time of its own read. A copy that was read within the
         bound is known to have been the latest then, even if messages about other keys are missing."""
         return entry.read_at + self.freshness.bound_s <= now or self.freshness.is_suspect(entry.number)
+
+    def _latest_at(self, copy: Entry) -> float:
+        """The last time at which a servable copy is known to have been the latest value."""
+        return max(copy.read_at, self._good_until[copy.number] - self.freshness.bound_s)
+
+    def fresh_ms(self, entry: Entry, *, is_copy: bool) -> int:
+        """For how long a reader may serve this value itself: the rest of the bound, and of its lifetime.
+
+        `is_copy`: `get` has just returned it. For a value from Redis, only the time of its read counts.
+        """
+        latest_at = self._latest_at(entry) if is_copy else entry.read_at
+        return max(int((min(latest_at + self.freshness.bound_s, entry.expires_at) - steady_s()) * 1000), 0)
 
     def servable(self, key: bytes) -> Entry | None:
         """What `get` would return now, but without side effects. The read is not counted, and does not keep the copy

@@ -61,14 +61,14 @@ class Reader:
                     near.unchanged += 1
                     if may_keep:
                         near.confirm(key, copy, stamp)
-                    found.append(copy)
+                    found.append(copy._replace(read_at=stamp.at))
                     continue
                 near.drop_stale(key, copy.version)
             # Counted from before the request, so that the copy never outlives the original.
             expires_at = stamp.at + left_ms / 1000 if left_ms >= 0 else inf
-            entry = self._counted(stored, expires_at, number)
+            entry = self._counted(stored, expires_at, number, stamp.at)
             if entry is not None and may_keep and entry.version >= written[at]:
-                near.keep(key, entry._replace(read_at=stamp.at))
+                near.keep(key, entry)
             found.append(entry)
         for key, entry in zip(keys, found, strict=True):
             if entry is not None and entry.is_evictable:
@@ -122,26 +122,26 @@ class Reader:
             return reply, None
         is_fresh = reply.state == "fresh" or (reply.state == "granted" and left_ms != 0)
         near.sent += 1
-        entry = parsed(stored, stamp.at + left_ms / 1000 if left_ms >= 0 else inf, number)
+        entry = parsed(stored, stamp.at + left_ms / 1000 if left_ms >= 0 else inf, number, stamp.at)
         if is_fresh and may_keep and entry.version >= written:
-            near.keep(key, entry._replace(read_at=stamp.at))
+            near.keep(key, entry)
         if entry.is_evictable:
             near.evictable_reads[number][key] = None
         return reply, entry
 
-    def _counted(self, stored: bytes, expires_at: float, number: int) -> Entry | None:
+    def _counted(self, stored: bytes, expires_at: float, number: int, read_at: float) -> Entry | None:
         if stored == _NOTHING:
             self._near.not_found += 1
             return None
         self._near.sent += 1
-        return parsed(stored, expires_at, number)
+        return parsed(stored, expires_at, number, read_at)
 
 
-def parsed(stored: bytes, expires_at: float, number: int) -> Entry:
+def parsed(stored: bytes, expires_at: float, number: int, read_at: float = 0.0) -> Entry:
     """Decode an entry as stored in Redis. lua/cache/lib/entry.lua describes the format."""
     head, _, value = stored.partition(b" ")
     if b"~" not in head:
-        return Entry(int(head), value, expires_at, number)
+        return Entry(int(head), value, expires_at, number, 0, read_at)
     version, _, marks = head.partition(b"~")
     _, delta_ms, _, _, absent, *evictable = marks.split(b".")
-    return Entry(int(version) or int(absent), value, expires_at, number, int(delta_ms), is_evictable=bool(evictable))
+    return Entry(int(version) or int(absent), value, expires_at, number, int(delta_ms), read_at, bool(evictable))
