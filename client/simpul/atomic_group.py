@@ -123,6 +123,10 @@ class Group:
             return None
         return call(AtomicRequest(operations=self._operations, request_id=new_request_id()))
 
+    def _written_keys(self) -> list[str]:
+        writes = (PutValue, IncrementValue, InvalidateKey)
+        return [operation.key for operation in self._operations if isinstance(operation, writes)]
+
     def _done(self, body: bytes) -> None:
         self.results = msgspec.json.decode(body, type=AtomicDone).results
         for message in self._acked:

@@ -1,10 +1,11 @@
 /** The cache: JSON values by key. */
 
-import type { Schemas } from "./api";
+import type { Answer, Schemas } from "./api";
 import { now } from "./clock";
 import { asSimpulError, type SimpulError } from "./errors";
 import { hide } from "./hide";
 import { toJson, withMembers } from "./json";
+import { AGE_MS_MAX, type LocalCache } from "./local-cache";
 import { newRequestId } from "./names";
 import { checkOptions, wholeMs } from "./options";
 import { CLEANUP_TIMEOUT_MS, type SendOptions, type Transport } from "./transport/transport";
@@ -12,8 +13,8 @@ import { CLEANUP_TIMEOUT_MS, type SendOptions, type Transport } from "./transpor
 const INVALIDATE_BATCH_MAX = 1000;
 /** For how long `getOrPut` bypasses the cache after no node has responded, and does not repeat its warning. */
 const BYPASS_MS = 5_000;
-/** For how long `evictable` is omitted after a node that does not know this field has refused it. */
-const OMIT_EVICTABLE_MS = 10_000;
+/** For how long a field is omitted after a node of release 0.4.0 or earlier has refused it. */
+const OMIT_FIELD_MS = 10_000;
 /** For how long callers compute a value in parallel after it was refused, unless its `ttlMs` is shorter. */
 const UNCACHEABLE_MS = 60_000;
 
@@ -24,7 +25,7 @@ export interface CacheEntry<Value> {
 }
 
 export interface GetOptions {
-  /** Reads from Redis, and not from the node's near cache. */
+  /** Reads from Redis, and not from a copy in the node or in this process. */
   strong?: boolean;
 }
 
@@ -45,11 +46,14 @@ export interface GetOrPutOptions extends GetOptions, Omit<PutOptions, "ifVersion
 }
 
 export class Cache {
-  private readonly until = { bypass: 0, nextWarning: 0, omitEvictable: 0 };
+  private readonly until = { bypass: 0, nextWarning: 0, omitEvictable: 0, omitMaxAge: 0 };
 
   /** @internal */
-  constructor(private readonly transport: Transport) {
-    hide(this, "transport", "until");
+  constructor(
+    private readonly transport: Transport,
+    private readonly local: LocalCache,
+  ) {
+    hide(this, "transport", "local", "until");
   }
 
   /** The value, or undefined if there is none. */
@@ -60,7 +64,7 @@ export class Cache {
   /** The value with its version, or undefined if there is none. */
   async entry<Value = unknown>(key: string, options: GetOptions = {}): Promise<CacheEntry<Value> | undefined> {
     checkOptions(options, ["strong"]);
-    const read = await this.transport.post("/cache/get", readRequest(key, options));
+    const read = this.copyOf(key, options) ?? (await this.read(readRequest(key, options)));
     return "version" in read ? { value: read.value as Value, version: read.version } : undefined;
   }
 
@@ -68,7 +72,8 @@ export class Cache {
   async put(key: string, value: unknown, options: PutOptions = {}): Promise<number> {
     checkOptions(options, ["ttlMs", "tags", "ifVersion", "evictable"]);
     checkEvictable(options);
-    return this.write(key, this.encode(key, value), options, { if_version: options.ifVersion });
+    const json = this.encode(key, value);
+    return this.local.writing([key], this.write(key, json, options, { if_version: options.ifVersion }));
   }
 
   /**
@@ -78,6 +83,8 @@ export class Cache {
   async getOrPut<Value>(key: string, options: GetOrPutOptions, compute: () => Value): Promise<Awaited<Value>> {
     checkOptions(options, ["ttlMs", "tags", "strong", "computeMs", "evictable"]);
     checkEvictable(options);
+    const copy = this.copyOf(key, options);
+    if (copy) return copy.value as Awaited<Value>;
     const read = await this.readOrLease(key, options);
     const fill_token = read?.fill_token;
     if (read?.found && !fill_token) return read.value as Awaited<Value>;
@@ -89,7 +96,7 @@ export class Cache {
       throw error;
     }
     // Without the token, an invalidation during the computation would go unnoticed.
-    if (fill_token) await this.fill(key, json, options, fill_token);
+    if (fill_token) await this.local.writing([key], this.fill(key, json, options, fill_token));
     return JSON.parse(json) as Awaited<Value>;
   }
 
@@ -97,7 +104,7 @@ export class Cache {
   async increment(key: string, options: { by?: number; ttlMs?: number } = {}): Promise<number> {
     checkOptions(options, ["by", "ttlMs"]);
     const request = { key, by: options.by, ttl_ms: wholeMs(options.ttlMs), request_id: newRequestId() };
-    return (await this.transport.post("/cache/increment", request)).value;
+    return (await this.local.writing([key], this.transport.post("/cache/increment", request))).value;
   }
 
   /** Removes values by their keys, a tag or a prefix. Returns how many there were. */
@@ -107,16 +114,42 @@ export class Cache {
     if ("length" in which) {
       for (let at = 0; at < which.length; at += INVALIDATE_BATCH_MAX) {
         const request = { keys: which.slice(at, at + INVALIDATE_BATCH_MAX), request_id: newRequestId() };
-        removed += (await this.transport.post("/cache/invalidate", request)).invalidated;
+        removed += (await this.local.writing(request.keys, this.transport.post("/cache/invalidate", request)))
+          .invalidated;
       }
       return removed;
     }
     checkOptions<{ tag?: string; prefix?: string }>(which, ["tag", "prefix"]);
     for (;;) {
-      const { invalidated, more } = await this.transport.post("/cache/invalidate", which);
+      const { invalidated, more } = await this.local.writing("any", this.transport.post("/cache/invalidate", which));
       removed += invalidated;
       if (!more) return removed;
     }
+  }
+
+  private copyOf(key: string, { strong }: GetOptions) {
+    return strong ? undefined : this.local.get(key);
+  }
+
+  /** Asks a node, and keeps a copy if the node allows it. */
+  private async read(request: Schemas["GetRequest"], options?: SendOptions): Promise<Answer<"/cache/get">> {
+    const send = (more?: Partial<typeof request>) =>
+      this.transport.post("/cache/get", { ...request, ...more }, options);
+    if (this.local.entriesMax === 0 || request.consistency === "strong") return send();
+    const beganAt = now();
+    const max_age_ms = this.local.maxAgeMs(request.key);
+    if (beganAt >= this.until.omitMaxAge) {
+      try {
+        const read = await send({ max_age_ms });
+        if ("version" in read) this.local.keep(request.key, read, beganAt);
+        return read;
+      } catch (thrown) {
+        if (!isUnknownField(thrown, "max_age_ms")) throw thrown;
+        this.until.omitMaxAge = now() + OMIT_FIELD_MS;
+      }
+    }
+    // On such a node, only a strong read is certain to see this client's writes.
+    return send(max_age_ms < AGE_MS_MAX ? { consistency: "strong" } : {});
   }
 
   private encode(key: string, value: unknown): string {
@@ -137,9 +170,8 @@ export class Cache {
       try {
         return (await this.transport.postJson("/cache/put", withMembers(body, '"evictable":true'), options)).version;
       } catch (thrown) {
-        const { code, fields } = asSimpulError(thrown);
-        if (code !== "field_unknown" || fields.field !== "evictable") throw thrown;
-        this.until.omitEvictable = now() + OMIT_EVICTABLE_MS; // a node of release 0.4.0 or earlier
+        if (!isUnknownField(thrown, "evictable")) throw thrown;
+        this.until.omitEvictable = now() + OMIT_FIELD_MS;
       }
     }
     return (await this.transport.postJson("/cache/put", body, options)).version;
@@ -150,7 +182,7 @@ export class Cache {
     if (now() < this.until.bypass) return undefined;
     const fill_ms = wholeMs(options.computeMs ?? 10_000);
     const read = (wait_ms: number | undefined) =>
-      this.transport.post("/cache/get", { ...readRequest(key, options), fill_ms, wait_ms }, { failFast: true });
+      this.read({ ...readRequest(key, options), fill_ms, wait_ms }, { failFast: true });
     try {
       // Only the second read waits, so that a slow response to the first one means that the node hangs.
       const first = await read(0);
@@ -197,6 +229,11 @@ export class Cache {
 
 function readRequest(key: string, { strong }: GetOptions): Schemas["GetRequest"] {
   return { key, consistency: strong ? "strong" : undefined };
+}
+
+function isUnknownField(thrown: unknown, field: string): boolean {
+  const { code, fields } = asSimpulError(thrown);
+  return code === "field_unknown" && fields.field === field;
 }
 
 function checkEvictable({ evictable, ttlMs }: PutOptions): void {

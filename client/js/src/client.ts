@@ -5,6 +5,7 @@ import { Cache } from "./cache";
 import { Context } from "./context";
 import { hide } from "./hide";
 import type { AroundJob, BeforePublish } from "./hooks";
+import { LocalCache, writesValues } from "./local-cache";
 import { acquire, type LockNames, type LockOptions, withLock } from "./lock/acquire";
 import type { AcquiredLock, HeldLocks } from "./lock/hold";
 import { consoleLog, type Log, Logger } from "./log";
@@ -31,6 +32,8 @@ export interface SimpulOptions {
   timeoutMs?: number;
   /** How many requests may be in flight. Long polls, renewals and acks have their own connections. Default: 128. */
   maxConnections?: number;
+  /** How many values of the cache to keep in this process, for reads that are not `strong`. Default: 0. */
+  localCache?: number;
   /** Receives problems that have no caller to throw to. Default: the console. */
   log?: Log;
 }
@@ -41,13 +44,14 @@ type Work<Result> = (held: HeldLocks) => Result;
 export class Simpul {
   readonly cache: Cache;
   private readonly context: Context;
+  private readonly localCache: LocalCache;
   /** Ends the pending calls of `runWorkers`. */
   private readonly onClose = new Set<() => void>();
 
   /** Takes options, or only the addresses. */
   constructor(given: SimpulOptions | Urls = {}) {
     const options: SimpulOptions = isUrls(given) ? { urls: given } : given;
-    checkOptions(options, ["urls", "key", "ca", "timeoutMs", "maxConnections", "log"]);
+    checkOptions(options, ["urls", "key", "ca", "timeoutMs", "maxConnections", "localCache", "log"]);
     const { ca, timeoutMs = 10_000, maxConnections = 128 } = options;
     const log = new Logger(options.log ?? consoleLog);
     const addresses = findAddresses(options.urls);
@@ -59,8 +63,9 @@ export class Simpul {
     }
     checkPositiveInteger("maxConnections", maxConnections);
     this.context = new Context(new Transport({ addresses, credentials, timeoutMs, maxConnections, log }));
-    this.cache = new Cache(this.context.transport);
-    hide(this, "context", "onClose");
+    this.localCache = new LocalCache(options.localCache ?? 0);
+    this.cache = new Cache(this.context.transport, this.localCache);
+    hide(this, "context", "localCache", "onClose");
   }
 
   /**
@@ -117,7 +122,8 @@ export class Simpul {
     checkOptions(options, ["signal"]);
     const fields = this.context.hooks.applyToRequest(path, request as object) as { request_id?: string };
     const request_id = fields.request_id ?? (WITH_REQUEST_ID.has(path) ? newRequestId() : undefined);
-    return this.context.transport.post(encodeURI(path) as P, { ...fields, request_id } as Request<P>, options);
+    const sent = this.context.transport.post(encodeURI(path) as P, { ...fields, request_id } as Request<P>, options);
+    return writesValues(path) ? this.localCache.writing("any", sent) : sent;
   }
 
   /** Waits for SIGTERM, Ctrl-C or `close()`, and then until the workers have stopped. A second signal exits at once. */

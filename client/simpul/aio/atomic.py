@@ -29,4 +29,5 @@ class AsyncAtomic(Group):
         if kind is None and call is not None:
             for topic in self._topics.values():
                 await self._client._send_settings(topic)
-            self._done((await self._client._call(call)).body)
+            with self._client._local_cache.writing(self._written_keys()):
+                self._done((await self._client._call(call)).body)

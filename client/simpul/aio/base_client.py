@@ -13,6 +13,9 @@ from weakref import WeakSet, ref
 
 from simpul.aio.connections import Connections
 from simpul.aio.publisher import Publisher
+from simpul.cache.local_cache import LocalCache
+from simpul.cache.reader import CacheReader
+from simpul.cache.writer import CacheWriter
 from simpul.common.argument_names import explains_arguments
 from simpul.common.seconds import require_seconds, warn_of_hours
 from simpul.error import SimpulError
@@ -85,6 +88,7 @@ class AsyncBaseClient:
         timeout: float = 10.0,
         tls: Authority | None = None,
         fail_fast: bool = False,
+        local_cache: int = 0,
     ) -> None:
         self._fail_fast = fail_fast
         self._nodes = nodes_at(urls)
@@ -96,6 +100,9 @@ class AsyncBaseClient:
         self._workers: list[RegisteredWorker] = []
         self._declared = Declarations()
         self._hooks = Hooks()
+        self._local_cache = LocalCache(local_cache)
+        self._cache_reader = CacheReader(self._local_cache)
+        self._cache_writer = CacheWriter(self._local_cache)
         clients.add(self)
 
     def before_publish(self, hook: PublishHook) -> PublishHook:

@@ -9,9 +9,7 @@ from types import MethodType
 from typing import Any, Concatenate, Generic, ParamSpec, TypeVar, overload
 
 from simpul.aio.base_client import AsyncBaseClient
-from simpul.cache import cache_calls
 from simpul.cache.caching import CachedFunction, Caching
-from simpul.cache.writer import CacheWriter
 from simpul.common import function_checks
 
 Arguments = ParamSpec("Arguments")
@@ -64,7 +62,7 @@ class AsyncCached(Generic[Arguments, Result]):
         were removed.
         """
         key = self._rules.key((*self._own_object, *args), kwargs)
-        return 0 if key is None else await self._client._run(cache_calls.invalidate([key]))
+        return 0 if key is None else await self._client._run(self._client._cache_writer.invalidate([key]))
 
     @overload
     def __get__(self, instance: None, owner: type | None = None) -> AsyncCached[Arguments, Result]: ...
@@ -84,10 +82,11 @@ class AsyncCached(Generic[Arguments, Result]):
 
 
 def cached(
-    client: AsyncBaseClient, template: str, caching: Caching, writer: CacheWriter
+    client: AsyncBaseClient, template: str, caching: Caching
 ) -> Callable[[Callable[Arguments, Awaitable[Result]]], AsyncCached[Arguments, Result]]:
     def decorate(function: Callable[Arguments, Awaitable[Result]]) -> AsyncCached[Arguments, Result]:
         function_checks.require_async(function)
-        return AsyncCached(client, function, CachedFunction(function, template, caching, writer))
+        rules = CachedFunction(function, template, caching, client._cache_reader, client._cache_writer)
+        return AsyncCached(client, function, rules)
 
     return decorate

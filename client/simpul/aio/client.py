@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import asyncio  # async only
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
-from functools import cached_property
 from types import UnionType
 from typing import Any, Unpack, overload
 
@@ -18,11 +17,11 @@ from simpul.cache import cache_calls, filling, listing
 from simpul.cache.cache_calls import Entry
 from simpul.cache.caching import Caching
 from simpul.cache.changes import changes
-from simpul.cache.writer import CacheWriter, require_ttl
+from simpul.cache.writer import require_ttl
 from simpul.common.argument_names import explains_arguments
 
 # blocking only: from simpul.lock.hold import LockOptions, OnLost
-from simpul.common.payload import Data
+from simpul.common.payload import Data, decode
 from simpul.errors import KeyAbsent
 from simpul.lock.hold import LockOptions  # async only
 from simpul.queue import topic_admin
@@ -42,6 +41,9 @@ class AsyncSimpul(AsyncBaseClient):
     http://localhost:8001. `timeout` is the longest time in seconds that a call may take, not counting the time for
     which it is asked to wait. `tls` is the file of the certificate authority that signed the certificates of the
     nodes, or an ssl.SSLContext; without it, the authorities that this machine trusts count.
+
+    `local_cache` is how many values of the cache the client keeps in this process, up to 64 MiB together. Reads that
+    are not `strong` then need no request. They are still at most a second old, and see this client's writes at once.
     """
 
     def lock(
@@ -295,24 +297,20 @@ class AsyncSimpul(AsyncBaseClient):
         """The workers of all programs, or those of one `topic`, and the messages that each is handling."""
         return await self._run(topic_admin.workers(topic))
 
-    @cached_property
-    def _cache_writer(self) -> CacheWriter:
-        return CacheWriter()
-
     async def get(self, key: str, default: Any = None, *, type: Any = None, strong: bool = False) -> Any:
         """The value of `key` in the cache, or `default`. The value may be up to a second old; `strong` reads the
         latest.
         """
-        found = await self.entry(key, type=type, strong=strong)
-        return default if found is None else found.value
+        read = await self._run(self._cache_reader.read(key, strong=strong))
+        return decode(read.value, type) if read.found else default
 
     async def get_many(self, keys: Iterable[str], *, type: Any = None, strong: bool = False) -> dict[str, Any]:
         """The values of several keys, by key. Keys without a value are left out."""
-        return await self._run(cache_calls.get_many(keys, type, strong=strong))
+        return await self._run(self._cache_reader.read_many(keys, type, strong=strong))
 
     async def entry(self, key: str, *, type: Any = None, strong: bool = True) -> Entry | None:
         """The value of `key` and its version, for the `if_version` of a later `put`; None if there is no value."""
-        return cache_calls.Read((await self._call(cache_calls.get(key, strong=strong))).body, type).entry
+        return (await self._run(self._cache_reader.read(key, strong=strong))).entry(type)
 
     async def changes(
         self, versions: Mapping[str, int], *, wait: float | None = 0, type: Any = None
@@ -374,9 +372,9 @@ class AsyncSimpul(AsyncBaseClient):
         Unlike `cached`, it never replaces a value, and raises the errors of the cache. `evictable` is as for `put`.
         """
         require_ttl(ttl, evictable=evictable)
-        read = await self._run(filling.value_or_lease(key, compute, type, strong=strong))
-        if read.entry is not None:
-            return read.entry.value
+        read = await self._run(filling.value_or_lease(self._cache_reader, key, compute, strong=strong))
+        if read.found:
+            return decode(read.value, type)
         try:
             value = await make()
             return await self._run(
@@ -392,7 +390,8 @@ class AsyncSimpul(AsyncBaseClient):
         """Add to an integer, and return the sum. A missing value counts as 0; the new value then expires after `ttl`
         seconds, or never. With `must_exist`, a missing value raises KeyAbsent instead.
         """
-        reply = await self._call(cache_calls.increment(key, by, ttl, tags, must_exist=must_exist))
+        request = cache_calls.increment(key, by, ttl, tags, must_exist=must_exist)
+        reply = await self._run(self._cache_writer.change(key, request))
         return cache_calls.sum_of(reply.body)
 
     async def touch(self, key: str, ttl: float, *, tags: Sequence[str] = ()) -> bool:
@@ -412,7 +411,7 @@ class AsyncSimpul(AsyncBaseClient):
         As with a put, the value gets a new version, and has only these `tags`.
         """
         try:
-            await self._call(cache_calls.expire(key, ttl, tags))
+            await self._run(self._cache_writer.change(key, cache_calls.expire(key, ttl, tags)))
         except KeyAbsent:
             return False
         return True
@@ -431,7 +430,7 @@ class AsyncSimpul(AsyncBaseClient):
 
     async def invalidate(self, *keys: str, tag: str | None = None, prefix: str | None = None) -> int:
         """Remove values, and return how many there were. Name their `keys`, a tag, or a prefix of their keys."""
-        return await self._run(cache_calls.invalidate(keys, tag, prefix))
+        return await self._run(self._cache_writer.invalidate(keys, tag, prefix))
 
     def cached(
         self,
@@ -470,7 +469,7 @@ class AsyncSimpul(AsyncBaseClient):
         computes it.
         """
         caching = Caching(ttl=ttl, stale=stale, tags=tags, ignore=ignore, compute=compute)
-        return cached(self, key, caching, self._cache_writer)
+        return cached(self, key, caching)
 
     def atomic(self) -> AsyncAtomic:
         """A group of operations that are applied atomically. They are sent at the end of the `async with`

@@ -30,4 +30,5 @@ class Atomic(Group):
         if kind is None and call is not None:
             for topic in self._topics.values():
                 self._client._send_settings(topic)
-            self._done(self._client._call(call).body)
+            with self._client._local_cache.writing(self._written_keys()):
+                self._done(self._client._call(call).body)

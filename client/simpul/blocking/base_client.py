@@ -15,6 +15,9 @@ from weakref import WeakSet, ref
 from simpul.blocking.connections import Connections
 from simpul.blocking.publisher import Publisher
 from simpul.blocking.threads import CallThreads, Timers
+from simpul.cache.local_cache import LocalCache
+from simpul.cache.reader import CacheReader
+from simpul.cache.writer import CacheWriter
 from simpul.common.argument_names import explains_arguments
 from simpul.common.owner import process_owner
 from simpul.common.seconds import require_seconds, warn_of_hours
@@ -72,6 +75,7 @@ class BaseClient:
         timeout: float = 10.0,
         tls: Authority | None = None,
         fail_fast: bool = False,
+        local_cache: int = 0,
     ) -> None:
         self._fail_fast = fail_fast
         self._key = find_key(key)
@@ -85,6 +89,9 @@ class BaseClient:
         self._workers: list[RegisteredWorker] = []
         self._declared = Declarations()
         self._hooks = Hooks()
+        self._local_cache = LocalCache(local_cache)
+        self._cache_reader = CacheReader(self._local_cache)
+        self._cache_writer = CacheWriter(self._local_cache)
         clients.add(self)
 
     def before_publish(self, hook: PublishHook) -> PublishHook:

@@ -9,9 +9,7 @@ from types import MethodType
 from typing import Any, Concatenate, Generic, ParamSpec, TypeVar, overload
 
 from simpul.blocking.base_client import BaseClient
-from simpul.cache import cache_calls
 from simpul.cache.caching import CachedFunction, Caching
-from simpul.cache.writer import CacheWriter
 from simpul.common import function_checks
 
 Arguments = ParamSpec("Arguments")
@@ -63,7 +61,7 @@ class Cached(Generic[Arguments, Result]):
         were removed.
         """
         key = self._rules.key((*self._own_object, *args), kwargs)
-        return 0 if key is None else self._client._run(cache_calls.invalidate([key]))
+        return 0 if key is None else self._client._run(self._client._cache_writer.invalidate([key]))
 
     @overload
     def __get__(self, instance: None, owner: type | None = None) -> Cached[Arguments, Result]: ...
@@ -83,10 +81,11 @@ class Cached(Generic[Arguments, Result]):
 
 
 def cached(
-    client: BaseClient, template: str, caching: Caching, writer: CacheWriter
+    client: BaseClient, template: str, caching: Caching
 ) -> Callable[[Callable[Arguments, Result]], Cached[Arguments, Result]]:
     def decorate(function: Callable[Arguments, Result]) -> Cached[Arguments, Result]:
         function_checks.require_blocking(function)
-        return Cached(client, function, CachedFunction(function, template, caching, writer))
+        rules = CachedFunction(function, template, caching, client._cache_reader, client._cache_writer)
+        return Cached(client, function, rules)
 
     return decorate

@@ -2,19 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
 import msgspec
 
 from simpul.api_types import (
     BODY_BYTES_MAX,
-    GET_MANY_MAX,
     INVALIDATE_BATCH_MAX,
     PUT_MANY_MAX,
     ExpireRequest,
-    GetManyDone,
-    GetManyRequest,
     GetRequest,
     Incremented,
     IncrementRequest,
@@ -30,7 +27,6 @@ from simpul.common.name_template import fitted
 from simpul.common.payload import decode, encode
 from simpul.common.require_list import require_list
 from simpul.common.seconds import to_ms
-from simpul.errors import FieldInvalid
 from simpul.transport.call import Call, Steps, call
 from simpul.transport.request_id import new_request_id
 
@@ -43,43 +39,45 @@ class Entry(NamedTuple):
     """For the `if_version` of a later put."""
 
 
-class _ReadResponse(msgspec.Struct):
-    """The reply to a read, whether or not there is a value."""
+class Read(msgspec.Struct):
+    """The response to a read, whether or not there is a value."""
 
     value: msgspec.Raw
     found: bool
     version: int = 0
     stale: bool = False
+    """Whether the value has expired."""
     fill_token: str | None = None
+    """Set if this caller should compute the value."""
     filling_ms: int | None = None
+    """Set if another caller is computing the value now."""
+    fresh_ms: int = 0
+    """For how long the local cache may serve the value."""
+    sent_at: float = 0.0
+    """When the request was sent, by `steady_s`. The client sets it."""
+
+    def entry(self, kind: Any) -> Entry | None:
+        """Decodes the value anew for each caller. Raises ValueError if it is not a `kind`."""
+        return Entry(decode(self.value, kind), self.version) if self.found else None
 
 
-class Read:
-    def __init__(self, body: bytes, kind: Any = None) -> None:
-        response = msgspec.json.decode(body, type=_ReadResponse)
-        self.entry = Entry(decode(response.value, kind), response.version) if response.found else None
-        self.fill_token = response.fill_token
-        """Set if this caller should compute the value."""
-        self.is_filling = response.filling_ms is not None
-        """Whether another caller is computing the value now."""
-        self.is_stale = response.stale
-        """Whether the value has expired."""
-
-
-def get(key: str, *, strong: bool = False, stale: float = 0, fill: float = 0, wait: float = 0) -> Call:
+def get_request(key: str, *, strong: bool, stale: float, fill: float, wait: float) -> GetRequest:
     """A read of one value. `fill`: how long this caller would need to compute a missing value. `wait`: how long to wait
     while another caller computes it.
     """
-    return call(
-        GetRequest(
-            key=key,
-            consistency="strong" if strong else None,
-            stale_ms=to_ms(stale) or None,
-            fill_ms=to_ms(fill) or None,
-            wait_ms=to_ms(wait) if fill else None,
-        ),
-        wait,
+    return GetRequest(
+        key=key,
+        consistency="strong" if strong else None,
+        stale_ms=to_ms(stale) or None,
+        fill_ms=to_ms(fill) or None,
+        wait_ms=to_ms(wait) if fill else None,
     )
+
+
+def latest(key: str, kind: Any = None) -> Steps[Entry | None]:
+    """A strong read."""
+    reply = yield call(GetRequest(key=key, consistency="strong"))
+    return msgspec.json.decode(reply.body, type=Read).entry(kind)
 
 
 def put(key: str, value: Any, *, ttl: float | None = None) -> Call:
@@ -191,22 +189,3 @@ def sum_of(body: bytes) -> int:
 def version_of(body: bytes) -> int:
     """Reads the version from the reply to a put."""
     return msgspec.json.decode(body, type=PutDone).version
-
-
-def get_many(keys: Iterable[str], kind: Any, *, strong: bool) -> Steps[dict[str, Any]]:
-    """Reads several values. Returns those that exist, by key."""
-    found, left = dict[str, Any](), list(dict.fromkeys(require_list("keys", keys)))
-    batch_size = GET_MANY_MAX
-    while left:
-        batch = left[:batch_size]
-        try:
-            reply = yield call(GetManyRequest(keys=batch, consistency="strong" if strong else None))
-        except FieldInvalid as error:
-            if error.fields.get("field") != "keys" or len(batch) == 1:
-                raise
-            batch_size = len(batch) // 2  # their values are too large for one response
-            continue
-        del left[:batch_size]
-        entries = msgspec.json.decode(reply.body, type=GetManyDone).entries
-        found |= {key: decode(entry.value, kind) for key, entry in zip(batch, entries, strict=True) if entry.found}
-    return found

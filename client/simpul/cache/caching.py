@@ -14,6 +14,7 @@ from simpul.api_types import FILL_S_MAX, PutRequest
 from simpul.cache import cache_calls
 from simpul.cache.cache_calls import Entry
 from simpul.cache.filling import require_compute
+from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
 from simpul.common.clock import steady_s
 from simpul.common.function_checks import signature_of
@@ -77,7 +78,10 @@ class Found:
 
 
 class CachedFunction:
-    def __init__(self, function: Callable[..., Any], template: str, caching: Caching, writer: CacheWriter) -> None:
+    def __init__(
+        self, function: Callable[..., Any], template: str, caching: Caching, reader: CacheReader, writer: CacheWriter
+    ) -> None:
+        self._reader = reader
         self._writer = writer
         self._name = NameTemplate(template, function)
         self._name.require_all(set(caching.ignore))
@@ -114,7 +118,8 @@ class CachedFunction:
             if is_incompatible:
                 # Only a put with a lease is refused after a removal, and a lease is granted only without a fresh value.
                 with suppress(VersionMismatch):
-                    yield _optional(cache_calls.remove_version(key, found.incompatible_version))
+                    removal = cache_calls.remove_version(key, found.incompatible_version)
+                    yield from self._writer.change(key, _optional(removal))
                 found = yield from self._read(key, strong=True)
             if found.is_filling:
                 found = yield from self._read(key, strong=is_incompatible, waits=True)
@@ -127,16 +132,15 @@ class CachedFunction:
         """`waits`: another caller is computing the value. Only then may the response take longer than usual; otherwise
         a slow response means that the node hangs."""
         stale, lease_s = self._caching.stale, self._lease_s
-        call = cache_calls.get(key, strong=strong, stale=stale, fill=lease_s, wait=lease_s if waits else 0)
-        reply = yield _optional(call)
+        read = yield from self._reader.read(
+            key, strong=strong, stale=stale, fill=lease_s, wait=lease_s if waits else 0, is_optional=True
+        )
         try:
-            read = cache_calls.Read(reply.body, self._kind)
+            entry = read.entry(self._kind)
         except ValueError as error:
             _log.warning("%s is recomputed: the cached value does not match the return type: %s", key, error)
-            read = cache_calls.Read(reply.body)
-            version = read.entry.version if read.entry else 0
-            return Found(None, False, read.fill_token, reply.sent_at, lease_s, incompatible_version=version)
-        return Found(read.entry, read.is_stale, read.fill_token, reply.sent_at, lease_s, read.is_filling)
+            return Found(None, False, read.fill_token, read.sent_at, lease_s, incompatible_version=read.version)
+        return Found(entry, read.stale, read.fill_token, read.sent_at, lease_s, read.filling_ms is not None)
 
     def store(self, key: str, value: Any, found: Found, tags: Sequence[str]) -> Steps[Reply] | None:
         """Without a lease, nothing is stored: the key or a tag may have been invalidated during the computation."""

@@ -8,6 +8,7 @@ from typing import Any
 from simpul.api_types import FILL_S_MAX
 from simpul.cache import cache_calls
 from simpul.cache.cache_calls import Read
+from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
 from simpul.common.seconds import require_seconds
 from simpul.error import SimpulError
@@ -20,13 +21,13 @@ def require_compute(seconds: float) -> None:
         raise ValueError(f"compute: {seconds:g} is not above 0 and up to {FILL_S_MAX:g} seconds")
 
 
-def value_or_lease(key: str, compute_s: float, kind: Any, *, strong: bool) -> Steps[Read]:
+def value_or_lease(reader: CacheReader, key: str, compute_s: float, *, strong: bool) -> Steps[Read]:
     """Only the second read waits, so that a slow response to the first one means that the node hangs."""
     require_compute(compute_s)
-    read = Read((yield cache_calls.get(key, strong=strong, fill=compute_s)).body, kind)
-    if read.is_filling:
-        read = Read((yield cache_calls.get(key, strong=strong, fill=compute_s, wait=compute_s)).body, kind)
-    if read.entry is not None:
+    read = yield from reader.read(key, strong=strong, fill=compute_s)
+    if read.filling_ms is not None:
+        read = yield from reader.read(key, strong=strong, fill=compute_s, wait=compute_s)
+    if read.found:
         yield from release_lease(key, read)  # a value of `cached` may come with a lease to renew it early
     return read
 
@@ -38,7 +39,7 @@ def put_unless_there(
     try:
         yield from writer.write(cache_calls.put_request(key, value, ttl=ttl, if_version=0), evictable=evictable)
     except VersionMismatch:
-        if entry := Read((yield cache_calls.get(key, strong=True)).body, kind).entry:
+        if entry := (yield from cache_calls.latest(key, kind)):
             return entry.value
     return value
 

@@ -1,16 +1,20 @@
-"""Sends the puts of one client, and falls back to ordinary values on nodes that do not know `evictable`."""
+"""Sends the writes of one client, and reports them to its local cache."""
 
 from __future__ import annotations
+
+from collections.abc import Sequence
 
 import msgspec
 
 from simpul.api_types import PutManyRequest, PutRequest
+from simpul.cache import cache_calls
+from simpul.cache.local_cache import LocalCache
 from simpul.common.clock import steady_s
 from simpul.errors import FieldUnknown
-from simpul.transport.call import Reply, Steps, call
+from simpul.transport.call import Call, Reply, Steps, call
 
 FALLBACK_S = 10.0
-"""How many seconds `evictable` is left out after a node has refused it."""
+"""How many seconds a field is left out after a node has refused it."""
 
 
 def require_ttl(ttl: float | None, *, evictable: bool) -> None:
@@ -19,13 +23,30 @@ def require_ttl(ttl: float | None, *, evictable: bool) -> None:
 
 
 class CacheWriter:
-    def __init__(self) -> None:
+    def __init__(self, local: LocalCache) -> None:
+        self._local = local
         self._fallback_until = 0.0
+
+    def change(self, key: str, request: Call) -> Steps[Reply]:
+        """Sends a request that may change the value of `key`."""
+        with self._local.writing((key,)):
+            return (yield request)
+
+    def invalidate(self, keys: Sequence[str], tag: str | None = None, prefix: str | None = None) -> Steps[int]:
+        """A tag or a prefix drops all copies. Their tags are not known here."""
+        with self._local.writing(keys or None):
+            return (yield from cache_calls.invalidate(keys, tag, prefix))
 
     def write(
         self, request: PutRequest | PutManyRequest, *, evictable: bool, is_optional: bool = False
     ) -> Steps[Reply]:
-        """The fallback keeps the request id: nodes treat a put with and without `evictable` as the same request."""
+        keys = (request.key,) if isinstance(request, PutRequest) else (item.key for item in request.items)
+        with self._local.writing(keys):
+            return (yield from self._put(request, evictable=evictable, is_optional=is_optional))
+
+    def _put(self, request: PutRequest | PutManyRequest, *, evictable: bool, is_optional: bool) -> Steps[Reply]:
+        """Falls back to ordinary values on nodes that do not know `evictable`. The fallback keeps the request id: nodes
+        treat a put with and without it as the same request."""
         if evictable and steady_s() >= self._fallback_until:
             try:
                 return (yield call(msgspec.structs.replace(request, evictable=True))._replace(is_optional=is_optional))

@@ -14,6 +14,7 @@ from typing import Any, TypeVar, cast
 
 from asgiref.sync import sync_to_async
 from django.core.cache.backends.base import DEFAULT_TIMEOUT, BaseCache, default_key_func
+from django.core.exceptions import ImproperlyConfigured
 
 from simpul import SimpulError
 from simpul.django.cache_keys import is_session_key, is_valid_name, scope_of
@@ -23,6 +24,7 @@ from simpul.errors import BodyTooLarge, KeyAbsent, PayloadTooLarge, ValueNotInte
 
 _OPTIONS = {
     "strong": True,
+    "local_cache": 0,
     "compute": 10.0,
     "evictable": True,
     "ignore_exceptions": False,
@@ -73,6 +75,11 @@ class CoreCache(BaseCache):
         super().__init__(params)
         options = options_of(params.get("OPTIONS"), _OPTIONS)
         self._strong, self._compute_s = options["strong"], options["compute"]
+        if self._strong and options["local_cache"]:
+            raise ImproperlyConfigured(
+                'OPTIONS of Simpul: local_cache needs "strong": False, because strong reads use no copies. '
+                "Keep sessions in another cache, with strong reads."
+            )
         self._may_evict, self._ignores_outages = options["evictable"], options["ignore_exceptions"]
         self._client = client_at(location, options)
         self._reader = self._client.with_fail_fast()

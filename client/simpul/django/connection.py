@@ -45,6 +45,8 @@ def parse_setting(name: str, value: Any, default: Any) -> Any:
     """Settings often come from the environment, as strings. An empty one stands for the default."""
     if isinstance(value, timedelta):
         return value.total_seconds()
+    if name == "local_cache" and isinstance(value, str) and re.fullmatch(r"\d*", value.strip()):
+        return int(value.strip() or default)
     if not isinstance(value, str) or not (name in _TIMES or isinstance(default, bool)):
         return value
     if not value.strip():
@@ -61,7 +63,8 @@ def client_at(location: str | Sequence[str] | None, options: Mapping[str, Any], 
     which keeps the connections and knows the failed nodes. Raises ImproperlyConfigured.
     """
     nodes = re.split(r"[;,\s]+", location) if isinstance(location, str) else location or ()
-    return _client(user, tuple(filter(None, nodes)), **{name: options[name] for name in _OF_CLIENT})
+    of_client = {name: options[name] for name in _OF_CLIENT}
+    return _client(user, tuple(filter(None, nodes)), local_cache=options.get("local_cache", 0), **of_client)
 
 
 @cache

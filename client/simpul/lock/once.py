@@ -36,8 +36,8 @@ def begin(held: Hold) -> Steps[None]:
 
 
 def _require_undone(held: Hold, note: str) -> Steps[None]:
-    known = cache_calls.Read((yield cache_calls.get(note, strong=True)).body).entry
-    if known is not None and not cache_calls.Read((yield cache_calls.get(note + _UNFINISHED, strong=True)).body).entry:
+    known = yield from cache_calls.latest(note)
+    if known is not None and (yield from cache_calls.latest(note + _UNFINISHED)) is None:
         raise AlreadyDone(
             f"{held.names[0]} was done for {held._once}, by {known.value}.",
             f"Nothing is to be done. To do it again, remove the note: simpul cache invalidate '{note}'",

@@ -18,6 +18,7 @@ from simpul.aio.base_client import AsyncBaseClient
 from simpul.aio.base_client import clients as async_clients
 from simpul.api_types import DeleteRequest, InvalidateRequest, UnscheduleRequest, UnsubscribeRequest
 from simpul.blocking.base_client import BaseClient, clients
+from simpul.cache.local_cache import clear_local_caches
 from simpul.error import SimpulError
 from simpul.errors import TopicUnknown
 from simpul.queue.topic_settings import read_topic
@@ -75,6 +76,7 @@ def _reset_clients() -> None:
     # With other names, topics have no settings yet, so clients must send the declared ones again.
     for declared in [client._declared for client in clients] + [client._declared for client in async_clients]:
         declared.forget_sent()
+    clear_local_caches()
 
 
 def _current() -> Namespace | None:

@@ -1,0 +1,95 @@
+"""Sends the reads of one client, unless its local cache has the values."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+import msgspec
+
+from simpul.api_types import GET_MANY_MAX, GetManyRequest, GetRequest
+from simpul.cache import cache_calls
+from simpul.cache.cache_calls import Read
+from simpul.cache.local_cache import AGE_MS_MAX, LocalCache
+from simpul.cache.writer import FALLBACK_S
+from simpul.common.clock import steady_s
+from simpul.common.payload import decode
+from simpul.common.require_list import require_list
+from simpul.errors import FieldInvalid, FieldUnknown
+from simpul.transport.call import Reply, Steps, call
+
+
+class _ManyReads(msgspec.Struct):
+    entries: list[Read]
+
+
+_decode_read = msgspec.json.Decoder(Read).decode
+_decode_many = msgspec.json.Decoder(_ManyReads).decode
+
+
+class CacheReader:
+    def __init__(self, local: LocalCache) -> None:
+        self._local = local
+        self._fallback_until = 0.0
+
+    def read(
+        self,
+        key: str,
+        *,
+        strong: bool = False,
+        stale: float = 0,
+        fill: float = 0,
+        wait: float = 0,
+        is_optional: bool = False,
+    ) -> Steps[Read]:
+        """Reads one value, with the arguments of `cache_calls.get_request`."""
+        if not strong and (copy := self._local.get(key)) is not None:
+            return copy
+        request, began_at = cache_calls.get_request(key, strong=strong, stale=stale, fill=fill, wait=wait), steady_s()
+        reply = yield from self._send(request, (key,), wait, is_optional=is_optional)
+        read = _decode_read(reply.body)
+        read.sent_at = reply.sent_at
+        if read.fresh_ms:
+            self._local.keep(key, read, began_at)
+        return read
+
+    def read_many(self, keys: Iterable[str], kind: Any, *, strong: bool) -> Steps[dict[str, Any]]:
+        """Reads several values. Returns those that exist, by key, in the order of `keys`."""
+        reads = {key: None if strong else self._local.get(key) for key in require_list("keys", keys)}
+        left, batch_size = [key for key, copy in reads.items() if copy is None], GET_MANY_MAX
+        while left:
+            batch, began_at = left[:batch_size], steady_s()
+            request = GetManyRequest(keys=batch, consistency="strong" if strong else None)
+            try:
+                reply = yield from self._send(request, batch)
+            except FieldInvalid as error:
+                if error.fields.get("field") != "keys" or len(batch) == 1:
+                    raise
+                batch_size = len(batch) // 2  # their values are too large for one response
+                continue
+            del left[:batch_size]
+            for key, read in zip(batch, _decode_many(reply.body).entries, strict=True):
+                reads[key] = read
+                if read.fresh_ms:
+                    self._local.keep(key, read, began_at)
+        return {key: decode(read.value, kind) for key, read in reads.items() if read is not None and read.found}
+
+    def _send(
+        self, request: GetRequest | GetManyRequest, keys: Sequence[str], wait_s: float = 0, *, is_optional: bool = False
+    ) -> Steps[Reply]:
+        """Nodes of release 0.4.0 or earlier do not know `max_age_ms`. They allow no copies, and only a strong read
+        is certain to see this client's writes."""
+        if self._local.entries_max and request.consistency != "strong":
+            max_age_ms = self._local.max_age_ms(keys)
+            if steady_s() >= self._fallback_until:
+                with_age = call(msgspec.structs.replace(request, max_age_ms=max_age_ms), wait_s)
+                try:
+                    return (yield with_age._replace(is_optional=is_optional))
+                except FieldUnknown as error:
+                    if error.fields.get("field") != "max_age_ms":
+                        raise
+                    self._fallback_until = steady_s() + FALLBACK_S
+            if max_age_ms < AGE_MS_MAX:
+                request = msgspec.structs.replace(request, consistency="strong")
+        plain = call(request, wait_s)
+        return (yield plain._replace(is_optional=True) if is_optional else plain)

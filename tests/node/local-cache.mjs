@@ -1,0 +1,83 @@
+// `localCache`. test_package.py runs this beside the installed package.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+
+import { Simpul } from "simpul";
+
+import { gate, mockNode, shorten, until } from "./helpers.mjs";
+
+const found = (fresh_ms = 60_000) => [200, { value: [1], found: true, version: 1, source: "redis", fresh_ms }];
+
+/** A client whose node responds to reads with `respond`, and accepts all writes. */
+async function clientOf(t, respond = () => found(), localCache = 2) {
+  const reads = [];
+  const { address } = await mockNode(t, ({ path, body }) =>
+    path === "/cache/get" ? reads.push(body) && respond(body) : [200, { version: 2, invalidated: 1, value: 2 }],
+  );
+  const sp = new Simpul({ urls: address, localCache });
+  t.after(() => sp.close());
+  return { sp, cache: sp.cache, reads };
+}
+
+test("a real node allows a copy, and the client sees its own write", async (t) => {
+  shorten(t, "clock", "now", ((time) => () => (time += 0.001))(0));
+  const [sp, other] = [new Simpul({ localCache: 10 }), new Simpul()];
+  t.after(() => Promise.all([sp.close(), other.close()]));
+  await other.cache.put("local/1", 1);
+  assert.equal(await sp.cache.get("local/1"), 1);
+  await other.cache.put("local/1", 2);
+  assert.deepEqual([await sp.cache.get("local/1"), await sp.cache.get("local/1", { strong: true })], [1, 2]);
+  await sp.cache.increment("local/1");
+  assert.equal(await sp.cache.get("local/1"), 3);
+});
+
+test("each caller gets its own value, and the oldest copy is evicted", async (t) => {
+  const { cache, reads } = await clientOf(t);
+  for (const key of "aaabcb") (await cache.get(key)).push(2);
+  assert.deepEqual([await cache.getOrPut("c", {}, assert.fail), await cache.get("a")], [[1], [1]]);
+  assert.equal(reads.map(({ key }) => key).join(""), "abca");
+});
+
+test("a copy ends when the node's time is over", async (t) => {
+  const { cache, reads } = await clientOf(t, () => found(20));
+  await until(async () => (await cache.get("a")) && reads.length > 1);
+});
+
+const WRITES = {
+  put: (sp) => sp.cache.put("a", 2),
+  increment: (sp) => sp.cache.increment("a"),
+  invalidate: (sp) => sp.cache.invalidate("a"),
+  tag: (sp) => sp.cache.invalidate({ tag: "t" }),
+  atomic: (sp) => sp.call("/atomic", { operations: [] }),
+  mput: (sp) => sp.call("/cache/mput", { items: [] }),
+};
+for (const [name, write] of Object.entries(WRITES)) {
+  test(`${name} drops the copy, and the response to a read in flight is not kept`, async (t) => {
+    const { open, opened } = gate();
+    const { sp, cache, reads } = await clientOf(t, () => opened.then(() => found()));
+    const inFlight = cache.get("a");
+    await write(sp);
+    open();
+    await inFlight;
+    await cache.get("a");
+    await write(sp);
+    await cache.get("a");
+    assert.deepEqual(
+      reads.map(({ max_age_ms }) => max_age_ms < 60_000),
+      [false, true, true],
+    );
+  });
+}
+
+test("an older node allows no copies, and is read strongly after a write", async (t) => {
+  const unknown = { code: "field_unknown", field: "max_age_ms", retry: "no", detail: "Unknown field." };
+  const { cache, reads } = await clientOf(t, (body) => ("max_age_ms" in body ? [422, unknown] : found(0)));
+  await cache.get("a");
+  await cache.put("a", 2);
+  await cache.get("a");
+  assert.deepEqual(reads.slice(1), [{ key: "a" }, { key: "a", consistency: "strong" }]);
+});
+
+test("an invalid size is refused", () => {
+  for (const localCache of [true, -1, 1.5]) assert.throws(() => new Simpul({ localCache }), /localCache/);
+});
