@@ -12,6 +12,7 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
+from importlib import import_module
 from typing import Any
 
 from django.conf import settings
@@ -79,6 +80,8 @@ class Outbox:
         self.rows().create(
             id=job.id, backend=self.backend, queue=queue, job=text, enqueued_at=now, check_at=now + FIRST_CHECK_S
         )
+        if any(block._from_testcase for block in connection.atomic_blocks):
+            import_module("simpul.django.testing").relay_before_drain(self)  # only tests load that module
         if connection.in_atomic_block or connection.get_autocommit():  # a manual commit has no hook: relays publish
             self._warn_of_other_transactions(job)
             connection.on_commit(partial(self._publish_committed, queue, job))

@@ -3,7 +3,7 @@
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from datetime import timedelta
-from threading import Barrier
+from threading import Barrier, Event
 from unittest import mock
 
 from django.conf import settings
@@ -13,8 +13,9 @@ from django.core.management import call_command
 from django.db import connections, transaction
 from django.test import TestCase, TransactionTestCase, override_settings
 from django.utils import timezone
+from simpul import NoAnswer
 from simpul.django.outbox.models import OutboxTask
-from simpul.django.outbox.relay import sweep
+from simpul.django.outbox.relay import relaying, sweep
 from simpul.django.task_api import exceptions, signals, task_backends
 from simpul.django.tasks import SimpulBackend
 from simpul.django.testing import SimpulMixin
@@ -161,6 +162,26 @@ class Transactions(OutboxMixin, TransactionTestCase):
             sweep_all()
         self.assertEqual((self.drained(), OutboxTask.objects.get().id), ([1], "broken"))
 
+    def test_the_relay_retries_after_an_outage(self):
+        with without_commit_hooks():
+            result = tasks.note.enqueue(1)
+        outbox, published = task_backends["default"].outbox, Event()
+        failures, enqueue = [NoAnswer("No node responded.")], outbox.client.enqueue
+
+        def fail_once(*args, **kwargs):
+            if failures:
+                raise failures.pop()
+            enqueue(*args, **kwargs)
+            published.set()
+
+        with (
+            mock.patch.object(outbox.client, "enqueue", fail_once),
+            self.assertLogs("simpul", "WARNING"),
+            relaying(outbox, ["default"]),
+        ):
+            self.assertTrue(published.wait(60))
+        self.assertEqual(self.simpul.job(TOPIC, result.id).status().state, "ready")
+
     def test_two_relays_at_once_add_each_job_once(self):
         with without_commit_hooks():
             for number in range(110):
@@ -176,6 +197,17 @@ class Transactions(OutboxMixin, TransactionTestCase):
             for future in [threads.submit(relay) for _ in range(2)]:
                 future.result()
         self.assertCountEqual(self.drained(), range(110))
+
+
+class InTestCase(OutboxMixin, TestCase):
+    def test_drain_runs_the_tasks_that_have_rows(self):
+        with transaction.atomic():
+            result = tasks.note.enqueue("kept")
+            self.assertEqual(self.drained(), [])
+        with rolled_back():
+            tasks.note.enqueue("dropped")
+        self.assertEqual((self.drained(), self.drained()), (["kept"], ["kept"]))
+        self.assertEqual(tasks.note.get_result(result.id).return_value, "kept")
 
 
 class Settings(OutboxMixin, TestCase):
