@@ -42,6 +42,11 @@ class PublishOptions(TypedDict, total=False):
     """The job begins at this moment: a datetime with a time zone, or seconds since 1970. A past one means now."""
     keep: float | None
     """For how long after its end the job is kept, with its result."""
+    coalesce: bool
+    """If a job of this task and `key` was enqueued with `coalesce` and never delivered, that job takes the new
+    arguments and is returned. Either way, the job that you get begins after your call."""
+    max_delay: float | None
+    """With `coalesce`, each call postpones the job by `delay`, up to this long after the first call."""
 
 
 class JobOptions(PublishOptions, total=False):
@@ -51,7 +56,11 @@ class JobOptions(PublishOptions, total=False):
     """No job is added while the topic has one with this id, also as a dead letter or kept after its end."""
 
 
-_DEFAULTS: dict[str, Any] = dict.fromkeys(PublishOptions.__annotations__) | {"delay": 0, "priority": 0}
+_DEFAULTS: dict[str, Any] = dict.fromkeys(PublishOptions.__annotations__) | {
+    "delay": 0,
+    "priority": 0,
+    "coalesce": False,
+}
 _NAMES = ("id", *_DEFAULTS)
 ARGUMENTS_OF["options({}=...).enqueue(...)"] = _NAMES
 
@@ -78,6 +87,7 @@ def outgoing(topic: str, data: Any, hooks: Hooks | None = None, /, **options: Un
     checked(options)
     ttl, keep, headers = options.get("ttl"), options.get("keep"), options.get("headers")
     delay_ms, at_ms = _due(options.get("delay", 0), options.get("at"), ttl)
+    max_delay = options.get("max_delay")
     if hooks is not None:
         headers = hooks.publish_headers(topic, headers)
     message = OutgoingMessage(
@@ -90,6 +100,8 @@ def outgoing(topic: str, data: Any, hooks: Hooks | None = None, /, **options: Un
         ttl_ms=None if ttl is None else to_ms(ttl),
         headers=tracing.message_headers(topic, headers),
         keep_finished_ms=None if keep is None else to_ms(keep),
+        coalesce=True if options.get("coalesce") else None,
+        max_delay_ms=None if max_delay is None else to_ms(max_delay),
     )
     # A value that JSON cannot represent, such as an undecodable file name, must not fail a request that others share.
     to_json((message.id, message.key, message.priority, message.headers))

@@ -58,6 +58,7 @@ def request(
     priority: int,
     ttl: float | None,
     headers: Mapping[str, str] | None,
+    coalesce: bool,
 ) -> ScheduleRequest:
     return ScheduleRequest(
         topic=topic,
@@ -74,6 +75,7 @@ def request(
         priority=priority or None,
         ttl_ms=None if ttl is None else to_ms(ttl),
         headers=None if headers is None else dict(headers),
+        coalesce=coalesce or None,
         request_id=new_request_id(),
     )
 

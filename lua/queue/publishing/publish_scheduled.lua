@@ -4,13 +4,13 @@
 -- KEYS: fence duty topic_settings shared due sessions timetable schedules schedule_names part+
 -- ARGV:
 --   tick?: packed: topic<nul>name, the specification, the next tick and the one after it as decimals (empty = there is none),
---     and the options of the messages (see queue.publish)
+--     and the options of the messages (see queue.coalesce)
 --   id+: id of a message
 --   data+: its payload, opaque bytes
 -- Replies:
 --   OK fired: 1, or 0 when the tick is not the next one, or is not due
 -- Complexity: O(n s log m) with n messages, at most 100, s subscriptions, at most 16, and m messages of one
---- @use lib/clock, lib/duty, queue/lib/due, queue/lib/fan_out, queue/lib/options
+--- @use lib/clock, lib/duty, queue/lib/due, queue/lib/fan_out, queue/lib/ticks
 local duty, assignment, node = KEYS.duty, ARGV.assignment, ARGV.node
 local refusal = refuse_duty(duty, assignment, node)
 if refusal then
@@ -30,22 +30,16 @@ local queues, config, is_current = queues_from(
 if not is_current then
   return refuse_subscribed(config)
 end
-local excess
-local present = {}
-refusal, excess = admit_to_all(queues, config, (#ARGV - FIRST.id + 1) / 2, function(number)
-  return ARGV[FIRST.id + 2 * (number - 1)]
-end, present)
+local messages = {}
+for at = FIRST.id, #ARGV, 2 do
+  local count = #messages
+  messages[count + 1], messages[count + 2], messages[count + 3] = ARGV[at], "0", ARGV[at + 1]
+end
+refusal = publish_ticks(queues, config, messages, options)
 if refusal then
   return refusal
 end
 redis.call("SET", duty, assignment .. " " .. node)
-if #options > 0 then
-  make_room(queues, excess)
-  for at = FIRST.id, #ARGV, 2 do
-    store_for_all(queues, ARGV[at], "0", ARGV[at + 1], named_options(options[(at - FIRST.id) / 2 + 1]), at, present)
-  end
-  wake_in_all(queues)
-end
 if next_at ~= "" then
   set_next_tick(timetable, member, next_at)
 else

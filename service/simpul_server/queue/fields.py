@@ -69,6 +69,23 @@ KeepFinishedMs = Annotated[
         "Without it, the topic's setting applies.",
     ),
 ]
+Coalesce = Annotated[
+    bool,
+    Meta(
+        description="Whether to replace payload and headers of an undelivered message that was also published with "
+        "`coalesce`, for the same `key` and the same `task` in its data. The response then has the id of that message. "
+        "Not with `id`, subscriptions, `/queue/batch` or `/atomic`."
+    ),
+]
+MaxDelayMs = Annotated[
+    int,
+    Meta(
+        ge=1,
+        le=DELAY_MS_MAX,
+        description="With `coalesce`: postpone the replaced message until `delay_ms` from now, but at most until this "
+        "many milliseconds after its first publish. Without it, the message keeps its time.",
+    ),
+]
 Headers = Annotated[
     dict[str, str], Meta(max_length=HEADERS_MAX, description="Headers for the consumer: strings by name.")
 ]

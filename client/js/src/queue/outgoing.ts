@@ -21,6 +21,13 @@ export interface PublishOptions {
   keepMs?: number;
   /** Strings that are delivered with it. */
   headers?: Record<string, string>;
+  /**
+   * If a message of this `key` and task was published with `coalesce` and never delivered, that one takes the new data
+   * and its id is returned. Either way, its delivery begins after your call.
+   */
+  coalesce?: boolean;
+  /** With `coalesce`, each call postpones the message by `delayMs`, up to this long after the first call. */
+  maxDelayMs?: number;
 }
 
 export interface Published {
@@ -45,8 +52,8 @@ export function encodeMessage(
   data: unknown,
   options: PublishOptions,
 ): Outgoing {
-  checkOptions(options, ["id", "key", "delayMs", "at", "priority", "ttlMs", "keepMs", "headers"]);
-  const { id, key, priority, delayMs, at, ttlMs, keepMs, headers } = options;
+  checkOptions(options, ["id", "key", "delayMs", "at", "priority", "ttlMs", "keepMs", "headers", "coalesce", "maxDelayMs"]);
+  const { id, key, priority, delayMs, at, ttlMs, keepMs, headers, coalesce, maxDelayMs } = options;
   const message = {
     data: data ?? null,
     id,
@@ -57,6 +64,8 @@ export function encodeMessage(
     ttl_ms: wholeMs(ttlMs),
     keep_finished_ms: wholeMs(keepMs),
     headers: hooks.headersFor(topic, headers),
+    coalesce: coalesce || undefined,
+    max_delay_ms: wholeMs(maxDelayMs),
   };
   return { id: id ?? undefined, json: toJson(message, log, `A message for ${topic}`) };
 }

@@ -28,6 +28,8 @@ export interface ScheduleOptions {
   priority?: number;
   ttlMs?: number;
   headers?: Record<string, string>;
+  /** A tick replaces the message of an earlier tick that was never delivered, so that ticks do not pile up. */
+  coalesce?: boolean;
 }
 
 type Declaration = Schemas["ScheduleRequest"] & { topic: string };
@@ -149,8 +151,8 @@ function keyOf(topic: string, name: string): string {
 
 function declarationOf(topic: string, name: string, data: unknown, options: ScheduleOptions): Declaration {
   const known = ["cron", "everyMs", "timeZone", "startsAt", "endsAt", "missed", "paused"] as const;
-  checkOptions(options, [...known, "key", "priority", "ttlMs", "headers"]);
-  const { everyMs, timeZone, startsAt, endsAt, ttlMs, ...same } = options;
+  checkOptions(options, [...known, "key", "priority", "ttlMs", "headers", "coalesce"]);
+  const { everyMs, timeZone, startsAt, endsAt, ttlMs, coalesce, ...same } = options;
   if ((options.cron === undefined) === (everyMs === undefined))
     throw new TypeError("A schedule needs either cron or everyMs");
   return {
@@ -163,5 +165,6 @@ function declarationOf(topic: string, name: string, data: unknown, options: Sche
     starts_at_ms: epochMs(startsAt),
     ends_at_ms: epochMs(endsAt),
     ttl_ms: wholeMs(ttlMs),
+    coalesce: coalesce || undefined,
   };
 }

@@ -4,7 +4,16 @@ import msgspec
 from msgspec import UNSET, UnsetType
 
 from simpul_server.api.names import Name
-from simpul_server.queue.fields import DelayMs, DeliverAtMs, Headers, KeepFinishedMs, Priority, TtlMs
+from simpul_server.queue.fields import (
+    Coalesce,
+    DelayMs,
+    DeliverAtMs,
+    Headers,
+    KeepFinishedMs,
+    MaxDelayMs,
+    Priority,
+    TtlMs,
+)
 
 
 class OutgoingMessage(msgspec.Struct, forbid_unknown_fields=True):
@@ -24,6 +33,8 @@ class OutgoingMessage(msgspec.Struct, forbid_unknown_fields=True):
     """Headers for the consumer: strings by name, next to the payload."""
     keep_finished_ms: KeepFinishedMs | UnsetType | None = UNSET
     deliver_at_ms: DeliverAtMs | UnsetType | None = UNSET
+    coalesce: Coalesce | UnsetType | None = UNSET
+    max_delay_ms: MaxDelayMs | UnsetType | None = UNSET
 
 
 class Message(msgspec.Struct, omit_defaults=True):

@@ -1,6 +1,6 @@
 """Turn messages into arguments of the script queue.publish."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import Any
 
 import msgspec
@@ -23,7 +23,8 @@ _pack = msgspec.msgpack.Encoder().encode
 
 class PublishOptions(msgspec.Struct, array_like=True, gc=False):
     """The options of a message as scripts take them: a list that lua/queue/lib/options.lua names. Add new ones at the
-    end. They are texts, not bytes, because the packer in Lua has no type for bytes."""
+    end, and move the positions in lua/queue/lib/coalescing.lua. They are texts, not bytes, because the packer in Lua
+    has no type for bytes."""
 
     priority: int = 0
     ttl_ms: int = 0
@@ -42,16 +43,23 @@ def arguments(message: OutgoingMessage, message_id: str) -> dict[str, Any]:
     return {"id": message_id, "delay_ms": delay_of("", message), "data": payload, "options": packed}
 
 
-async def batch_arguments(messages: list[OutgoingMessage], ids: list[str]) -> dict[str, Any]:
-    """Script arguments for several messages. Raises the same errors as `arguments`."""
+async def batch_arguments(
+    messages: list[OutgoingMessage],
+    ids: list[str],
+    make_options: Callable[[str, OutgoingMessage], PublishOptions | None] | None = None,
+    field_prefix: str = "messages[{}].",
+) -> dict[str, Any]:
+    """Script arguments for several messages. Raises the same errors as `arguments`, with the position of the message
+    in `field_prefix`. `make_options` stands in for `options_of`."""
+    make_options = make_options or options_of
     batch: list[bytes] = []
     options: list[PublishOptions | None] = []
     turn = TimeSlice()
     for position, message in enumerate(messages):
-        prefix = f"messages[{position}]."
+        prefix = field_prefix.format(position)
         delay = b"%d" % delay_of(prefix, message) if message.delay_ms or message.deliver_at_ms else b"0"
         batch += (ids[position].encode(), delay, check_payload(prefix + "data", message.data))
-        options.append(options_of(prefix, message))
+        options.append(make_options(prefix, message))
         if turn.is_over:
             await turn.yield_to_loop()
     return {"batch": pack_texts(batch), "options": _pack(options) if any(options) else b""}
@@ -82,6 +90,10 @@ def options_of(prefix: str, message: OutgoingMessage) -> PublishOptions | None:
 
     `prefix` is put before the field name in an error. Raises FieldInvalid, PayloadTooLarge.
     """
+    if message.coalesce:  # /queue/publish sends these through coalesce.py
+        raise FieldInvalid(field=f"{prefix}coalesce", reason="is not possible in a batch of jobs or an atomic group")
+    if message.max_delay_ms:
+        raise FieldInvalid(field=f"{prefix}max_delay_ms", reason="needs coalesce")
     keep_ms = None if message.keep_finished_ms is UNSET else message.keep_finished_ms
     if keep_ms is None and not (message.priority or message.ttl_ms or message.key is not None or message.headers):
         return None

@@ -23,8 +23,18 @@ from simpul_server.error_registry import (
 from simpul_server.limits import PUBLISH_BATCH_MAX
 from simpul_server.queue import request_batcher
 from simpul_server.queue.context import QueueContext
-from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, DeliverAtMs, Headers, KeepFinishedMs, Priority, TtlMs
-from simpul_server.queue.publishing import outgoing
+from simpul_server.queue.fields import (
+    TOPIC_DEFAULT,
+    Coalesce,
+    DelayMs,
+    DeliverAtMs,
+    Headers,
+    KeepFinishedMs,
+    MaxDelayMs,
+    Priority,
+    TtlMs,
+)
+from simpul_server.queue.publishing import coalesce, outgoing
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.refusals import refusal
 from simpul_server.store.scripts.script_reply import Reply
@@ -50,6 +60,8 @@ class PublishRequest(msgspec.Struct, forbid_unknown_fields=True):
     headers: Headers | None = None
     keep_finished_ms: KeepFinishedMs | UnsetType | None = UNSET
     deliver_at_ms: DeliverAtMs | UnsetType | None = UNSET
+    coalesce: Coalesce | UnsetType | None = UNSET
+    max_delay_ms: MaxDelayMs | UnsetType | None = UNSET
     messages: Annotated[list[OutgoingMessage], Meta(max_length=PUBLISH_BATCH_MAX)] | UnsetType = UNSET
     """Several messages, instead of the fields of one message. They are stored together in this order, or none is
     stored."""
@@ -68,6 +80,8 @@ class Published(msgspec.Struct, kw_only=True, omit_defaults=True):
     """Whether the existing message is a dead letter. It is not delivered until it is redriven."""
     finished: bool = False
     """Whether the existing message has ended and is kept. Purge it to use its id again."""
+    coalesced: bool = False
+    """Whether the message has replaced the content of an undelivered one, whose id this is."""
 
 
 class PublishedBatch(msgspec.Struct, kw_only=True):
@@ -82,6 +96,9 @@ class PublishedBatch(msgspec.Struct, kw_only=True):
     """Duplicates whose existing message is a dead letter. Given only if there are any."""
     finished: list[str] | UnsetType = UNSET
     """Duplicates whose existing message has ended and is kept. Given only if there are any."""
+    coalesced: list[int] | UnsetType = UNSET
+    """Positions, from 0, of the messages that have replaced the content of an undelivered one. Given only if there are
+    any."""
 
 
 @operation(
@@ -106,6 +123,9 @@ async def publish(queues: QueueContext, request: PublishRequest) -> Published | 
     if isinstance(request.messages, list):
         return await _publish_batch(queues, request, request.messages)
     message, topic = _message_of(request), queues.topics.get(request.topic)
+    if message.coalesce:
+        (message_id,), (result,) = await _coalesce(queues, request, [message])
+        return _published(message_id, result)
     identity = identity_of("queue.publish", request, request.request_id)
     (message_id,) = queues.ids_of((message,), request.request_id)
     arguments = outgoing.arguments(message, message_id)
@@ -120,7 +140,18 @@ async def publish(queues: QueueContext, request: PublishRequest) -> Published | 
         arguments |= reserves
         (stored,) = _stored(request, await queues.fan_out.publish(topic, identity, arguments, is_delayed=is_delayed))
     queues.rates.published(topic, stored == 1)
-    return Published(ok=True, id=message_id, duplicate=stored != 1, dead=stored == _DEAD, finished=stored == _FINISHED)
+    return _published(message_id, stored)
+
+
+def _published(message_id: str, stored: int) -> Published:
+    return Published(
+        ok=True,
+        id=message_id,
+        duplicate=stored < 1,
+        dead=stored == _DEAD,
+        finished=stored == _FINISHED,
+        coalesced=stored == coalesce.COALESCED,
+    )
 
 
 async def _publish_batch(
@@ -133,6 +164,10 @@ async def _publish_batch(
     check_ids(messages)
     if not messages:
         return PublishedBatch(ok=True, ids=[], duplicates=[])
+    if any(message.coalesce for message in messages):
+        ids, each = await _coalesce(queues, request, messages)
+        coalesced = [position for position, stored in enumerate(each) if stored == coalesce.COALESCED]
+        return msgspec.structs.replace(_published_batch(ids, each), coalesced=coalesced or UNSET)
     topic = queues.topics.get(request.topic)
     identity = identity_of("queue.publish", request, request.request_id)
     ids = queues.ids_of(messages, request.request_id)
@@ -142,8 +177,31 @@ async def _publish_batch(
     if is_delayed or arguments["options"]:
         queues.require_fields_of(messages)
     each = _stored(request, await queues.fan_out.publish(topic, identity, arguments, is_delayed=is_delayed))
-    present = {message_id: stored for message_id, stored in zip(ids, each, strict=True) if stored != 1}
-    queues.rates.published(topic, len(ids) - len(present))
+    queues.rates.published(topic, each.count(1))
+    return _published_batch(ids, each)
+
+
+async def _coalesce(
+    queues: QueueContext, request: PublishRequest, messages: list[OutgoingMessage]
+) -> tuple[list[str], list[int]]:
+    """Publish messages of which at least one coalesces. Returns the id and the result of each."""
+    topic, is_batch = queues.topics.get(request.topic), isinstance(request.messages, list)
+    arguments = await coalesce.arguments(messages, queues.ids_of(messages, request.request_id), is_batch=is_batch)
+    queues.scripts.require(coalesce.COALESCE, "coalesce")
+    identity = identity_of("queue.publish", request, request.request_id)
+    reserves = queues.memory.reserves(topic.partition, len(messages))
+    reply = await queues.topics.call_with_all(coalesce.COALESCE, topic, identity, reserves=reserves, **arguments)
+    if reply.code == "topic_subscribed":
+        raise coalesce.subscriptions_refusal(messages, is_batch=is_batch)
+    if not reply.is_ok:
+        raise refusal(reply, request.topic, "", request.request_id)
+    each = [message.stored for message in reply.messages]
+    queues.rates.published(topic, each.count(1))
+    return [message.id for message in reply.messages], each
+
+
+def _published_batch(ids: list[str], each: list[int]) -> PublishedBatch:
+    present = {message_id: stored for message_id, stored in zip(ids, each, strict=True) if stored < 1}
     dead = [message_id for message_id, stored in present.items() if stored == _DEAD]
     finished = [message_id for message_id, stored in present.items() if stored == _FINISHED]
     return PublishedBatch(ok=True, ids=ids, duplicates=list(present), dead=dead or UNSET, finished=finished or UNSET)

@@ -47,6 +47,8 @@ class Schedule(msgspec.Struct, omit_defaults=True):
     """Milliseconds after which a message of the schedule is removed and no longer delivered."""
     key: str = ""
     headers: msgspec.Raw | None = None
+    coalesce: bool = False
+    """Whether a tick replaces the undelivered message of an earlier tick."""
 
 
 class SchedulePage(msgspec.Struct):
@@ -89,4 +91,5 @@ def listed(name: str, next_at: int, packed: bytes) -> Schedule:
         ttl_ms=spec.ttl_ms,
         key=spec.key,
         headers=msgspec.Raw(spec.headers.encode()) if spec.headers else None,
+        coalesce=spec.coalesce,
     )

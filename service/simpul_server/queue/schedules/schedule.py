@@ -5,7 +5,7 @@ from typing import Annotated, Literal
 
 import msgspec
 from cronsim import CronSimError
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 from simpul.queue.cron import normalised
 
 from simpul_server.api.names import Name, RequestId
@@ -32,6 +32,7 @@ from simpul_server.limits import (
 )
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, MissedTicks, Priority, TtlMs
+from simpul_server.queue.publishing.coalesce import COALESCE
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.publishing.outgoing import PublishOptions, options_of
 from simpul_server.queue.schedules.list_schedules import SCHEDULES
@@ -76,6 +77,9 @@ class ScheduleRequest(msgspec.Struct, forbid_unknown_fields=True):
     key: Name | None = None
     headers: ScheduleHeaders | None = None
     """Headers for the consumer: strings by name. The schedule adds two headers of its own."""
+    coalesce: bool | UnsetType | None = UNSET
+    """Whether a tick replaces the message of an earlier tick that was never delivered, so that ticks do not pile up.
+    With a `key`, ticks coalesce as publishes do. It has no effect while the topic has subscriptions."""
     request_id: RequestId | None = None
 
 
@@ -113,6 +117,8 @@ async def schedule(queues: QueueContext, request: ScheduleRequest) -> Scheduled:
     if request.cron is not None:
         await queues.cron_throttle.next()
     times, spec = _times(request), _spec(request)
+    if spec.coalesce:
+        queues.scripts.require(COALESCE, "coalesce")
     # Redis decides by its own clock whether a tick is due, so the first tick is computed from that clock.
     clock = await queues.scripts.call(SCHEDULES, partition, topic="", after="", limit=1)
     if request.cron is not None:
@@ -167,4 +173,12 @@ def _spec(request: ScheduleRequest) -> Spec:
         request.data, priority=request.priority, ttl_ms=request.ttl_ms, key=request.key, headers=request.headers
     )
     options = options_of("", message) or PublishOptions()
-    return Spec(request.missed, options.priority, options.ttl_ms, options.key, options.headers, data.decode())
+    return Spec(
+        request.missed,
+        options.priority,
+        options.ttl_ms,
+        options.key,
+        options.headers,
+        data.decode(),
+        bool(request.coalesce),
+    )

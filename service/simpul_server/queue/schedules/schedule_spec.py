@@ -1,16 +1,19 @@
 """Stored form of a schedule: its times in one line, then the message."""
 
+from functools import lru_cache
+
 import msgspec
 
 from simpul_server.api.names import encode_name
 from simpul_server.error_registry import FieldInvalid
 from simpul_server.limits import SCHEDULE_NAME_BYTES_MAX
 from simpul_server.queue.fields import MissedTicks
+from simpul_server.queue.publishing.coalesce import group_of, with_group
 from simpul_server.queue.publishing.outgoing import PublishOptions
 from simpul_server.queue.schedules.schedule_times import Times
 
 
-class Spec(msgspec.Struct, frozen=True):
+class Spec(msgspec.Struct, frozen=True, omit_defaults=True):
     """The message that is published, and what happens to missed ticks."""
 
     missed: MissedTicks
@@ -19,11 +22,14 @@ class Spec(msgspec.Struct, frozen=True):
     key: str
     headers: str
     data: str
+    coalesce: bool = False
 
 
 _times_of = msgspec.json.Decoder(Times).decode
 _spec_of = msgspec.json.Decoder(Spec).decode
 _encode = msgspec.json.Encoder().encode
+_group_of = lru_cache(maxsize=1)(group_of)
+"""The missed ticks of a schedule are published together, and have the same group."""
 
 
 def parse(stored: bytes) -> tuple[Times, Spec]:
@@ -47,4 +53,8 @@ def options_of(spec: Spec, name: str, at: int) -> PublishOptions:
     """Options as for a publish, with headers that name the schedule and the time of the tick."""
     headers = msgspec.json.decode(spec.headers, type=dict[str, str]) if spec.headers else {}
     own = {"schedule": name, "scheduled-ms": str(at)}
-    return PublishOptions(spec.priority, spec.ttl_ms, spec.key, _encode({**headers, **own}).decode())
+    options = PublishOptions(spec.priority, spec.ttl_ms, spec.key, _encode({**headers, **own}).decode())
+    if not spec.coalesce:
+        return options
+    # Without a key, a tick replaces only a tick of the same schedule. No key begins with a control character.
+    return with_group(options, _group_of(spec.key or f"\0{name}", spec.data))

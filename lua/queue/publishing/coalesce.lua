@@ -1,0 +1,66 @@
+--- queue.coalesce: publish messages of which some may replace a message that was never delivered (see queue/lib/coalescing).
+-- Promises: the same as queue.publish. The first delivery of the message that a coalescing one is stored as begins after this
+--   call. Only a message of the same group is replaced, and never a dead letter.
+-- KEYS: fence outcome? queue
+-- ARGV:
+--   batch: id, delay_ms and data of each message, packed, as in queue.publish
+--   options: as in queue.publish; a message that coalesces also has its group and max_delay_ms, 0 = it postpones nothing
+--   reserves?: as in queue.publish
+-- Replies:
+--   OK messages[id:text stored]: for each message the id under which it is stored; stored = 2 when it has replaced the content
+--     of that message, else as in queue.publish
+-- Complexity: O(n log m) with n messages, at most 1000, and m messages of the topic
+--- @use lib/idempotency, queue/lib/coalescing, queue/lib/due, queue/lib/fan_out, queue/lib/message, queue/lib/options
+--- @use queue/lib/queue, queue/lib/read_budget, queue/lib/record, queue/lib/waiting_consumers
+local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
+if early_reply then
+  return early_reply
+end
+if queue.config.subscriptions then
+  return refuse_subscribed(queue.config)
+end
+queue.reserves = ARGV.reserves == "1"
+local messages, lists = cmsgpack.unpack(ARGV.batch), cmsgpack.unpack(ARGV.options)
+local refusal, results = publish_coalescing(queue, messages, lists)
+if refusal then
+  return refusal
+end
+
+-- Delays a message that was never delivered until `due_at`, unless it is due later. Like any delayed message it then has no
+-- position among the messages of its ordering key.
+local function postpone(id, key, due_at)
+  if due_at <= math.max(queue.now_ms, tonumber(redis.call("ZSCORE", queue.delayed, id) or 0)) then
+    return
+  end
+  local place, is_held_back = unpack(redis.call("HMGET", queue.messages, place_field .. id, reason_field .. id))
+  if place then
+    redis.call("ZREM", queue.ordering_queue, place)
+    redis.call("HDEL", queue.messages, place_field .. id)
+  elseif is_held_back or not redis.call("ZSCORE", queue.delayed, id) then
+    -- It holds a slot of its key. Passing that on reads the record of the next message.
+    if not has_read_budget(queue) then
+      return
+    elseif is_held_back then
+      redis.call("HDEL", queue.messages, reason_field .. id)
+    elseif redis.call("ZREM", queue.urgent, id) == 0 then
+      add_tombstone(queue, id)
+    end
+    release_key_slot(queue, key)
+  end
+  redis.call("ZADD", queue.delayed, due_at, id)
+  wake_owner_by(queue, due_at)
+end
+
+local reply = { OK }
+for number = 1, #messages / 3 do
+  local id, stored, list = results[2 * number - 1], results[2 * number], lists[number]
+  if stored == coalesced and list[max_delay_option] > 0 then
+    local first_ms = read_packed(queue.messages, coalesce_field .. list[group_option]).published_ms
+    local due_at = math.min(queue.now_ms + messages[3 * number - 1], first_ms + list[max_delay_option])
+    postpone(id, named_options(list).key, due_at)
+  end
+  reply[2 * number], reply[2 * number + 1] = id, stored
+end
+wake_consumers(queue)
+return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)
