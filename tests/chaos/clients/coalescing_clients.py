@@ -23,7 +23,9 @@ async def _requester(context: RunContext, name: str) -> None:
             request = {"key": session.rng.choice(KEYS[:2]), "data": session.name()}
             body = {**request, "coalesce": True, **session.rng.choice(TIMINGS)}
             keep = {"id": "id", "coalesced": "coalesced"}
-            session.client.recorder.add(await session.send("/queue/publish", body, keep, operation="coalesce", **request))
+            session.client.recorder.add(
+                await session.send("/queue/publish", body, keep, operation="coalesce", **request)
+            )
             await context.pause(session.rng, 0.005, 0.03)
         await context.pause(session.rng, 0.01, RETRY_S)
     session.client.close()
