@@ -22,19 +22,19 @@ local function replace_content(queue, newest, data, options)
   local id, messages = newest.id, queue.messages
   local _, expires_at = record_with(queue, options, "")
   local expiry = tonumber(redis.call("ZSCORE", queue.expiring, id))
-  if not expiry or expires_at == 0 then
-    expires_at = 0
-    redis.call("ZREM", queue.expiring, id)
-  else
-    expires_at = math.max(expires_at, math.floor(expiry))
-    redis.call("ZADD", queue.expiring, expires_at, id)
-  end
+  expires_at = expiry and expires_at > 0 and math.max(expires_at, math.floor(expiry)) or 0
   local job, topic_keep_ms = read_packed(messages, job_field .. id), queue.config.keep_finished_ms or 0
   if (options.keep_ms or topic_keep_ms) > (job.keep_ms or topic_keep_ms) then
     job.keep_ms = options.keep_ms
   end
   local record = new_record(newest.published_ms, newest.priority, expires_at, options.key, options.headers, data)
+  -- This is the first write, so that a full Redis refuses it (see lib/memory).
   redis.call("HSET", messages, id, record, job_field .. id, cmsgpack.pack(job))
+  if expires_at > 0 then
+    redis.call("ZADD", queue.expiring, expires_at, id)
+  elseif expiry then
+    redis.call("ZREM", queue.expiring, id)
+  end
 end
 
 -- Checks for room as `admit` does, and makes it. A message that replaces another needs none. Returns a refusal, or nil.

@@ -116,7 +116,7 @@ def test_full_topic_refuses_only_new_messages(run: Runner) -> None:
 def test_full_redis_refuses_it_and_changes_nothing(run: Runner) -> None:
     coalesce(run, "a")
     before = run.snapshot()
-    with out_of_memory(run), pytest.raises(Exception, match="maxmemory"):
+    with out_of_memory(run), pytest.raises(AssertionError, match="maxmemory"):
         coalesce(run, "b")
     assert run.snapshot() == before
 
