@@ -8,7 +8,7 @@ import asyncio
 from collections.abc import Callable, Coroutine, Sequence
 from typing import Any
 
-from tests.chaos.clients import dead_letter_clients, job_clients, queue_clients
+from tests.chaos.clients import coalescing_clients, dead_letter_clients, job_clients, queue_clients
 from tests.chaos.clients.cache_clients import CACHE_CLIENTS
 from tests.chaos.clients.dead_letter_clients import DEAD_LETTER_CLIENTS
 from tests.chaos.clients.lock_clients import LOCK_CLIENTS
@@ -33,4 +33,9 @@ async def run_workload(
             group.create_task(client_function(context, f"c{number}"))
         await until
         context.over.set()
-    await asyncio.gather(queue_clients.drain(context), dead_letter_clients.drain(context), job_clients.drain(context))
+    await asyncio.gather(
+        queue_clients.drain(context),
+        dead_letter_clients.drain(context),
+        job_clients.drain(context),
+        coalescing_clients.drain(context),
+    )

@@ -8,6 +8,7 @@ from collections.abc import Callable
 from tests.chaos.checkers import jobs, rates
 from tests.chaos.checkers.beliefs import beliefs_fit_the_limit, no_entry_is_lost
 from tests.chaos.checkers.cache import no_refused_value_is_read, no_stale_read, no_stale_strong_read
+from tests.chaos.checkers.coalescing import coalesced_job_begins_after_the_request
 from tests.chaos.checkers.counters import each_increment_counts_once, one_writer_replaces_a_version
 from tests.chaos.checkers.effects import each_message_has_one_effect
 from tests.chaos.checkers.entries import is_a_fenced_reentrant_mutex, is_a_reentrant_mutex
@@ -85,6 +86,7 @@ JOBS: tuple[Checker, ...] = (
     jobs.a_key_has_one_worker,
     jobs.a_batch_is_followed_once,
     jobs.every_job_ends,
+    coalesced_job_begins_after_the_request,
     rates.no_window_has_too_many_deliveries,
     rates.no_delivery_before_its_time,
 )
