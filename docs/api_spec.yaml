@@ -11664,6 +11664,22 @@ components:
           format: int64
           description: 'Time from which the message can be delivered, instead of `delay_ms`: milliseconds since 1970, by the
             clock of Redis. A time in the past means now.'
+        coalesce:
+          type:
+          - boolean
+          - 'null'
+          description: Whether to replace payload and headers of an undelivered message that was also published with `coalesce`,
+            for the same `key` and the same `task` in its data. The response then has the id of that message. Not with `id`,
+            subscriptions, `/queue/batch` or `/atomic`.
+        max_delay_ms:
+          type:
+          - integer
+          - 'null'
+          minimum: 1
+          maximum: 31622400000
+          format: int64
+          description: 'With `coalesce`: postpone the replaced message until `delay_ms` from now, but at most until this many
+            milliseconds after its first publish. Without it, the message keeps its time.'
       required:
       - data
       additionalProperties: false
@@ -12546,6 +12562,22 @@ components:
           format: int64
           description: 'Time from which the message can be delivered, instead of `delay_ms`: milliseconds since 1970, by the
             clock of Redis. A time in the past means now.'
+        coalesce:
+          type:
+          - boolean
+          - 'null'
+          description: Whether to replace payload and headers of an undelivered message that was also published with `coalesce`,
+            for the same `key` and the same `task` in its data. The response then has the id of that message. Not with `id`,
+            subscriptions, `/queue/batch` or `/atomic`.
+        max_delay_ms:
+          type:
+          - integer
+          - 'null'
+          minimum: 1
+          maximum: 31622400000
+          format: int64
+          description: 'With `coalesce`: postpone the replaced message until `delay_ms` from now, but at most until this many
+            milliseconds after its first publish. Without it, the message keeps its time.'
         messages:
           type: array
           items:
@@ -12756,6 +12788,12 @@ components:
             type: string
           maxProperties: 30
           description: 'Headers for the consumer: strings by name. The schedule adds two headers of its own.'
+        coalesce:
+          type:
+          - boolean
+          - 'null'
+          description: Whether a tick replaces the message of an earlier tick that was never delivered, so that ticks do not
+            pile up. With a `key`, ticks coalesce as publishes do. It has no effect while the topic has subscriptions.
         request_id:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string
@@ -13755,6 +13793,22 @@ components:
           format: int64
           description: 'Time from which the message can be delivered, instead of `delay_ms`: milliseconds since 1970, by the
             clock of Redis. A time in the past means now.'
+        coalesce:
+          type:
+          - boolean
+          - 'null'
+          description: Whether to replace payload and headers of an undelivered message that was also published with `coalesce`,
+            for the same `key` and the same `task` in its data. The response then has the id of that message. Not with `id`,
+            subscriptions, `/queue/batch` or `/atomic`.
+        max_delay_ms:
+          type:
+          - integer
+          - 'null'
+          minimum: 1
+          maximum: 31622400000
+          format: int64
+          description: 'With `coalesce`: postpone the replaced message until `delay_ms` from now, but at most until this many
+            milliseconds after its first publish. Without it, the message keeps its time.'
         topic:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
           type: string
@@ -15482,6 +15536,9 @@ components:
         finished:
           type: boolean
           description: Whether the existing message has ended and is kept. Purge it to use its id again.
+        coalesced:
+          type: boolean
+          description: Whether the message has replaced the content of an undelivered one, whose id this is.
       required:
       - ok
       - id
@@ -15512,6 +15569,13 @@ components:
           items:
             type: string
           description: Duplicates whose existing message has ended and is kept. Given only if there are any.
+        coalesced:
+          type: array
+          items:
+            type: integer
+            format: int64
+          description: Positions, from 0, of the messages that have replaced the content of an undelivered one. Given only
+            if there are any.
       required:
       - ok
       - ids
@@ -16892,6 +16956,9 @@ components:
           description: Ordering key. Messages with the same key are delivered one at a time, in order.
         headers:
           description: 'Headers for the consumer: strings by name, next to the payload.'
+        coalesce:
+          type: boolean
+          description: Whether a tick replaces the undelivered message of an earlier tick.
       required:
       - name
       - next_ms

@@ -291,6 +291,8 @@ class OutgoingMessage(Struct, kw_only=True, omit_defaults=True):
     headers: dict[str, str] | None = None
     keep_finished_ms: int | None = None
     deliver_at_ms: int | None = None
+    coalesce: bool | None = None
+    max_delay_ms: int | None = None
 
 
 class BatchRequest(Request):
@@ -717,6 +719,8 @@ class PublishRequest(Request):
     headers: dict[str, str] | None = None
     keep_finished_ms: int | None = None
     deliver_at_ms: int | None = None
+    coalesce: bool | None = None
+    max_delay_ms: int | None = None
     messages: list[OutgoingMessage] | None = None
     request_id: str | None = None
 
@@ -727,6 +731,7 @@ class Published(Struct, kw_only=True):
     duplicate: bool | None = None
     dead: bool | None = None
     finished: bool | None = None
+    coalesced: bool | None = None
 
 
 class PublishedBatch(Struct, kw_only=True):
@@ -735,6 +740,7 @@ class PublishedBatch(Struct, kw_only=True):
     duplicates: list[str]
     dead: list[str] | None = None
     finished: list[str] | None = None
+    coalesced: list[int] | None = None
 
 
 class PurgeRequest(Request):
@@ -796,6 +802,7 @@ class ScheduleRequest(Request):
     ttl_ms: int | None = None
     key: str | None = None
     headers: dict[str, str] | None = None
+    coalesce: bool | None = None
     request_id: str | None = None
 
 
@@ -1118,6 +1125,8 @@ class PublishMessage(Struct, kw_only=True, omit_defaults=True, tag_field="op", t
     headers: dict[str, str] | None = None
     keep_finished_ms: int | None = None
     deliver_at_ms: int | None = None
+    coalesce: bool | None = None
+    max_delay_ms: int | None = None
     topic: str
 
 
@@ -1366,6 +1375,7 @@ class Schedule(Struct, kw_only=True):
     ttl_ms: int | None = None
     key: str | None = None
     headers: Raw | UnsetType = UNSET
+    coalesce: bool | None = None
 
 
 class SchedulePage(Struct, kw_only=True):

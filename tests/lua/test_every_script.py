@@ -12,6 +12,7 @@ from tests.lua.queue.admin.test_import import imported
 from tests.lua.queue.jobs.test_batch import batch
 from tests.lua.queue.jobs.test_heartbeat import heartbeat
 from tests.lua.queue.publishing import test_fan_out as fan
+from tests.lua.queue.publishing.test_coalesce import coalesce
 from tests.lua.queue.schedules.test_run_schedule import run_schedule
 from tests.lua.runner import (
     COUNTER_BITS,
@@ -43,6 +44,7 @@ MUTATIONS: dict[str, Once] = {
     "lock.upgrade": lambda run, rid: run.upgrade("r", SECOND_TOKEN, resource="up", request_id=rid),
     "lock.downgrade": lambda run, rid: run.downgrade("a", token_of(run) or SECOND_TOKEN - 1, request_id=rid),
     "queue.publish": lambda run, rid: run.publish("new", Message("late", delay_ms=5_000), request_id=rid),
+    "queue.coalesce": lambda run, rid: coalesce(run, "new", request_id=rid),
     "queue.fan_out": lambda run, rid: fan.fan(run, "new", to=("s",), request_id=rid),
     "queue.subscribe": lambda run, rid: fan.subscribe(run, "new", request_id=rid)[0],
     "queue.unsubscribe": lambda run, rid: fan.unsubscribe(run, "s", request_id=rid),

@@ -367,6 +367,7 @@ class Topic(Generic[Data]):
         priority: int = 0,
         ttl: float | None = None,
         headers: Mapping[str, str] | None = None,
+        coalesce: bool = False,
     ) -> list[datetime]:
         """Make the cluster publish a message repeatedly: at the times of a `cron` expression, or `every` so many
         seconds.
@@ -375,7 +376,8 @@ class Topic(Generic[Data]):
         and an unchanged schedule keeps its times. `time_zone` applies to `cron`, for example "Europe/Berlin"; the
         default is UTC. `missed` says what to publish later if the cluster was unavailable: the last message ("once"),
         none ("skip") or "all". If no time is left before `ends_at`, this removes the schedule and returns no times.
-        `starts_at` and `ends_at` are datetimes with a time zone, or seconds since 1970.
+        `starts_at` and `ends_at` are datetimes with a time zone, or seconds since 1970. With `coalesce`, a new message
+        replaces the previous one if that was never delivered, so that they do not pile up.
         """
         request = schedules.request(
             self.name,
@@ -392,6 +394,7 @@ class Topic(Generic[Data]):
             priority=priority,
             ttl=ttl,
             headers=self._client._hooks.publish_headers(self.name, headers),
+            coalesce=coalesce,
         )
         return self._client._run(self._client._declared.schedule(self.name, request))
 

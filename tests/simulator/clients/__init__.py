@@ -5,6 +5,7 @@ A workload is a group of clients that contend with each other. Each run has ALWA
 
 from tests.chaos.clients import job_clients, lock_clients, queue_clients
 from tests.chaos.clients.cache_clients import CACHE_CLIENTS
+from tests.chaos.clients.coalescing_clients import COALESCING
 from tests.chaos.clients.counter_clients import COUNTER_CLIENTS
 from tests.chaos.clients.dead_letter_clients import DEAD_LETTER_CLIENTS
 from tests.chaos.workload import ClientFunction
@@ -32,4 +33,5 @@ WORKLOADS: tuple[tuple[ClientFunction, ...], ...] = (
     job_clients.RESULTS_AND_CANCEL,
     job_clients.RATE_LIMITS,
     job_clients.BATCHES,
+    COALESCING,
 )
