@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 import logging
+import math
 import threading
+import time
 import uuid
 from types import SimpleNamespace
 from typing import Any, Self
 
 from simpul.api_types import ReleaseRequest, RenewRequest
 from simpul.blocking import Held, Simpul
+from simpul.common.clock import steady_s
 from simpul.common.seconds import to_ms
 from simpul.errors import LockHeld, LockLost, LockNotHeld, LockQuarantine, OperationRefused, TokenStale
 from simpul.lock.hold import Hold, LockOptions
@@ -74,28 +77,33 @@ class Lock:
         blocking_timeout: float | None = None,
         token: str | bytes | None = None,
     ) -> bool:
-        """Returns whether the lock was acquired. Waiters get it in the order of their arrival."""
+        """Returns whether the lock was acquired.
+
+        Waiters get it in the order of their arrival, but join the end of the queue again after each `timeout` of the
+        client. A node keeps a request waiting while Redis is down, so only a new request can notice an outage.
+        """
         wait = self.blocking_timeout if blocking_timeout is None else blocking_timeout
-        may_wait = (self.blocking if blocking is None else blocking) and (wait is None or wait > 0)
+        may_wait = self.blocking if blocking is None else blocking
+        ends_at = steady_s() + (math.inf if wait is None else wait)
         owner = uuid.uuid4().hex if token is None else _owner(token)
-        # The first request rides out a failover. An outage during the wait raises an error after the same timeout.
-        hold = self._request(self._client, owner, 0)
-        if hold is None and may_wait:
-            hold = self._request(self._client.with_fail_fast(), owner, wait)
+        hold = self._request(owner, 0)
+        while hold is None and may_wait and (left_s := ends_at - steady_s()) > 0:
+            wait_s = min(left_s, self._client._timeout_s)
+            next_at = steady_s() + min(wait_s, self.sleep)
+            if (hold := self._request(owner, wait_s)) is None:
+                time.sleep(max(next_at - steady_s(), 0))  # a request does not wait for its own owner
         if hold is None:
             return False
         self._holds = {owner: hold}
         self.local.token = owner.encode()
         return True
 
-    def _request(self, client: Simpul, owner: str, wait: float | None) -> Hold | None:
+    def _request(self, owner: str, wait: float) -> Hold | None:
         try:
             if not self.timeout or self.timeout > _LEASE_S_MAX:
-                held = client.lock(self.name, wait=wait, owner=owner).acquire()
-                held._client = self._client  # renewals and the release must not fail fast
-                return held
+                return self._client.lock(self.name, wait=wait, owner=owner).acquire()
             options = LockOptions((self.name,), ttl=_lease_s(self.timeout), wait=wait, owner=owner)
-            return Hold(options, owner, client._run(options.acquire(owner, "", "thread", ())))
+            return Hold(options, owner, self._client._run(options.acquire(owner, "", "thread", ())))
         except (LockHeld, LockQuarantine):
             return None
 

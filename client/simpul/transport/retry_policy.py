@@ -66,7 +66,6 @@ class Exchange:
         self._response_s = min(RESPONSE_TIMEOUT_S, timeout_s)
         self._began_at = steady_s()
         self._ends_at = self._began_at + call.waits_s + timeout_s
-        self._failing_since = self._began_at
         self._tried: list[str] = []
         """Nodes that were tried since the last pause."""
         self._was_refused = False
@@ -201,11 +200,7 @@ class Exchange:
 
     def _pause_or_raise(self, error: SimpulError, pause_s: float) -> None:
         now = steady_s()
-        if now - self.sent_at > RESPONSE_TIMEOUT_S:
-            self._failing_since = now  # until now, the request was waiting at a node
-        # With `fail_fast`, the time to wait for a lock or a value is not spent on retries.
-        ends_at = min(self._ends_at, self._failing_since + self._timeout_s) if self._fail_fast else self._ends_at
-        if now + pause_s >= ends_at:
+        if now + pause_s >= self._ends_at:
             if error.code != "quota_exceeded":
                 self._nodes.outage_s = max(self._nodes.outage_s, self._timeout_s)
             raise error from None

@@ -2,7 +2,7 @@
 
 import os
 import sys
-from itertools import chain, repeat
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -11,11 +11,9 @@ import pytest
 from simpul import NoAnswer, SimpulError
 from simpul.blocking.connections import Connections
 from simpul.django.cache import SimpulCache
-from simpul.errors import StoreUnavailable
 
-from tests.client.test_both_clients import serving
 from tests.django.in_process import django_settings
-from tests.harness.support import DEFAULT_FLAVOUR, cluster, free_port, redis_server
+from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, cluster, free_port, redis_server, wait_until
 
 
 def unreachable_cache(**options: Any) -> SimpulCache:
@@ -104,9 +102,16 @@ def test_a_full_cache_evicts_only_values_that_can_be_computed_again(
         assert cache.get_many([*kept, "set", "set_many", "get_or_set"]).keys() == kept
 
 
-@pytest.mark.parametrize("timeout", [None, 60])
-def test_a_waiting_lock_raises_once_an_outage_has_outlasted_the_timeout(timeout: float | None) -> None:
-    held, down = (409, {}, {"code": "lock_held", "retry": "later"}), {"code": "store_unavailable", "retry": "later"}
-    responses = chain([held], repeat((503, {}, down), 20), repeat((400, {}, {"code": "field_invalid", "retry": "no"})))
-    with serving(lambda _: next(responses)) as node, pytest.raises(StoreUnavailable):
-        SimpulCache(node.url, {"OPTIONS": {"timeout": 0.3}}).lock("k", timeout=timeout).acquire()
+@pytest.mark.slow
+def test_a_waiting_lock_raises_when_redis_stays_down(tmp_path: Path) -> None:
+    with (
+        ThreadPoolExecutor() as threads,
+        redis_server(tmp_path / "redis") as redis,
+        cluster(tmp_path, redis.url, nodes=1) as (node,),
+    ):
+        (held := SimpulCache(node.url, {}).lock("k", timeout=600)).acquire()
+        cache = SimpulCache(node.url, {"OPTIONS": {"timeout": 2}})
+        waits = [threads.submit(cache.lock("k", timeout=timeout).acquire) for timeout in (None, 60)]
+        wait_until(lambda: b'"waiter_count":2' in node.get(f"/lock/{held.name}").body, "both to wait")
+        redis.kill()
+        assert all(isinstance(wait.exception(DEADLINE_S), SimpulError) for wait in waits)

@@ -61,26 +61,6 @@ def test_a_short_outage_or_a_quota_does_not_make_calls_fail_fast(attempts) -> No
     assert attempts("refuses") > 3
 
 
-def test_a_long_wait_survives_short_outages_and_ends_in_a_long_one(now) -> None:  # noqa: F811
-    exchange = Exchange(Nodes(URLS), Call("/lock/acquire", b"{}", waits_s=300), 10, fail_fast=True)
-
-    def fail_after(seconds: float) -> None:
-        exchange.begin()
-        now[0] += seconds
-        refuse(exchange, "store_unavailable")
-        now[0] += exchange.pause_s
-
-    for _ in range(3):
-        fail_after(60)
-        began_at = now[0]
-        while now[0] < began_at + 8:
-            fail_after(0.001)
-    with pytest.raises(StoreUnavailable):
-        while True:
-            fail_after(0.001)
-    assert now[0] < began_at + 10
-
-
 def test_a_background_request_does_not_end_an_outage(attempts) -> None:
     attempts("store_unavailable")
     attempts("served", Call("/cluster/emptied", b"", is_background=True))
