@@ -104,7 +104,7 @@ class Wire:
             there.network.on_contact()
         try:
             async with asyncio.timeout(deadline_s):
-                return await Listener(there.network, answers, Counts())._answer(sender, Request(path, body))
+                return await Listener(there.network, answers, Counts())._handle(sender, Request(path, body))
         except TimeoutError:
             raise Unreachable(f"no answer within {deadline_s:g} s") from None
 

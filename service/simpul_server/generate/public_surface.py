@@ -286,7 +286,7 @@ def _typescript() -> Iterator[str]:
 
 def _scripts() -> Iterator[str]:
     """The scripts that bear the name of an operation, with the fields that `simpul evalsha` takes."""
-    names = {op.function.__module__.partition(".")[2] for op in OPERATIONS}
+    names = {f"{path[1]}.{path[-1]}" for path in (op.function.__module__.split(".") for op in OPERATIONS)}
     for name in names & shipped().scripts.keys():
         script = shipped().scripts[name]
         fields = re.findall(r"^  (\[?)(\w+)=(\S*?)\]?(?: |$)", evalsha.usage(script), re.MULTILINE)

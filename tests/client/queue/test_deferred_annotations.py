@@ -3,7 +3,7 @@
 import sys
 
 import pytest
-from simpul.cache.caching import _returned
+from simpul.cache.caching import _return_type
 
 PROGRAM = """
 from dataclasses import dataclass
@@ -61,4 +61,4 @@ def test_a_task_resolves_annotations_that_are_defined_after_it(program: dict) ->
 
 
 def test_a_cached_function_resolves_its_return_type_alone(program: dict) -> None:
-    assert _returned(program["load"].__wrapped__) is program["Order"]
+    assert _return_type(program["load"].__wrapped__) is program["Order"]

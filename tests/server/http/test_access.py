@@ -122,7 +122,12 @@ def _all_without(verb: str) -> list[str]:
     return sorted(scope(one, "") for one in VERBS if verb not in Scope(one).verbs)
 
 
-_NAMED_IN_QUERY = {"/events": ("lock", "lock_prefix", "topic"), "/schedules": ("topic",), "/queues/history": ("topic",)}
+_NAMED_IN_QUERY = {
+    "/cache-keys": ("prefix",),
+    "/events": ("lock", "lock_prefix", "topic"),
+    "/schedules": ("topic",),
+    "/queues/history": ("topic",),
+}
 
 
 @pytest.mark.parametrize(

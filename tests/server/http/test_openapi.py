@@ -1,5 +1,6 @@
 """The API document is the API: equal to the routes and types, and every request made from it is answered."""
 
+import re
 from typing import Any
 
 import pytest
@@ -82,8 +83,8 @@ def test_generated_requests_never_get_a_5xx_nor_an_undocumented_answer(
             # Names repeat from case to case, and what one holds the next would wait for.
             case.body.setdefault("timeout", 0)
             assume(not isinstance(case.body["timeout"], int | float) or case.body["timeout"] <= 0)
-        if isinstance(case.body, dict) and type(case.body.get("wait_ms")) is int:
-            case.body["wait_ms"] = min(case.body["wait_ms"], 1)  # nothing will come
+        if isinstance(case.body, dict) and re.fullmatch(r"\d+(\.0)?", str(case.body.get("wait_ms"))):
+            case.body["wait_ms"] = 1  # nothing will come
         if isinstance(case.body, dict) and isinstance(request_id := case.body.get("request_id"), str):
             # An id that repeats with other keys lets only a part of a batch be done, which is outcome_unknown.
             if request_id in used_ids:

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from simpul.transport.retry_policy import _ABOUT_ONE_NODE
+from simpul.transport.retry_policy import _NODE_LOCAL_ERRORS
 
 from simpul_server.error_registry import BY_CODE
 from simpul_server.http.problem import ALIKE_ON_EVERY_NODE
@@ -28,4 +28,4 @@ def test_a_node_that_has_lost_redis_closes_the_connection_after_its_refusal(
 
 def test_no_refusal_keeps_its_connection_that_the_client_blames_on_one_node() -> None:
     assert ALIKE_ON_EVERY_NODE.issubset(BY_CODE)
-    assert ALIKE_ON_EVERY_NODE.isdisjoint(_ABOUT_ONE_NODE)
+    assert ALIKE_ON_EVERY_NODE.isdisjoint(_NODE_LOCAL_ERRORS)

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from simpul_server.raft.changes import RESPONSIVE_HEARTBEATS
 from simpul_server.raft.core import Raft
-from simpul_server.raft.election import ANSWERS
+from simpul_server.raft.election import REPLIES
 from simpul_server.raft.members import Members
 from simpul_server.raft.messages import (
     AppendReply,
@@ -69,7 +69,7 @@ class Before(NamedTuple):
 
 def is_foreign(message: Message, node: NodeId) -> bool:
     """Whether `message` is for another member, or the answer of one that `node` never asked."""
-    return message.to != node or (message.sender == "stranger" and isinstance(message, ANSWERS))
+    return message.to != node or (message.sender == "stranger" and isinstance(message, REPLIES))
 
 
 @dataclass(slots=True)

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from random import Random
 
-from simpul_server.raft.election import ANSWERS
+from simpul_server.raft.election import REPLIES
 from simpul_server.raft.messages import InstallSnapshot, Message, NodeId, TimeoutNow, VoteReply
 from tests.server.raft.simulator.scheduler import MS, Scheduler
 
@@ -139,7 +139,7 @@ class Network:
                 parcel = self._random.choice(memory)
                 delay = self._random.randrange(1 * MS, 400 * MS)
                 message = parcel.message
-                if isinstance(message, ANSWERS):
+                if isinstance(message, REPLIES):
                     # Whoever is not known may ask, for he may have become a member since; but nobody asked him.
                     # A removed member may have gone on to newer terms.
                     answer = replace(message, sender="stranger", term=message.term + self._random.randrange(3))
