@@ -211,6 +211,7 @@ async def test_a_password_in_the_address_is_sent_there_and_never_shown(program, 
     assert "s3" not in caplog.text + "".join(said)
 
 
+@pytest.mark.slow
 async def test_no_renewal_waits_for_another_one(program, front, monkeypatch) -> None:
     """Renewals are slow while a node is silent that may know of their leases."""
     count, renewed, all_are_here = 200, set(), threading.Event()

@@ -119,6 +119,7 @@ print(topic.status().inflight)
 """
 
 
+@pytest.mark.slow
 def test_each_greenlet_is_an_owner_in_a_gunicorn_that_imports_before_it_patches(tmp_path) -> None:
     make_certificates(tmp_path, "127.0.0.1")
     (tmp_path / "shop.py").write_text(APPLICATION)

@@ -104,6 +104,7 @@ def ready(node: NodeProcess, topic: str) -> int:
     return int(node.get(f"/queue/{topic}").json["ready"])
 
 
+@pytest.mark.slow
 def test_each_page_shows_what_there_is(page: Page) -> None:
     for place, text in {
         "Topics": "invoices/2026",
@@ -127,12 +128,14 @@ def test_from_the_first_page_two_clicks_lead_to_the_traceback_of_a_failed_messag
     expect(page.get_by_role("region", name="Data")).to_contain_text(str(BIG))
 
 
+@pytest.mark.slow
 def test_from_the_first_page_one_click_leads_from_who_waits_to_the_holder(page: Page) -> None:
     page.get_by_role("link", name="See the lock").click()
     expect(page.get_by_role("region", name="Holders")).to_contain_text("alice")
     expect(page.get_by_role("region", name="Wait queue")).to_contain_text("bob")
 
 
+@pytest.mark.slow
 def test_a_job_that_blocks_others_is_on_the_first_page_and_is_cancelled_from_there(
     page: Page, node: NodeProcess
 ) -> None:
@@ -163,6 +166,7 @@ def test_a_job_that_blocks_others_is_on_the_first_page_and_is_cancelled_from_the
     expect(page.get_by_role("region", name="Result")).to_contain_text('"frames": 17')
 
 
+@pytest.mark.slow
 def test_after_a_loss_of_data_the_console_says_what_is_gone_and_that_holders_may_be_at_work(
     browser: Browser, tmp_path: Path
 ) -> None:
@@ -182,6 +186,7 @@ def test_after_a_loss_of_data_the_console_says_what_is_gone_and_that_holders_may
         page.close()
 
 
+@pytest.mark.slow
 def test_dead_letters_are_redriven_and_removed_by_group_and_by_selection(page: Page, node: NodeProcess) -> None:
     fail(node, "again", "printer 1 is off", "no paper", "printer 22 is off", "no ink", "no toner", "no luck")
     open_page(page, "topics", "again", "dead")
@@ -214,6 +219,7 @@ BROKEN_WORDS = """() => {
 }"""
 
 
+@pytest.mark.slow
 def test_long_ids_and_errors_stay_text_and_break_neither_words_nor_the_page(page: Page, node: NodeProcess) -> None:
     markup = "<img src=x onerror=alert(1)>"
     fail(node, "long", f"{markup} {'ConnectionRefusedError ' * 20}{'x' * 300}", prefix=f"{markup}/%{'a1' * 100}")
@@ -228,6 +234,7 @@ def test_long_ids_and_errors_stay_text_and_break_neither_words_nor_the_page(page
         page.get_by_role("link", name=next_link).click()
 
 
+@pytest.mark.slow
 def test_settings_are_changed_with_units_and_a_mistake_loses_no_input(page: Page, node: NodeProcess) -> None:
     before = node.post("/queue/settings", {"topic": "tuned", "max_length": 5}).json["settings"]
     node.post("/queue/publish", {"topic": "tuned", "data": 1})
@@ -247,6 +254,7 @@ def test_settings_are_changed_with_units_and_a_mistake_loses_no_input(page: Page
     assert node.get("/queue/tuned").json["settings"] == before | changed
 
 
+@pytest.mark.slow
 def test_a_message_is_found_by_its_id_and_a_copy_has_its_numbers(page: Page, node: NodeProcess) -> None:
     node.post("/queue/publish", {"topic": "copied", "id": "a/b", "data": {"total": BIG}})
     open_page(page, "topics", "copied")
@@ -256,6 +264,7 @@ def test_a_message_is_found_by_its_id_and_a_copy_has_its_numbers(page: Page, nod
     assert node.post("/queue/peek", {"topic": "copied"}).body.count(b"%d" % BIG) == 2
 
 
+@pytest.mark.slow
 def test_delayed_messages_are_made_ready_and_removed(page: Page, node: NodeProcess) -> None:
     node.post("/queue/publish", {"topic": "later", "data": 1, "delay_ms": 600_000})
     open_page(page, "topics", "later", "delayed")
@@ -266,6 +275,7 @@ def test_delayed_messages_are_made_ready_and_removed(page: Page, node: NodeProce
     assert ready(node, "later") == 0
 
 
+@pytest.mark.slow
 def test_a_full_topic_is_marked(page: Page, node: NodeProcess) -> None:
     node.post("/queue/settings", {"topic": "letters", "max_length": 1})
     node.post("/queue/publish", {"topic": "letters", "data": 1})
@@ -273,6 +283,7 @@ def test_a_full_topic_is_marked(page: Page, node: NodeProcess) -> None:
     expect(page.get_by_role("row", name="letters").get_by_text("full", exact=True)).to_be_visible()
 
 
+@pytest.mark.slow
 def test_a_pause_stops_only_deliveries_unless_more_is_chosen(page: Page, node: NodeProcess) -> None:
     def paused() -> tuple[bool, bool]:
         settings = node.get("/queue/calm").json["settings"]
@@ -290,6 +301,7 @@ def test_a_pause_stops_only_deliveries_unless_more_is_chosen(page: Page, node: N
     assert paused() == (True, True)
 
 
+@pytest.mark.slow
 def test_a_lock_is_taken_away_with_a_reason(page: Page, node: NodeProcess) -> None:
     node.post("/lock/acquire", {"resource": "door", "owner": "carol"})
     open_page(page, "locks", "door")
@@ -299,6 +311,7 @@ def test_a_lock_is_taken_away_with_a_reason(page: Page, node: NodeProcess) -> No
     expect(page.get_by_role("row", name="/lock/force-release").first).to_be_visible()
 
 
+@pytest.mark.slow
 def test_a_cached_value_is_found_and_removed(page: Page, node: NodeProcess) -> None:
     node.post("/cache/put", {"key": "price", "value": {"eur": 17}})
     open_page(page, "caches")
@@ -309,6 +322,7 @@ def test_a_cached_value_is_found_and_removed(page: Page, node: NodeProcess) -> N
     assert node.post("/cache/get", {"key": "price"}).json["found"] is False
 
 
+@pytest.mark.slow
 def test_a_schedule_is_run_and_removed(page: Page, node: NodeProcess) -> None:
     node.post("/queue/schedule", {"name": "tick", "every_ms": 3_600_000, "data": 1, "paused": True})
     open_page(page, "schedules")
@@ -318,6 +332,7 @@ def test_a_schedule_is_run_and_removed(page: Page, node: NodeProcess) -> None:
     assert node.get("/schedules?topic=default").json["schedules"] == []
 
 
+@pytest.mark.slow
 def test_paused_updates_leave_the_page_as_it_is(browser: Browser, node: NodeProcess) -> None:
     node.post("/queue/publish", {"topic": "still", "data": 1})
     with browser.new_page(base_url=node.url) as page:
@@ -335,6 +350,7 @@ def test_paused_updates_leave_the_page_as_it_is(browser: Browser, node: NodeProc
         expect(counted).to_have_text("Ready 2")
 
 
+@pytest.mark.slow
 def test_where_a_key_is_needed_the_console_asks_for_it_and_uses_it(browser: Browser, tmp_path: Path) -> None:
     secret = "s" * 40
     closed = {"SIMPUL_ACCESS": "keys", "SIMPUL_CLUSTER_SECRET": secret}
@@ -348,6 +364,7 @@ def test_where_a_key_is_needed_the_console_asks_for_it_and_uses_it(browser: Brow
         page.close()
 
 
+@pytest.mark.slow
 def test_a_node_has_the_documentation_that_it_points_to(page: Page, node: NodeProcess) -> None:
     told = node.get("/problems/store_unavailable").json["page"]
     page.goto(f"/{told}")
@@ -362,6 +379,7 @@ def test_a_node_has_the_documentation_that_it_points_to(page: Page, node: NodePr
     assert node.get("/docs/../pyproject.toml").status == node.get("/docs/nothing.md").status == 404
 
 
+@pytest.mark.slow
 def test_links_of_earlier_releases_lead_to_the_new_page_and_heading(page: Page) -> None:
     for old, new in {
         "how-to/at-3-am.md#simpultopicstuck": "operate/runbook.md#simpultopicstuck",
@@ -375,10 +393,12 @@ def test_links_of_earlier_releases_lead_to_the_new_page_and_heading(page: Page) 
     assert (answer.status, answer.headers["location"]) == (301, "/docs/guide/queues.md#run-a-worker")
 
 
+@pytest.mark.slow
 def test_what_a_browser_loads_is_small() -> None:
     assert sum(len(compressed) for _, compressed in console.load_files().values()) < COMPRESSED_BYTES_MAX
 
 
+@pytest.mark.slow
 def test_only_files_of_the_console_are_served(node: NodeProcess) -> None:
     assert node.get("/console/../__init__.py").status == 404
     assert node.get("/console/nothing.js").status == 404

@@ -115,7 +115,10 @@ def _environment(folder: Path) -> dict[str, str]:
     }
 
 
-@pytest.mark.parametrize("page", PAGES, ids=lambda one: one.name)
+@pytest.mark.parametrize(
+    "page",
+    [pytest.param(page, id=page.name, marks=() if page.name == "README.md" else pytest.mark.slow) for page in PAGES],
+)
 def test_the_examples_of_a_page_do_what_it_shows(page: Page, stage: Stage) -> None:
     if _lacks_redis_cli(page):
         pytest.skip("no redis-cli on this machine (see docs/contributing.md)")

@@ -147,6 +147,7 @@ def _until(command: str) -> str:
     return f"for _ in $(seq 300); do {command.strip()} && exit 0; sleep 0.1; done; exit 1"
 
 
+@pytest.mark.slow
 def test_the_page_makes_a_cluster_that_goes_on_without_the_host_of_the_primary(machines: list[Machine]) -> None:
     packages, _ = _blocks("1. Packages")
     make, put = _blocks("2. Certificates and secrets")

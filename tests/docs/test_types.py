@@ -4,10 +4,13 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 from tests.docs.pages import all_pages
 from tests.harness.support import ROOT
 
 
+@pytest.mark.slow
 def test_the_examples_that_use_the_client_pass_mypy_strict(tmp_path: Path) -> None:
     programs: list[str] = []
     for page in all_pages():

@@ -69,6 +69,7 @@ CASES = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("name", "ordering_key"), CASES)
 def test_what_is_missing_stops_no_script_after_its_first_write(
     servers: dict[str, RedisServer], name: str, ordering_key: str

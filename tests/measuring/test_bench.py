@@ -17,6 +17,7 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
 
 
+@pytest.mark.slow
 def test_each_measurement_prints_figures() -> None:
     names = ["client", "replicas", "growth", "latency", "cost", *(["endpoints"] if shutil.which("wrk") else [])]
     ran = bench(*names)

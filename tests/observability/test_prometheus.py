@@ -128,6 +128,7 @@ def bury(node: NodeProcess) -> None:
     node.post("/queue/bury", {"topic": "failed", "receipt": receipt, "reason": "no paper"})
 
 
+@pytest.mark.slow
 def test_every_query_of_the_dashboard_finds_something_and_a_healthy_cluster_raises_no_alert(watched: Watched) -> None:
     def unanswered() -> list[str]:
         use_everything(watched.nodes[0])
@@ -137,6 +138,7 @@ def test_every_query_of_the_dashboard_finds_something_and_a_healthy_cluster_rais
     assert watched.prometheus.firing <= {"SimpulTopicStuck"}, "nobody consumes what this test publishes"
 
 
+@pytest.mark.slow
 def test_alerts_are_raised_when_a_cluster_is_harmed_and_not_before(watched: Watched, server: RedisServer) -> None:
     (first, second, third), prometheus = watched
 
@@ -165,6 +167,7 @@ def test_alerts_are_raised_when_a_cluster_is_harmed_and_not_before(watched: Watc
     raised("SimpulNoLeader")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("watched", [IMPATIENT_NODE], ids=["impatient"], indirect=True)
 def test_alerts_are_raised_by_a_worker_and_by_a_holder_that_hang(watched: Watched) -> None:
     """Their programs go on to extend the delivery, and to renew the lock."""
@@ -202,6 +205,7 @@ def run_into_a_deadlock(node: NodeProcess) -> None:
         node.post("/lock/release", {"resource": "a" if owner == "alice" else "b", "owner": owner})
 
 
+@pytest.mark.slow
 def test_alerts_are_raised_by_deadlocks_by_lost_data_and_by_copies_that_are_out_of_date(
     watched: Watched, server: RedisServer
 ) -> None:

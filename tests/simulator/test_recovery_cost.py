@@ -2,6 +2,8 @@
 
 from random import Random
 
+import pytest
+
 from simpul_server.keys import PARTITIONS
 from tests.chaos.world import SETTINGS
 from tests.simulator.cluster import simulated_cluster
@@ -30,6 +32,7 @@ def _calls_after_all_data_is_lost() -> dict[str, int]:
         valkey.stop()
 
 
+@pytest.mark.slow
 def test_duties_are_looked_at_where_a_quarantine_ends_and_not_in_all_partitions() -> None:
     calls = in_fork(_calls_after_all_data_is_lost)
     # Partitions are checked at the new generation, when its quarantine ends, and a few more times.
@@ -77,5 +80,6 @@ def _generations_of_a_promotion() -> int:
         valkey.stop()
 
 
+@pytest.mark.slow
 def test_a_promoted_primary_without_a_replica_costs_one_generation() -> None:
     assert in_fork(_generations_of_a_promotion) == 1

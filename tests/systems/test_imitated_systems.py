@@ -83,6 +83,7 @@ def test_a_hang_up_is_told_from_data_without_the_event_of_linux(monkeypatch: pyt
         assert has_hung_up()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("system", ["macos", "windows"])
 def test_messages_are_delivered_and_commands_run_with_a_lock(sp: Simpul, system: str) -> None:
     assert run(system, "queue", "publish", system, said="a\nb\n")[0] == 0
@@ -95,6 +96,7 @@ def test_messages_are_delivered_and_commands_run_with_a_lock(sp: Simpul, system:
     assert run(system, *once, "echo", "second") == (0, "")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("system", "child"), [("macos", "setsid sleep 600"), ("windows", "sleep 600")])
 def test_a_command_and_what_it_started_end_when_the_lock_is_lost(sp: Simpul, system: str, child: str) -> None:
     name = f"lost-on-{system}"

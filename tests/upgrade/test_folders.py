@@ -19,6 +19,7 @@ from tests.harness.support import call, free_port, redis_server, require
 from tests.upgrade.stored_data import StoredData
 
 
+@pytest.mark.slow
 def test_simpul_up_opens_the_folder_of_the_first_release_with_its_flag(tmp_path: Path) -> None:
     async def store() -> None:
         server = await local_redis.start(tmp_path / "data" / "valkey")

@@ -37,6 +37,7 @@ def test_all_that_a_release_stored_can_be_used(
         contents.check(node, stored.answers)
 
 
+@pytest.mark.slow
 def test_layout_2_is_migrated_on_a_redis_cluster(tmp_path: Path) -> None:
     stored = StoredData("15a6938d", tmp_path / "stored")
     with redis_cluster(tmp_path, DEFAULT_FLAVOUR) as servers:
@@ -86,6 +87,7 @@ def test_a_node_is_not_ready_on_a_redis_with_a_later_layout_and_changes_nothing(
     assert client.get(partition.fence) == fence
 
 
+@pytest.mark.slow
 def test_a_node_is_not_ready_when_its_log_has_activated_a_later_layout(tmp_path: Path, server: RedisServer) -> None:
     ours = bundle.shipped().layout
     edit = (f"writes = {ours}\nreads = [{ours}", f"writes = {ours + 1}\nreads = [{ours + 1}, {ours}")

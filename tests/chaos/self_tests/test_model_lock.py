@@ -19,6 +19,7 @@ def rules_broken(history: History) -> set[str]:
     return {violation.rule for checker in LOCKS for violation in checker(history)}
 
 
+@pytest.mark.slow
 @settings(max_examples=50, deadline=None)
 @given(rng=st.randoms(use_true_random=False), clients=st.integers(1, 7), shared=st.booleans())
 def test_a_right_lock_is_never_flagged(rng: random.Random, clients: int, shared: bool) -> None:

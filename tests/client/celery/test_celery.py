@@ -51,6 +51,7 @@ def project(nodes, tmp_path):
     return Project(tmp_path, url_of(nodes))
 
 
+@pytest.mark.slow
 def test_all_readers_get_a_result_and_the_states_before_it(running, tmp_path):
     sent, states = running.task("gated", "read", str(tmp_path / "gate")).delay(), []
     with pytest.raises(ResultTimeout):
@@ -320,6 +321,7 @@ def test_revocations_are_not_stored_with_revoke_expires_0(nodes, tmp_path, sp):
     assert sp.invalidate(prefix=project.prefix + "revoked:") == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("serializer", ["json", "pickle"])
 def test_bookkeeping_over_1_mib_is_stored_in_chunks_that_end_with_their_result(nodes, tmp_path, sp, serializer):
     settings = {"result_serializer": serializer, "accept_content": [serializer], "result_extended": True}

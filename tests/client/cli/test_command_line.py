@@ -60,6 +60,7 @@ def runs(pid: int) -> bool:
 # -- simpul lock
 
 
+@pytest.mark.slow
 def test_a_command_runs_with_the_lock_and_gives_its_exit_code(sp: Simpul, name: Name) -> None:
     lock = name()
     within = run("lock", lock, "--", PROGRAM, "lock", lock, "--", "true")
@@ -89,6 +90,7 @@ def test_the_exit_code_tells_a_lock_that_is_held_from_a_cluster_that_is_away(err
     assert exit_code_for(error) == code
 
 
+@pytest.mark.slow
 def test_as_many_commands_run_at_a_time_as_the_limit_allows(name: Name) -> None:
     lock = name()
     with_lock = ["lock", lock, "--limit", "2", "--"]
@@ -98,6 +100,7 @@ def test_as_many_commands_run_at_a_time_as_the_limit_allows(name: Name) -> None:
     assert run("lock", lock, "--limit", "2", "--shared", "--", "true").returncode == 2
 
 
+@pytest.mark.slow
 def test_a_command_runs_once_in_a_period_on_however_many_hosts(name: Name, tmp_path: Path) -> None:
     lock, notes = name(), tmp_path / "notes"
     notes.touch()
@@ -111,6 +114,7 @@ def test_a_command_runs_once_in_a_period_on_however_many_hosts(name: Name, tmp_p
     assert notes.read_text().split() == ["failed", "done", "next"]
 
 
+@pytest.mark.slow
 def test_a_command_and_all_it_started_are_gone_before_the_lease_of_a_lost_lock_ends(
     hung: Callable[[], None], name: Name
 ) -> None:

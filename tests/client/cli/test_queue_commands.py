@@ -27,6 +27,7 @@ def queue(urls: list[str]):
     return run
 
 
+@pytest.mark.slow
 def test_a_job_is_followed_and_cancelled(queue, sp: Simpul, name: Name, nodes: list[NodeProcess]) -> None:
     topic = sp.topic(name())
     queue(

@@ -356,6 +356,7 @@ def test_a_child_of_a_fork_keeps_locks_of_its_own(sp: Simpul, name: Name) -> Non
         assert os.waitpid(child, 0)[1] == 0
 
 
+@pytest.mark.slow
 async def test_a_request_that_may_wait_long_passes_over_a_host_that_is_switched_off(
     urls: list[str], name: Name
 ) -> None:

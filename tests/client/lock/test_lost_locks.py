@@ -15,6 +15,7 @@ from tests.harness.support import NodeProcess, RedisServer
 TTL_S = 4.0
 
 
+@pytest.mark.slow
 def test_holders_that_are_cut_off_know_it_before_others_get_their_locks(
     nodes: list[NodeProcess], redis: RedisServer, name: Callable[[], str]
 ) -> None:

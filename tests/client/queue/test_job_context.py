@@ -15,6 +15,7 @@ WORKER = ["-m", "simpul", "worker", "hooked_program"]
 COMMANDS = {"in process": WORKER, "children": [*WORKER, "--processes", "1"], "drain": ["hooked_program.py"]}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mode", COMMANDS)
 def test_jobs_run_inside_the_hooks_in_a_fresh_context_and_dead_letters_reach_sentry(
     sp: Simpul, urls: list[str], name, tmp_path: Path, mode: str

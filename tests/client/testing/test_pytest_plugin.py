@@ -149,6 +149,7 @@ def test_with_the_fixture(simpul):
 """
 
 
+@pytest.mark.slow
 def test_a_test_that_forgets_the_fixture_reaches_no_other_server(
     suite: pytest.Pytester, urls: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -199,6 +200,7 @@ def test_named_before_simpul(cart, catalog, simpul):
 """
 
 
+@pytest.mark.slow
 def test_other_fixtures_of_any_scope_use_the_test_server(
     suite: pytest.Pytester, urls: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -207,6 +209,7 @@ def test_other_fixtures_of_any_scope_use_the_test_server(
     suite.runpytest_subprocess("test_fixtures.py").assert_outcomes(passed=3)
 
 
+@pytest.mark.slow
 def test_a_module_that_publishes_when_it_is_imported_is_told_so(
     suite: pytest.Pytester, urls: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -219,6 +222,7 @@ def test_a_module_that_publishes_when_it_is_imported_is_told_so(
     suite.runpytest_subprocess("test_hasty.py").assert_outcomes(passed=1)
 
 
+@pytest.mark.slow
 def test_a_server_that_does_not_answer_is_asked_once(suite: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("SIMPUL_TEST_URL", "http://127.0.0.1:1")
     done = suite.runpytest_subprocess()
@@ -226,6 +230,7 @@ def test_a_server_that_does_not_answer_is_asked_once(suite: pytest.Pytester, mon
     done.stdout.fnmatch_lines("*SIMPUL_TEST_URL is http://127.0.0.1:1. No node responds*")
 
 
+@pytest.mark.slow
 def test_a_server_is_started_when_none_is_named_and_ends_however_the_tests_end(
     suite: pytest.Pytester, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -363,6 +368,7 @@ def test_mistakes_are_explained_before_anything_moves(simpul):
 """
 
 
+@pytest.mark.slow
 def test_a_test_can_let_time_pass(suite: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("SIMPUL_TEST_URL", raising=False)
     suite.makepyfile(test_patient=PATIENT)
@@ -407,6 +413,7 @@ def test_without_the_service_the_message_says_how_to_install_it(
         pytest.fail("there is nothing to start")
 
 
+@pytest.mark.slow
 def test_a_server_that_ends_at_its_start_is_not_waited_for(tmp_path: Path) -> None:
     (tmp_path / "data").write_text("a file where the server wants a folder")
     with pytest.raises(server.NotStarted, match=r"Directory .* is a file"), server.server(tmp_path):

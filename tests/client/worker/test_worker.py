@@ -167,11 +167,13 @@ async def has_handled_all(topic: AsyncTopic) -> bool:
     return sum((await topic.status())[:3]) == 0
 
 
+@pytest.mark.slow
 def test_a_job_runs_once_though_it_outlasts_its_visibility_and_redis_fails_over(tmp_path: Path) -> None:
     visibility_s = 4.0
     assert long_job_runs_once.run(tmp_path, visibility_s, job_s=1.5 * visibility_s) == [1]
 
 
+@pytest.mark.slow
 def test_a_busy_process_that_is_asked_to_end_loses_and_repeats_nothing(
     nodes: list[NodeProcess], name: Name, tmp_path: Path
 ) -> None:
@@ -203,6 +205,7 @@ sp.run_workers()
 """
 
 
+@pytest.mark.slow
 def test_a_message_that_kills_its_process_takes_no_other_along(sp: Simpul, urls: list[str], name: Name) -> None:
     topic = sp.topic(name())
     topic.publish_many(["bomb", *range(6)])

@@ -105,6 +105,7 @@ def test_a_child_that_hangs_or_dies_costs_one_attempt_of_one_job(worker: Worker)
     assert worker.sp.job(other, "x").result(DEADLINE_S) in children, "all topics share the processes"
 
 
+@pytest.mark.slow
 def test_a_cancel_stops_a_child_and_no_child_outlives_a_killed_parent(worker: Worker) -> None:
     worker.start("--processes", "1")
     for job in (worker.enqueue("wait_for", "never"), worker.enqueue("hold_the_gil")):
@@ -123,6 +124,7 @@ def test_a_cancel_stops_a_child_and_no_child_outlives_a_killed_parent(worker: Wo
         raise
 
 
+@pytest.mark.slow
 def test_children_are_replaced_and_finish_their_jobs_after_a_signal(worker: Worker) -> None:
     jobs = [worker.enqueue("pid") for _ in range(2)]
     last = worker.enqueue("wait_for", "told")

@@ -3,6 +3,8 @@
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from tests.cluster.lock_requests import acquire
 from tests.harness.support import HttpNode, NodeProcess, RedisServer, cluster, redis_server, wait_until
 from tests.simulator.timed import TimedCluster, on_virtual_time
@@ -47,6 +49,7 @@ def test_two_clusters_share_one_redis_without_meeting(cluster: TimedCluster) -> 
         assert node.post("/lock/acquire", {"resource": "r", "owner": owner, "timeout": 0}).json["granted"] is True
 
 
+@pytest.mark.slow
 def test_a_primary_that_followed_another_and_came_back_is_noticed_though_no_connection_was_lost(
     tmp_path: Path, server: RedisServer
 ) -> None:
@@ -68,6 +71,7 @@ def test_a_primary_that_followed_another_and_came_back_is_noticed_though_no_conn
         assert token(node) > lost > before
 
 
+@pytest.mark.slow
 def test_a_first_replica_is_no_loss(tmp_path: Path, server: RedisServer) -> None:
     with redis_server(tmp_path / "other") as other, cluster(tmp_path, server.url, nodes=1) as (node,):
         with other.client() as copy, server.client() as client:

@@ -37,6 +37,7 @@ def drop_fences(cluster: TimedCluster, but: str = "") -> None:
     cluster.redis.evict([name for name in cluster.redis.names() if name.endswith(b"fence") and name != kept])
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_redis_that_loses_its_data_again_and_again_is_accepted_once_a_minute(cluster: TimedCluster) -> None:
     node = cluster.nodes[0]

@@ -33,6 +33,7 @@ def test_no_token_is_given_twice(cluster: TimedCluster) -> None:
     assert tokens[0] < tokens[1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("crashes", [False, True])
 @on_virtual_time
 def test_no_token_is_given_twice_if_the_data_goes_back_while_all_nodes_are_stopped(

@@ -66,6 +66,7 @@ def test_status_names_fences_that_are_not_as_decided_and_a_redis_that_is_away(
         assert "fences      not seen: no Redis responds" in shown
 
 
+@pytest.mark.slow
 def test_waits_tells_which_node_is_silent(tmp_path: Path, server: RedisServer) -> None:
     with cluster(tmp_path, server.url) as (node, _, other):
 
@@ -81,6 +82,7 @@ def test_waits_tells_which_node_is_silent(tmp_path: Path, server: RedisServer) -
             other.signal(signal.SIGCONT)
 
 
+@pytest.mark.slow
 def test_the_data_of_a_cluster_that_is_gone_is_adopted_by_command(tmp_path: Path, server: RedisServer) -> None:
     with cluster(tmp_path / "a", server.url, nodes=1) as (gone,):
         version = gone.post("/cache/put", {"key": "k", "value": "kept"}).json["version"]
@@ -103,6 +105,7 @@ def test_the_data_of_a_cluster_that_is_gone_is_adopted_by_command(tmp_path: Path
         node.stop()
 
 
+@pytest.mark.slow
 def test_evalsha_takes_the_scripts_that_the_cluster_runs(tmp_path: Path, server: RedisServer) -> None:
     newer = release(tmp_path / "newer", STEP_OF_TWO)
     words = ("cache.put", "key=k", "value=1", "--redis-url", server.url)

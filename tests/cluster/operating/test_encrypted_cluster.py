@@ -81,6 +81,7 @@ def encrypted(tmp_path: Path) -> Iterator[Encrypted]:
                 node.stop()
 
 
+@pytest.mark.slow
 def test_keys_secrets_and_certificates_are_replaced_while_clients_work(encrypted: Encrypted) -> None:
     key = encrypted.make_key("lock:use:a/", "queue:publish:a/")
     failures: list[BaseException] = []
@@ -120,6 +121,7 @@ def test_keys_secrets_and_certificates_are_replaced_while_clients_work(encrypted
         pass
 
 
+@pytest.mark.slow
 def test_a_client_is_told_what_its_key_lacks_and_a_revoked_one_is_refused_by_all_nodes(encrypted: Encrypted) -> None:
     with encrypted.client(None) as nobody, pytest.raises(KeyMissing):
         nobody.topic("a").publish(1)

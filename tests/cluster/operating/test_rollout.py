@@ -51,6 +51,7 @@ def not_loaded(node: HttpNode, script_set: ScriptSet, because: str) -> str:
     return said if because in said else ""
 
 
+@pytest.mark.slow
 def test_nodes_of_different_releases_run_the_same_scripts_through_a_roll_out(
     tmp_path: Path, server: RedisServer, newer: Path
 ) -> None:
@@ -158,6 +159,7 @@ def test_no_set_is_activated_that_a_live_node_has_not_loaded(cluster: TimedClust
     assert step(hung, other) == 2
 
 
+@pytest.mark.slow
 def test_a_set_that_redis_cannot_compile_never_activates(tmp_path: Path, server: RedisServer) -> None:
     sources = release(tmp_path / "broken", {"lua/cache/get.lua": (("return", "this is no Lua; return"),)})
     broken = scripts_of(sources)
@@ -189,6 +191,7 @@ def test_a_set_of_a_later_layout_is_not_activated_while_a_node_cannot_read_that(
     assert active(node) == shipped().version
 
 
+@pytest.mark.slow
 def test_an_upgrade_of_all_nodes_and_a_roll_out_under_load_fail_no_request(
     tmp_path: Path, server: RedisServer, newer: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

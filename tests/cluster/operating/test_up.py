@@ -195,6 +195,7 @@ def test_a_stop_while_it_starts_leaves_no_process(tmp_path: Path, ups: list[Up])
     assert all_gone(children)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("victim", ["n1", "redis"])
 def test_a_killed_child_is_reported_by_name_and_exit_code_and_ends_the_rest(
     victim: str, tmp_path: Path, ups: list[Up]
@@ -256,6 +257,7 @@ def test_the_port_of_another_server_is_refused_for_redis(tmp_path: Path, ups: li
     assert f"port {server.port} is in use by another program: choose another --redis-port or stop it" in up.said
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("ending", "policy"), [(signal.SIGINT, "always"), (signal.SIGKILL, "everysec")])
 def test_data_of_a_local_redis_survives_a_restart(
     ending: signal.Signals, policy: str, tmp_path: Path, ups: list[Up]
@@ -269,6 +271,7 @@ def test_data_of_a_local_redis_survives_a_restart(
     assert got == {"value": {"x": 1}, "found": True, "version": put["version"], "source": "redis"}
 
 
+@pytest.mark.slow
 def test_other_nodes_on_the_same_folder_take_over_its_data_and_the_first_take_it_back(
     tmp_path: Path, ups: list[Up]
 ) -> None:
@@ -293,6 +296,7 @@ def test_other_nodes_on_the_same_folder_take_over_its_data_and_the_first_take_it
     assert call(f"{again.urls[0]}/cache/put", "POST", {"key": "k", "value": 3}).json["version"] > version
 
 
+@pytest.mark.slow
 def test_data_of_another_cluster_in_a_given_redis_is_not_taken_over(
     tmp_path: Path, ups: list[Up], server: RedisServer
 ) -> None:
@@ -312,6 +316,7 @@ def test_data_of_another_cluster_in_a_given_redis_is_not_taken_over(
     other.ready()
 
 
+@pytest.mark.slow
 def test_a_redis_with_a_password_is_named_in_a_file(tmp_path: Path, ups: list[Up], server: RedisServer) -> None:
     with server.client() as client:
         client.config_set("requirepass", "secret")

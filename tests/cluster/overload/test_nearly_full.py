@@ -5,6 +5,8 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from simpul_server.limits import LEASE_MS_SHORT
 from tests.harness.redis_servers import ask
 from tests.harness.support import Answer, NodeProcess, RedisServer, cluster, wait_until
@@ -56,6 +58,7 @@ GROWING: dict[str, tuple[str, dict[str, Any]]] = {
 }
 
 
+@pytest.mark.slow
 def test_while_one_client_publishes_without_end_locks_and_consumers_go_on(
     tmp_path: Path, any_server: RedisServer
 ) -> None:

@@ -25,6 +25,7 @@ def scripts_called(client: redis.Redis) -> int:
     return int(client.info("commandstats")["cmdstat_evalsha"]["calls"])
 
 
+@pytest.mark.slow
 @pytest.mark.speed
 def test_an_idle_leader_sends_heartbeats_and_answers_reports_and_redis_is_asked_five_times_a_second_by_each_node(
     tmp_path: Path, server: RedisServer

@@ -92,6 +92,7 @@ def test_a_learner_serves_all_of_the_api(cluster: TimedCluster) -> None:
     cluster.wait_until(lambda: all(one["partitions"] for one in decided(first)["nodes"].values()), "shared partitions")
 
 
+@pytest.mark.slow
 def test_a_node_that_joined_comes_back_as_it_was(tmp_path: Path, redis: RedisServer) -> None:
     with growing(tmp_path, redis.url) as cluster:
         first = cluster.add()
@@ -231,6 +232,7 @@ def test_a_removed_node_that_still_runs_says_so_and_serves_nothing(cluster: Time
     assert first.get("/readyz").status == 200
 
 
+@pytest.mark.slow
 def test_from_one_voter_to_three_and_back(tmp_path: Path, redis: RedisServer) -> None:
     with growing(tmp_path, redis.url) as cluster:
         first = cluster.add()
@@ -248,6 +250,7 @@ def test_from_one_voter_to_three_and_back(tmp_path: Path, redis: RedisServer) ->
         assert lock(second, "c").status == 200
 
 
+@pytest.mark.slow
 def test_a_cluster_without_half_of_its_voters_names_the_way_out_which_keeps_the_data(
     tmp_path: Path, redis: RedisServer
 ) -> None:

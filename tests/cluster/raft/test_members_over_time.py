@@ -1,5 +1,7 @@
 """Members that are silent for long, or gone for good: on virtual time."""
 
+import pytest
+
 from simpul_server.decisions.leader.membership import LEARNER_SILENT_S
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
@@ -46,6 +48,7 @@ def test_a_lost_voter_is_shown_while_another_node_waits_at_its_address(cluster: 
     assert leader.get("/cluster").json["wrong"] == []
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_learner_that_is_silent_for_a_day_is_removed_and_costs_nothing(cluster: TimedCluster) -> None:
     """docs/guarantees.md, What a silent node costs."""

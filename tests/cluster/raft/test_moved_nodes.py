@@ -40,6 +40,7 @@ def move(by: HttpNode, node: HttpNode, to: str) -> Answer:
     return change(by, "move", node, to=to)
 
 
+@pytest.mark.slow
 def test_a_voter_moves_and_keeps_its_vote_and_its_locks(tmp_path: Path, redis: RedisServer) -> None:
     with cluster(tmp_path, redis.url) as nodes:
         first, second, third = nodes

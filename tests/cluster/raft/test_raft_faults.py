@@ -56,6 +56,7 @@ def test_a_majority_that_is_gone_is_said_to_be(cluster: TimedCluster) -> None:
     assert decide(last, 555).status == 200
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_wiped_disk_is_refused_until_the_cluster_declares_the_old_one_lost(cluster: TimedCluster) -> None:
     leader, wiped, _ = cluster.leader_and_followers()

@@ -135,6 +135,7 @@ def disks(cluster: dict[str, Any]) -> dict[str, tuple[str, str]]:
     return {url: (node["name"], node["disk"]) for url, node in cluster["nodes"].items()}
 
 
+@pytest.mark.slow
 def test_a_restart_of_all_keeps_everything(nodes: list[NodeProcess]) -> None:
     decide(nodes[0], 666)
     before, term = decided(nodes[0]), state(nodes[0])["term"]
@@ -162,6 +163,7 @@ def test_sigterm_hands_leadership_over_within_300_ms(nodes: list[NodeProcess]) -
     assert decide(rest[0], 777).status == 200
 
 
+@pytest.mark.slow
 def test_a_straggler_gets_a_snapshot(nodes: list[NodeProcess]) -> None:
     straggler = others(nodes, leader_of(nodes))[0]
     kill(straggler)
@@ -208,6 +210,7 @@ def test_two_processes_cannot_share_a_folder(tmp_path: Path, redis_url: str) -> 
         assert node.get("/readyz").status == 200
 
 
+@pytest.mark.slow
 def test_other_members_than_before_are_refused(tmp_path: Path, nodes: list[NodeProcess]) -> None:
     node = nodes[0]
     node.stop()
@@ -237,6 +240,7 @@ def _on_hanging_disk(node: NodeProcess, hangs: Path, disk_hung_ms: int) -> None:
     node.start()
 
 
+@pytest.mark.slow
 def test_a_node_whose_disk_hangs_for_good_ends_and_says_so(tmp_path: Path, nodes: list[NodeProcess]) -> None:
     hangs = tmp_path / "hangs"
     node = others(nodes, leader_of(nodes))[0]

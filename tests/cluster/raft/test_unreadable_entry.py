@@ -3,6 +3,8 @@
 from dataclasses import replace
 from pathlib import Path
 
+import pytest
+
 from simpul_server.raft.disk.storage import Identity, Save, Storage
 from simpul_server.raft.messages import Entry, EntryKind
 from tests.docs.pages import page
@@ -22,6 +24,7 @@ def append(node: NodeProcess, data: bytes) -> int:
     return index
 
 
+@pytest.mark.slow
 def test_a_node_names_the_entry_it_cannot_read_and_the_page_that_brings_its_data_back(
     tmp_path: Path, server: RedisServer
 ) -> None:

@@ -40,6 +40,7 @@ def test_a_node_works_without_optional_commands_and_fields_and_says_which_guards
         wait_until(lambda: generation(node) == 2, "the restart to be noticed")
 
 
+@pytest.mark.slow
 def test_a_lost_grant_is_not_given_again_by_another_node_where_no_id_changes(tmp_path, server):
     with ExitStack() as stack:
         proxies = [stack.enter_context(proxied(server, *SHORT_INFO, run_id="a" * 40)) for _ in range(3)]

@@ -12,6 +12,8 @@ from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
 
+import pytest
+
 from simpul_server.keys import Keys
 from tests.chaos.checkers.cache import no_stale_read, reads
 from tests.chaos.history import select
@@ -155,6 +157,7 @@ def one_of_each(redis: RedisCluster) -> list[str]:
     return list(found.values())
 
 
+@pytest.mark.slow
 def test_on_a_cluster_copies_keep_their_bound_while_a_slot_moves_and_its_primary_is_lost(tmp_path: Path) -> None:
     with (
         redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR, replicas=1, full_coverage="no") as redis,
@@ -176,6 +179,7 @@ def test_on_a_cluster_copies_keep_their_bound_while_a_slot_moves_and_its_primary
         every_write_is_heard(nodes, [LATE, *keys])
 
 
+@pytest.mark.slow
 def test_behind_sentinels_copies_keep_their_bound_when_the_primary_is_lost(tmp_path: Path) -> None:
     """With a bound that outlasts the failover: what is lost goes because of it, and not because its time is up."""
     with (

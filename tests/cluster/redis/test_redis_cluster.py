@@ -31,6 +31,7 @@ def refusals(server: RedisServer, *kinds: str) -> int:
     return sum(int(found[f"errorstat_{kind}"]["count"]) for kind in kinds if f"errorstat_{kind}" in found)
 
 
+@pytest.mark.slow
 def test_the_line_that_evalsha_prints_runs_on_every_primary(tmp_path: Path) -> None:
     if not shutil.which("redis-cli"):
         pytest.skip("no redis-cli on this machine (Debian: redis-tools)")
@@ -48,6 +49,7 @@ def progress(answers: Load, least: int = 30) -> None:
     wait_until(lambda: answers.statuses[200] > target or answers.refusals, "the load to go on")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("flavour", FLAVOURS)
 def test_every_operation_works_on_three_primaries(tmp_path: Path, flavour: str) -> None:
     with redis_cluster(tmp_path / "redis", flavour) as redis, cluster(tmp_path, redis.url) as nodes:
@@ -108,6 +110,7 @@ def granted(answer: Answer) -> Any:
     return answer.status == 200 and answer.json
 
 
+@pytest.mark.slow
 def test_a_busy_slot_moves_between_primaries_without_a_failed_request(tmp_path: Path) -> None:
     """To a primary that has other slots, and on to one that had none and was never spoken to.
 
@@ -176,6 +179,7 @@ def serves(server: RedisServer, node: NodeProcess) -> bool:
     return f"simpul-{node.name}" in names
 
 
+@pytest.mark.slow
 def test_a_killed_primary_is_replaced_by_its_replica_while_the_others_serve(tmp_path: Path) -> None:
     with (
         redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR, replicas=1, full_coverage="no") as redis,

@@ -90,6 +90,7 @@ def clustered(folder: Path, flavour: str) -> Iterator[Served]:
         yield Served(with_user(redis.url), redis.servers, CLUSTERED, fail_over)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("topology", "flavour"),
     [(standalone, "redis-6.2"), (behind_sentinels, "redis-7"), (clustered, DEFAULT_FLAVOUR)],
@@ -118,6 +119,7 @@ def test_the_user_of_the_page_is_refused_nothing_that_nodes_do(
             assert (refused | redis.refusals()) <= DISPENSABLE
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("topology", "flavour"), [(standalone, "redis-7"), (clustered, DEFAULT_FLAVOUR)])
 def test_a_node_asks_a_user_without_rights_for_those_of_the_page_and_for_no_others(
     tmp_path: Path, topology: Callable[[Path, str], AbstractContextManager[Served]], flavour: str

@@ -42,6 +42,7 @@ def reads(node: NodeProcess, value: Any) -> bool:
     return bool(node.post("/cache/get", {"key": "near"}).json["value"] == value)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("fail", "flavour"), [(kill_the_primary, DEFAULT_FLAVOUR), (ask_for_a_failover, "redis-7")])
 def test_a_failover_is_followed_and_no_call_is_sent_twice(
     tmp_path: Path, flavour: str, fail: Callable[[Watched], None]
@@ -82,6 +83,7 @@ def test_with_the_settings_of_the_manual_writes_go_on_after_the_primary_died(tmp
         assert {node.get("/raft/state").json["generation"] for node in nodes} == {len(served)}, "one for each primary"
 
 
+@pytest.mark.slow
 def test_all_nodes_hear_each_other_through_the_new_primary(tmp_path: Path) -> None:
     """The old primary hangs, comes back, and still takes itself for the primary."""
     with watched(tmp_path / "redis", DEFAULT_FLAVOUR) as redis, cluster(tmp_path, redis.url) as nodes:

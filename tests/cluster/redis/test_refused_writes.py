@@ -77,6 +77,7 @@ def test_a_loss_while_redis_refuses_writes_costs_one_generation_and_clients_hear
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("reason", ["no replica", "no memory", "no disk"])
 @pytest.mark.parametrize("replica_for_s", [0, 1.5])
 @on_virtual_time

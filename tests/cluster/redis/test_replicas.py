@@ -29,6 +29,7 @@ def risks(node: NodeProcess) -> dict[str, str]:
     return view["risks"]
 
 
+@pytest.mark.slow
 def test_a_failover_to_replicas_that_lag_loses_no_acknowledged_message_and_no_lock(tmp_path: Path) -> None:
     cost = measure(EVENTS["lag"], tmp_path, DOWN_AFTER_MS)
     assert (cost.publishes_lost, cost.locks_lost) == (0, 0)
@@ -57,6 +58,7 @@ def test_a_replica_has_each_write_when_it_is_acknowledged_even_if_redis_is_full(
         assert ask(primary, "KEYS", "*barrier*") == []
 
 
+@pytest.mark.slow
 def test_each_primary_of_a_redis_cluster_has_a_set_of_its_own(tmp_path: Path) -> None:
     with (
         redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR, replicas=1) as redis,

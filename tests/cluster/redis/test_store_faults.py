@@ -77,6 +77,7 @@ def test_a_connection_cut_between_call_and_reply_gives_504_and_is_not_sent_again
         assert node.get("/queue/jobs").json["ready"] == 2
 
 
+@pytest.mark.slow
 def test_a_loading_redis_is_told_apart_from_an_absent_one(tmp_path: Path) -> None:
     with redis_server(tmp_path / "redis", DEFAULT_FLAVOUR, "--appendonly", "yes") as server:
         with server.client() as client:

@@ -2,6 +2,8 @@
 
 from statistics import median
 
+import pytest
+
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
 from tests.lua.lock_scaling import measure
 
@@ -9,6 +11,7 @@ SHOWN_MAX = 100
 """Holders and waiters that a refusal or an inspection lists, one command each."""
 
 
+@pytest.mark.slow
 def test_no_script_gives_more_commands_to_thousands_than_to_ten(servers: dict[str, RedisServer]) -> None:
     client = servers[DEFAULT_FLAVOUR].kept_client()
     few, many = (measure(client, size, turns=5) for size in (10, 2_000))

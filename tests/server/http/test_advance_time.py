@@ -38,6 +38,7 @@ def advance(node: NodeProcess, body: object) -> Answer:
     return node.post(PATH, body, Authorization=ROOT_KEY)
 
 
+@pytest.mark.slow
 def test_the_keys_of_other_programs_keep_their_time(movable_node: NodeProcess, own_redis: RedisServer) -> None:
     with own_redis.client() as client:
         for name in ("session", "simpul:another:key"):

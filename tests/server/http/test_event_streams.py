@@ -46,6 +46,7 @@ def cpu_s_of_lock_operations(node: LoopNode) -> float:
     return min(took_s)
 
 
+@pytest.mark.slow
 @pytest.mark.speed
 def test_lock_operations_cost_no_more_for_streams_that_do_not_watch_them(loop_node: LoopNode) -> None:
     alone_s = cpu_s_of_lock_operations(loop_node)
@@ -61,6 +62,7 @@ def test_the_head_of_a_stream_is_an_answer_of_its_own(wire: Wire) -> None:
     assert wire.answer().status == 200
 
 
+@pytest.mark.slow
 def test_a_client_that_comes_back_is_sent_all_that_it_missed_in_order(loop_node: LoopNode) -> None:
     def use(resource: str) -> None:
         for operation in ("acquire", "release"):

@@ -70,6 +70,7 @@ def _paths() -> list[str]:
     ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", _paths())
 def test_generated_requests_never_get_a_5xx_nor_an_undocumented_answer(
     node: NodeProcess, operations: dict[str, Any], path: str

@@ -184,6 +184,7 @@ def test_an_owner_keeps_the_entries_that_a_release_counted(stage: Stage, more: d
     assert stage.node.ok("/lock/release", **lock)["holds"] == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", ["one", "semaphore", "several"])
 def test_who_leaves_at_the_moment_of_its_turn_holds_the_lock_only_if_it_was_answered(stage: Stage, form: str) -> None:
     """A client says that it leaves, and then reads what was sent before the node heard it."""

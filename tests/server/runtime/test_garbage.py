@@ -3,6 +3,8 @@
 import gc
 import weakref
 
+import pytest
+
 from simpul_server.runtime.garbage_collection import ShortCollections
 
 
@@ -12,6 +14,7 @@ class Circle:
         self.body = b""
 
 
+@pytest.mark.slow
 def test_a_few_objects_with_much_memory_are_freed_when_the_process_has_grown() -> None:
     collections = ShortCollections(growth_bytes_max=50_000_000)
     collections.begin()
@@ -31,6 +34,7 @@ def test_a_few_objects_with_much_memory_are_freed_when_the_process_has_grown() -
         collections.end()
 
 
+@pytest.mark.slow
 def test_a_circle_that_was_set_aside_while_in_use_is_freed_when_much_has_come_since() -> None:
     collections = ShortCollections(aside_more_max=1_000, counted_every=1)
     collections.begin()

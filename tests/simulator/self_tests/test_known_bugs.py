@@ -16,6 +16,7 @@ RUNS_MAX = 3
 """The first run nearly always finds the bug. The others run only if it does not."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("one", KNOWN_BUGS, ids=lambda one: one.name)
 def test_a_known_bug_applies_to_the_sources(one: KnownBug) -> None:
     in_fork(one.inject)
@@ -31,6 +32,7 @@ def _dead_letter_clients_only(plan: Plan) -> Spec:
     return Spec(plan.seed, faults=(), clients=clients)
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(bool(determinism.skip_reason()), reason=determinism.skip_reason() or "it can run")
 def test_a_known_bug_is_found() -> None:
     (one,) = (one for one in KNOWN_BUGS if one.name == "dead letters with equal names replace each other")

@@ -1,5 +1,7 @@
 """lock.blockers: everybody who holds a lock and everybody who waits for it, and nobody else."""
 
+import pytest
+
 from tests.lua.runner import SESSION_MS, Runner, detail, in_redis, now_ms, waiter_of
 
 
@@ -78,6 +80,7 @@ def test_a_free_lock_shows_nobody(run: Runner) -> None:
     assert run.blockers()[3:] == (0, [], [])
 
 
+@pytest.mark.slow
 def test_a_long_line_is_read_in_pages_and_no_one_is_missed(run: Runner) -> None:
     run.granted("a", ttl_ms=600_000)
     for number in range(2_001):

@@ -57,6 +57,7 @@ def test_an_unused_turn_is_forgotten_once_its_session_must_have_heard_of_it(run:
     assert run.renew_session().fields[2:] == []
 
 
+@pytest.mark.slow
 def test_more_turns_than_fit_one_reply_are_told_in_parts(run: Runner) -> None:
     run.comes_at_once = False
     for number in range(1_500):

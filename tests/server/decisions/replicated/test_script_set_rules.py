@@ -27,6 +27,7 @@ def activate(state: State, version: str) -> str:
     return script_sets.activate(state, ActivateScripts(version, state.script_set), Place(1, 0)).code
 
 
+@pytest.mark.slow
 def test_old_sets_are_pruned_but_neither_the_active_one_nor_what_rollback_needs() -> None:
     state = State()
     former, active = stage(state, 0), stage(state, 1)

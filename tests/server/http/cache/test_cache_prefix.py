@@ -31,6 +31,7 @@ def remove(node: NodeProcess, prefix: str, **more: Any) -> Any:
     return node.ok("/cache/invalidate", prefix=prefix, **more)
 
 
+@pytest.mark.slow
 def test_keys_put_before_anybody_removed_by_prefix_are_found(pair: tuple[list[NodeProcess], RedisServer]) -> None:
     (one, two, three), server = pair
     keys = [f"user:7:{number}" for number in range(97)]

@@ -254,6 +254,7 @@ def long_answer(strict: LoopNode) -> bytes:
     return post("/cache/mget", {"keys": keys})
 
 
+@pytest.mark.slow
 @also_over_tls
 def test_a_client_that_reads_nothing_is_disconnected(strict: LoopNode, long_answer: bytes) -> None:
     before = counted(strict, "stall")
@@ -396,6 +397,7 @@ def test_when_all_connections_are_at_work_a_newcomer_is_told(tmp_path: Path) -> 
         assert node.get("/health").status == 200
 
 
+@pytest.mark.slow
 def test_clients_leave_room_for_redis_where_few_files_may_be_open(tmp_path: Path, server: RedisServer) -> None:
     node = NodeProcess(tmp_path, server.url)
     node.command = ("sh", "-c", 'ulimit -n 128; exec "$@"', "sh", *node.command)

@@ -130,6 +130,7 @@ def test_a_long_answer_leaves_others_their_turn(loop_node: LoopNode) -> None:
     assert (reply.status, reply.document["field"]) == (422, "keys")
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("holds_much")
 @pytest.mark.parametrize("name", [*GRANTED, *REFUSED])
 def test_a_request_leaves_others_their_turn(loop_node: LoopNode, name: str) -> None:
@@ -147,6 +148,7 @@ READERS = 2_000
 HOLDERS = 1_000
 
 
+@pytest.mark.slow
 def test_a_stream_of_locks_with_many_recorded_events_leaves_others_their_turn(loop_node: LoopNode) -> None:
     with watching(loop_node.url, lock_prefix="recorded"):
         pass
@@ -162,6 +164,7 @@ def test_a_stream_of_locks_with_many_recorded_events_leaves_others_their_turn(lo
         wait_until(lambda: loop_node.context.watching.partitions_read == 0, "the readers to end")
 
 
+@pytest.mark.slow
 def test_an_event_that_many_watch_leaves_others_their_turn(loop_node: LoopNode) -> None:
     def until(stream: Wire, event: bytes) -> None:
         while stream.line() != b"event: %b\n" % event:
@@ -183,6 +186,7 @@ def test_an_event_that_many_watch_leaves_others_their_turn(loop_node: LoopNode) 
     wait_until(lambda: loop_node.context.watching.watchers == 0, "the streams to end")
 
 
+@pytest.mark.slow
 def test_waiting_clients_that_leave_together_leave_others_their_turn(loop_node: LoopNode) -> None:
     consumers = loop_node.context.waiting_consumers
     for turns in tries(loop_node):
@@ -214,6 +218,7 @@ def test_readers_that_wait_for_one_value_leave_others_their_turn(loop_node: Loop
                 assert {reader.answer().document["value"] for reader in readers} == {1}
 
 
+@pytest.mark.slow
 def test_who_asks_what_locks_are_waited_for_leaves_others_their_turn(loop_node: LoopNode) -> None:
     def asked(owner: str, **more: str | int) -> bytes:
         return post("/lock/acquire", {"resource": "crowded", "owner": owner, **more})
@@ -265,6 +270,7 @@ def test_schedules_that_never_come_leave_others_their_turn(loop_node: LoopNode) 
             assert {client.answer().status for client in clients} == {422}
 
 
+@pytest.mark.slow
 def test_pages_that_many_ask_for_at_once_leave_others_their_turn(loop_node: LoopNode) -> None:
     page = f"/scripts/{loop_node.get('/scripts').json['version']}"
     for turns in tries(loop_node):

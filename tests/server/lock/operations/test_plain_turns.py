@@ -83,6 +83,7 @@ class Story:
         return {key: (ask(_READ[ask("TYPE", key)].format(key.decode())), ask("PTTL", key)) for key in keys}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(2))
 async def test_they_answer_publish_and_store_the_same(redis: Redis, seed: int) -> None:
     stories = []

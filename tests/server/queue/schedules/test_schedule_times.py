@@ -156,6 +156,7 @@ def ticks_of_model(minute: str, hour: str, clock: list[tuple[int, datetime]]) ->
     return ticks
 
 
+@pytest.mark.slow
 def test_ticks_agree_with_a_plain_model_across_every_change_of_the_clocks() -> None:
     changes = clock_changes()
     assert {"Pacific/Chatham", "Australia/Lord_Howe"} <= set(changes.values())

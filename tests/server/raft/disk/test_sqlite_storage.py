@@ -193,6 +193,7 @@ def _child(script: str, path: Path) -> subprocess.Popen[str]:
     return subprocess.Popen(command, stdout=subprocess.PIPE, text=True, cwd=ROOT)
 
 
+@pytest.mark.slow
 def test_what_was_acknowledged_survives_kill_9_of_the_writer(path: Path) -> None:
     random = Random(7)
     acknowledged = 0
