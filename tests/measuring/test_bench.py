@@ -28,7 +28,7 @@ def test_each_measurement_prints_figures() -> None:
 
 @pytest.mark.parametrize(
     ("argument", "said"),
-    [("speed", "choose from endpoints"), ("--write", "full runs"), ("--against=no-such-commit", "nor a commit")],
+    [("speed", "choose from programs"), ("--write", "full runs"), ("--against=no-such-commit", "nor a commit")],
 )
 def test_it_says_what_is_wrong_with_its_arguments(argument: str, said: str) -> None:
     ran = bench(argument)
