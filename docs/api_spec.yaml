@@ -14975,9 +14975,7 @@ components:
         progress:
           description: Last progress that its consumer reported.
         journal:
-          anyOf:
-          - $ref: '#/components/schemas/Journal'
-          - type: 'null'
+          $ref: '#/components/schemas/Journal'
           description: Its steps and signals, and the errors of its last attempts, if it is a durable job.
         ended:
           type:

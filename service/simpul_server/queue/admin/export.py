@@ -69,7 +69,7 @@ class ExportedMessage(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=
     """End of the traceback with which it became a dead letter."""
     progress: msgspec.Raw | UnsetType = UNSET
     """Last progress that its consumer reported."""
-    journal: Journal | None = None
+    journal: Journal | UnsetType = UNSET
     """Its steps and signals, and the errors of its last attempts, if it is a durable job."""
     ended: FinishedState | None = None
     """How a `finished` message ended."""
@@ -190,7 +190,7 @@ def _exported(part: Part, stored: Record) -> ExportedMessage:
         reason=stored.reason if state in ("dead", "finished") else "",
         traceback=stored.traceback,
         progress=msgspec.Raw(stored.progress) if stored.progress else UNSET,
-        journal=decode_journal(stored.journal) if stored.journal else None,
+        journal=decode_journal(stored.journal) if stored.journal else UNSET,
         ended=job.state,
         finished_ms=job.finished_ms,
         result=UNSET if stored.result in (b"", RESULT_DROPPED) else msgspec.Raw(stored.result),

@@ -25,7 +25,7 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.publishing.outgoing import HEADERS_OF_DEAD_LETTERS
 from simpul_server.queue.records import RESULT_DROPPED
-from simpul_server.queue.steps.journal import encode_journal
+from simpul_server.queue.steps.journal import Journal, encode_journal
 from simpul_server.queue.steps.steps import STEPS
 from simpul_server.runtime.clock import wall_s
 from simpul_server.runtime.time_slices import TimeSlice
@@ -90,7 +90,7 @@ async def import_messages(queues: QueueContext, request: ImportRequest, caller: 
     messages, turn = [], TimeSlice()
     for position, message in enumerate(request.messages):
         messages.append(_as_stored(f"messages[{position}].", message))
-        if message.journal is not None:  # older scripts would drop it
+        if isinstance(message.journal, Journal):  # older scripts would drop it
             queues.scripts.require(STEPS, f"messages[{position}].journal")
         # Whoever redrives such a letter publishes it there.
         if message.headers and "dead-topic" in message.headers:
@@ -141,8 +141,9 @@ def _as_stored(prefix: str, message: ExportedMessage) -> dict[str, Any]:
         "job": job or None,
         "result": result,
         "progress": _text_of(prefix + "progress", message.progress, PROGRESS_BYTES_MAX),
-        "journal": message.journal and encode_journal(prefix + "journal", message.journal).decode(),
     }
+    if isinstance(message.journal, Journal):
+        fields["journal"] = encode_journal(prefix + "journal", message.journal).decode()
     return {name: value for name, value in fields.items() if value is not None}
 
 
