@@ -63,6 +63,14 @@ class Job(Generic[Result]):
         except MessageUnknown:
             return False
 
+    def signal(self, name: str, data: Any = None) -> bool:
+        """Send a signal to the job, before or while it waits for it with `RunningJob.wait_for`.
+
+        Returns False if the job will not get it: it has an earlier signal of this name, its wait has timed out, or it
+        has ended. Raises MessageUnknown if it has ended and is not kept.
+        """
+        return self._topic._client._run(jobs.signal(self._topic, self.id, name, data))
+
     def __repr__(self) -> str:
         return f"<job {self.id} of {self.topic}>"
 

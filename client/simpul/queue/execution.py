@@ -16,6 +16,7 @@ import msgspec
 from simpul.common.function_checks import finished
 from simpul.error import AlreadyDone, JobCancelled
 from simpul.queue.failure import Failure, Reject, Retry, UnknownTask, failure_of, why_to_retry
+from simpul.queue.journal import Suspended
 from simpul.queue.message import Attempt
 from simpul.queue.running_job import make_current
 from simpul.queue.worker_options import RegisteredWorker
@@ -34,7 +35,8 @@ _log = logging.getLogger("simpul")
 def run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
     """Calls a blocking function inside the hooks, and returns its result as JSON. Raises what they raise.
 
-    AlreadyDone counts as success, because every further attempt would raise it, too.
+    AlreadyDone counts as success, because every further attempt would raise it, too. For the hooks, a job that
+    is suspended has returned, so a transaction keeps the effects of its stored steps.
     """
     return copy_context().run(_run, worker, attempt)
 
@@ -47,7 +49,10 @@ def _run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
                 for hook in hooks:
                     stack.enter_context(hook(job))
                 function, args, kwargs, encode_result = worker.invocation(attempt)
-                return encode_result(finished(function, function(*args, **kwargs)))
+                try:
+                    return encode_result(finished(function, function(*args, **kwargs)))
+                except* Suspended:
+                    _log.debug("%s is suspended", attempt)
         except AlreadyDone as done:
             _log.info("%s needs no work: %s", attempt, done.detail)
     return None
@@ -71,7 +76,10 @@ async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None
                     else:
                         stack.enter_context(manager)
                 function, args, kwargs, encode_result = worker.invocation(attempt)
-                return encode_result(await function(*args, **kwargs))
+                try:
+                    return encode_result(await function(*args, **kwargs))
+                except* Suspended:  # a task group wraps it
+                    _log.debug("%s is suspended", attempt)
         except AlreadyDone as done:
             _log.info("%s needs no work: %s", attempt, done.detail)
     return None

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 import msgspec
@@ -14,9 +14,10 @@ from simpul.api_types import (
     BatchRequest,
     FindRequest,
     OutgoingMessage,
+    SignalRequest,
 )
 from simpul.common.clock import steady_s
-from simpul.common.payload import decode
+from simpul.common.payload import decode, encode
 from simpul.common.seconds import seconds_to_wait, to_ms
 from simpul.error import JobCancelled, JobFailed, JobPending, SimpulError
 from simpul.errors import MessageUnknown
@@ -69,6 +70,8 @@ class JobStatus:
     started_at: float | None
     """When its last attempt began."""
     finished_at: float | None
+    steps: Mapping[str, str] = field(default_factory=dict)
+    """The state of each step by its name: done, sleeping, slept, waiting, received or timed_out."""
 
 
 def finding(source: Source, message_id: str, wait: float | None) -> Steps[bytes]:
@@ -123,6 +126,7 @@ def status(source: Source, job_id: str) -> Steps[JobStatus]:
         enqueued_at=found.message.ts,
         started_at=message.delivered_at,
         finished_at=message.died_at if found.finished_ms is None else found.finished_ms / 1000,
+        steps={step.name: step.state for step in found.journal.steps} if found.journal else {},
     )
 
 
@@ -151,6 +155,18 @@ def result(source: Source, job_id: str, wait: float | None, kind: Any) -> Steps[
 
 def cancelling(source: Source, message_id: str) -> Steps[bool]:
     return (yield from cancel_state(source, message_id)) in ("cancelled", "cancelling")
+
+
+def signal(source: Source, job_id: str, name: str, data: Any) -> Steps[bool]:
+    request = SignalRequest(
+        topic=source.name,
+        subscription=source.subscription,
+        id=job_id,
+        name=name,
+        data=msgspec.Raw(encode(data)),
+        request_id=new_request_id(),
+    )
+    return msgspec.json.decode((yield call(request)).body, type=api_types.Signalled).outcome == "stored"
 
 
 class CreatedBatch(NamedTuple):

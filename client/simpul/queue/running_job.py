@@ -2,13 +2,23 @@
 
 from __future__ import annotations
 
+import asyncio
+import inspect
+from collections.abc import Awaitable, Callable
 from contextvars import ContextVar
-from typing import Any, NamedTuple
+from functools import cached_property
+from typing import Any, NamedTuple, ParamSpec, TypeVar, cast
 
 from simpul.api_types import PROGRESS_BYTES_MAX
+from simpul.common.function_checks import finished
 from simpul.common.payload import encode
 from simpul.error import JobCancelled
+from simpul.queue.journal import Journal, result_of
 from simpul.queue.message import Attempt, Delivered, cancelled, task_name_of
+from simpul.transport.call import Steps
+
+Arguments = ParamSpec("Arguments")
+Result = TypeVar("Result")
 
 
 class BatchEnd(NamedTuple):
@@ -21,7 +31,7 @@ class BatchEnd(NamedTuple):
 
 
 class RunningJob:
-    """The job that this code runs for. Made by `current_job`. None of its methods waits, so none is awaited."""
+    """The job that this code runs for. Made by `current_job`. Only the methods for steps send requests."""
 
     def __init__(self, attempt: Attempt) -> None:
         self._attempt, message = attempt, attempt.message
@@ -68,6 +78,85 @@ class RunningJob:
         if len(raw) > PROGRESS_BYTES_MAX:
             raise ValueError(f"progress: {len(raw)} bytes of JSON are more than {PROGRESS_BYTES_MAX}")
         self._attempt.report_progress(raw)
+
+    def step(
+        self, name: str, function: Callable[Arguments, Result], /, *args: Arguments.args, **kwargs: Arguments.kwargs
+    ) -> Result:
+        """Call `function` and store its result, unless an earlier attempt has stored a step of this name.
+
+        Returns the stored JSON as a value of the function's return type, on the first run too. A step that is
+        interrupted before it is stored runs again. Raises what `check` raises, ValueError if this run has already used
+        the name, and Reject if the result cannot be stored.
+        """
+        self.check()
+        if (step := self._send(self._journal.begin(name, "step"))) is None:
+            with self._journal.running(name):
+                result = finished(function, function(*args, **kwargs))
+            step = self._send(self._journal.store(name, result))
+        return cast(Result, result_of(step, function))
+
+    def sleep(self, name: str, seconds: float) -> None:
+        """Stop here, and run the job again after `seconds`. Then this returns, and the steps before it are skipped.
+
+        Meanwhile the job needs no worker and uses no attempt, but it keeps its ordering key.
+        """
+        self.check()
+        self._send(self._journal.pause(name, "sleep", seconds))
+
+    def wait_for(self, name: str, timeout: float | None = None) -> Any:
+        """The data of the signal with this name. Until `Job.signal` has sent it, the job stops as in `sleep`.
+
+        Raises TimeoutError after `timeout` seconds, and then on every later run, too.
+        """
+        self.check()
+        return self._send(self._journal.pause(name, "wait", timeout))
+
+    async def astep(
+        self,
+        name: str,
+        function: Callable[Arguments, Awaitable[Result]],
+        /,
+        *args: Arguments.args,
+        **kwargs: Arguments.kwargs,
+    ) -> Result:
+        """`step` for async code."""
+        self.check()
+        if (step := await self._send_async(self._journal.begin(name, "step"))) is None:
+            with self._journal.running(name):
+                called: Any = function(*args, **kwargs)
+                result = await called if inspect.isawaitable(called) else called
+            step = await self._send_async(self._journal.store(name, result))
+        return cast(Result, result_of(step, function))
+
+    async def asleep(self, name: str, seconds: float) -> None:
+        """`sleep` for async code."""
+        self.check()
+        await self._send_async(self._journal.pause(name, "sleep", seconds))
+
+    async def await_signal(self, name: str, timeout: float | None = None) -> Any:  # noqa: ASYNC109 - the node keeps it
+        """`wait_for` for async code."""
+        self.check()
+        return await self._send_async(self._journal.pause(name, "wait", timeout))
+
+    @cached_property
+    def _journal(self) -> Journal:
+        return Journal(self.message)
+
+    @property
+    def _run(self) -> Callable[[Steps[Any]], Any]:
+        """How the client that received the message sends requests. It may be blocking or async."""
+        run: Callable[[Steps[Any]], Any] = cast(Any, self.message)._client._run
+        return run
+
+    def _send(self, requests: Steps[Result]) -> Result:
+        if inspect.iscoroutinefunction(self._run):
+            raise TypeError("This is an async job: await job.astep(), job.asleep() or job.await_signal().")
+        return cast(Result, self._run(requests))
+
+    async def _send_async(self, requests: Steps[Result]) -> Result:
+        """An async function may run for a blocking client, as Django's async tasks do."""
+        is_async = inspect.iscoroutinefunction(self._run)
+        return cast(Result, await (self._run(requests) if is_async else asyncio.to_thread(self._run, requests)))
 
 
 _current: ContextVar[RunningJob] = ContextVar("simpul_job")

@@ -6,6 +6,9 @@
     schedule        as GET /schedules shows it
     end             the number of messages; without this line the file is cut off
 
+Format 2 adds the `journal` of durable jobs. An export is a stream, so it begins in format 1, and a second line with
+`simpul_export` raises the format before the first such job. A file without them stays readable for earlier releases.
+
 A payload with line breaks has spaces in their place, and `exact` has the whole line as it would be with them.
 """
 
@@ -30,6 +33,9 @@ from simpul.transport.call import Steps, call
 from simpul.transport.request_id import new_request_id
 
 FORMAT = 1
+FORMAT_WITH_JOURNALS = 2
+_JOURNAL_WEIGHT = 8
+"""A request may have only so many names and texts, and a journal has many for its size."""
 _MESSAGES_MAX = 100
 """Number of messages in a request of an import."""
 _GZIP_MARK = b"\x1f\x8b"
@@ -54,6 +60,7 @@ class _Message(ImportedMessage, forbid_unknown_fields=True):
 
 
 class _Line(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
+    simpul_export: int | None = None
     queue: _Queue | None = None
     message: _Message | None = None
     schedule: api_types.Schedule | None = None
@@ -86,6 +93,8 @@ class Exported:
     """Messages that waited for a batch to end. They are imported as dead letters."""
     was_paused: bool = True
     """Whether publishing and all deliveries were paused. If not, messages that moved meanwhile may be missing."""
+    format: int = FORMAT
+    """2 if there were durable jobs, which releases before 0.5.0 cannot import. Otherwise 1."""
 
 
 @dataclass
@@ -165,6 +174,9 @@ def _export_queue(
             if not cursor:
                 file.write(_line(queue=_Queue(place.subscription, settings, page.idle_ms)))
             for message in page.messages:
+                if message.journal is not None and summary.format < FORMAT_WITH_JOURNALS:
+                    summary.format = FORMAT_WITH_JOURNALS
+                    file.write(_line(simpul_export=summary.format))
                 is_new = message.state == "delayed" and message.delivered_ms is None
                 (waiting if message.state == "waiting" else delayed if is_new else file).write(_line(message=message))
                 summary.inflight += message.state == "inflight" and not message.cancelling
@@ -209,9 +221,10 @@ def _check_format(number: int, text: str) -> None:
         raise ValueError(
             f"line {number} is not the beginning of an export. To publish lines of data, use `simpul queue publish`"
         ) from None
-    if version != FORMAT:
+    if version not in (FORMAT, FORMAT_WITH_JOURNALS):
         raise ValueError(
-            f"line {number}: the file has format {version}, and this release reads {FORMAT}. Use a newer one"
+            f"line {number}: the file has format {version}, and this release reads up to {FORMAT_WITH_JOURNALS}. "
+            "Use a newer one"
         )
 
 
@@ -225,7 +238,7 @@ def _read(number: int, text: str) -> _Line:
                 line = msgspec.json.decode(line.exact, type=_Line)
     except (ValueError, TypeError, RecursionError) as error:
         raise ValueError(f"line {number} is not a valid export line: {error}") from None
-    if sum(part is not None for part in (line.queue, line.message, line.schedule, line.end)) != 1:
+    if sum(part is not None for part in (line.simpul_export, line.queue, line.message, line.schedule, line.end)) != 1:
         raise ValueError(f"line {number} must have exactly one of queue, message, schedule and end")
     if line.message is not None and line.message.state not in get_args(topic_admin.State):
         states = ", ".join(get_args(topic_admin.State))
@@ -358,7 +371,10 @@ def _lines(file: IO[bytes]) -> Iterator[tuple[int, _Line, int]]:
     _check_format(number, text)
     for number, text in lines:
         line = _read(number, text)
-        yield number, line, len(text.encode())
+        if line.simpul_export is not None:
+            _check_format(number, text)
+            continue
+        yield number, line, len(text.encode()) * (_JOURNAL_WEIGHT if line.message and line.message.journal else 1)
         if line.end is not None:
             if (more := next(lines, None)) is not None:
                 raise ValueError(f"line {more[0]} follows the end of the export. Import one file at a time")

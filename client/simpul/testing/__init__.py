@@ -139,6 +139,8 @@ class SimpulFixture(blocking.Simpul):
 
         With `pauses`, the message is retried after the pauses of a real worker. They take no time: `advance` skips
         them.
+
+        A job that sleeps or waits for a signal continues in a later `drain`, after `advance` or `Job.signal`.
         """
         handled, policy = 0, _RetryPolicy(retry=retry or pauses, pauses=pauses)
         while True:

@@ -33,6 +33,15 @@ def pid():
 def die():
     os.kill(os.getpid(), signal.SIGKILL)
 
+@sp.task(sp.topic(name + "-durable", keep=60, max_deliveries=2, backoff=0.01))
+def durable():
+    job = current_job()
+    first = job.step("pid", os.getpid)
+    if job.attempt == 1:
+        os.kill(os.getpid(), signal.SIGKILL)
+    job.sleep("nap", 0.05)
+    return [first != os.getpid(), job.attempt, job.wait_for("go")]
+
 @sp.task(topic)
 def hold_the_gil():
     current_job().progress([os.getpid(), subprocess.Popen(["sleep", "600"]).pid])
@@ -154,3 +163,12 @@ def test_a_wrong_command_is_explained(arguments: str, told: str, monkeypatch: py
     monkeypatch.setattr(sys, "path", list(sys.path))
     done = CliRunner().invoke(cli, ["worker", *arguments.split()])
     assert (done.exit_code, told in done.output) == (2, True), done.output
+
+
+@pytest.mark.slow
+def test_durable_job_resumes_after_its_process_is_killed(worker: Worker) -> None:
+    worker.start("--processes", "1")
+    job = worker.sp.enqueue(worker.topic + "-durable", "durable", keep=60)
+    wait_until(lambda: job.status().steps.get("go") == "waiting", "the job to wait for its signal")
+    assert job.signal("go", "now")
+    assert job.result(DEADLINE_S) == [True, 2, "now"]

@@ -1,0 +1,115 @@
+"""Durable jobs in the Python clients, run by `drain` against real nodes."""
+
+import asyncio
+import io
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from typing import Any
+
+import pytest
+from simpul import AsyncSimpul, JobFailed, Retry, RunningJob, Simpul, current_job
+from simpul.api_types import STEP_BYTES_MAX
+from simpul.testing import SimpulFixture
+
+
+@dataclass
+class Payment:
+    id: int
+
+
+@pytest.fixture
+def sp(urls: list[str], monkeypatch: pytest.MonkeyPatch) -> Iterator[SimpulFixture]:
+    """Its `drain` sees only the workers of this test."""
+    with SimpulFixture(urls) as client:
+        monkeypatch.setattr("simpul.testing.clients", [client])
+        monkeypatch.setattr("simpul.testing.async_clients", [])
+        yield client
+
+
+def test_stored_steps_are_skipped_after_a_retry_a_wait_and_an_import(
+    sp: SimpulFixture, name: Callable[[], str]
+) -> None:
+    source, target, events = name(), name(), list[Any]()
+
+    def charge(order: int) -> Payment:
+        events.append("charge")
+        return Payment(order)
+
+    def fulfil(order: int) -> Any:
+        job = current_job()
+        assert job.step("charge", charge, order) == Payment(order)
+        assert job.step("pair", lambda: (1, 2)) == [1, 2]  # type: ignore[comparison-overlap]
+        if job.attempt == 1:
+            raise Retry(0)
+        try:
+            return job.wait_for("approved")
+        except Exception:
+            events.append("caught")
+            raise
+
+    @sp.around_job
+    @contextmanager
+    def transaction(_: RunningJob) -> Iterator[None]:
+        yield
+        events.append("commit")
+
+    job = sp.task(source, keep=60)(fulfil).enqueue(7)
+    plain, durable = io.BytesIO(), io.BytesIO()
+    sp.topic(source).export_to(plain)
+    sp.drain()
+    assert (job.status().steps, job.status().attempts) == ({"charge": "done", "pair": "done", "approved": "waiting"}, 1)
+    assert [sp.topic(source).export_to(durable).format, b'"simpul_export":2' in plain.getvalue()] == [2, False]
+    durable.seek(0)
+    sp.topic(target).import_from(durable)
+    sp.task(target)(fulfil)
+    copy = sp.job(target, job.id)
+    assert [copy.signal("approved", {"by": "ops"}), copy.signal("approved")] == [True, False]
+    sp.drain()
+    assert (copy.result(0), events) == ({"by": "ops"}, ["charge", "commit", "commit"])
+
+
+@pytest.mark.parametrize(
+    ("body", "error"),
+    [
+        (lambda job: [job.step("a", int), job.sleep("a", 0)], "used twice"),
+        (lambda job: job.step("a\n", pytest.fail), "no control characters"),
+        (lambda job: job.step("a", object), "result of step a cannot be stored"),
+        (lambda job: job.step("a", lambda: "x" * STEP_BYTES_MAX), f"the limit is {STEP_BYTES_MAX}"),
+        (lambda job: job.wait_for("a", 0), "TimeoutError: The job received no signal 'a'"),
+    ],
+)
+def test_misused_step_fails_its_job_with_a_clear_error(
+    sp: SimpulFixture, name: Callable[[], str], body: Callable[[RunningJob], Any], error: str
+) -> None:
+    job = sp.task(sp.topic(name(), max_deliveries=1), name="t", keep=60)(lambda: body(current_job())).enqueue()
+    sp.drain(retry=True)
+    with pytest.raises(JobFailed, match=error):
+        job.result(0)
+
+
+async def test_async_job_is_suspended_inside_a_task_group(
+    sp: Simpul, urls: list[str], name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    asp, topic, calls = AsyncSimpul(urls), name(), list[int]()
+    monkeypatch.setattr("simpul.testing.async_clients", [asp])
+
+    async def charge() -> Payment:
+        calls.append(1)
+        return Payment(7)
+
+    @asp.task(topic)
+    async def fulfil() -> Any:
+        job = current_job()
+        payment = await job.astep("charge", charge)
+        await job.asleep("nap", 0)
+        async with asyncio.TaskGroup() as group:
+            approval = group.create_task(job.await_signal("approved", 60))
+        return [payment.id, approval.result()]
+
+    assert isinstance(sp, SimpulFixture)
+    job = sp.enqueue(topic, "fulfil", keep=60)
+    sp.drain()
+    job.signal("approved", "yes")
+    sp.drain()
+    assert (job.result(0), calls, job.status().attempts) == ([7, "yes"], [1], 1)
