@@ -5,7 +5,8 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import type { Schemas } from "../api";
 import { SimpulError } from "../errors";
 import { toJson } from "../json";
-import type { Logger } from "../log";
+import type { Channel } from "./channel";
+import { Journal } from "./journal";
 
 const PROGRESS_BYTES_MAX = 16 * 1024;
 
@@ -22,10 +23,22 @@ export interface Message<Data = unknown> {
   readonly headers: Readonly<Record<string, string>>;
   /** Identifies this delivery, for an ack in `/atomic`. */
   readonly receipt: string;
-  /** Aborted with `job_cancelled`, `time_limit_exceeded`, `worker_stopped`, or the error that ended the delivery. */
+  /** Aborted with `job_cancelled`, `time_limit_exceeded`, `worker_stopped`, `job_suspended`, or another error. */
   readonly signal: AbortSignal;
   /** Reports progress, as any JSON. The latest value is sent in the background. Throws once `signal` is aborted. */
   progress(value: unknown): void;
+  /**
+   * Calls `run` and stores its result, unless an earlier attempt has stored a step of this name. Returns the result as
+   * JSON has it, on the first run too. A step that is interrupted before it is stored runs again.
+   */
+  step<Result>(name: string, run: () => Result): Promise<Awaited<Result>>;
+  /**
+   * Stops here, and runs the job again after `ms`. Meanwhile it needs no worker and uses no attempt. The promise of the
+   * stopped run never settles, so neither `catch` nor `finally` runs: hold no lock across it.
+   */
+  sleep(name: string, ms: number): Promise<void>;
+  /** The data of the signal with this name. Until it is sent, the job stops as in `sleep`. Throws `signal_timeout`. */
+  waitFor<Signal = unknown>(name: string, options?: { timeoutMs?: number }): Promise<Signal>;
 }
 
 /** Its result is that of the job. */
@@ -51,20 +64,23 @@ export class Delivery {
   interruption: SimpulError | undefined;
   /** As JSON. */
   unsentProgress: string | undefined;
+  /** Whether it sleeps or waits for a signal. The delivery has then ended. */
+  isSuspended = false;
+  private onSuspended: ((result: undefined) => void) | undefined;
+  private startedJournal: Journal | undefined;
   /** Created on demand, because it costs more than an empty job. */
   private controller: AbortController | undefined;
 
   constructor(
-    topic: string,
+    private readonly channel: Channel,
     { id, receipt, attempt, message, handle_alone }: Schemas["Delivery"],
     readonly fetchedAt: number,
-    private readonly log: Logger,
   ) {
     this.mustRunAlone = handle_alone ?? false;
     const task = (message.data as { task?: unknown } | null)?.task;
     const getSignal = () => this.signal;
     this.message = {
-      topic,
+      topic: channel.source.topic,
       id,
       data: message.data,
       task: typeof task === "string" ? task : undefined,
@@ -76,6 +92,9 @@ export class Delivery {
         return getSignal();
       },
       progress: (value) => this.setProgress(value),
+      step: (name, run) => this.journal.step(name, run),
+      sleep: (name, ms) => this.journal.sleep(name, ms),
+      waitFor: (name, options) => this.journal.waitFor(name, options),
     };
   }
 
@@ -88,6 +107,20 @@ export class Delivery {
     return this.interruption?.code === "job_cancelled";
   }
 
+  /** Settles with the handler, or resolves when the job is suspended. */
+  run(handler: Handler): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      this.onSuspended = resolve;
+      Promise.resolve(handler(this.message)).then(resolve, reject);
+    });
+  }
+
+  suspend(): void {
+    this.isSuspended = true;
+    this.interrupt(new SimpulError("job_suspended", `${this.label} sleeps or waits for a signal.`, "Stop its work."));
+    this.onSuspended?.(undefined);
+  }
+
   cancel(): void {
     this.interrupt(new SimpulError("job_cancelled", `${this.label} was cancelled.`, "Stop its work."));
   }
@@ -95,6 +128,10 @@ export class Delivery {
   interrupt(reason: SimpulError): void {
     this.interruption ??= reason;
     this.controller?.abort(reason);
+  }
+
+  private get journal(): Journal {
+    return (this.startedJournal ??= new Journal(this.channel, this));
   }
 
   private get signal(): AbortSignal {
@@ -105,7 +142,7 @@ export class Delivery {
 
   private setProgress(value: unknown): void {
     if (this.interruption) throw this.interruption;
-    const json = toJson(value ?? null, this.log, `The progress of a job of ${this.message.topic}`);
+    const json = toJson(value ?? null, this.channel.log, `The progress of a job of ${this.message.topic}`);
     const bytes = Buffer.byteLength(json);
     if (bytes > PROGRESS_BYTES_MAX) throw new RangeError(`progress: ${bytes} bytes exceed ${PROGRESS_BYTES_MAX}`);
     this.unsentProgress = json;

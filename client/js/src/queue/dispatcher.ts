@@ -10,7 +10,7 @@ import { Condition } from "../condition";
 import { SimpulError } from "../errors";
 import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
 import type { Channel } from "./channel";
-import { Delivery, jobStorage, type Message } from "./delivery";
+import { Delivery, jobStorage } from "./delivery";
 import { type Fetched, Fetcher } from "./fetcher";
 import { sendHeartbeats } from "./heartbeat";
 import { Leases } from "./leases";
@@ -34,7 +34,7 @@ export interface DispatcherSettings {
   concurrency: number;
   visibilityMs: number;
   timeLimitMs: number;
-  run: (message: Message) => Promise<unknown>;
+  run: (delivery: Delivery) => Promise<unknown>;
   emit: Emit;
 }
 
@@ -145,7 +145,7 @@ export class Dispatcher {
     if (!fetched.isFull) this.prefetch.reset();
     const time = now();
     for (const delivered of fetched.deliveries) {
-      const delivery = new Delivery(this.channel.source.topic, delivered, time, this.channel.log);
+      const delivery = new Delivery(this.channel, delivered, time);
       this.leases.add(delivery, fetched.requestedAt);
       this.buffer.push(delivery);
       if (delivery.mustRunAlone) this.alone = delivery;
@@ -199,7 +199,7 @@ export class Dispatcher {
     this.stallGuard.enable();
     // A resource of its own keeps what one job sets with `enterWith` from leaking into the next.
     new AsyncResource("SimpulJob")
-      .runInAsyncScope(() => jobStorage.run(delivery.message, run, delivery.message))
+      .runInAsyncScope(() => jobStorage.run(delivery.message, run, delivery))
       .then(
         (result) => this.settle(delivery, () => this.settler.complete(delivery, result, this.buffer.length > 0)),
         (error) => this.settle(delivery, () => void this.settler.fail(delivery, error)),
@@ -215,6 +215,7 @@ export class Dispatcher {
 
   private settle(delivery: Delivery, report: () => void): void {
     if (!this.finish(delivery)) return;
+    if (delivery.isSuspended) return this.leases.delete(delivery);
     const progress = this.leases.flushProgress(delivery);
     if (progress) void waitAtMost(CLEANUP_TIMEOUT_MS, progress).then(report);
     else report();

@@ -49,6 +49,15 @@ export class Job<Result = unknown> {
     return (await this.#context.transport.post("/queue/cancel", request)).cancelled;
   }
 
+  /**
+   * Sends a signal to the job, before or while it waits for it with `waitFor`. False if the job will not get it: it has
+   * an earlier signal of this name, its wait has timed out, or it has ended.
+   */
+  async signal(name: string, data: unknown = null): Promise<boolean> {
+    const request = { topic: this.topic, id: this.id, name, data, request_id: newRequestId() };
+    return (await this.#context.transport.post("/queue/signal", request)).outcome === "stored";
+  }
+
   private async waitForResult(options: { waitMs?: number; signal?: AbortSignal }): Promise<Result> {
     checkOptions(options, ["waitMs", "signal"]);
     const { transport } = this.#context;

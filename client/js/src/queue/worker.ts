@@ -53,7 +53,7 @@ export class Worker extends EventEmitter<WorkerEvents> {
       concurrency: checkPositiveInteger("concurrency", options.concurrency ?? 1),
       visibilityMs,
       timeLimitMs: options.timeLimitMs ?? Infinity,
-      run: (message) => hooks.runJob(message, handler),
+      run: (delivery) => hooks.runJob(delivery.message, () => delivery.run(handler)),
       emit: this.emitSafely,
     });
     workers.add(this);

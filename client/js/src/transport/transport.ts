@@ -34,6 +34,9 @@ const LANES: Record<string, Lane> = {
   "/queue/bury": "deliveries",
   "/queue/extend": "deliveries",
   "/queue/nack": "deliveries",
+  "/queue/step": "deliveries",
+  "/queue/steps": "deliveries",
+  "/queue/suspend": "deliveries",
   "/queue/undeliver": "deliveries",
 };
 
