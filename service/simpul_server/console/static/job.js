@@ -3,18 +3,25 @@
 import { html } from "./vendor/htm-preact.js";
 import { parse, post, stringify } from "./api.js";
 import { Cancel, ForSome, failureOf } from "./messages.js";
-import { Action, JobLink, Json, Link, Name, Problem, Whole, duration, moment, pathOf, plural, titleOf, useLive } from "./parts.js";
+import { Action, JobLink, Json, Link, Name, Problem, Table, Whole, duration, moment, pathOf, plural, titleOf, useLive } from "./parts.js";
 
 const UNFINISHED = ["ready", "delayed", "waiting", "inflight"];
 
-function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancelling, ahead, message }) {
+function whyDelayed({ journal, until_ms, now_ms }) {
+  const step = journal?.steps.findLast(({ state }) => state === "sleeping" || state === "waiting");
+  if (!step) return `It is delayed: it can be delivered in ${duration(until_ms - now_ms)}.`;
+  if (step.state === "sleeping") return `It sleeps in the step “${step.name}”, and continues in ${duration(until_ms - now_ms)}.`;
+  return `It waits for the signal “${step.name}”${step.until_ms ? `, for at most ${duration(step.until_ms - now_ms)}` : ""}.`;
+}
+
+function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancelling, ahead, journal }) {
   switch (state) {
     case "ready":
       return `It is ready${ahead ? `, behind ${plural(ahead, "message")}` : ""}.`;
     case "inflight":
       return `It has run for ${duration(now_ms - delivered_ms)}. ${cancelling ? "It is cancelled, and its worker has not stopped yet." : `Unless its worker responds, the delivery expires in ${duration(until_ms - now_ms)}.`}`;
     case "delayed":
-      return `It is delayed: it can be delivered in ${duration(until_ms - now_ms)}.`;
+      return whyDelayed({ journal, until_ms, now_ms });
     case "waiting":
       return ahead == null ? "It waits for its batch to end." : `It waits behind ${plural(ahead, "message")} of its key.`;
     case "dead":
@@ -55,12 +62,18 @@ function Actions({ about, job: { id, state, message }, onDone }) {
   </div>`;
 }
 
+const table = (label, titles, rows) =>
+  rows?.length > 0 && html`<${Table} label=${label} columns=${titles.map((title, at) => [title, ({ cells }) => cells[at]])} rows=${rows.map((cells, id) => ({ id, cells }))} />`;
+
 function Details({ job }) {
   const { error, traceback } = failureOf(job);
   const json = (value) => value != null && html`<${Json} value=${value} />`;
   const parts = [
     ["Result", job.result_dropped ? html`<p>It was not stored, because Redis was nearly full.</p>` : json(job.result)],
     ["Progress", json(job.progress)],
+    ["Steps", table("Stored results", ["Step", "State", "Stored", "Until", "Result"], job.journal?.steps.map((step) => [code(step.name), step.state.replace("_", " "), moment(step.at_ms), step.until_ms && moment(step.until_ms), json(step.result)]))],
+    ["Signals", table("Received data", ["Signal", "Sent", "Data"], job.journal?.signals.map((signal) => [code(signal.name), moment(signal.at_ms), json(signal.data)]))],
+    ["Failed attempts", table("Errors", ["Attempt", "Failed", "Error"], job.journal?.errors.map((failed) => [String(failed.attempt), moment(failed.at_ms), code(failed.error)]))],
     ["Last error", error && html`<pre class="json"><${Whole}>${error}<//></pre>`],
     ["Traceback", traceback && html`<pre class="json lines" tabindex="0">${traceback}</pre>`],
     ["Data", html`<${Json} value=${job.message.data} />`],
