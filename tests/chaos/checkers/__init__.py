@@ -5,7 +5,7 @@ No checker flags a history that a correct service can produce. self_tests/test_c
 
 from collections.abc import Callable
 
-from tests.chaos.checkers import jobs, rates
+from tests.chaos.checkers import jobs, rates, steps
 from tests.chaos.checkers.beliefs import beliefs_fit_the_limit, no_entry_is_lost
 from tests.chaos.checkers.cache import no_refused_value_is_read, no_stale_read, no_stale_strong_read
 from tests.chaos.checkers.coalescing import coalesced_job_begins_after_the_request
@@ -87,6 +87,9 @@ JOBS: tuple[Checker, ...] = (
     jobs.a_batch_is_followed_once,
     jobs.every_job_ends,
     coalesced_job_begins_after_the_request,
+    steps.a_stored_step_keeps_its_result,
+    steps.a_replaced_delivery_stores_no_step,
+    steps.a_stored_signal_ends_the_wait,
     rates.no_window_has_too_many_deliveries,
     rates.no_delivery_before_its_time,
 )
@@ -114,6 +117,6 @@ NEEDS_STEADY_CLOCK: dict[str, tuple[Checker, ...]] = {
 
 
 def violations(history: History) -> list[Violation]:
-    steps = {str(fault.values.get("clock_steps", "")) for fault in select(history, NEMESIS)}
-    excused = {checker for step in steps for checker in NEEDS_STEADY_CLOCK.get(step, ())}
+    jumps = {str(fault.values.get("clock_steps", "")) for fault in select(history, NEMESIS)}
+    excused = {checker for jump in jumps for checker in NEEDS_STEADY_CLOCK.get(jump, ())}
     return [found for checker in CHECKERS if checker not in excused for found in checker(history)]

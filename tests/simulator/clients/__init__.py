@@ -3,7 +3,7 @@
 A workload is a group of clients that contend with each other. Each run has ALWAYS_ON and a sample of WORKLOADS.
 """
 
-from tests.chaos.clients import job_clients, lock_clients, queue_clients
+from tests.chaos.clients import job_clients, lock_clients, queue_clients, step_clients
 from tests.chaos.clients.cache_clients import CACHE_CLIENTS
 from tests.chaos.clients.coalescing_clients import COALESCING
 from tests.chaos.clients.counter_clients import COUNTER_CLIENTS
@@ -33,5 +33,6 @@ WORKLOADS: tuple[tuple[ClientFunction, ...], ...] = (
     job_clients.RESULTS_AND_CANCEL,
     job_clients.RATE_LIMITS,
     job_clients.BATCHES,
+    step_clients.DURABLE_JOBS,
     COALESCING,
 )
