@@ -23,6 +23,18 @@ async function consumeAll(sp, topic) {
   return (await sp.call("/queue/consume", { topic, max: 1000 })).messages;
 }
 
+test("coalescing jobs and ticks replace the undelivered one of their task and key", async (t) => {
+  const { sp } = client(t);
+  const tasks = sp.tasks("coalescing");
+  const options = { key: "doc", coalesce: true, delayMs: 600_000, maxDelayMs: 900_000 };
+  const jobs = await Promise.all(["a", "b", "a"].map((task, version) => tasks.enqueue(task, [version], options)));
+  assert.deepEqual([jobs[0].id === jobs[1].id, jobs[0].id === jobs[2].id], [false, true]);
+  await assert.rejects(tasks.enqueue("a", [], { ...options, maxDelayMs: 1 }), /max_delay_ms|maxDelayMs/);
+  await tasks.schedule("sync", "a", [3], { everyMs: 3_600_000, paused: true, key: "doc", coalesce: true });
+  assert.equal((await sp.call("/queue/run-schedule", { topic: "coalescing", name: "sync" })).id, jobs[0].id);
+  await tasks.unschedule("sync");
+});
+
 test("in a combined publish, an invalid message, a repeated id and a full topic affect only their callers", async (t) => {
   const { sp } = client(t);
   const topic = sp.topic("combined");
