@@ -27,7 +27,7 @@ local function replace_content(queue, newest, data, options)
   if (options.keep_ms or topic_keep_ms) > (job.keep_ms or topic_keep_ms) then
     job.keep_ms = options.keep_ms
   end
-  local record = new_record(newest.published_ms, newest.priority, expires_at, options.key, options.headers, data)
+  local record = new_record(newest.first_ms, newest.priority, expires_at, options.key, options.headers, data)
   -- This is the first write, so that a full Redis refuses it (see lib/memory).
   redis.call("HSET", messages, id, record, job_field .. id, cmsgpack.pack(job))
   if expires_at > 0 then
@@ -80,7 +80,7 @@ local function publish_coalescing(queue, messages, lists)
     elseif group then
       redis.call(
         "HSET", queue.messages, job_field .. id, cmsgpack.pack({ keep_ms = options.keep_ms, group = group }),
-        coalesce_field .. group, cmsgpack.pack({ id = id, published_ms = queue.now_digits, priority = options.priority })
+        coalesce_field .. group, cmsgpack.pack({ id = id, first_ms = queue.now_digits, priority = options.priority })
       )
     end
     results[2 * number - 1], results[2 * number] = id, result

@@ -23,7 +23,7 @@
 --   progress_field .. id  what its consumer reported last
 --   journal_field .. id   its steps and signals (see queue/lib/journal)
 --   coalesce_field .. group  the newest message that was published with `coalesce` for a task and key, until it ends or is
---                         buried; packed, by name: id, published_ms, priority. Its job_field has the `group`
+--                         buried; packed, by name: id, first_ms, priority. Its job_field has the `group`
 --   batch_field .. batch  a batch, packed, by name: total, pending, failed, and then_id once it is closed
 --
 -- Functions return single values and not a table, because a table costs Redis as much as a command.

@@ -56,7 +56,7 @@ local reply = { OK }
 for number = 1, #messages / 3 do
   local id, stored, list = results[2 * number - 1], results[2 * number], lists[number]
   if stored == coalesced and list[max_delay_option] > 0 then
-    local first_ms = read_packed(queue.messages, coalesce_field .. list[group_option]).published_ms
+    local first_ms = read_packed(queue.messages, coalesce_field .. list[group_option]).first_ms
     local due_at = math.min(queue.now_ms + messages[3 * number - 1], first_ms + list[max_delay_option])
     postpone(id, named_options(list).key, due_at)
   end
