@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from tests.chaos.checkers import violations
+from tests.chaos.checkers.cache import no_own_write_is_missed
 from tests.chaos.checkers.holds import LOST_CODES, OPERATIONS, holds, no_two_holders
 from tests.chaos.checkers.lease import lease_end_ms
 from tests.chaos.history import NEMESIS, Event, Violation, by_target, conflict, losses, select
@@ -33,6 +34,7 @@ def check_history(history: Sequence[Event]) -> list[Violation]:
         *deadlock_victims_hold_a_lock(history),
         *lost_locks_have_a_reason(history),
         *invalidated_results_stay_gone(history),
+        *no_own_write_is_missed(history),
     ]
     return [
         *(one for one in about_data if not _may_go_unnoticed(one, history)),

@@ -13,6 +13,8 @@ from functools import partial
 from types import SimpleNamespace
 from typing import Any, NamedTuple
 
+from simpul.cache import local_cache
+
 from simpul_server.decisions.leader import generation_control, raise_limit, restoration
 from simpul_server.decisions.recovery import announcement, highest_tokens, leases
 from simpul_server.decisions.replicated.rules import forced_releases
@@ -111,6 +113,16 @@ def _few_forced() -> None:
 @_known_bug("no margin for clocks that drift")
 def _no_margin() -> None:
     replace_in_lua({"lock/lib/lease": constants("slow, fast", "100, 100")})
+
+
+@_known_bug("a client serves its copies for too long")
+def _long_copies() -> None:
+    replace(local_cache, "_DRIFT_FACTOR", 1.2)
+
+
+@_known_bug("a client accepts a node's copy from before its own write")
+def _any_age() -> None:
+    replace(local_cache.LocalCache, "max_age_ms", lambda *_: local_cache.AGE_MS_MAX)
 
 
 @_known_bug("nobody notices that data went back in time")

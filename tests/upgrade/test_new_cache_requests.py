@@ -1,8 +1,12 @@
-"""While the scripts of 0.2.0 are active, a request that they would misread is refused and changes nothing."""
+"""New cache requests work with earlier nodes and scripts, or are refused and change nothing."""
 
 from pathlib import Path
 
-from tests.harness.support import RedisServer, running
+import pytest
+from simpul import Simpul
+
+from tests.harness.support import NodeProcess, RedisServer, running
+from tests.upgrade.releases import Release
 from tests.upgrade.stored_data import StoredData
 
 
@@ -16,3 +20,12 @@ def test_old_scripts_serve_an_increment_and_refuse_what_they_lack(tmp_path: Path
             assert node.post(f"/cache/{path}", {"key": "new", **fields}).json["code"] == "script_absent"
         assert node.ok("/cache/increment", key="new")["value"] == 1
         assert node.ok("/cache/increment", key="new", must_exist=False)["value"] == 2
+
+
+@pytest.mark.slow
+def test_local_cache_keeps_nothing_from_a_node_of_0_4_0(tmp_path: Path, server: RedisServer) -> None:
+    node = Release("b116ad40", tmp_path).install(NodeProcess(tmp_path / "node", server.url))
+    with running([node]), Simpul(node.url, local_cache=10) as one, Simpul(node.url, local_cache=10) as many:
+        for value in (1, 2):
+            node.ok("/cache/put", key="k", value=value)
+            assert (one.get("k"), many.get_many(["k"])) == (value, {"k": value})

@@ -21,8 +21,8 @@ class Read(NamedTuple):
     says: str = ""
 
 
-def reads(history: History, consistency: str = "local") -> list[Read]:
-    """Return each read with its staleness.
+def reads(history: History, consistency: str = "local", *, own_changes: bool = False) -> list[Read]:
+    """Return each read with its staleness. With `own_changes`, only the changes of the reader itself count.
 
     After a data loss only later writes count, since earlier ones may be gone.
     """
@@ -37,6 +37,7 @@ def reads(history: History, consistency: str = "local") -> list[Read]:
             since_ms = max((loss.completed_ms for loss in lost if loss.invoked_ms < event.completed_ms), default=0.0)
             late = [*_newer(event, [w for w in writes if w.invoked_ms >= since_ms], removals)]
             late += _removed(event, [w for w in writes if w.invoked_ms >= since_ms], removals)
+            late = [events for events in late if not own_changes or events[-1].client == event.client]
             found.append(_oldest(key, event, late))
     return found
 
@@ -110,3 +111,14 @@ def no_stale_strong_read(history: History) -> list[Violation]:
     begins_ms = min((loss.invoked_ms for loss in losses(history)), default=float("inf"))
     late = (one for one in reads(history, "strong") if one.stale_ms > 0 and one.event.completed_ms < begins_ms)
     return [conflict("stale strong read", one.says, *one.shown_by, one.event) for one in late]
+
+
+def no_own_write_is_missed(history: History) -> list[Violation]:
+    """Check that a read with `sees_own_writes` sees the changes of its client. It ends at a data loss, as for strong
+    reads."""
+    begins_ms = min((loss.invoked_ms for loss in losses(history)), default=float("inf"))
+    return [
+        conflict("own write missed", read.says, *read.shown_by, read.event)
+        for read in reads(history, own_changes=True)
+        if read.event.values.get("sees_own_writes") and read.stale_ms > 0 and read.event.completed_ms < begins_ms
+    ]

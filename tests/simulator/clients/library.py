@@ -16,7 +16,7 @@ from tests.simulator.system.loop import Loop
 from tests.simulator.system.transport import Socket
 
 
-def library(urls: list[str]) -> AsyncSimpul:
+def library(urls: list[str], local_cache: int = 0) -> AsyncSimpul:
     """Return a client for the current machine. The patches are permanent, so call this only inside `forks.in_fork`."""
     machine = cast("Loop", asyncio.get_running_loop()).machine
 
@@ -32,7 +32,7 @@ def library(urls: list[str]) -> AsyncSimpul:
     # The library derives these two values from the process, so they would differ between runs.
     request_id._prefix = "request-"
     owner._process.name = "simulated"
-    return AsyncSimpul(urls, timeout=5.0)
+    return AsyncSimpul(urls, timeout=5.0, local_cache=local_cache)
 
 
 async def _start_connection(addr_infos: list[Any], **_: Any) -> Socket:

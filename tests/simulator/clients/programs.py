@@ -10,6 +10,7 @@ from typing import Any
 from simpul import AsyncMessage, AsyncSimpul, SimpulError
 
 from tests.chaos.checkers.register import GUARDED, PLAIN
+from tests.chaos.clients.cache_clients import KEYS
 from tests.chaos.clients.lock_clients import LIMIT, MIXED, REENTRANT, SEMAPHORE
 from tests.chaos.history import Event
 from tests.chaos.run_context import EXCLUSIVE, RunContext
@@ -22,11 +23,11 @@ JOBS, PRICES = "jobs", "prices"
 
 
 class Program:
-    def __init__(self, context: RunContext, name: str) -> None:
+    def __init__(self, context: RunContext, name: str, local_cache: int = 0) -> None:
         self.context = context
         self.name = name
         self.rng = Random(f"{context.seed}-{name}")
-        self.sp: AsyncSimpul = library([f"http://{host}:{port}" for host, port in context.nodes])
+        self.sp: AsyncSimpul = library([f"http://{host}:{port}" for host, port in context.nodes], local_cache)
 
     def record(
         self, operation: str, target: str, began_ms: float, outcome: Any = "ok", code: str = "", **values: Any
@@ -262,7 +263,7 @@ async def _works_through_a_topic(context: RunContext, name: str) -> None:
 
 async def _calls_a_cached_function(context: RunContext, name: str) -> None:
     """Call a cached function that other programs share, and sometimes invalidate its results."""
-    program = Program(context, name)
+    program = Program(context, name, local_cache=Random(f"{context.seed}-{name}-copies").choice((0, 10)))
     sp, rng, recorder = program.sp, program.rng, context.recorder
     computed, numbers = set[str](), count()
 
@@ -288,7 +289,37 @@ async def _calls_a_cached_function(context: RunContext, name: str) -> None:
     await sp.close()
 
 
+async def _reads_through_a_local_cache(context: RunContext, name: str) -> None:
+    """Read and write the keys of the other cache clients. Each request goes to a random node."""
+    program = Program(context, name, local_cache=len(KEYS))
+    sp, rng, numbers = program.sp, program.rng, count()
+    clients = [library([f"http://{host}:{port}"]) for host, port in context.nodes]
+
+    async def get(key: str) -> dict[str, Any]:
+        entry = await sp.entry(key, strong=False)
+        return {"sees_own_writes": True} | (entry._asdict() if entry else {})
+
+    async def put(key: str) -> dict[str, Any]:
+        value = f"{name}-{next(numbers)}"
+        return {"value": value, "version": await sp.put(key, value)}
+
+    async def invalidate(key: str) -> dict[str, Any]:
+        await sp.invalidate(key)
+        return {}
+
+    while context.running:
+        (operation,), key = rng.choices((get, put, invalidate), (94, 4, 2)), rng.choice(KEYS)
+        sp._nodes = rng.choice(clients)._nodes
+        began_ms = context.recorder.now_ms()
+        try:
+            program.record(operation.__name__, key, began_ms, **await operation(key))
+        except SimpulError:
+            program.record(operation.__name__, key, began_ms, "unknown")
+        await context.pause(rng, 0.002, 0.02)
+    await sp.close()
+
+
 LOCKING = (_updates_under_a_lock, _updates_under_a_lock, _takes_locks_of_all_kinds, _takes_locks_of_all_kinds)
 COUNTING = (_takes_permits_and_enters_again,)
 WORKING = (_works_through_a_topic,)
-CACHING = (_calls_a_cached_function, _calls_a_cached_function)
+CACHING = (_calls_a_cached_function, _calls_a_cached_function, _reads_through_a_local_cache)

@@ -5,6 +5,7 @@ from typing import Any
 
 import pytest
 
+from tests.chaos.checkers.cache import no_own_write_is_missed
 from tests.chaos.history import NEMESIS, Event
 from tests.simulator.checkers import (
     check_history,
@@ -159,3 +160,10 @@ def test_a_lease_keeps_others_out_although_its_holder_was_told_that_it_is_lost()
     lost = replace(_event("renew", "r", 500, 510, "refused", token=1), code="lock_lost")
     rival = replace(_event("acquire", "r", 600, 610, token=2, ttl_ms=1_000, mode="exclusive"), client="rival")
     assert [found.rule for found in check_history([held, LOSS, lost, rival])] == ["two holders"]
+
+
+def test_a_read_that_misses_its_own_clients_write_is_found() -> None:
+    first, second = (_event("put", "k", 10 * version, 10 * version + 1, version=version) for version in (1, 2))
+    read = _event("get", "k", 30, 30, version=1, sees_own_writes=True)
+    assert [found.events for found in no_own_write_is_missed([first, second, read])] == [(second, read)]
+    assert not no_own_write_is_missed([first, replace(second, client="other"), read])
