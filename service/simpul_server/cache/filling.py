@@ -15,7 +15,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Protocol
 
-from msgspec import UNSET
+from msgspec import UNSET, UnsetType
 
 from simpul_server.api.caller import Caller
 from simpul_server.cache.fields import Consistency
@@ -55,7 +55,7 @@ class ReadOptions(Protocol):
     stale_ms: int | None
     fill_ms: int | None
     wait_ms: int | None
-    max_age_ms: int | None
+    max_age_ms: int | UnsetType
 
 
 class WaitingReaders:
@@ -202,7 +202,7 @@ class Filler:
     def fresh_response(self, request: ReadOptions, entry: Entry, source: ValueSource) -> FoundValue | MissingValue:
         """The response for an entry that has not expired. If the reader keeps copies, it says for how long."""
         response = response_of(entry, source)
-        if request.max_age_ms is not None and isinstance(response, FoundValue):
+        if request.max_age_ms is not UNSET and isinstance(response, FoundValue):
             if request.fill_ms:
                 entry = entry._replace(expires_at=entry.expires_at - EARLY_REFRESH_SPAN * entry.delta_ms / 1000)
             response.fresh_ms = self._near.fresh_ms(entry, is_copy=source == "local")

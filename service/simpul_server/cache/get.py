@@ -3,7 +3,7 @@
 from typing import Annotated
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.caller import PRESENT, Caller
 from simpul_server.api.names import Name, encode_name
@@ -32,7 +32,7 @@ class GetRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Requests a lease of this many milliseconds to compute the value, if there is none."""
     wait_ms: Annotated[int, Meta(ge=0, le=FILL_MS_MAX)] | None = None
     """Milliseconds to wait while another caller computes the value. Without it: `fill_ms`."""
-    max_age_ms: MaxAge | None = None
+    max_age_ms: MaxAge | UnsetType = UNSET
 
 
 _VERSION = 68_719_476_737
@@ -63,7 +63,7 @@ async def get(caches: CacheContext, request: GetRequest, caller: Caller = PRESEN
     if request.consistency == "local":
         entry = caches.near.get(entry_key, partition.number, request.min_version, request.max_age_ms)
         if entry is not None:
-            if entry.value and request.fill_ms is None and request.max_age_ms is None:
+            if entry.value and request.fill_ms is None and request.max_age_ms is UNSET:
                 return FoundValue(msgspec.Raw(entry.value), True, entry.version, "local")
             return await caches.filler.refreshed(partition, entry_key, request, entry, "local")
     if request.fill_ms is not None or request.stale_ms is not None:

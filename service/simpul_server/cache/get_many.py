@@ -25,7 +25,7 @@ class GetManyRequest(msgspec.Struct, forbid_unknown_fields=True):
     keys: Annotated[list[Name], Meta(max_length=MGET_MAX)]
     """Keys of the values. The values may have 32 MiB together."""
     consistency: Consistency = "local"
-    max_age_ms: MaxAge | None = None
+    max_age_ms: MaxAge | UnsetType = UNSET
 
 
 class CacheEntry(msgspec.Struct):
@@ -113,5 +113,5 @@ async def _read_into(
 def _to_cache_entry(caches: CacheContext, request: GetManyRequest, entry: Entry, source: ValueSource) -> CacheEntry:
     if not entry.value:
         return CacheEntry(_NULL, False, UNSET, UNSET, True)
-    fresh_ms = UNSET if request.max_age_ms is None else caches.near.fresh_ms(entry, is_copy=source == "local")
+    fresh_ms = UNSET if request.max_age_ms is UNSET else caches.near.fresh_ms(entry, is_copy=source == "local")
     return CacheEntry(msgspec.Raw(entry.value), True, entry.version, source, UNSET, fresh_ms)

@@ -14,6 +14,8 @@ from collections import OrderedDict
 from collections.abc import Collection, Mapping
 from typing import NamedTuple
 
+from msgspec import UNSET, UnsetType
+
 from simpul_server.cache.near.freshness import Freshness, RequestStamp, Verdict
 from simpul_server.keys import PARTITIONS
 from simpul_server.limits import INTEGER_MAX
@@ -79,7 +81,7 @@ class NearCache:
         return len(self._entries)
 
     def get(
-        self, key: bytes, number: int, min_version: int | None = None, max_age_ms: int | None = None
+        self, key: bytes, number: int, min_version: int | None = None, max_age_ms: int | UnsetType = UNSET
     ) -> Entry | None:
         """The copy of this key, if it may be served to a reader who must see the write of `min_version`, and all
         writes from more than `max_age_ms` ago."""
@@ -101,7 +103,7 @@ class NearCache:
             # writes to this key, so the copy is new enough.
             self.misses += 1
             return None
-        if max_age_ms is not None and self._latest_at(entry) <= now - max_age_ms / 1000:
+        if max_age_ms is not UNSET and self._latest_at(entry) <= now - max_age_ms / 1000:
             self.misses += 1
             return None
         self._entries.move_to_end(key)
