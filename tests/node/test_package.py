@@ -40,7 +40,12 @@ def env(folder: Path) -> Iterator[dict[str, str]]:
 
 
 @pytest.mark.parametrize(
-    "suite", ["suite.mjs", *(pytest.param(name, marks=pytest.mark.slow) for name in ("queue.mjs", "transport.mjs"))]
+    "suite",
+    [
+        "suite.mjs",
+        "local-cache.mjs",
+        *(pytest.param(name, marks=pytest.mark.slow) for name in ("queue.mjs", "transport.mjs")),
+    ],
 )
 def test_the_suite_in_javascript_passes(suite: str, folder: Path, env: dict[str, str]) -> None:
     """The program exits by itself, so nothing of the client keeps it alive."""
