@@ -1,7 +1,7 @@
 """Programs that use the client library as its documentation teaches. They record what the library tells them."""
 
 import asyncio
-from collections.abc import AsyncIterator, Coroutine
+from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine
 from contextlib import asynccontextmanager, suppress
 from itertools import count
 from random import Random
@@ -307,14 +307,20 @@ async def _reads_through_a_local_cache(context: RunContext, name: str) -> None:
         await sp.invalidate(key)
         return {}
 
-    while context.running:
-        (operation,), key = rng.choices((get, put, invalidate), (94, 4, 2)), rng.choice(KEYS)
+    async def perform(operation: Callable[[str], Awaitable[dict[str, Any]]], key: str) -> None:
         sp._nodes = rng.choice(clients)._nodes
         began_ms = context.recorder.now_ms()
         try:
             program.record(operation.__name__, key, began_ms, **await operation(key))
         except SimpulError:
             program.record(operation.__name__, key, began_ms, "unknown")
+
+    while context.running:
+        key = rng.choice(KEYS)
+        if rng.random() < 0.06:
+            await perform(rng.choice((put, put, invalidate)), key)
+            await asyncio.sleep(0.0001)  # the next read may overtake the invalidation
+        await perform(get, key)
         await context.pause(rng, 0.002, 0.02)
     await sp.close()
 
