@@ -255,6 +255,20 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from simpul import AsyncSimpul, LockHeld, LockLost, Retry
 
+def test_a_debounced_job_runs_once_with_the_last_arguments(simpul):
+    @simpul.task("index", name="reindex", keep=600)
+    def reindex(version: int) -> int:
+        return version
+
+    debounced = reindex.options(key="k", coalesce=True, delay=60, max_delay=600)
+    first = debounced.enqueue(1)
+    simpul.advance(40)
+    debounced.enqueue(2)
+    simpul.advance(40)
+    assert simpul.drain() == 0
+    simpul.advance(21)
+    assert (simpul.drain(), first.result(wait=0)) == (1, 2)
+
 def test_time_passes(simpul):
     orders, mails = simpul.topic("orders"), simpul.topic("mails")
     orders.publish("late", delay=60)
@@ -372,7 +386,7 @@ def test_mistakes_are_explained_before_anything_moves(simpul):
 def test_a_test_can_let_time_pass(suite: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("SIMPUL_TEST_URL", raising=False)
     suite.makepyfile(test_patient=PATIENT)
-    suite.runpytest_subprocess("test_patient.py").assert_outcomes(passed=9)
+    suite.runpytest_subprocess("test_patient.py").assert_outcomes(passed=10)
 
 
 def test_the_time_of_a_server_that_others_use_stays_as_it_is(
