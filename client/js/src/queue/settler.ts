@@ -39,6 +39,9 @@ interface Ack {
 export class Settler {
   private readonly acks: Ack[] = [];
   private sending: Promise<void> | undefined;
+  private addedCount = 0;
+  private settledCount = 0;
+  private readonly batchEnded = new Condition();
   private isUrgent = false;
   private readonly becameUrgent = new Condition();
 
@@ -92,14 +95,16 @@ export class Settler {
     }
   }
 
-  /** Sends the pending acks now, and resolves when there are none left. */
-  async flush(): Promise<void> {
+  /** Sends the pending acks now, and resolves when they have their responses. It does not wait for later ones. */
+  flush(): Promise<void> {
     if (this.acks.length > 0) this.stopGathering();
-    await this.sending;
+    const { addedCount } = this;
+    return this.batchEnded.until(() => this.settledCount >= addedCount);
   }
 
   private enqueue(ack: Ack, mayWait: boolean): void {
     this.acks.push(ack);
+    this.addedCount++;
     if (!mayWait || this.acks.length >= BATCH_MAX) this.stopGathering();
     this.sending ??= this.sendAcks();
   }
@@ -117,6 +122,8 @@ export class Settler {
       const batch = this.acks.splice(0, end < 0 ? Infinity : end);
       this.isUrgent = this.acks.length > 0;
       await this.acknowledge(batch);
+      this.settledCount += batch.length;
+      this.batchEnded.notify();
     }
     this.sending = undefined;
   }
