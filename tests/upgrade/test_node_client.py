@@ -1,0 +1,33 @@
+"""The TypeScript client works with the nodes of an earlier release."""
+
+import os
+from pathlib import Path
+
+import pytest
+
+from tests.harness.support import NodeProcess, redis_server, running
+from tests.node.package import install, run
+from tests.upgrade.releases import Release
+
+
+@pytest.mark.slow
+def test_batches_and_evictable_values_work_with_a_node_of_release_0_4_0(tmp_path: Path) -> None:
+    (folder := tmp_path / "program").mkdir()
+    install(folder)
+    (folder / "old-node.js").write_text("""
+        import { Simpul } from "simpul";
+        const sp = new Simpul();
+        const options = { ttlMs: 60_000, evictable: true };
+        await sp.cache.put("put", 1, options);
+        await new Simpul().cache.getOrPut("filled", options, () => 2);
+        const tasks = sp.tasks("reads", { keepMs: 60_000 });
+        const jobs = await Promise.all(["put", "filled"].map((key) => tasks.enqueue("get", [key])));
+        tasks.worker({ get: (key) => sp.cache.get(key, { strong: true }) }, { concurrency: 2 });
+        console.log(...(await Promise.all(jobs.map((job) => job.result()))));
+        await sp.close();
+    """)
+    with redis_server(tmp_path / "redis") as redis:
+        node = Release("b116ad40", tmp_path).install(NodeProcess(tmp_path / "node", redis.url))
+        with running([node]):
+            printed = run("node", "old-node.js", cwd=folder, env={"PATH": os.environ["PATH"], "SIMPUL_URL": node.url})
+    assert printed.split() == ["1", "2"]
