@@ -42,6 +42,7 @@ const orders = {
   burst: async (topic, count) =>
     void (await Promise.all(Array.from({ length: count }, (_, n) => sp.topic(topic).publish(n)))),
   schedule: async (topic) => void (await sp.topic(topic).schedule("yearly", 1, { cron: "@yearly" })),
+  configure: async (topic, settings) => void (await sp.topic(topic).configure(settings)),
   cached: async (key, length) => (await sp.cache.getOrPut(key, { ttlMs: 60_000 }, () => "x".repeat(length))).length,
   open: (name) => void gates.emit(name),
   increment: (key) => sp.cache.increment(key),

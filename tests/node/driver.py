@@ -69,6 +69,10 @@ async def schedule(topic):
     await sp.topic(topic).schedule("yearly", 1, cron="@yearly")
 
 
+async def configure(topic, settings):
+    await sp.topic(topic).configure(**settings)
+
+
 async def cached(key, length):
     @sp.cached(key, ttl=60)
     async def compute():
@@ -87,6 +91,7 @@ ORDERS = {
     "enqueue": enqueue,
     "burst": burst,
     "schedule": schedule,
+    "configure": configure,
     "cached": cached,
     "open": open_gate,
     "increment": sp.increment,

@@ -24,9 +24,13 @@ export function block(ms) {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 }
 
+export function internals(file) {
+  return createRequire(import.meta.url)(`./node_modules/simpul/dist/${file}.js`);
+}
+
 /** Changes a constant of the client for one test, so that the test does not take as long as the real timeout. */
 export function shorten(t, file, name, value) {
-  const module = createRequire(import.meta.url)(`./node_modules/simpul/dist/${file}.js`);
+  const module = internals(file);
   const before = module[name];
   module[name] = value;
   t.after(() => (module[name] = before));
@@ -58,13 +62,13 @@ export async function closedAddress() {
   return address;
 }
 
-/** A server that records requests. `respond` returns a status and a body for each. */
-export async function mockNode(t, respond) {
+/** A server that records POSTs. `respond` returns a status and a body for each, and `get` the body for a GET. */
+export async function mockNode(t, respond, get = () => ({})) {
   const requests = [];
   const server = createServer({ keepAliveTimeout: 0 }, async (incoming, response) => {
     const { url: path, headers, socket } = incoming;
     const body = JSON.parse((await text(incoming)) || "null");
-    if (!body) return response.writeHead(200).end("{}"); // a probe, or a refresh of the node list
+    if (!body) return response.writeHead(200).end(JSON.stringify(get(path)));
     const request = { path, body, socket, port: socket.remotePort, authorization: headers.authorization };
     requests.push(request);
     const [status, result] = await respond(request);

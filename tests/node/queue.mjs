@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 import { currentJob, Reject, Simpul } from "simpul";
 
-import { block, gate, mockNode, range, recordingLog, shorten, until } from "./helpers.mjs";
+import { block, gate, internals, mockNode, range, recordingLog, shorten, until } from "./helpers.mjs";
 
 const KEEP = { keepMs: 600_000 };
 const EMPTY = { ready: 0, delayed: 0, inflight: 0, waiting: 0, dead: 0 };
@@ -199,6 +199,24 @@ test("after a job that blocked, the next one starts when the ack is confirmed", 
   assert.deepEqual(events, ["start", "ack", "start", "ack", "start", "ack"]);
 });
 
+test("after a job that blocked, the next one does not wait for the acks of jobs that end later", async (t) => {
+  const messages = ["waits", "blocks", "next"].map((id) => ({ id, receipt: id, attempt: 1, message: { data: 1 } }));
+  const [deliveries, firstAck, next] = [[[200, { messages }]], gate(), gate()];
+  const { address } = await mockNode(t, async ({ path, body }) => {
+    if (path === "/queue/consume" && deliveries.length > 0) return deliveries.pop();
+    if (body.wait_ms) return new Promise(() => {});
+    if (body.receipts?.includes("blocks")) firstAck.open();
+    else await next.opened;
+    return [200, { refused: [] }];
+  });
+  const jobs = { waits: () => firstAck.opened, blocks: () => block(150), next: next.open };
+  const topic = client(t, { urls: address }).sp.topic("t");
+  const worker = topic.worker(({ id }) => jobs[id](), { concurrency: 3, visibilityMs: 600_000 });
+  let completed = 0;
+  worker.on("completed", () => completed++);
+  await until(() => completed === 3);
+});
+
 test("an ack that timed out only because the event loop was blocked is sent again", async (t) => {
   shorten(t, "queue/settler", "TIMEOUT_MS", 1500);
   const deliveries = [[200, { id: "a", receipt: "r", attempt: 1, message: { data: 1 } }]];
@@ -290,6 +308,25 @@ test("a schedule returns its ticks, can be removed, and may be declared after it
     [],
   );
   assert.deepEqual([await tasks.unschedule("sale"), log.warnings.length], [false, 1]);
+});
+
+test("after Redis was emptied, only the settings that nobody has chosen since are restored", async (t) => {
+  const defaults = await client(t).sp.topic("default settings").configure({ max_length: null });
+  const notNull = Object.entries(defaults).filter(([, value]) => value !== null);
+  assert.deepEqual(internals("queue/settings").DEFAULTS, Object.fromEntries(notNull));
+  let generation = 0;
+  const settings = { ...defaults, max_deliveries: 7 };
+  const get = (path) => (path === "/cluster/emptied" ? { generation, at_ms: 0 } : { settings });
+  const { address, requests } = await mockNode(t, () => [200, { settings }], get);
+  const topic = client(t, { urls: address }).sp.topic("t");
+  await topic.configure({ max_deliveries: 2, visibility_ms: 1000, max_length: 5, backoff_ms: 10 });
+  await topic.configure({ visibility_ms: null, max_length: undefined, backoff_ms: 20 });
+  generation++;
+  await until(() => requests.length === 3);
+  assert.deepEqual(
+    { ...requests[2].body, request_id: 0 },
+    { topic: "t", max_length: 5, backoff_ms: 20, request_id: 0 },
+  );
 });
 
 test("stop with a time limit aborts a job that hangs, and requeues it without counting the attempt", async (t) => {

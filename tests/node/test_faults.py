@@ -248,11 +248,20 @@ def a_value_is_computed_if_it_is_too_large_or_no_node_responds(stage: Stage) -> 
     assert stage.start().do("cached", stage.name, 7) == 7
 
 
-def a_schedule_is_declared_again_after_redis_was_emptied(stage: Stage) -> None:
-    stage.start().do("schedule", stage.name)
+def settings_and_schedules_are_declared_again_after_redis_was_emptied(stage: Stage) -> None:
+    program = stage.start()
+    program.do("configure", stage.name, {"max_deliveries": 2, "max_length": 9})
+    program.do("configure", stage.name, {"max_deliveries": 3})
+    program.do("schedule", stage.name)
     with stage.redis.client() as redis:
         stage.once_for_both(redis.flushall)
     wait_until(lambda: stage.other.get(f"/schedules?topic={stage.name}").json.get("schedules"), "the schedule", 30)
+
+    def are_settings_restored() -> bool:
+        settings = stage.other.get(f"/queue/{stage.name}").json.get("settings", {})
+        return (settings.get("max_deliveries"), settings.get("max_length")) == (3, 9)
+
+    wait_until(are_settings_restored, "the settings", 30)
 
 
 SCENARIOS = (
@@ -271,7 +280,8 @@ SCENARIOS = (
     a_request_outlasts_a_redis_that_is_away_and_is_executed_once,
     a_node_that_hangs_costs_no_lock_and_no_wait_for_one,
     a_lock_and_a_job_outlast_their_time_and_the_death_of_their_node,
-    a_schedule_is_declared_again_after_redis_was_emptied,  # last, because no lock is granted for a while afterwards
+    # Last, because no lock is granted for a while afterwards.
+    settings_and_schedules_are_declared_again_after_redis_was_emptied,
 )
 FAST = (
     a_request_whose_response_is_lost_is_repeated_and_executed_once,

@@ -13,7 +13,7 @@ import { newRequestId } from "./names";
 import { WITH_REQUEST_ID } from "./openapi";
 import { checkOptions, checkPositiveInteger } from "./options";
 import { Job } from "./queue/job";
-import { type AnyFunctions, type Functions, Tasks } from "./queue/tasks";
+import { type AnyFunctions, type Functions, type MethodsOf, Tasks } from "./queue/tasks";
 import { Topic } from "./queue/topic";
 import { type StopOptions, stopTimeout } from "./queue/worker";
 import { findAddresses, findCertificateAuthority, findKey, type Urls } from "./transport/settings";
@@ -97,7 +97,10 @@ export class Simpul {
   }
 
   /** The tasks of a topic. `keepMs`: for how long a finished job is kept. Without it there is no result. */
-  tasks<All extends Functions<All> = AnyFunctions>(topic: string, options: { keepMs?: number } = {}): Tasks<All> {
+  tasks<All extends Functions<All> = AnyFunctions>(topic: string, options?: { keepMs?: number }): Tasks<All>;
+  /** For a class that also has public fields. */
+  tasks<All extends object>(topic: string, options?: { keepMs?: number }): Tasks<MethodsOf<All>>;
+  tasks(topic: string, options: { keepMs?: number } = {}): Tasks {
     checkOptions(options, ["keepMs"]);
     return new Tasks(this.context, checkTopic(topic), options.keepMs);
   }
@@ -147,10 +150,10 @@ export class Simpul {
    * or a lock throw `client_closed`. The client can be used again.
    */
   async close(options?: StopOptions): Promise<void> {
-    const { workers, schedules, publishers, transport, log } = this.context;
+    const { workers, declarations, publishers, transport, log } = this.context;
     const timeoutMs = stopTimeout(options, log);
     await Promise.all([...workers].map((worker) => worker.stop({ timeoutMs })));
-    schedules.close();
+    declarations.close();
     await publishers.flush();
     await transport.close();
     this.onClose.forEach((stop) => stop());

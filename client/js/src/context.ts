@@ -2,6 +2,7 @@
 
 import { Hooks } from "./hooks";
 import type { Logger } from "./log";
+import { Declarations } from "./queue/declarations";
 import { Publishers } from "./queue/publisher";
 import { Schedules } from "./queue/schedules";
 import type { Worker } from "./queue/worker";
@@ -15,6 +16,7 @@ export class Context {
   readonly hooks = new Hooks();
   readonly workers = new Set<Worker>();
   readonly publishers: Publishers;
+  readonly declarations: Declarations;
   readonly schedules: Schedules;
   /** Each wait for a result needs a connection. When the long polls are used up, further waits share short ones. */
   readonly resultPolls = { long: new Limiter(RESULT_POLLS), short: new Limiter(RESULT_POLLS) };
@@ -22,6 +24,7 @@ export class Context {
   constructor(readonly transport: Transport) {
     this.log = transport.log;
     this.publishers = new Publishers(transport);
-    this.schedules = new Schedules(transport);
+    this.declarations = new Declarations(transport);
+    this.schedules = new Schedules(transport, this.declarations);
   }
 }

@@ -1,14 +1,13 @@
-/** The schedules that a program has declared. Redis stores them, so they are declared again after it was emptied. */
+/** The schedules that a program declares. */
 
 import type { Schemas } from "../api";
-import { sleep } from "../clock";
 import { asSimpulError } from "../errors";
 import { toJson } from "../json";
 import { newRequestId } from "../names";
 import { checkOptions, epochMs, wholeMs } from "../options";
 import type { Transport } from "../transport/transport";
+import type { Declarations } from "./declarations";
 
-const CHECK_EVERY_MS = 2_000;
 /** The reason with which a node refuses a schedule that has no tick left. */
 const HAS_ENDED = "is over before the first tick";
 
@@ -36,37 +35,30 @@ type Declaration = Schemas["ScheduleRequest"] & { topic: string };
 
 /** @internal */
 export class Schedules {
-  private readonly declared = new Map<string, Declaration>();
-  /** The keys of the declarations that have not been checked since Redis was emptied. */
-  private toRestore = new Set<string>();
-  private lastEmptied: Schemas["Emptied"] = { generation: 0, at_ms: 0 };
-  private watching: AbortController | undefined;
-
-  constructor(private readonly transport: Transport) {}
+  constructor(
+    private readonly transport: Transport,
+    private readonly declarations: Declarations,
+  ) {}
 
   /** Creates or changes a schedule, and returns its next ticks. */
   async declare(topic: string, name: string, data: unknown, options: ScheduleOptions): Promise<Date[]> {
     const json = toJson(declarationOf(topic, name, data, options), this.transport.log, `A schedule of ${topic}`);
     const declaration = JSON.parse(json) as Declaration; // a copy, because the caller may change its data
-    // What was emptied before the first declaration is no reason to restore anything.
-    if (!this.watching) await this.checkEmptied().catch(asSimpulError);
+    await this.declarations.prepare();
     const ticks = await this.send(declaration);
     if (!ticks) return this.retire(declaration);
-    this.declared.set(keyOf(topic, name), declaration);
-    if (!this.watching) void this.watch((this.watching = new AbortController()).signal);
+    const key = keyOf(topic, name);
+    const restore = async (signal: AbortSignal): Promise<boolean> => {
+      const isMissing = !(await this.find(topic, name, signal)) && this.declarations.get(key)?.restore === restore;
+      return isMissing && (await this.send(declaration, signal)) !== undefined;
+    };
+    this.declarations.set(key, { label: `the schedule ${name} of ${topic}`, restore });
     return ticks.map((ms) => new Date(ms));
   }
 
   async remove(topic: string, name: string): Promise<boolean> {
-    this.declared.delete(keyOf(topic, name));
+    this.declarations.delete(keyOf(topic, name));
     return (await this.transport.post("/queue/unschedule", { topic, name, request_id: newRequestId() })).unscheduled;
-  }
-
-  /** Stops watching. The schedules stay in the cluster. */
-  close(): void {
-    this.watching?.abort();
-    this.watching = undefined;
-    this.declared.clear();
   }
 
   /** Returns the next ticks, or undefined if the schedule has ended. */
@@ -82,7 +74,7 @@ export class Schedules {
 
   /** Programs declare their schedules at each start, also long after `endsAt`. That is not an error. */
   private async retire({ topic, name, ends_at_ms }: Declaration): Promise<Date[]> {
-    this.declared.delete(keyOf(topic, name));
+    this.declarations.delete(keyOf(topic, name));
     // With the same end, its last message may still be due, and the cluster removes it afterwards.
     if ((await this.find(topic, name))?.ends_at_ms !== ends_at_ms) await this.remove(topic, name);
     this.transport.log.warn(`The schedule ${name} of ${topic} has no tick left before its endsAt.`);
@@ -103,50 +95,10 @@ export class Schedules {
       throw error;
     }
   }
-
-  private async watch(signal: AbortSignal): Promise<void> {
-    while (!signal.aborted) {
-      await sleep(CHECK_EVERY_MS, signal, false);
-      try {
-        if (await this.checkEmptied(signal)) this.toRestore = new Set(this.declared.keys());
-        for (const key of this.toRestore) await this.restore(key, signal);
-      } catch (error) {
-        if (!signal.aborted) asSimpulError(error); // the next check retries
-      }
-    }
-  }
-
-  /** Whether Redis was emptied since the last check. At any other time, a missing schedule was removed on purpose. */
-  private async checkEmptied(signal?: AbortSignal): Promise<boolean> {
-    const emptied = await this.transport.get<Schemas["Emptied"]>("/cluster/emptied", {}, { signal, failFast: true });
-    // A node may lag behind, and a new cluster counts its generations from 1.
-    const isNew = emptied.generation > this.lastEmptied.generation || emptied.at_ms > this.lastEmptied.at_ms;
-    if (isNew) this.lastEmptied = emptied;
-    return isNew;
-  }
-
-  private async restore(key: string, signal: AbortSignal): Promise<void> {
-    const declaration = this.declared.get(key);
-    if (!declaration) return void this.toRestore.delete(key);
-    const { topic, name } = declaration;
-    const label = `the schedule ${name} of ${topic}`;
-    try {
-      const isMissing = !(await this.find(topic, name, signal)) && this.declared.get(key) === declaration;
-      if (isMissing && (await this.send(declaration, signal))) {
-        this.transport.log.warn(`Redis was emptied, so this program has declared ${label} again.`);
-      }
-    } catch (thrown) {
-      const { code, retry, message } = asSimpulError(thrown);
-      if (code === "no_answer") throw thrown;
-      if (retry !== "no") return;
-      this.transport.log.warn(`Redis was emptied, and this program cannot declare ${label} again: ${message}`);
-    }
-    this.toRestore.delete(key);
-  }
 }
 
 function keyOf(topic: string, name: string): string {
-  return JSON.stringify([topic, name]);
+  return JSON.stringify(["schedule", topic, name]);
 }
 
 function declarationOf(topic: string, name: string, data: unknown, options: ScheduleOptions): Declaration {

@@ -14,6 +14,9 @@ import { Worker, type WorkerOptions } from "./worker";
 type Task = (...args: never[]) => unknown;
 /** An object with a function for each task. */
 export type Functions<All> = Record<keyof All, Task>;
+/** The functions of an object, without its other fields. */
+export type MethodsOf<All> = { [Name in MethodName<All>]: Extract<All[Name], Task> };
+type MethodName<All> = { [Name in keyof All]-?: All[Name] extends Task ? Name : never }[keyof All];
 export type AnyFunctions = Record<string, (...args: unknown[]) => unknown>;
 
 export interface EnqueueOptions extends PublishOptions {

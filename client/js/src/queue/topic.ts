@@ -1,12 +1,12 @@
 /** A topic: messages of one kind, and the workers for them. */
 
-import type { Request, Schemas } from "../api";
+import type { Schemas } from "../api";
 import type { Context } from "../context";
 import { hide } from "../hide";
-import { newRequestId } from "../names";
 import type { Message } from "./delivery";
 import { encodeMessage, type Published, type PublishOptions } from "./outgoing";
 import type { ScheduleOptions } from "./schedules";
+import { configure, readTopic, type Settings } from "./settings";
 import type { Source } from "./source";
 import { Worker, type WorkerOptions } from "./worker";
 
@@ -60,16 +60,16 @@ export class Topic<Data = unknown> {
   }
 
   async counts(): Promise<TopicCounts> {
-    const path = `/queue/${encodeURIComponent(this.name)}`;
-    const query = { subscription: this.source.subscription };
-    const { ready, delayed, inflight, waiting, dead } = await this.context.transport.get<TopicCounts>(path, query);
+    const { ready, delayed, inflight, waiting, dead } = await readTopic(this.context.transport, this.source);
     return { ready, delayed, inflight, waiting, dead };
   }
 
-  /** Changes the given settings in the cluster, for all programs, and returns all settings. */
-  async configure(settings: Omit<Request<"/queue/settings">, keyof Source>): Promise<Schemas["TopicSettings"]> {
-    const request = { request_id: newRequestId(), ...settings, ...this.source };
-    return (await this.context.transport.post("/queue/settings", request)).settings;
+  /**
+   * Changes the given settings in the cluster, for all programs, and returns all settings. If Redis is emptied while
+   * this client is open, it sends them again.
+   */
+  configure(settings: Settings): Promise<Schemas["TopicSettings"]> {
+    return configure(this.context.transport, this.context.declarations, this.source, settings);
   }
 
   /** Starts a worker. A message is done when `handle` returns, and is retried when it throws. */

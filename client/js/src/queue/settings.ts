@@ -1,0 +1,78 @@
+/** The settings of topics: changing them, and restoring them after Redis was emptied. */
+
+import type { Request, Schemas } from "../api";
+import { newRequestId } from "../names";
+import type { Transport } from "../transport/transport";
+import type { Declaration, Declarations } from "./declarations";
+import type { Source } from "./source";
+
+export type Settings = Omit<Request<"/queue/settings">, keyof Source>;
+type Values = Record<string, unknown>;
+
+/** The defaults that are not null. A setting with another value was chosen by somebody. */
+export const DEFAULTS: Values = {
+  max_deliveries: 5,
+  visibility_ms: 60_000,
+  overflow: "reject",
+  backoff_max_ms: 3_600_000,
+  backoff_jitter: 0,
+  dead_retention_ms: 1_209_600_000,
+  key_concurrency: 1,
+  per_ms: 1_000,
+  keep_finished_ms: 0,
+  paused_in: false,
+  paused_out: false,
+} satisfies Partial<Schemas["TopicSettings"]>;
+
+/** @internal Changes the given settings, and returns all settings. */
+export async function configure(
+  transport: Transport,
+  declarations: Declarations,
+  source: Source,
+  settings: Settings,
+): Promise<Schemas["TopicSettings"]> {
+  const given = Object.entries(settings ?? {}).filter(([name, value]) => name !== "request_id" && value !== undefined);
+  const request = { request_id: newRequestId(), ...settings, ...source };
+  // At the same time, so that this call is sent at once and in order with the program's other calls.
+  const [response] = await Promise.all([transport.post("/queue/settings", request), declarations.prepare()]);
+  const key = JSON.stringify(["settings", source.topic, source.subscription]);
+  const earlier = declarations.get(key) as DeclaredSettings | undefined;
+  declarations.set(key, new DeclaredSettings(transport, source, { ...earlier?.values, ...Object.fromEntries(given) }));
+  return response.settings;
+}
+
+/** @internal */
+export function readTopic(transport: Transport, { topic, subscription }: Source, signal?: AbortSignal) {
+  return transport.get<Schemas["TopicState"]>(`/queue/${encodeURIComponent(topic)}`, { subscription }, { signal });
+}
+
+class DeclaredSettings implements Declaration {
+  readonly label: string;
+
+  constructor(
+    private readonly transport: Transport,
+    private readonly source: Source,
+    readonly values: Values,
+  ) {
+    const { topic, subscription } = source;
+    this.label = `the settings of ${subscription === undefined ? "" : `the subscription ${subscription} of `}${topic}`;
+  }
+
+  /** What somebody has chosen since stays. A new subscription begins with the settings of its topic. */
+  async restore(signal: AbortSignal): Promise<boolean> {
+    const { transport, source } = this;
+    const read = async (of: Source): Promise<Values> => (await readTopic(transport, of, signal)).settings;
+    const present = await read(source);
+    const inherited = source.subscription === undefined ? DEFAULTS : await read({ topic: source.topic });
+    const absent = Object.entries(this.values).filter(([name, value]) => {
+      return (
+        present[name] !== (value ?? DEFAULTS[name] ?? null) &&
+        [null, DEFAULTS[name], inherited[name]].includes(present[name])
+      );
+    });
+    if (absent.length === 0) return false;
+    const request = { ...Object.fromEntries(absent), ...source, request_id: newRequestId() };
+    await transport.post("/queue/settings", request, { signal });
+    return true;
+  }
+}
