@@ -52,7 +52,18 @@ export function encodeMessage(
   data: unknown,
   options: PublishOptions,
 ): Outgoing {
-  checkOptions(options, ["id", "key", "delayMs", "at", "priority", "ttlMs", "keepMs", "headers", "coalesce", "maxDelayMs"]);
+  checkOptions(options, [
+    "id",
+    "key",
+    "delayMs",
+    "at",
+    "priority",
+    "ttlMs",
+    "keepMs",
+    "headers",
+    "coalesce",
+    "maxDelayMs",
+  ]);
   const { id, key, priority, delayMs, at, ttlMs, keepMs, headers, coalesce, maxDelayMs } = options;
   const message = {
     data: data ?? null,
