@@ -11,15 +11,13 @@ import pytest
 from simpul import MessageUnknown, Simpul, SimpulError
 
 from tests.django.guide_project import create_project, environment, manage, run
+from tests.docs.pages import page
 from tests.harness.postgres import postgres_server
 from tests.harness.support import START_MOST_S, RedisServer, cluster, free_port, redis_server, wait_until
 
 pytestmark = pytest.mark.slow
 
-SETTINGS = """
-INSTALLED_APPS += ["simpul.django.outbox"]
-TASKS["default"]["OPTIONS"] = {"outbox": True}
-"""
+(SETTINGS,) = (block.text for block in page("docs/guide/durable-jobs.md").blocks if "INSTALLED_APPS" in block.text)
 TWO_DATABASES = """
 DATABASES["default"]["TEST"] = {"NAME": "test_default"}
 DATABASES["other"] = {"ENGINE": "django.db.backends.sqlite3", "NAME": "other"}
