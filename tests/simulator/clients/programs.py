@@ -317,11 +317,11 @@ async def _reads_through_a_local_cache(context: RunContext, name: str) -> None:
 
     while context.running:
         key = rng.choice(KEYS)
-        if rng.random() < 0.06:
+        if rng.random() < 0.1:
             await perform(rng.choice((put, put, invalidate)), key)
             await asyncio.sleep(0.0001)  # the next read may overtake the invalidation
         await perform(get, key)
-        await context.pause(rng, 0.002, 0.02)
+        await context.pause(rng, 0.001, 0.004)  # most reads are hits, which cost no request
     await sp.close()
 
 
