@@ -404,6 +404,7 @@ def test_only_files_of_the_console_are_served(node: NodeProcess) -> None:
     assert node.get("/console/nothing.js").status == 404
 
 
+@pytest.mark.slow
 def test_job_page_shows_steps_errors_and_the_awaited_signal(page: Page, node: NodeProcess) -> None:
     def deliver() -> dict[str, str]:
         return {"topic": "durable", "receipt": node.post("/queue/consume", {"topic": "durable"}).json["receipt"]}
@@ -413,7 +414,7 @@ def test_job_page_shows_steps_errors_and_the_awaited_signal(page: Page, node: No
     node.post("/queue/nack", {**first, "error": "no stock"})
     node.post("/queue/suspend", {**deliver(), "name": "approved", "kind": "wait"})
     open_page(page, "topics", "durable", "delayed")
-    page.get_by_role("link", name="order-7").click()
+    page.get_by_role("link", name="order-7").first.click()
     expect(page.get_by_role("status")).to_contain_text("It waits for the signal “approved”")
     expect(page.get_by_role("row", name="<b>charge</b>")).to_contain_text("payment-1")
     expect(page.get_by_role("region", name="Failed attempts")).to_contain_text("no stock")

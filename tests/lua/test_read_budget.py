@@ -17,7 +17,7 @@ from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
 from tests.lua import groups
 from tests.lua import test_every_script as every
 from tests.lua.queue.admin.test_import import imported
-from tests.lua.runner import Message, Runner, pack
+from tests.lua.runner import Message, Runner, delivery_named, pack
 
 MIB = 1024 * 1024
 READ_BYTES_MAX = 32 * MIB
@@ -233,7 +233,17 @@ def import_duplicates(run: Runner) -> None:
     assert results == [-1] * len(IDS)
 
 
+def time_out_with_large_journals(run: Runner) -> None:
+    run.publish(*IDS)
+    for delivery in run.consume(len(IDS), 60_000):
+        stored = run.call("queue.step", "topic", name="s", result=LARGEST[:-100], **delivery_named(delivery.receipt))
+        assert stored.code == "ok"
+    process_all_due(run, 60_002)
+    assert_large_are_ready(run)
+
+
 SCENARIOS = [
+    time_out_with_large_journals,
     *(redrive, kick_delayed_by_id, move_dead_letters_by_id, end_delays, expire, consume_behind_expired),
     *(consume_behind_held_back, consume_large_behind_small, ack_before_large, ack_last_members_of_batches),
     *(group_of_acks_before_large, last_deliveries_lapse_before_large, undeliver_cancelled_before_large),

@@ -47,7 +47,7 @@ class _Asking:
 
 def fill(node: HttpNode) -> Answers:
     ask = _Asking(node)
-    for part in (_fill_log, _fill_locks, _fill_queues, _fill_cache):
+    for part in (_fill_log, _fill_locks, _fill_queues, _fill_durable_job, _fill_cache):
         part(ask)
     return ask.answers
 
@@ -143,6 +143,21 @@ def _fill_queues(ask: _Asking) -> None:
     ask("/queue/schedule", "schedule", topic="ticks", name="every", data=2, every_ms=366 * 24 * HOUR_MS, priority=3)
 
 
+def _fill_durable_job(ask: _Asking) -> None:
+    if "/queue/step" not in ask.node.get("/openapi.json").json["paths"]:
+        return
+
+    def deliver() -> dict[str, str]:
+        return {"topic": "durable", "receipt": ask("/queue/consume", topic="durable")["receipt"]}
+
+    ask("/queue/publish", topic="durable", id="j", data=1)
+    ask("/queue/step", **(first := deliver()), name="charge", result={"n": "ä"})
+    ask("/queue/nack", **first, error="no stock")
+    ask("/queue/signal", topic="durable", id="j", name="early", data=2)
+    ask("/queue/suspend", **deliver(), name="approved", kind="wait")
+    ask("/queue/find", "durable job", topic="durable", id="j")
+
+
 def _fill_cache(ask: _Asking) -> None:
     ask("/cache/put", "repeat put", key="plain", value={"n": "ä"}, request_id="put")
     ask("/cache/put", key="expiring", value=2, ttl_ms=HOUR_MS, stale_ms=HOUR_MS)
@@ -159,7 +174,7 @@ def _fill_cache(ask: _Asking) -> None:
 
 def check(node: HttpNode, answers: Answers) -> None:
     """Everything is there and can be used. This changes the data."""
-    for part in (_check_repeats, _check_log, _check_locks, _check_queues, _check_cache):
+    for part in (_check_repeats, _check_log, _check_locks, _check_queues, _check_durable_job, _check_cache):
         part(node, answers)
 
 
@@ -260,6 +275,20 @@ def _check_queues(node: HttpNode, answers: Answers) -> None:
     assert (cron["cron"], cron["time_zone"], cron["next_ms"]) == ("0 3 29 2 *", "Europe/Berlin", None)
     assert every["next_ms"] == answers["schedule"]["answer"]["next_ms"][0]
     assert (every["data"], every["priority"], every["every_ms"]) == (2, 3, answers["schedule"]["body"]["every_ms"])
+
+
+def _check_durable_job(node: HttpNode, answers: Answers) -> None:
+    if "durable job" not in answers:
+        return
+    assert _has_all(
+        node.ok("/queue/find", topic="durable", id="j")["journal"], answers["durable job"]["answer"]["journal"]
+    )
+    node.ok("/queue/signal", topic="durable", id="j", name="approved", data=3)
+    delivery = {"topic": "durable", "receipt": node.ok("/queue/consume", topic="durable")["receipt"]}
+    assert node.ok("/queue/step", **delivery, name="charge", result=0)["result"] == {"n": "ä"}
+    assert [
+        node.ok("/queue/suspend", **delivery, name=name, kind="wait")["data"] for name in ("early", "approved")
+    ] == [2, 3]
 
 
 def _check_cache(node: HttpNode, answers: Answers) -> None:
