@@ -317,7 +317,7 @@ async def _reads_through_a_local_cache(context: RunContext, name: str) -> None:
 
     while context.running:
         key = rng.choice(KEYS)
-        if rng.random() < 0.1:
+        if key != KEYS[0] and rng.random() < 0.15:  # copies of the first key live until their end
             await perform(rng.choice((put, put, invalidate)), key)
             await asyncio.sleep(0.0001)  # the next read may overtake the invalidation
         await perform(get, key)
