@@ -118,11 +118,13 @@ class Deliveries:
 
     def _settle(self, ended: list[tuple[Delivery, Outcome]]) -> list[tuple[Delivery, Outcome]]:
         """Returns what must be retried."""
-        groups = defaultdict[tuple[Topic[Raw], Outcome], list[Message[Raw]]](list)
-        for (source, message), outcome in ended:
-            groups[source, outcome].append(message)
-        for (source, outcome), messages in groups.items():
-            for request in _requests(source, outcome, messages):
+        # By name, because each fetch has its own Topic object.
+        groups = defaultdict[tuple[str, str | None, Outcome], list[Delivery]](list)
+        for delivery, outcome in ended:
+            groups[delivery.source.name, delivery.source.subscription, outcome].append(delivery)
+        for (_, _, outcome), group in groups.items():
+            source = group[0].source
+            for request in _requests(source, outcome, [delivery.message for delivery in group]):
                 try:
                     request()
                 except SimpulError as error:

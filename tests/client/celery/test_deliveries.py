@@ -1,0 +1,25 @@
+"""How a channel settles its messages."""
+
+from collections.abc import Callable
+from unittest.mock import patch
+
+from msgspec import Raw
+from simpul import Simpul
+from simpul.celery.deliveries import Deliveries, Delivery
+
+
+def test_messages_of_separate_fetches_share_one_ack_request(sp: Simpul, name: Callable[[], str]) -> None:
+    topics, deliveries = [name(), name()], Deliveries(30)
+    for tag, topic in enumerate(topics * 3):
+        source = sp.topic(topic, Raw)  # a new object for each fetch, as in a channel
+        source.publish(Raw(b"1"))
+        deliveries.hold(str(tag), Delivery(source, source.consume()[0]))
+    with patch.object(sp._connections, "send", wraps=sp._connections.send) as send:
+        with deliveries._lock:  # all end before the next round
+            for tag in range(6):
+                deliveries.end(str(tag), "ack")
+        deliveries.close()
+    assert [call.args[1].path for call in send.call_args_list].count("/queue/ack") == len(topics)
+    assert [(status.ready, status.inflight) for status in (sp.topic(topic).status() for topic in topics)] == [
+        (0, 0)
+    ] * 2
