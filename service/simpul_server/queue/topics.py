@@ -39,6 +39,8 @@ class Topic:
         """Whether scripts need keys that most topics do not use."""
         self.is_busy = False
         """Whether its latest requests arrived together: see `request_batcher`."""
+        self.is_idle = False
+        """Whether the latest consumer that was willing to wait found no message at first."""
         self.ready = self.partition.ready + name
         self.queue_keys: tuple[bytes, ...] = tuple(getattr(self.partition, kind) + name for kind in QUEUE_KEYS)
 

@@ -99,10 +99,13 @@ async def consume(
     If the caller has disconnected, nothing is taken.
     """
     taking = ConsumeCall(queues, request)
-    served = None
-    if request.max == 1:
-        served = await queues.consumes.serve(taking.topic, taking.identity, (taking.consumer,), taking.visibility)
-    found = deliveries_of(await taking.take() if served is None else (served,))
+    found: list[Delivery] = []
+    # A wait begins with a take of its own. That one costs more, so a topic with a backlog tries the plain one first.
+    if not (request.wait_ms and taking.topic.is_idle and queues.waiting_consumers.has_room and caller.may_park()):
+        served = None
+        if request.max == 1:
+            served = await queues.consumes.serve(taking.topic, taking.identity, (taking.consumer,), taking.visibility)
+        found = deliveries_of(await taking.take() if served is None else (served,))
     if not found and request.wait_ms:
         found = await taking.wait(caller)
     else:
@@ -143,7 +146,7 @@ class ConsumeCall:
         return messages
 
     async def wait(self, caller: Caller) -> list[Delivery]:
-        """Wait up to `wait_ms` for a message, after `take` found none."""
+        """Take messages, and wait up to `wait_ms` if there is none."""
         with caller.parked():
             found = deliveries_of(await self._wait(caller))
         return requeue_if_response_lost(self._queues, caller, self.topic, self.identity, found)
@@ -153,14 +156,18 @@ class ConsumeCall:
         waiting = self._queues.waiting_consumers
         ends_at = asyncio.get_running_loop().time() + self._request.wait_ms / 1000
         waiter = waiting.park(self.topic)
+        has_waited = False
         try:
             while not waiting.is_closed:
-                if messages := await self.take(waiter.id, SESSION_MS):
+                messages = await self.take(waiter.id, SESSION_MS)
+                self.topic.is_idle = has_waited = has_waited or not messages
+                if messages:
                     return messages
                 if not await caller.while_connected(waiter.woken.wait(ends_at)):
                     break
             return await self.take(waiter.id)
         except BaseException:
+            self.topic.is_idle = False  # during an outage, retries must not each leave a withdrawal behind
             waiting.rollbacks.start(self._withdraw(waiter))
             raise
         finally:

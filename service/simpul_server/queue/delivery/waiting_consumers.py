@@ -73,10 +73,14 @@ class WaitingConsumers(background.Daemon, work="renewing the sessions of consume
     def parked(self) -> int:
         return len(self._parked)
 
+    @property
+    def has_room(self) -> bool:
+        return len(self._parked) < self._parked_max
+
     def park(self, topic: Topic) -> WaitingConsumer:
         """Register a consumer. Call this before it joins the wait queue in Redis, so that no wake-up is lost. Raises
         ConsumersFull."""
-        if len(self._parked) >= self._parked_max:
+        if not self.has_room:
             raise ConsumersFull(limit=self._parked_max)
         consumer = WaitingConsumer(topic, b"%b:%d" % (self.session, next(self._numbers)))
         self._parked[consumer.id] = consumer

@@ -58,6 +58,38 @@ async def test_a_consumer_that_is_woken_in_vain_waits_again(node: DirectNode) ->
     asking.cancel()
 
 
+async def test_consumer_of_an_idle_topic_joins_the_wait_queue_with_its_first_call(node: DirectNode) -> None:
+    await node.ask("/queue/settings", topic="t", max_length=10)
+    await node.ask("/queue/consume", topic="t", wait_ms=10)
+    node.scripts.calls.clear()
+    asking = await begin(node)
+    await publish(node)
+    node.subscriber.deliver()
+    assert (await asking)["message"]["data"] == 1
+    assert node.scripts.calls.count("queue.consume") == 2
+
+
+async def test_ready_message_is_delivered_when_no_more_consumers_may_wait(node: DirectNode) -> None:
+    await node.ask("/queue/consume", topic="t", wait_ms=10)
+    waiting = [await begin(node, topic="other") for _ in range(10)]
+    await publish(node)
+    assert (await node.ask("/queue/consume", topic="t", wait_ms=LONG_MS))["message"]["data"] == 1
+    node.queues.waiting_consumers.close()
+    await asyncio.gather(*waiting)
+
+
+async def test_retries_on_an_idle_topic_during_an_outage_need_only_one_withdrawal(node: DirectNode) -> None:
+    async def fail() -> None:
+        raise StoreLoading()
+
+    await node.ask("/queue/consume", topic="t", wait_ms=10)
+    for _ in range(3):
+        node.scripts.before["queue.consume"] = fail
+        assert (await node.refusal("/queue/consume", topic="t", wait_ms=LONG_MS)).code == "store_loading"
+    await node.queues.waiting_consumers.rollbacks.stop()
+    assert node.scripts.calls.count("queue.withdraw") == 1
+
+
 async def test_a_wait_ends_with_its_time(node: DirectNode) -> None:
     assert await node.ask("/queue/consume", topic="t", wait_ms=10) == {"message": None}
     assert (await counts(node), node.queues.waiting_consumers.parked) == ((0, 0), 0)
