@@ -12165,7 +12165,7 @@ components:
         progress:
           description: Last progress that its consumer reported. At most 16384 bytes.
         journal:
-          $ref: '#/components/schemas/Journal'
+          $ref: '#/components/schemas/ImportedJournal'
           description: Its steps and signals, and the errors of its last attempts, if it is a durable job.
         ended:
           type: string
@@ -12202,35 +12202,36 @@ components:
       - published_ms
       - data
       additionalProperties: false
-    Journal:
+    ImportedJournal:
       type: object
-      description: What a durable job has stored, each list oldest first.
+      description: A journal as /queue/export has shown it. Unlike a response, it may have no unknown fields.
       properties:
         steps:
           type: array
           items:
-            $ref: '#/components/schemas/Step'
+            $ref: '#/components/schemas/ImportedStep'
           maxItems: 1000
-          description: Its steps.
+          description: Steps of the job.
         signals:
           type: array
           items:
-            $ref: '#/components/schemas/Signal'
+            $ref: '#/components/schemas/ImportedSignal'
           maxItems: 100
           description: The signals that were sent to it.
         errors:
           type: array
           items:
-            $ref: '#/components/schemas/FailedAttempt'
+            $ref: '#/components/schemas/ImportedAttempt'
           maxItems: 20
           description: Its last failed attempts.
       required:
       - steps
       - signals
       - errors
-    Step:
+      additionalProperties: false
+    ImportedStep:
       type: object
-      description: A stored result, a sleep, or a wait for a signal.
+      description: A step as /queue/export has shown it.
       properties:
         name:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
@@ -12255,22 +12256,21 @@ components:
           format: int64
           description: When it was stored, in milliseconds since 1970.
         until_ms:
-          type:
-          - integer
-          - 'null'
+          type: integer
           minimum: 1
           maximum: 100000000000000
           format: int64
           description: When the sleep ends or the wait times out, in milliseconds since 1970.
         result:
-          description: Result of a `done` step, byte for byte.
+          description: Result of a `done` step, byte for byte. At most 1048576 bytes.
       required:
       - name
       - state
       - at_ms
-    Signal:
+      additionalProperties: false
+    ImportedSignal:
       type: object
-      description: A signal that was sent to the job.
+      description: A signal as /queue/export has shown it.
       properties:
         name:
           pattern: ^[^\x00-\x1f\x7f-\x9f]+$
@@ -12285,14 +12285,15 @@ components:
           format: int64
           description: When it was stored, in milliseconds since 1970.
         data:
-          description: Its data, byte for byte.
+          description: Its data, byte for byte. At most 1048576 bytes.
       required:
       - name
       - at_ms
       - data
-    FailedAttempt:
+      additionalProperties: false
+    ImportedAttempt:
       type: object
-      description: An attempt that was nacked with an error, or that timed out.
+      description: A failed attempt as /queue/export has shown it.
       properties:
         attempt:
           type: integer
@@ -12314,6 +12315,7 @@ components:
       - attempt
       - at_ms
       - error
+      additionalProperties: false
     KickRequest:
       type: object
       description: 'Which messages to make ready: those in `ids`, or the first `max`.'
@@ -13130,10 +13132,7 @@ components:
           minLength: 1
           description: Name of the step, unique in its job. A wait ends with the signal of this name.
         kind:
-          type: string
-          enum:
-          - sleep
-          - wait
+          $ref: '#/components/schemas/SuspensionKind'
           description: Whether the job sleeps, or waits for a signal.
         duration_ms:
           type: integer
@@ -14308,6 +14307,12 @@ components:
       - drop_oldest
       - reject
       description: What happens to a publish when the topic has reached `max_length`.
+    SuspensionKind:
+      type: string
+      enum:
+      - sleep
+      - wait
+      description: Whether a job sleeps, or waits for a signal.
     Consistency:
       type: string
       enum:
@@ -15014,6 +15019,115 @@ components:
       - state
       - published_ms
       - data
+    Journal:
+      type: object
+      description: What a durable job has stored, each list oldest first.
+      properties:
+        steps:
+          type: array
+          items:
+            $ref: '#/components/schemas/Step'
+          description: Its steps.
+        signals:
+          type: array
+          items:
+            $ref: '#/components/schemas/Signal'
+          description: The signals that were sent to it.
+        errors:
+          type: array
+          items:
+            $ref: '#/components/schemas/FailedAttempt'
+          description: Its last failed attempts.
+      required:
+      - steps
+      - signals
+      - errors
+    Step:
+      type: object
+      description: A stored result, a sleep, or a wait for a signal.
+      properties:
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the step, unique in its job. A wait has the name of its signal.
+        state:
+          type: string
+          enum:
+          - done
+          - received
+          - sleeping
+          - slept
+          - timed_out
+          - waiting
+          description: '`done` for a result; `sleeping`, then `slept`; `waiting`, then `received` or `timed_out`.'
+        at_ms:
+          type: integer
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: When it was stored, in milliseconds since 1970.
+        until_ms:
+          type:
+          - integer
+          - 'null'
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: When the sleep ends or the wait times out, in milliseconds since 1970.
+        result:
+          description: Result of a `done` step, byte for byte.
+      required:
+      - name
+      - state
+      - at_ms
+    Signal:
+      type: object
+      description: A signal that was sent to the job.
+      properties:
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the signal.
+        at_ms:
+          type: integer
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: When it was stored, in milliseconds since 1970.
+        data:
+          description: Its data, byte for byte.
+      required:
+      - name
+      - at_ms
+      - data
+    FailedAttempt:
+      type: object
+      description: An attempt that was nacked with an error, or that timed out.
+      properties:
+        attempt:
+          type: integer
+          minimum: 0
+          maximum: 1000000000
+          format: int64
+          description: Number of the attempt. It starts again at 1 after a redrive.
+        at_ms:
+          type: integer
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: When it failed, in milliseconds since 1970.
+        error:
+          type: string
+          maxLength: 300
+          description: Beginning of the error.
+      required:
+      - attempt
+      - at_ms
+      - error
     Extended:
       type: object
       description: The message stays hidden.
@@ -15651,12 +15765,7 @@ components:
       description: Outcome of the signal.
       properties:
         outcome:
-          type: string
-          enum:
-          - duplicate
-          - ended
-          - late
-          - stored
+          $ref: '#/components/schemas/SignalOutcome'
           description: 'Only with `stored` does the job get this signal. `duplicate`: it has an earlier one of this name.
             `late`: its wait has timed out. `ended`: it is finished, or is a dead letter that moves to another topic.'
       required:
@@ -18159,6 +18268,14 @@ components:
       - released
       - token_stale
       description: Outcome of releasing one hold.
+    SignalOutcome:
+      type: string
+      enum:
+      - duplicate
+      - ended
+      - late
+      - stored
+      description: Whether a signal was stored, or why not.
     RaftRole:
       type: string
       enum:

@@ -397,7 +397,7 @@ class ExportRequest(Request):
     cursor: str | None = None
 
 
-class Step(Struct, kw_only=True, omit_defaults=True):
+class Step(Struct, kw_only=True):
     name: str
     state: str
     at_ms: int
@@ -405,19 +405,19 @@ class Step(Struct, kw_only=True, omit_defaults=True):
     result: Raw | UnsetType = UNSET
 
 
-class Signal(Struct, kw_only=True, omit_defaults=True):
+class Signal(Struct, kw_only=True):
     name: str
     at_ms: int
     data: Raw
 
 
-class FailedAttempt(Struct, kw_only=True, omit_defaults=True):
+class FailedAttempt(Struct, kw_only=True):
     attempt: int
     at_ms: int
     error: str
 
 
-class Journal(Struct, kw_only=True, omit_defaults=True):
+class Journal(Struct, kw_only=True):
     steps: list[Step]
     signals: list[Signal]
     errors: list[FailedAttempt]
@@ -549,6 +549,32 @@ class Heard(Struct, kw_only=True):
     listed: bool | None = None
 
 
+class ImportedStep(Struct, kw_only=True, omit_defaults=True):
+    name: str
+    state: str
+    at_ms: int
+    until_ms: int | None = None
+    result: Raw | UnsetType = UNSET
+
+
+class ImportedSignal(Struct, kw_only=True, omit_defaults=True):
+    name: str
+    at_ms: int
+    data: Raw
+
+
+class ImportedAttempt(Struct, kw_only=True, omit_defaults=True):
+    attempt: int
+    at_ms: int
+    error: str
+
+
+class ImportedJournal(Struct, kw_only=True, omit_defaults=True):
+    steps: list[ImportedStep]
+    signals: list[ImportedSignal]
+    errors: list[ImportedAttempt]
+
+
 class ImportedMessage(Struct, kw_only=True, omit_defaults=True):
     id: str
     state: str
@@ -567,7 +593,7 @@ class ImportedMessage(Struct, kw_only=True, omit_defaults=True):
     reason: str | None = None
     traceback: str | None = None
     progress: Raw | UnsetType = UNSET
-    journal: Journal | None = None
+    journal: ImportedJournal | None = None
     ended: str | None = None
     finished_ms: int | None = None
     result: Raw | UnsetType = UNSET

@@ -60,7 +60,7 @@ OTHER_WORDS = {
     *("on_commit", "outbox_database", "task_enqueued", "get_result"),
     # what django-redis and django-environ call things
     *("delete_pattern", "expire_at", "get_redis_connection", "ignore_key_check", "iter_keys", "pexpire_at"),
-    *("incr_version", "key_prefix", "replace_ttl", "CACHE_URL", "IGNORE_EXCEPTIONS"),
+    *("incr_version", "key_prefix", "replace_ttl", "CACHE_URL", "CLIENT_CLASS", "IGNORE_EXCEPTIONS"),
     "SIMPUL_WORKER_CHILD",  # what a worker sets for its children
     "TYPE_CHECKING",  # of Python
     "SSL_CERT_FILE",  # of OpenSSL

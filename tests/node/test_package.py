@@ -44,7 +44,7 @@ def env(folder: Path) -> Iterator[dict[str, str]]:
     [
         "suite.mjs",
         "local-cache.mjs",
-        *(pytest.param(name, marks=pytest.mark.slow) for name in ("queue.mjs", "transport.mjs")),
+        *(pytest.param(name, marks=pytest.mark.slow) for name in ("queue.mjs", "steps.mjs", "transport.mjs")),
     ],
 )
 def test_the_suite_in_javascript_passes(suite: str, folder: Path, env: dict[str, str]) -> None:

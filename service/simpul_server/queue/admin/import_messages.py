@@ -3,7 +3,7 @@
 from typing import Annotated, Any
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.caller import Caller
 from simpul_server.api.names import Name, RequestId, encode_name
@@ -25,7 +25,7 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.publishing.outgoing import HEADERS_OF_DEAD_LETTERS
 from simpul_server.queue.records import RESULT_DROPPED
-from simpul_server.queue.steps.journal import Journal, encode_journal
+from simpul_server.queue.steps.journal import ImportedJournal, encode_journal
 from simpul_server.queue.steps.steps import STEPS
 from simpul_server.runtime.clock import wall_s
 from simpul_server.runtime.time_slices import TimeSlice
@@ -45,6 +45,9 @@ _WITHOUT_BATCH = "its batch was not imported: redrive it when the members have e
 
 class ImportedMessage(ExportedMessage):
     """A message as /queue/export has shown it. Unknown fields are refused, because they would be lost."""
+
+    journal: ImportedJournal | UnsetType = UNSET  # type: ignore[assignment]
+    """Its steps and signals, and the errors of its last attempts, if it is a durable job."""
 
 
 class ImportRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -90,7 +93,7 @@ async def import_messages(queues: QueueContext, request: ImportRequest, caller: 
     messages, turn = [], TimeSlice()
     for position, message in enumerate(request.messages):
         messages.append(_as_stored(f"messages[{position}].", message))
-        if isinstance(message.journal, Journal):  # older scripts would drop it
+        if isinstance(message.journal, ImportedJournal):  # older scripts would drop it
             queues.scripts.require(STEPS, f"messages[{position}].journal")
         # Whoever redrives such a letter publishes it there.
         if message.headers and "dead-topic" in message.headers:
@@ -107,7 +110,7 @@ async def import_messages(queues: QueueContext, request: ImportRequest, caller: 
     return ImportedPage(stored.count(_STORED), stored.count(_PRESENT), stored.count(_EXPIRED), taken)
 
 
-def _as_stored(prefix: str, message: ExportedMessage) -> dict[str, Any]:
+def _as_stored(prefix: str, message: ImportedMessage) -> dict[str, Any]:
     """The message as the script takes it. `prefix` is put before the field name in an error."""
     _check(prefix, message)
     state = "ready" if message.state in ("waiting", "inflight") else message.state
@@ -142,7 +145,7 @@ def _as_stored(prefix: str, message: ExportedMessage) -> dict[str, Any]:
         "result": result,
         "progress": _text_of(prefix + "progress", message.progress, PROGRESS_BYTES_MAX),
     }
-    if isinstance(message.journal, Journal):
+    if isinstance(message.journal, ImportedJournal):
         fields["journal"] = encode_journal(prefix + "journal", message.journal).decode()
     return {name: value for name, value in fields.items() if value is not None}
 

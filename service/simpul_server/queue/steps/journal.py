@@ -17,7 +17,7 @@ _IMPORTED_BYTES_MAX = JOURNAL_BYTES_MAX + 2 * STEPS_MAX
 """The state of a step may get longer after the step was admitted."""
 
 
-class Step(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
+class Step(msgspec.Struct, omit_defaults=True):
     """A stored result, a sleep, or a wait for a signal."""
 
     name: Name
@@ -32,7 +32,7 @@ class Step(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
     """Result of a `done` step, byte for byte."""
 
 
-class Signal(msgspec.Struct, forbid_unknown_fields=True):
+class Signal(msgspec.Struct):
     """A signal that was sent to the job."""
 
     name: Name
@@ -43,7 +43,7 @@ class Signal(msgspec.Struct, forbid_unknown_fields=True):
     """Its data, byte for byte."""
 
 
-class FailedAttempt(msgspec.Struct, forbid_unknown_fields=True):
+class FailedAttempt(msgspec.Struct):
     """An attempt that was nacked with an error, or that timed out."""
 
     attempt: Annotated[int, Meta(ge=0, le=10**9)]
@@ -54,14 +54,37 @@ class FailedAttempt(msgspec.Struct, forbid_unknown_fields=True):
     """Beginning of the error."""
 
 
-class Journal(msgspec.Struct, forbid_unknown_fields=True):
+class Journal(msgspec.Struct):
     """What a durable job has stored, each list oldest first."""
 
-    steps: Annotated[list[Step], Meta(max_length=STEPS_MAX)]
+    steps: list[Step]
     """Its steps."""
-    signals: Annotated[list[Signal], Meta(max_length=SIGNALS_MAX)]
+    signals: list[Signal]
     """The signals that were sent to it."""
-    errors: Annotated[list[FailedAttempt], Meta(max_length=JOURNAL_ERRORS_MAX)]
+    errors: list[FailedAttempt]
+    """Its last failed attempts."""
+
+
+class ImportedStep(Step, forbid_unknown_fields=True):
+    """A step as /queue/export has shown it."""
+
+
+class ImportedSignal(Signal, forbid_unknown_fields=True):
+    """A signal as /queue/export has shown it."""
+
+
+class ImportedAttempt(FailedAttempt, forbid_unknown_fields=True):
+    """A failed attempt as /queue/export has shown it."""
+
+
+class ImportedJournal(msgspec.Struct, forbid_unknown_fields=True):
+    """A journal as /queue/export has shown it. Unlike a response, it may have no unknown fields."""
+
+    steps: Annotated[list[ImportedStep], Meta(max_length=STEPS_MAX)]
+    """Steps of the job."""
+    signals: Annotated[list[ImportedSignal], Meta(max_length=SIGNALS_MAX)]
+    """The signals that were sent to it."""
+    errors: Annotated[list[ImportedAttempt], Meta(max_length=JOURNAL_ERRORS_MAX)]
     """Its last failed attempts."""
 
 
@@ -82,7 +105,7 @@ def decode_journal(stored: bytes) -> Journal:
     return journal
 
 
-def encode_journal(field: str, journal: Journal) -> bytes:
+def encode_journal(field: str, journal: ImportedJournal) -> bytes:
     """The stored form of an imported journal. Raises FieldInvalid and PayloadTooLarge."""
     for part, names in (("steps", [s.name for s in journal.steps]), ("signals", [s.name for s in journal.signals])):
         if len(set(names)) < len(names):

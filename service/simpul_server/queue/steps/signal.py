@@ -24,6 +24,9 @@ from simpul_server.store.scripts.script_call import Script
 
 SIGNAL = Script("queue.signal", needs_memory=True)
 
+SignalOutcome = Literal["stored", "duplicate", "late", "ended"]
+"""Whether a signal was stored, or why not."""
+
 
 class SignalRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Which signal to send to which job."""
@@ -42,7 +45,7 @@ class SignalRequest(msgspec.Struct, forbid_unknown_fields=True):
 class Signalled(msgspec.Struct):
     """Outcome of the signal."""
 
-    outcome: Literal["stored", "duplicate", "late", "ended"]
+    outcome: SignalOutcome
     """Only with `stored` does the job get this signal. `duplicate`: it has an earlier one of this name. `late`: its
     wait has timed out. `ended`: it is finished, or is a dead letter that moves to another topic."""
 

@@ -19,6 +19,9 @@ from simpul_server.store.scripts.script_call import Script
 
 SUSPEND = Script("queue.suspend", rank=Rank.ENDING)
 
+SuspensionKind = Literal["sleep", "wait"]
+"""Whether a job sleeps, or waits for a signal."""
+
 
 class SuspendRequest(msgspec.Struct, forbid_unknown_fields=True):
     """What the job waits for."""
@@ -26,7 +29,7 @@ class SuspendRequest(msgspec.Struct, forbid_unknown_fields=True):
     receipt: Receipt
     name: Name
     """Name of the step, unique in its job. A wait ends with the signal of this name."""
-    kind: Literal["sleep", "wait"]
+    kind: SuspensionKind
     """Whether the job sleeps, or waits for a signal."""
     duration_ms: DelayMs | None = None
     """Milliseconds of the sleep, or until the wait times out, from the first request with this name. Without it, a wait
