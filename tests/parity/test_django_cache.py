@@ -124,7 +124,9 @@ def empty_batches_and_async_methods(cache: Any) -> Any:
 def conditional_set(cache: Any) -> Any:
     steps = [("xx", 1), ("nx", 2), ("nx", 3), ("xx", 4)]
     results = [(cache.set("k", value, 600, **{flag: True}), cache.get("k")) for flag, value in steps]
-    return results, minutes(cache.ttl("k")), cache.set("k", 5), cache.delete_many(["k", "x"])
+    remaining = minutes(cache.ttl("k"))
+    cache.set("k", 5)
+    return results, remaining, cache.delete_many(["k", "x"])
 
 
 @IN_DJANGO_REDIS.append
@@ -335,7 +337,7 @@ DIFFERENCES: dict[str, tuple[Scenario, list[Any]]] = {
     "`touch(key, None)` of a key without a timeout": (touch_without_timeout, [False, False, True]),
     "`incr` of a value that is not a number": (incr_of_text, ["ResponseError", "TypeError", "TypeError"]),
     "`incr` above 53 bits": (large_counter, [(12, 12), (1, 12), (12, 12)]),
-    "return values": (return_values, [(None, [], None, True), (True, None, 1, None), (True, [], 1, None)]),
+    "return values": (return_values, [(None, [], None, True), (True, None, 1, None), (None, [], 1, None)]),
     "a key above 400 bytes, or with unprintable characters": (
         long_key_and_pattern,
         [MISSING, (1, 0, 0.5), (0, 0, None)],

@@ -106,7 +106,6 @@ class CoreCache(BaseCache):
     def has_key(self, key: Any, version: int | None = None) -> bool:
         return self._reader.entry(self._name(key, version), strong=self._strong) is not None
 
-    @on_outage(False)
     def set(
         self,
         key: Any,
@@ -116,10 +115,18 @@ class CoreCache(BaseCache):
         *,
         nx: bool = False,
         xx: bool = False,
-    ) -> bool:
-        """Returns whether the value is stored. With `nx` the key must be missing, and with `xx` it must exist."""
+    ) -> bool | None:
+        """With `nx` the key must be missing, and with `xx` it must exist; then it returns whether the value is stored.
+
+        Otherwise it returns None, as in Django: the result of a post-render callback would replace the response.
+        """
         if nx and xx:
             raise ValueError("set: a key cannot be both missing (nx) and present (xx)")
+        is_stored = self._set(key, value, timeout, version, nx=nx, xx=xx)
+        return is_stored if nx or xx else None
+
+    @on_outage(False)
+    def _set(self, key: Any, value: Any, timeout: Any, version: int | None, *, nx: bool, xx: bool) -> bool:
         ttl = self._ttl(timeout)
         evictable = not (nx or xx) and self._is_evictable(key, value, ttl)
         name = self._name(key, version, 0 if evictable else ttl)

@@ -44,7 +44,7 @@ def test_reads_try_once_after_an_outage_has_outlasted_the_timeout(attempts: list
 def test_ignore_exceptions_turns_an_outage_into_misses(caplog: pytest.LogCaptureFixture) -> None:
     cache = unreachable_cache(IGNORE_EXCEPTIONS=True)
     assert [cache.get("k", 7), cache.get_many("k"), "k" in cache, cache.keys("*")] == [7, {}, False, []]
-    assert [cache.set("k", 1), cache.add("k", 1), cache.touch("k"), cache.delete("k")] == [False] * 4
+    assert [cache.set("k", 1, nx=True), cache.add("k", 1), cache.touch("k"), cache.delete("k")] == [False] * 4
     assert [cache.set_many({"k": 1}), cache.incr("k"), cache.clear(), cache.delete_pattern("*")] == [
         ["k"],
         None,
