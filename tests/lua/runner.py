@@ -822,8 +822,8 @@ class Runner:
         reply = self.call("queue.claim", topic, items=[{"id": one} for one in ids], **given)
         assert reply.code == "ok", reply
         until, claimed, more, *_ = reply.fields
-        letters = reply.fields[len(reply.fields) % 5 :]
-        return Claim(int(until), claimed, more, [one[:4] for one in zip(*[iter(letters)] * 5, strict=True)])
+        letters = reply.fields[len(reply.fields) % 6 :]
+        return Claim(int(until), claimed, more, [one[:4] for one in zip(*[iter(letters)] * 6, strict=True)])
 
     def end_claim(self, claim: Claim, *, has_moved: bool, topic: str = "topic", **args: Any) -> int:
         """How many claims ended."""
