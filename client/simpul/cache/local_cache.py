@@ -49,6 +49,10 @@ class LocalCache:
         self._all_written_at = -math.inf
         _caches.add(self)
 
+    def __reduce__(self) -> tuple[type[LocalCache], tuple[int]]:
+        """A client that is pickled or copied starts without copies, and with a lock of its own."""
+        return LocalCache, (self.entries_max,)
+
     def get(self, key: str) -> Read | None:
         copy = self._copies.get(key if type(key) is str else _as_sent(key))
         return copy[1] if copy is not None and steady_s() < copy[0] else None

@@ -2,6 +2,7 @@
 
 import itertools
 import os
+import pickle
 import threading
 from collections.abc import Callable, Iterator
 from typing import Any
@@ -217,6 +218,13 @@ def test_forked_child_starts_empty_although_a_thread_held_the_lock(local, key):
         os._exit(0 if local._local_cache._lock.acquire(blocking=False) and not local._local_cache.get(key) else 1)
     is_forked.set()
     assert os.waitpid(child, 0)[1] == 0
+
+
+@pytest.mark.parametrize("kind", [Simpul, AsyncSimpul])
+def test_unused_client_can_be_pickled_for_another_process(kind):
+    client = pickle.loads(pickle.dumps(kind("localhost:1", local_cache=7)))  # noqa: S301 - its own bytes
+    assert client._local_cache.entries_max == 7
+    assert client._cache_reader._local is client._cache_writer._local is client._local_cache
 
 
 @pytest.mark.parametrize("wrong", [True, "100", 1.5, -1])
