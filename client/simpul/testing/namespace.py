@@ -30,6 +30,7 @@ _TOPICS = frozenset({"topic", "to", "dead_letter_topic"})
 _NAMES = frozenset({"resource", "prefix", "tag"})
 _LISTS = frozenset({"resources", "tags", "topics"})
 _ITEMS = frozenset({"operations", "items", "known"})
+_NULL = msgspec.Raw(b"null")
 _KEYS_AT_ONCE = 1000
 _REMOVAL_S = 5.0
 _Fields = dict[str, msgspec.Raw]
@@ -181,7 +182,7 @@ class Namespace:
         a topic. The key of a value is a name.
         """
         for name, value in fields.items():
-            if value == b"null":
+            if value == _NULL:
                 continue
             if name in _TOPICS:
                 fields[name] = _changed(value, str, self._add_topic)
