@@ -2,10 +2,21 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+import json
+from dataclasses import dataclass, replace
 from typing import Any
 
+import msgspec
+
 from simpul import Simpul
+from simpul.api_types import MESSAGE_HEADERS_MAX
+from simpul.queue.publish_options import outgoing
+from simpul.queue.tasks import call_by_name
+from simpul.transport import tracing
+
+_BYTES_MAX = 1024 * 1024
+_DEPTH_MAX = 128
+_HEADERS_BYTES_MAX = 4 * 1024
 
 
 @dataclass(frozen=True)
@@ -21,15 +32,46 @@ class TaskJob:
     priority: int
     headers: dict[str, str]
 
+    def with_context(self, client: Simpul, topic: str) -> TaskJob:
+        """This job with the headers that the `before_publish` hooks and the current trace add."""
+        headers = tracing.message_headers(topic, client._hooks.publish_headers(topic, self.headers))
+        return replace(self, headers=headers or {})
+
     def publish(self, client: Simpul, topic: str, keep: float | None) -> None:
-        client.enqueue(
-            topic,
-            self.task,
-            self.args,
-            self.kwargs,
-            id=self.id,
-            at=self.at,
-            priority=self.priority,
-            keep=keep,
-            headers=self.headers,
-        )
+        self.with_context(client, topic).publish_as_is(client, topic, keep)
+
+    def publish_as_is(self, client: Simpul, topic: str, keep: float | None) -> None:
+        """Runs no hooks, which would see the context of whoever publishes and not that of the caller."""
+        call = call_by_name(self.task, self.args, self.kwargs)
+        message = outgoing(topic, call, id=self.id, at=self.at, priority=self.priority, keep=keep, headers=self.headers)
+        client._send_settings(client.topic(topic))
+        client._publisher(topic).publish(message)
+
+    def require_publishable(self) -> None:
+        """Raises ValueError if the cluster would never accept this job."""
+        if (size := len(self.to_json().encode())) > _BYTES_MAX:
+            raise ValueError(
+                f"The task {self.task} has {size} bytes as JSON, and the limit is {_BYTES_MAX}. "
+                "Store large arguments elsewhere, and pass their ids."
+            )
+        if _depth(vars(self)) > _DEPTH_MAX:
+            raise ValueError(
+                f"The call of {self.task} is nested deeper than {_DEPTH_MAX} levels. Flatten its arguments."
+            )
+        if (
+            not all(isinstance(text, str) for header in self.headers.items() for text in header)
+            or len(self.headers) > MESSAGE_HEADERS_MAX
+            or len(msgspec.json.encode(self.headers)) > _HEADERS_BYTES_MAX
+        ):
+            raise ValueError(
+                f"The task {self.task} may have {MESSAGE_HEADERS_MAX} headers, all strings, of {_HEADERS_BYTES_MAX} "
+                "bytes together. Check what the before_publish hooks add."
+            )
+
+    def to_json(self) -> str:
+        return json.dumps(vars(self), ensure_ascii=False, allow_nan=False, separators=(",", ":"))
+
+
+def _depth(value: object) -> int:
+    children = value.values() if isinstance(value, dict) else value if isinstance(value, (list, tuple)) else None
+    return 0 if children is None else 1 + max(map(_depth, children), default=0)

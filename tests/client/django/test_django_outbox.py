@@ -81,7 +81,7 @@ def worker(project: Path, url: str, *arguments: str) -> Iterator[None]:
 
 
 def test_transactions_relay_and_settings(project: Path, url: str) -> None:
-    assert "Ran 17 tests" in manage(project, "test", "probe.outbox_tests", SIMPUL_URL=url)
+    assert "Ran 21 tests" in manage(project, "test", "probe.outbox_tests", SIMPUL_URL=url)
 
 
 def test_modules_import_without_django_settings(tmp_path: Path) -> None:

@@ -30,7 +30,6 @@ _KEEP_S_MIN = 24 * 60 * 60
 """A relay must see that a job has ended before the cluster forgets it, or it would publish the job again."""
 _DELAY_S_MAX = 365 * 24 * 60 * 60
 """The cluster refuses a longer delay, so such a task waits in its row."""
-_JOB_BYTES_MAX = 1024 * 1024
 _NAME_LENGTH_MAX = 100
 _OUTAGE_PAUSE_S = 10.0
 
@@ -70,15 +69,16 @@ class Outbox:
         """
         if len(queue) > _NAME_LENGTH_MAX or not queue.isprintable():
             raise ValueError(f"The queue {queue!r} needs a name of up to {_NAME_LENGTH_MAX} printable characters.")
-        text = json.dumps(vars(job), ensure_ascii=False, allow_nan=False, separators=(",", ":"))
-        if (size := len(text.encode())) > _JOB_BYTES_MAX:
-            raise ValueError(
-                f"The task {job.task} has {size} bytes as JSON, and the limit is {_JOB_BYTES_MAX}. "
-                "Store large arguments elsewhere, and pass their ids."
-            )
+        job = job.with_context(self.client, self.topic_of(queue))
+        job.require_publishable()
         now, connection = time.time(), connections[self.database]
         self.rows().create(
-            id=job.id, backend=self.backend, queue=queue, job=text, enqueued_at=now, check_at=now + FIRST_CHECK_S
+            id=job.id,
+            backend=self.backend,
+            queue=queue,
+            job=job.to_json(),
+            enqueued_at=now,
+            check_at=now + FIRST_CHECK_S,
         )
         if any(block._from_testcase for block in connection.atomic_blocks):
             import_module("simpul.django.testing").relay_before_drain(self)  # only tests load that module
@@ -104,7 +104,9 @@ class Outbox:
         problem = "the cluster was unavailable a moment ago"
         if time.monotonic() >= _paused_until.get(self.client, 0):
             try:
-                self.publish(queue, job)
+                # Commit hooks also run after savepoint_rollback(), and if PostgreSQL has aborted the transaction.
+                if self.rows().filter(id=job.id).exists():
+                    self.publish(queue, job)
             except Exception as error:
                 problem = f"{type(error).__name__}: {error}"
                 if is_outage(error):
@@ -115,7 +117,7 @@ class Outbox:
 
     def publish(self, queue: str, job: TaskJob) -> None:
         if job.at is None or job.at - time.time() <= _DELAY_S_MAX:
-            job.publish(self.client, self.topic_of(queue), max(self.keep or 0, _KEEP_S_MIN))
+            job.publish_as_is(self.client, self.topic_of(queue), max(self.keep or 0, _KEEP_S_MIN))
 
     def find(self, job_id: str) -> tuple[TaskJob, float] | None:
         """The job of a task that has not ended, and when it was enqueued."""

@@ -1,21 +1,23 @@
 """Run by tests/client/django/test_django_outbox.py, with an outbox in each of the databases `default` and `other`."""
 
+import json
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from datetime import timedelta
 from threading import Barrier, Event
-from unittest import mock
+from unittest import mock, skipUnless
 
 from django.conf import settings
 from django.core import checks
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management import call_command
-from django.db import connections, transaction
+from django.db import DatabaseError, connection, connections, transaction
 from django.test import TestCase, TransactionTestCase, override_settings
 from django.utils import timezone
 from simpul import NoAnswer
 from simpul.django.outbox.models import OutboxTask
 from simpul.django.outbox.relay import relaying, sweep
+from simpul.django.outbox.store import Outbox
 from simpul.django.task_api import exceptions, signals, task_backends
 from simpul.django.tasks import SimpulBackend
 from simpul.django.testing import SimpulMixin
@@ -37,7 +39,11 @@ def without_commit_hooks():
     """Commits as a caller does that dies right afterwards."""
     with transaction.atomic():
         yield
-        connections["default"].run_on_commit.clear()
+        connection.run_on_commit.clear()
+
+
+def before_publish(hook):
+    return mock.patch.object(task_backends["default"].client._hooks, "_before_publish", [hook])
 
 
 def sweep_all():
@@ -86,9 +92,31 @@ class Transactions(OutboxMixin, TransactionTestCase):
             tasks.note.enqueue("kept")
             with rolled_back():
                 tasks.note.enqueue("savepoint")
+            savepoint = transaction.savepoint()
+            tasks.note.enqueue("manual savepoint")
+            transaction.savepoint_rollback(savepoint)
         sweep_all()
         self.assertEqual(self.drained(), ["kept"])
         self.assertRaises(exceptions.TaskResultDoesNotExist, dropped.refresh)
+
+    @skipUnless(connection.vendor == "postgresql", "only PostgreSQL aborts the whole transaction")
+    def test_a_commit_that_postgresql_turns_into_a_rollback_drops_the_task(self):
+        with transaction.atomic():
+            tasks.note.enqueue("aborted")
+            with suppress(DatabaseError), connection.cursor() as cursor:
+                cursor.execute("SELECT 1 / 0")
+        self.assertEqual((OutboxTask.objects.count(), self.drained()), (0, []))
+
+    def test_hooks_run_once_in_the_callers_context_whoever_publishes(self):
+        tenants = []
+        for block in (transaction.atomic, without_commit_hooks):
+            with before_publish(lambda _topic, headers: headers.update(tenant=tenants[-1])):
+                with block():
+                    tenants.append("acme")
+                    result = tasks.note.enqueue(1)
+                    tenants.append("nobody")
+                sweep_all()
+            self.assertEqual(self.simpul.job(TOPIC, result.id).status().headers["tenant"], "acme")
 
     def test_manual_transactions_are_left_to_the_relay(self):
         transaction.set_autocommit(False)
@@ -136,6 +164,18 @@ class Transactions(OutboxMixin, TransactionTestCase):
         sweep_all()
         self.assertEqual((self.drained(), OutboxTask.objects.count()), ([], 0))
 
+    def test_a_job_that_moved_to_a_dead_letter_topic_is_not_published_again(self):
+        topic = task_backends["default"].client.topic(TOPIC)
+        topic.configure(dead_letter_topic="dead")
+        self.addCleanup(topic.configure, dead_letter_topic=None)
+        tasks.fail.enqueue()
+        row = OutboxTask.objects.get()
+        self.simpul.drain(retry=True)
+        row.save()  # as if the task had killed its worker
+        sweep_all()
+        self.assertEqual((len(self.simpul.messages("dead")), OutboxTask.objects.count()), (1, 0))
+        self.assertEqual(self.simpul.messages(TOPIC, "ready"), [])
+
     def test_a_finished_job_is_kept_for_the_relay_even_without_keep(self):
         backend = SimpulBackend("default", {"OPTIONS": {"outbox": True, "keep": None}})
         backend.enqueue(tasks.note, ["once"], {})
@@ -166,16 +206,16 @@ class Transactions(OutboxMixin, TransactionTestCase):
         with without_commit_hooks():
             result = tasks.note.enqueue(1)
         outbox, published = task_backends["default"].outbox, Event()
-        failures, enqueue = [NoAnswer("No node responded.")], outbox.client.enqueue
+        failures, publish = [NoAnswer("No node responded.")], Outbox.publish
 
-        def fail_once(*args, **kwargs):
+        def fail_once(*args):
             if failures:
                 raise failures.pop()
-            enqueue(*args, **kwargs)
+            publish(*args)
             published.set()
 
         with (
-            mock.patch.object(outbox.client, "enqueue", fail_once),
+            mock.patch.object(Outbox, "publish", fail_once),
             self.assertLogs("simpul", "WARNING"),
             relaying(outbox, ["default"]),
         ):
@@ -212,9 +252,18 @@ class InTestCase(OutboxMixin, TestCase):
 
 class Settings(OutboxMixin, TestCase):
     def test_a_task_that_could_never_be_published_is_refused(self):
-        for argument in ("x" * 2**20, float("nan"), "\ud800"):
+        for argument in ("x" * 2**20, float("nan"), "\ud800", json.loads("[" * 127 + "]" * 127)):
             self.assertRaises(ValueError, tasks.note.enqueue, argument)
+        for added in ({"tenant": 7}, {"tenant": "é" * 2048}, dict.fromkeys(map(str, range(32)), "")):
+            with before_publish(lambda _topic, headers, added=added: headers.update(added)):
+                self.assertRaises(ValueError, tasks.note.enqueue, 1)
+        with before_publish(mock.Mock(side_effect=PermissionError)):
+            self.assertRaises(PermissionError, tasks.note.enqueue, 1)
         self.assertEqual(OutboxTask.objects.count(), 0)
+
+    def test_the_most_deeply_nested_argument_is_published(self):
+        result = tasks.note.enqueue(json.loads("[" * 126 + "]" * 126))
+        self.assertEqual(self.drained(), result.args)
 
     def test_the_migration_matches_the_model(self):
         call_command("makemigrations", "simpul_outbox", check=True, dry_run=True, verbosity=0)
