@@ -37,7 +37,7 @@ services:
   redis:
     image: ${SIMPUL_REDIS_IMAGE:-redis:7}
     # What each appendfsync policy can lose: docs/guarantees.md#durability
-    command: redis-server --dir /data --appendonly yes --appendfsync everysec --save "" --maxmemory-policy noeviction --bind 0.0.0.0 --protected-mode no
+    command: redis-server --dir /data --appendonly yes --appendfsync everysec --save "" --maxmemory ${REDIS_MAXMEMORY:-1gb} --maxmemory-policy noeviction --bind 0.0.0.0 --protected-mode no
     healthcheck:
       test: ["CMD", "redis-cli", "ping"]
       interval: 2s

@@ -3,13 +3,14 @@
 #   openssl rand -hex 32 > docker/certs/cluster-secret
 #   chmod a+r docker/certs/n*-key.pem  # nodes run as a user of their own; the folder keeps all others out
 #   docker compose -f docker/docker-compose.yml -f docker/network.yml up -d --wait
+# For another name than simpul.example.org, put it in the certificates and in SIMPUL_HOSTS. Git ignores docker/certs.
 # Then make the first key (docs/operate/secure.md#keys):
 #   docker exec simpul-n1-1 simpul keys create billing --allow queue:publish:orders/
 
 x-settings: &settings
   SIMPUL_ACCESS: keys
   PEERS: https://n1:8001,https://n2:8002,https://n3:8003
-  SIMPUL_HOSTS: ${SIMPUL_HOSTS:?the name by which clients reach this machine}
+  SIMPUL_HOSTS: ${SIMPUL_HOSTS:-simpul.example.org}
   SIMPUL_CLUSTER_SECRET_FILE: /run/secrets/cluster-secret
   SIMPUL_TLS_CERT: /run/secrets/certificate
   SIMPUL_TLS_KEY: /run/secrets/key

@@ -44,3 +44,14 @@ def test_the_manifests_set_only_what_exists() -> None:
 def test_voters_and_learners_run_alike() -> None:
     learner, voter = _nodes()
     assert {**voter, "env": []} == {**learner, "env": []}
+
+
+def test_pod_monitor_scrapes_every_node_in_the_job_of_the_alerts() -> None:
+    monitor = yaml.safe_load((ROOT / "docker/observability/pod-monitor.yaml").read_text())["spec"]
+    (endpoint,) = monitor["podMetricsEndpoints"]
+    pods = [manifest["spec"]["template"] for manifest in _manifests() if "template" in manifest.get("spec", {})]
+    selected = [pod for pod in pods if monitor["selector"]["matchLabels"].items() <= pod["metadata"]["labels"].items()]
+    assert [container for pod in selected for container in pod["spec"]["containers"]] == _nodes()
+    assert {pod["metadata"]["labels"][monitor["jobLabel"]] for pod in selected} == {"simpul"}
+    for node in _nodes():
+        assert {"name": endpoint["port"], "containerPort": 9001} in node["ports"]

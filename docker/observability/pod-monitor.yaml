@@ -1,0 +1,18 @@
+# Scrapes the nodes of docker/kubernetes. It needs the Prometheus Operator, and the Secret `simpul-prometheus`:
+# docs/operate/install.md#kubernetes
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: simpul
+spec:
+  # The alerts expect job="simpul", which is the value of this label of the pods.
+  jobLabel: app
+  selector:
+    matchLabels:
+      app: simpul
+  podMetricsEndpoints:
+    - port: metrics
+      authorization:
+        credentials:
+          name: simpul-prometheus
+          key: key
