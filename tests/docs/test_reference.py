@@ -88,7 +88,7 @@ OTHER_WORDS = {
     "ignore_maxmemory",  # a function of lua/lib/memory.lua
     # variables of the compose file
     "LD_PRELOAD",
-    *("SIMPUL_IMAGE", "SIMPUL_REDIS_IMAGE"),
+    *("REDIS_MAXMEMORY", "SIMPUL_IMAGE", "SIMPUL_REDIS_IMAGE"),
 }
 
 

@@ -1,97 +1,75 @@
-"""The steps for three hosts, typed as they stand, make a cluster that outlives the loss of one.
+"""The commands for three hosts, typed as they stand, make a cluster that survives the loss of one host.
 
-A machine is a network namespace and a copy of this machine's files (an overlay in memory), so nothing here is changed.
+A host is a loopback address and a copy of this machine's files (an overlay in memory), so nothing here is changed.
+SSH, apt, pip and systemd have stand-ins. The files of `simpul init` are installed and started unchanged.
 """
 
 import os
-import re
 import shutil
 import signal
 import subprocess
 import sys
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
 import pytest
 
-from tests.cluster.namespaces import Network, why_not
-from tests.docs.pages import Block, page
+from tests.cluster.namespaces import why_not
+from tests.docs.pages import page
 from tests.harness.support import ROOT
 
 PAGE = page("docs/operate/install.md")
-REASON = why_not()
+STEPS = ("1. Build the package", "2. Write the files", "3. Install the hosts", "4. The first key and job")
+REASON = why_not()  # mounts need the same privileges as namespaces
 if not REASON and (not shutil.which("redis-server") or not Path("/etc/redis/redis.conf").exists()):
     REASON = "the page needs Debian's redis-server"
 if REASON:
     print(f"skipped: {REASON}")
-pytestmark = pytest.mark.skipif(bool(REASON), reason=REASON)
 
-INSTALLED = f"""
-mkdir -p /opt/simpul/bin /run/redis /run/sentinel /etc/chrony/conf.d
-printf '#!/bin/sh\\nexec "{sys.executable}" -m simpul_server.cli "$@"\\n' > /opt/simpul/bin/simpul
-chmod 755 /opt/simpul/bin/simpul
-ln -s /opt/simpul/bin/simpul /usr/local/bin/simpul
-touch /etc/redis/sentinel.conf
-chown redis /etc/redis /etc/redis/sentinel.conf /run/redis /run/sentinel
+PREFIX = "127.0.0.10"
+"""Replaces `10.0.0.` in the page, so the hosts are 127.0.0.101 to 127.0.0.103."""
+
+SYSTEMCTL = """
+[ "$1" = enable ] || exit 0
+shift 2
+for unit; do (
+    setting() { sed -n "s/^$1=//p" /etc/systemd/system/$unit.service; }
+    set -a; for file in $(setting EnvironmentFile); do . $file; done
+    cd /
+    setsid setpriv --reuid $(setting User) --regid $(setting User) --clear-groups $(setting ExecStart) &
+    echo $! >> /run/pids
+) > /run/$unit.log 2>&1 < /dev/null; done
 """
-"""What packages and pip would have done."""
-
-STAND_INS = """
-set -e
-apt-get() { :; }
-sysctl() { :; }
-scp() { :; }
-systemctl() {
-    for unit in "$@"; do case $unit in
-        redis-server) as_redis redis-server /etc/redis/redis.conf --daemonize yes ;;
-        redis-sentinel) as_redis redis-server /etc/redis/sentinel.conf --sentinel --daemonize yes ;;
-        simpul) (
-            set -a; . /etc/simpul/node.env
-            exec setsid $(sed -n s/^ExecStart=//p /etc/systemd/system/simpul.service) > /var/log/simpul.log 2>&1
-        ) & ;;
-    esac; done
+STAND_INS = {
+    "usr/local/sbin/apt-get": "",
+    "usr/local/sbin/sysctl": "",
+    "usr/local/sbin/systemctl": SYSTEMCTL,
+    "usr/local/sbin/python3": f'[ "$2" = venv ] || exec "{sys.executable}" "$@"',
+    "opt/simpul/bin/pip": 'for file; do [ "$file" = install ] || [ "$file" = -c ] || [ -f "$file" ] || exit 1; done',
+    "opt/simpul/bin/simpul": f'exec "{sys.executable}" -m simpul_server.cli "$@"',
 }
-as_redis() { setpriv --reuid redis --regid redis --clear-groups "$@"; }
+WORKSTATION = f"""
+set -e
+simpul() {{ "{sys.executable}" -m simpul_server.cli "$@"; }}
+scp() {{ target=${{@: -1}}; target=${{target#root@}}; cp "${{@:1:$#-1}}" "../${{target%:}}/root/root"; }}
+ssh() {{
+    chroot "../${{1#root@}}/root" env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin \\
+        sh -c "cd /root; ${{*:2}}"
+}}
+eventually() {{ until "$@"; do [ $SECONDS -lt 60 ] || return 1; sleep 0.2; done; }}
 """
-"""systemd does not run here. The node runs as root, for a tester's Python is often where only he can read it."""
 
 
-SCRAPE = """
-curl -sf --cacert /etc/simpul/ca.pem -H "Authorization: Bearer $(cat ~/simpul/prometheus.key)" \\
-    https://10.0.0.2:9001/metrics | grep ^simpul_raft_has_leader
-"""
-
-
-class Machine:
-    def __init__(self, network: Network, number: int, root: Path) -> None:
-        self.network, self.number, self.root = network, number, root
-        self.namespace = network.machines[number]
-
-    def type(self, text: str) -> str:
-        """Run commands of the page as root, in a new shell; every one must succeed. Returns what they print."""
-        known = f"N={self.number + 1}\nPRIMARY={self.network.address(0)}\n"
-        command = ["ip", "netns", "exec", self.namespace, "chroot", str(self.root), "bash"]
-        with (self.root / "run/typed").open("w+") as printed:  # a pipe would stay open for as long as the node runs
-            script = STAND_INS + known + text.replace("10.0.0.", "10.77.0.")
-            done = subprocess.run(
-                command, input=script, text=True, stdout=printed, stderr=subprocess.STDOUT, timeout=60, check=False
-            )
-            printed.seek(0)
-            said = printed.read()
-        assert done.returncode == 0, f"machine {self.number + 1}:\n{text}\n--- ends with {done.returncode}:\n{said}"
-        return said
-
-    def kill(self) -> None:
-        listed = subprocess.run(["ip", "netns", "pids", self.namespace], capture_output=True, text=True, check=True)
-        for pid in map(int, listed.stdout.split()):
-            with suppress(ProcessLookupError):
-                os.kill(pid, signal.SIGKILL)
+def _kill(root: Path) -> None:
+    for pid in (root / "run/pids").read_text().split():
+        with suppress(ProcessLookupError):
+            os.killpg(int(pid), signal.SIGKILL)
+    (root / "run/pids").write_text("")
 
 
 @contextmanager
-def _machine(network: Network, number: int, folder: Path) -> Iterator[Machine]:
+def _host(folder: Path) -> Iterator[Path]:
     folder.mkdir()
     with ExitStack() as undo:
 
@@ -101,73 +79,86 @@ def _machine(network: Network, number: int, folder: Path) -> Iterator[Machine]:
 
         mount("-t", "tmpfs", "tmpfs", folder)
         upper, work, root = (folder / name for name in ("upper", "work", "root"))
-        for one in (upper, work, root):
-            one.mkdir()
+        for path in (upper, work, root):
+            path.mkdir()
         upper.chmod(0o755)
         mount("-t", "overlay", "overlay", "-o", f"lowerdir=/,upperdir={upper},workdir={work}", root)
         mount("-t", "tmpfs", "tmpfs", root / "run")
         mount("--bind", "/dev", root / "dev")
         mount("--bind", "/proc", root / "proc")
-        for needed in {ROOT, Path(sys.prefix), Path(sys.base_prefix)}:
-            if not (root / needed.relative_to("/")).exists():
-                (root / needed.relative_to("/")).mkdir(parents=True)
-                mount("--bind", needed, root / needed.relative_to("/"))
-        machine = Machine(network, number, root)
-        undo.callback(machine.kill)
-        yield machine
+        for needed in sorted({ROOT, Path(sys.prefix), Path(sys.base_prefix)}):
+            inside = root / needed.relative_to("/")
+            if not inside.exists():
+                inside.mkdir(parents=True)
+                mount("--bind", needed, inside)
+            for parent in needed.relative_to("/").parents:  # the user `simpul` must reach this Python
+                if (root / parent).stat().st_dev == root.stat().st_dev:
+                    (root / parent).chmod(0o755)
+        for name in ("etc/chrony/conf.d", "etc/sysctl.d", "opt/simpul/bin"):
+            (root / name).mkdir(parents=True, exist_ok=True)
+        for name, script in STAND_INS.items():
+            (root / name).write_text(f"#!/bin/sh\n{script}\n")
+            (root / name).chmod(0o755)
+        (root / "run/pids").touch()
+        undo.callback(_kill, root)
+        yield root
+        for log in sorted((root / "run").glob("*.log")):
+            print(f"--- {log}\n{log.read_text()[-2000:]}")
 
 
 @pytest.fixture
-def machines(tmp_path: Path) -> Iterator[list[Machine]]:
+def hosts(tmp_path: Path) -> Iterator[list[Path]]:
     with ExitStack() as stack:
-        network = stack.enter_context(Network(3))
-        yield [stack.enter_context(_machine(network, number, tmp_path / str(number))) for number in range(3)]
+        yield [stack.enter_context(_host(tmp_path / f"{PREFIX}{number}")) for number in (1, 2, 3)]
 
 
-def _blocks(heading: str) -> list[Block]:
-    start = PAGE.text.index(f"### {heading}")
-    first = PAGE.text.count("\n", 0, start)
-    last = first + PAGE.text[start + 1 :].partition("\n### ")[0].count("\n")
-    return [block for block in PAGE.blocks if first < block.line <= last + 1 and block.language == "sh"]
+def _commands(step: str) -> str:
+    return PAGE.section(step).split("```")[1].partition("\n")[2]
 
 
-def _carry(machines: list[Machine], block: Block) -> None:
-    """What the lines with scp do."""
-    for files, number in re.findall(r"^scp (.+) root@10\.0\.0\.(\d):simpul/$", block.text, re.MULTILINE):
-        for name in files.split():
-            shutil.copy(machines[0].root / "root/simpul" / name, machines[int(number) - 1].root / "root/simpul")
+def _type(folder: Path, commands: str) -> str:
+    """Runs commands in a new shell of the workstation, and returns their output. Each must succeed."""
+    script = WORKSTATION + commands.replace("10.0.0.", PREFIX)
+    env = {"PATH": os.environ["PATH"], "HOME": str(folder)}
+    done = subprocess.run(["bash", "-c", script], cwd=folder, env=env, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, f"{commands}\n--- exit code {done.returncode}:\n{done.stdout}{done.stderr}"
+    return done.stdout
 
 
-def _on_each(machines: list[Machine], *texts: str) -> None:
-    with ThreadPoolExecutor(len(machines)) as typists:
-        list(typists.map(lambda machine: [machine.type(text) for text in texts], machines))
-
-
-def _until(command: str) -> str:
-    return f"for _ in $(seq 300); do {command.strip()} && exit 0; sleep 0.1; done; exit 1"
+def test_first_job_takes_at_most_15_commands() -> None:
+    assert len("".join(map(_commands, STEPS)).splitlines()) <= 15
 
 
 @pytest.mark.slow
-def test_the_page_makes_a_cluster_that_goes_on_without_the_host_of_the_primary(machines: list[Machine]) -> None:
-    packages, _ = _blocks("1. Packages")
-    make, put = _blocks("2. Certificates and secrets")
-    redis, quorum = _blocks("3. Redis and its sentinels")
-    (node,) = _blocks("4. The node")
-    (keys,) = _blocks("5. The first keys")
+@pytest.mark.timeout(240)
+@pytest.mark.skipif(bool(REASON), reason=REASON)
+def test_cluster_from_init_survives_loss_of_the_primary_host(hosts: list[Path], tmp_path: Path) -> None:
+    (folder := tmp_path / "checkout").mkdir()
+    for name in ("simpul-0-py3-none-any.whl", "constraints.txt"):
+        (folder / name).touch()
+    output = _type(folder, "".join(map(_commands, STEPS[1:])) + "echo $KEY > key")
+    assert "The cluster is ready." in output
+    assert output.endswith('{"order":1}\n')
 
-    _on_each(machines, INSTALLED, packages.text)
-    machines[0].type(make.text)
-    _carry(machines, make)
-    _on_each(machines, put.text, redis.text)
-    _on_each(machines, _until(f". ~/simpul/secrets; {quorum.text.strip()} | grep 'OK 3'"), node.text)
-    assert "it works" in machines[0].type(keys.text + SCRAPE)
-    key = (machines[0].root / "root/simpul/billing.key").read_text().strip()
-    settings = "set -a; . /etc/simpul/node.env; set +a\n"
+    operator = ". simpul-cluster/operator.env\n"
+    curl = "curl -s -o /dev/null -w '%{http_code} ' --cacert simpul-cluster/ca.pem"
+    statuses = f"""
+    {curl} --resolve simpul.example.org:8001:10.0.0.2 https://simpul.example.org:8001/queues
+    {curl} -H "Authorization: Bearer $(simpul keys create metrics --allow cluster:read)" https://10.0.0.2:9001/metrics
+    """
+    assert _type(folder, operator + statuses) == "401 200 "
+    assert "has a node already" in _type(folder, "! ssh root@10.0.0.2 sh n2/install.sh simpul-*.whl 2>&1")
 
-    knows_replicas = quorum.text.strip().replace("ckquorum simpul", "master simpul | grep -A 1 num-slaves | grep 2")
+    client = operator + "export SIMPUL_KEY=$(cat key)\n"
     # Either sentinel may have to choose a replica. One that knows none gives up, and waits a minute for its next try.
-    _on_each(machines[1:], f". ~/simpul/secrets; {_until(knows_replicas)}")
-    machines[0].network.isolate(0)
-    machines[0].kill()
-    publish = f"SIMPUL_KEY={key} SSL_CERT_FILE=/etc/simpul/ca.pem simpul queue publish --url $SELF_URL orders/a 1"
-    machines[1].type(settings + _until(publish))
+    settled = """
+    reports() { ssh root@$1 simpul-redis-cli -p 26379 sentinel master simpul | grep -A 1 $2 | grep -qx 2; }
+    for host in 10.0.0.2 10.0.0.3; do
+        eventually reports $host num-slaves
+        eventually reports $host num-other-sentinels
+    done
+    """
+    _type(folder, client + settled + "simpul queue publish orders/new 2")
+    _kill(hosts[0])
+    _type(folder, client + "eventually simpul queue publish orders/new 3 --id after-failover")
+    assert _type(folder, client + "simpul queue consume orders/new --max 5").split() == ["2", "3"]

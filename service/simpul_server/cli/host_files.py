@@ -1,0 +1,170 @@
+"""The settings and systemd units that `simpul init` writes for each host."""
+
+import secrets
+import shlex
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import NamedTuple
+
+
+class Host(NamedTuple):
+    node_id: str
+    address: str
+
+    @property
+    def url(self) -> str:
+        return f"https://{self.address}:8001"
+
+
+@dataclass(frozen=True, slots=True)
+class Cluster:
+    """What all hosts share. The first host starts as the primary of Redis."""
+
+    hosts: tuple[Host, ...]
+    names: tuple[str, ...]
+    external_redis_url: str | None = field(repr=False)
+    maxmemory: str
+    secret: str = field(default_factory=secrets.token_hex, repr=False)
+    redis_password: str = field(default_factory=secrets.token_hex, repr=False)
+
+    @property
+    def urls(self) -> str:
+        return ",".join(host.url for host in self.hosts)
+
+    @property
+    def redis_url(self) -> str:
+        if self.external_redis_url:
+            return self.external_redis_url
+        sentinels = ",".join(host.address for host in self.hosts)
+        options = f"sentinel_password={self.redis_password}&ssl_ca_certs=/etc/simpul/ca.pem"
+        return f"rediss+sentinel://:{self.redis_password}@{sentinels}/simpul?{options}"
+
+
+def operator_env(cluster: Cluster, ca_file: Path) -> str:
+    return f"""\
+# Source this file to run `simpul` against the cluster. Whoever can read it controls the cluster.
+export SIMPUL_URL={cluster.urls}
+export SIMPUL_CLUSTER_SECRET={cluster.secret}
+export SIMPUL_TLS_NODES_CA={shlex.quote(str(ca_file))}
+export SSL_CERT_FILE="$SIMPUL_TLS_NODES_CA"
+"""
+
+
+def host_files(cluster: Cluster, host: Host) -> dict[str, str]:
+    """The text of each file, by its name."""
+    files = {
+        "node.env": _node_env(cluster, host),
+        "simpul.service": _unit(
+            "Simpul node", "simpul", "simpul", "/opt/simpul/bin/simpul node", "EnvironmentFile=/etc/simpul/node.env"
+        ),
+    }
+    if cluster.external_redis_url:
+        return files
+    # Both servers rewrite their configuration after a failover, so it is in their state directory.
+    redis = "/usr/bin/redis-server /var/lib/simpul-redis/redis.conf"
+    sentinel = "/usr/bin/redis-server /var/lib/simpul-sentinel/sentinel.conf --sentinel"
+    return files | {
+        "redis.conf": _redis_conf(cluster, host),
+        "sentinel.conf": _sentinel_conf(cluster, host),
+        "simpul-redis.service": _unit("Redis for Simpul", "redis", "simpul-redis", redis, "TimeoutStopSec=infinity"),
+        "simpul-sentinel.service": _unit("Redis Sentinel for Simpul", "redis", "simpul-sentinel", sentinel),
+        "simpul-redis-cli": _redis_cli(cluster, host),
+    }
+
+
+def _node_env(cluster: Cluster, host: Host) -> str:
+    # Both systemd and shells read this file. They agree on single quotes, but not on how to escape one.
+    redis_url = cluster.redis_url.replace("'", "%27")
+    return f"""\
+NODE_ID={host.node_id}
+SELF_URL={host.url}
+PEERS={cluster.urls}
+SIMPUL_HOST={host.address}
+SIMPUL_PEER_LISTEN={host.address}:18001
+SIMPUL_HOSTS={",".join(cluster.names)}
+METRICS_PORT=9001
+SIMPUL_DATA=/var/lib/simpul
+SIMPUL_ACCESS=keys
+SIMPUL_CLUSTER_SECRET={cluster.secret}
+SIMPUL_TLS_CERT=/etc/simpul/node.pem
+SIMPUL_TLS_KEY=/etc/simpul/node-key.pem
+SIMPUL_TLS_NODES_CA=/etc/simpul/ca.pem
+REDIS_URL='{redis_url}'
+"""
+
+
+def _listener(cluster: Cluster, host: Host, port: int) -> str:
+    return f"""\
+bind {host.address}
+port 0
+tls-port {port}
+tls-replication yes
+tls-auth-clients no
+tls-cert-file /etc/simpul/node.pem
+tls-key-file /etc/simpul/redis-key.pem
+tls-ca-cert-file /etc/simpul/ca.pem
+requirepass {cluster.redis_password}"""
+
+
+def _redis_conf(cluster: Cluster, host: Host) -> str:
+    primary = cluster.hosts[0]
+    role = "" if host == primary else f"replicaof {primary.address} 6379\n"
+    return f"""\
+{_listener(cluster, host, 6379)}
+masterauth {cluster.redis_password}
+replica-announce-ip {host.address}
+dir /var/lib/simpul-redis
+appendonly yes
+maxmemory {cluster.maxmemory}
+maxmemory-policy noeviction
+min-replicas-to-write 1
+min-replicas-max-lag 5
+{role}"""
+
+
+def _sentinel_conf(cluster: Cluster, host: Host) -> str:
+    return f"""\
+{_listener(cluster, host, 26379)}
+dir /var/lib/simpul-sentinel
+sentinel announce-ip {host.address}
+sentinel monitor simpul {cluster.hosts[0].address} 6379 {len(cluster.hosts) // 2 + 1}
+sentinel auth-pass simpul {cluster.redis_password}
+sentinel down-after-milliseconds simpul 5000
+sentinel failover-timeout simpul 30000
+"""
+
+
+def _redis_cli(cluster: Cluster, host: Host) -> str:
+    return f"""\
+#!/bin/sh
+# redis-cli for the Redis of this host. With -p 26379, for its sentinel.
+export REDISCLI_AUTH={cluster.redis_password}
+exec redis-cli --tls --cacert /etc/simpul/ca.pem -h {host.address} "$@"
+"""
+
+
+def _unit(description: str, user: str, state_directory: str, command: str, *settings: str) -> str:
+    service = "\n".join([f"User={user}", f"ExecStart={command}", *settings])
+    return f"""\
+[Unit]
+Description={description}
+Wants=network-online.target
+After=network-online.target
+StartLimitIntervalSec=0
+
+[Service]
+{service}
+Restart=always
+RestartSec=2
+LimitNOFILE=65536
+UMask=0077
+NoNewPrivileges=yes
+PrivateDevices=yes
+PrivateTmp=yes
+ProtectHome=yes
+ProtectSystem=strict
+ReadWritePaths=/var/lib/{state_directory}
+
+[Install]
+WantedBy=multi-user.target
+"""

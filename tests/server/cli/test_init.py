@@ -1,0 +1,72 @@
+"""`simpul init` writes private files, and refuses bad input. tests/docs/test_three_hosts.py starts the files."""
+
+import subprocess
+from pathlib import Path
+
+import pytest
+from click.testing import CliRunner, Result
+from simpul.cli.main import cli
+
+from simpul_server.settings.redis_url import parse
+
+HOSTS = ("127.0.0.1", "127.0.0.2", "127.0.0.3")
+
+
+def _init(out: Path, *arguments: str) -> Result:
+    return CliRunner().invoke(cli, ["init", *arguments, "--out", str(out)], catch_exceptions=False)
+
+
+def _contents(folder: Path) -> dict[Path, bytes]:
+    return {path: path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+
+
+def test_init_makes_secrets_readable_by_their_owner_only(tmp_path: Path) -> None:
+    out = tmp_path / "cluster"
+    assert _init(out, *HOSTS).exit_code == 0
+    assert {path.name for path in [out, *out.rglob("*")] if path.stat().st_mode & 0o077} <= {"ca.pem", "node.pem"}
+    assert list(out.rglob("ca-key.pem")) == [out / "ca-key.pem"]
+
+
+def test_init_never_overwrites_a_folder(tmp_path: Path) -> None:
+    _init(out := tmp_path / "cluster", *HOSTS)
+    before = _contents(out)
+    result = _init(out, *HOSTS)
+    assert (result.exit_code, _contents(out)) == (1, before)
+    assert "Choose a new folder with --out" in result.output
+
+
+def test_init_with_redis_url_leaves_redis_out_and_keeps_the_password_intact(tmp_path: Path) -> None:
+    (tmp_path / "url").write_text("rediss://:a'b$HOME`id`\"@127.0.0.9:6379/0\n")
+    out = tmp_path / "cluster"
+    assert _init(out, *HOSTS, "--redis-url", f"@{tmp_path}/url").exit_code == 0
+    names = {path.name for path in (out / "n2").iterdir()}
+    assert names == {"ca.pem", "node.pem", "node-key.pem", "node.env", "simpul.service", "install.sh"}
+    assert "redis" not in (out / "n2/install.sh").read_text()
+    script = 'sh -n install.sh && . ./node.env && printf %s "$REDIS_URL"'
+    url = subprocess.check_output(["sh", "-c", script], cwd=out / "n2", text=True)
+    assert parse(url).login.now() == parse(f"@{tmp_path}/url").login.now()
+
+
+def test_five_hosts_need_three_sentinels_for_a_failover(tmp_path: Path) -> None:
+    _init(out := tmp_path / "cluster", *HOSTS, "127.0.0.4", "127.0.0.5")
+    assert "sentinel monitor simpul 127.0.0.1 6379 3\n" in (out / "n5/sentinel.conf").read_text()
+
+
+@pytest.mark.parametrize(
+    ("arguments", "message"),
+    [
+        (HOSTS[:2], "3 or 5 hosts"),
+        ((*HOSTS[:2], HOSTS[0]), "given twice"),
+        ((*HOSTS[:2], "localhost"), "not an IPv4 address"),
+        ((*HOSTS, "--name", "https://simpul.example.org"), "not a host name"),
+        ((*HOSTS, "--name", "a\nB=c"), "not a host name"),
+        ((*HOSTS, "--maxmemory", "2"), "not a size"),
+        ((*HOSTS, "--redis-url", "redis://:secret@127.0.0.9"), "@FILE"),
+        ((*HOSTS, "--redis-url", "http://127.0.0.9"), "--redis-url cannot be used"),
+        ((*HOSTS, "--redis-url", ""), "--redis-url cannot be used"),
+    ],
+)
+def test_init_refuses_bad_input_and_writes_nothing(tmp_path: Path, arguments: tuple[str, ...], message: str) -> None:
+    result = _init(tmp_path / "cluster", *arguments)
+    assert (result.exit_code, list(tmp_path.iterdir())) == (2, [])
+    assert message in result.output
