@@ -38,13 +38,15 @@ def _texts(json: bytes) -> int:
 
 
 def _only_payloads(kinds: tuple[types.Type, ...]) -> type[msgspec.Struct]:
-    """A type for the same JSON objects that has only payloads, and lists of objects with payloads."""
+    """A type for the same JSON objects that has only payloads, and objects and lists of objects with payloads."""
     fields: dict[str, Any] = {}
     for kind in kinds:
         for field in kind.fields if isinstance(kind, types.StructType) else ():
             for member in alternatives(field.type):
                 if isinstance(member, types.RawType):
                     fields[field.encode_name] = Raw | UnsetType
+                elif isinstance(member, types.StructType):
+                    fields[field.encode_name] = _only_payloads((member,)) | UnsetType | None
                 elif isinstance(member, types.ListType) and (items := _structs(member.item_type)):
                     fields[field.encode_name] = (
                         _list_of(_only_payloads(items), member.max_length or 0) | UnsetType | None
