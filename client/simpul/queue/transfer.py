@@ -6,8 +6,9 @@
     schedule        as GET /schedules shows it
     end             the number of messages; without this line the file is cut off
 
-Format 2 adds the `journal` of durable jobs. An export is a stream, so it begins in format 1, and a second line with
-`simpul_export` raises the format before the first such job. A file without them stays readable for earlier releases.
+Format 2 adds the `journal` of durable jobs and the `coalesce` of schedules. An export is a stream, so it may begin in
+format 1, and a second line with `simpul_export` raises the format before the first such job. A file without them stays
+readable for earlier releases.
 
 A payload with line breaks has spaces in their place, and `exact` has the whole line as it would be with them.
 """
@@ -33,7 +34,7 @@ from simpul.transport.call import Steps, call
 from simpul.transport.request_id import new_request_id
 
 FORMAT = 1
-FORMAT_WITH_JOURNALS = 2
+LATEST_FORMAT = 2
 _JOURNAL_WEIGHT = 8
 """A request may have only so many names and texts, and a journal has many for its size."""
 _MESSAGES_MAX = 100
@@ -94,7 +95,7 @@ class Exported:
     was_paused: bool = True
     """Whether publishing and all deliveries were paused. If not, messages that moved meanwhile may be missing."""
     format: int = FORMAT
-    """2 if there were durable jobs, which releases before 0.5.0 cannot import. Otherwise 1."""
+    """2 with durable jobs or coalescing schedules, which releases before 0.5.0 cannot import. Otherwise 1."""
 
 
 @dataclass
@@ -144,7 +145,9 @@ def exporting(topic: Source, file: IO[bytes], progress: Progress | None) -> Step
         raise TopicUnknown(detail, "Check its name.", {"topic": topic.name})
     summary = Exported(subscriptions=len(topic_state["subscriptions"]), schedules=len(planned))
     summary.was_paused = topic_state["settings"]["paused_in"]
-    file.write(_line(simpul_export=FORMAT, topic=topic.name))
+    if any(schedule.coalesce for schedule in planned):
+        summary.format = LATEST_FORMAT
+    file.write(_line(simpul_export=summary.format, topic=topic.name))
     for subscription in (None, *topic_state["subscriptions"]):
         place = _QueueName(topic.name, subscription)
         state = topic_state if subscription is None else (yield from _state_of(place))
@@ -174,8 +177,8 @@ def _export_queue(
             if not cursor:
                 file.write(_line(queue=_Queue(place.subscription, settings, page.idle_ms)))
             for message in page.messages:
-                if message.journal is not None and summary.format < FORMAT_WITH_JOURNALS:
-                    summary.format = FORMAT_WITH_JOURNALS
+                if message.journal is not None and summary.format < LATEST_FORMAT:
+                    summary.format = LATEST_FORMAT
                     file.write(_line(simpul_export=summary.format))
                 is_new = message.state == "delayed" and message.delivered_ms is None
                 (waiting if message.state == "waiting" else delayed if is_new else file).write(_line(message=message))
@@ -221,9 +224,9 @@ def _check_format(number: int, text: str) -> None:
         raise ValueError(
             f"line {number} is not the beginning of an export. To publish lines of data, use `simpul queue publish`"
         ) from None
-    if version not in (FORMAT, FORMAT_WITH_JOURNALS):
+    if version not in (FORMAT, LATEST_FORMAT):
         raise ValueError(
-            f"line {number}: the file has format {version}, and this release reads up to {FORMAT_WITH_JOURNALS}. "
+            f"line {number}: the file has format {version}, and this release reads up to {LATEST_FORMAT}. "
             "Use a newer one"
         )
 

@@ -1,6 +1,7 @@
 """Coalescing through the blocking and the async client."""
 
 import asyncio
+import io
 from collections.abc import Callable
 
 import pytest
@@ -46,3 +47,14 @@ def test_schedule_coalesces_its_messages(sp: Simpul, name: Name) -> None:
     topic.schedule("sync", 1, every=3600, paused=True, coalesce=True)
     assert topic.run_schedule("sync") == topic.run_schedule("sync")
     topic.unschedule("sync")
+
+
+def test_export_with_a_coalescing_schedule_has_a_format_that_older_clients_refuse(sp: Simpul, name: Name) -> None:
+    source, copy, file = sp.topic(name()), sp.topic(name()), io.BytesIO()
+    source.schedule("sync", 1, every=3600, paused=True, coalesce=True)
+    assert source.export_to(file).format == 2
+    file.seek(0)
+    copy.import_from(file)
+    assert copy.run_schedule("sync") == copy.run_schedule("sync")
+    for topic in (source, copy):
+        topic.unschedule("sync")
