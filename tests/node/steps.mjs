@@ -26,3 +26,29 @@ test("a durable job skips stored steps, and its suspension passes catch and uses
   assert.deepEqual(await job.result(), ["1970-01-01T00:00:00.000Z", true, "signal_timeout", { by: "ops" }, 1]);
   assert.deepEqual(events, ["charge"]);
 });
+
+test("a run that could not store a step begins no other", async (t) => {
+  const sp = new Simpul({ timeoutMs: 60_000 });
+  t.after(() => sp.close());
+  const events = [];
+  const tasks = sp.tasks("replaced");
+  const job = await tasks.enqueue("fulfil", [], { keepMs: 600_000 });
+  let endFirstRun;
+  const firstRun = new Promise((resolve) => (endFirstRun = resolve));
+  tasks.worker({
+    async fulfil() {
+      const { step, attempt, receipt } = currentJob();
+      const charge = async () => {
+        events.push("charge");
+        // As if the visibility timeout had passed.
+        if (attempt === 1) await sp.call("/queue/nack", { topic: "replaced", receipt });
+      };
+      if (attempt > 1) await firstRun;
+      await step("charge", charge)
+        .catch(() => step("refund", () => events.push("refund")))
+        .finally(endFirstRun);
+    },
+  });
+  await job.result();
+  assert.deepEqual(events, ["charge", "charge"]);
+});

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Awaitable, Callable, Coroutine, Iterator
 from contextlib import contextmanager
-from typing import Any, Literal
+from typing import Any, Literal, Self, get_args, get_origin
 
 import msgspec
 
@@ -13,6 +13,7 @@ from simpul import api_types
 from simpul.api_types import DELAY_S_MAX, STEP_BYTES_MAX, STEPS_MAX, Step, StepRequest, StepsRequest, SuspendRequest
 from simpul.common.payload import decode, encode
 from simpul.common.seconds import to_ms
+from simpul.error import SimpulError
 from simpul.errors import FieldInvalid, JournalFull
 from simpul.queue.failure import Reject
 from simpul.queue.message import Delivered
@@ -46,13 +47,15 @@ class Journal:
         self._steps: dict[str, Step] = {}
         self._signals: dict[str, msgspec.Raw] = {}
         self._is_loaded = False
-        self._is_suspended = False
+        self._stopped_by: BaseException | None = None
+        """Why this run may begin no other step: it is suspended, or a step could not be stored. Otherwise a handler
+        would take that for a failure of the step, and undo its work while another worker continues the job."""
         self._used_names: set[str] = set()
 
     def begin(self, name: str, kind: str) -> Steps[Step | None]:
         """Reserves a name for this run, and returns its stored step."""
-        if self._is_suspended:  # a `finally` block, or a handler that caught it
-            raise Suspended
+        if self._stopped_by is not None:
+            raise self._stopped_by
         _require_name(name)
         if not self._is_loaded:
             stored = msgspec.json.decode((yield call(StepsRequest(**self._delivery))).body, type=api_types.Journal)
@@ -87,11 +90,8 @@ class Journal:
             raise Reject(f"{problem}: {error}") from None
         if len(raw) > STEP_BYTES_MAX:
             raise Reject(f"{problem}: it has {len(raw)} bytes, and the limit is {STEP_BYTES_MAX}")
-        try:
-            reply = yield call(StepRequest(name=name, result=msgspec.Raw(raw), **self._delivery))
-        except (FieldInvalid, JournalFull) as error:
-            raise Reject(f"{problem}: {error.detail}") from error
-        step = self._steps[name] = msgspec.json.decode(reply.body, type=Step)
+        body = yield from self._write(StepRequest(name=name, result=msgspec.Raw(raw), **self._delivery), problem)
+        step = self._steps[name] = msgspec.json.decode(body, type=Step)
         return step
 
     def pause(self, name: str, kind: Literal["sleep", "wait"], seconds: float | None) -> Steps[Any]:
@@ -108,17 +108,26 @@ class Journal:
         request = SuspendRequest(
             name=name, kind=kind, duration_ms=duration_ms, request_id=new_request_id(), **self._delivery
         )
-        try:
-            response = msgspec.json.decode((yield call(request)).body, type=api_types.Suspension)
-        except JournalFull as error:
-            raise Reject(f"{kind} {name} cannot be stored: {error.detail}") from error
+        body = yield from self._write(request, f"{kind} {name} cannot be stored")
+        response = msgspec.json.decode(body, type=api_types.Suspension)
         if response.suspended:
-            self._is_suspended = self._message.is_settled = True
-            raise Suspended
+            self._stopped_by, self._message.is_settled = Suspended(), True
+            raise self._stopped_by
         if response.data is not msgspec.UNSET:
             self._signals[name] = response.data
         self._steps[name] = response.step
         return response.step
+
+    def _write(self, request: StepRequest | SuspendRequest, problem: str) -> Steps[bytes]:
+        try:
+            return (yield call(request)).body
+        except (FieldInvalid, JournalFull) as error:
+            raise Reject(f"{problem}: {error.detail}") from error
+        except SimpulError as error:
+            if self._stopped_by is not None:  # a concurrent step has ended the delivery
+                raise self._stopped_by from None
+            self._stopped_by = error
+            raise
 
 
 def result_of(step: Step, function: Callable[..., Any]) -> Any:
@@ -133,9 +142,15 @@ def _return_type(function: Callable[..., Any]) -> Any:
     if isinstance(function, type):
         return function
     try:
-        return TaskFunction(function, "", None).result_type
+        kind = TaskFunction(function, "", None).result_type
     except ValueError:  # a built-in function without a signature
         return None
+    if (get_origin(kind) or kind) in (Awaitable, Coroutine):
+        kind = (get_args(kind) or (None,))[-1]
+    if kind is Self:
+        owner = getattr(function, "__self__", None)
+        return owner if owner is None or isinstance(owner, type) else type(owner)
+    return kind
 
 
 def _require_name(name: object) -> None:

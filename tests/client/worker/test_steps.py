@@ -2,14 +2,15 @@
 
 import asyncio
 import io
-from collections.abc import Callable, Iterator
+from collections.abc import Awaitable, Callable, Coroutine, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Self, cast
 
 import pytest
 from simpul import AsyncSimpul, JobFailed, Retry, RunningJob, Simpul, current_job
 from simpul.api_types import STEP_BYTES_MAX
+from simpul.errors import ReceiptExpired
 from simpul.testing import SimpulFixture
 
 
@@ -113,3 +114,63 @@ async def test_async_job_is_suspended_inside_a_task_group(
     job.signal("approved", "yes")
     sp.drain()
     assert (job.result(0), calls, job.status().attempts) == ([7, "yes"], [1], 1)
+
+
+def test_run_that_could_not_store_a_step_begins_no_other(sp: SimpulFixture, name: Callable[[], str]) -> None:
+    topic, events = sp.topic(name()), list[str]()
+
+    def charge() -> None:
+        events.append("charge")
+        if len(events) == 1:
+            cast(Any, current_job().message).nack(0)  # as if the visibility timeout had passed
+
+    @sp.task(topic, keep=60)
+    def fulfil() -> None:
+        try:
+            current_job().step("charge", charge)
+        except Exception:
+            current_job().step("refund", events.append, "refund")
+
+    job = fulfil.enqueue()
+    with pytest.raises(ReceiptExpired):
+        sp.drain()
+    sp.drain()
+    assert (events, job.status().steps) == (["charge", "charge"], {"charge": "done"})
+
+
+@dataclass
+class Order:
+    id: int
+
+    def following(self) -> Self:
+        return type(self)(self.id + 1)
+
+    @classmethod
+    def first(cls) -> Self:
+        return cls(1)
+
+    def charge(self) -> Awaitable[Payment]:
+        return asyncio.sleep(0, Payment(self.id))
+
+    def refund(self) -> Coroutine[Any, Any, Payment]:
+        return asyncio.sleep(0, Payment(-self.id))
+
+
+def test_step_result_has_the_type_that_self_or_an_awaitable_stands_for(
+    sp: SimpulFixture, name: Callable[[], str]
+) -> None:
+    results = list[Any]()
+
+    async def charge_and_refund(order: Order) -> None:
+        results.append(await current_job().astep("charge", order.charge))
+        results.append(await current_job().astep("refund", order.refund))
+
+    @sp.task(name())
+    def fulfil() -> None:
+        order = current_job().step("following", current_job().step("first", Order.first).following)
+        results.append(order)
+        asyncio.run(charge_and_refund(order))
+
+    fulfil.enqueue()
+    sp.drain()
+    assert results == [Order(2), Payment(2), Payment(-2)]

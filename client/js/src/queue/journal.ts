@@ -34,6 +34,11 @@ export class Journal {
   private readonly signals = new Map<string, unknown>();
   private readonly usedNames = new Set<string>();
   private loading: Promise<void> | undefined;
+  /**
+   * Why a step could not be stored. This run then begins no other: a handler would take the error for a failure of the
+   * step, and undo its work while another worker continues the job.
+   */
+  private failure: unknown;
 
   constructor(
     private readonly channel: Channel,
@@ -71,6 +76,7 @@ export class Journal {
     await (this.loading ??= this.load());
     if (this.delivery.isSuspended) return never();
     if (this.delivery.interruption) throw this.delivery.interruption;
+    if (this.failure) throw this.failure;
     if (this.usedNames.has(name)) {
       throw new Error(`The step "${name}" is used twice in this job. In a loop, add the item's id to the name.`);
     }
@@ -104,17 +110,14 @@ export class Journal {
       this.usedNames.delete(name); // it may be tried again in the same run
       throw error;
     }
-    const problem = (error: unknown) => new Reject(`result of step ${name} cannot be stored: ${errorSummary(error)}`);
+    const problem = `result of step ${name} cannot be stored`;
     let members = `"receipt":${JSON.stringify(this.receipt)},"name":${JSON.stringify(name)},"result":`;
     try {
       members += toJson(result ?? null, this.channel.log, `The result of a step of ${this.delivery.message.task}`);
     } catch (error) {
-      throw problem(error);
+      throw new Reject(`${problem}: ${errorSummary(error)}`);
     }
-    const step = await this.channel.postMembers("/queue/step", members).catch((error: unknown) => {
-      if (this.delivery.isSuspended) return never();
-      throw FINAL_REFUSALS.includes(asSimpulError(error).code) ? problem(error) : error;
-    });
+    const step = await this.write(this.channel.postMembers("/queue/step", members), problem);
     this.steps.set(name, step);
     return step;
   }
@@ -123,11 +126,8 @@ export class Journal {
     const stored = await this.begin(name, kind);
     if (stored && stored.state !== "sleeping" && stored.state !== "waiting") return stored;
     const request = { receipt: this.receipt, name, kind, duration_ms, request_id: newRequestId() };
-    const { suspended, step, data } = await this.channel.post("/queue/suspend", request).catch((error: unknown) => {
-      if (this.delivery.isSuspended) return never();
-      const isFinal = FINAL_REFUSALS.includes(asSimpulError(error).code);
-      throw isFinal ? new Reject(`${kind} ${name} cannot be stored: ${errorSummary(error)}`) : error;
-    });
+    const problem = `${kind} ${name} cannot be stored`;
+    const { suspended, step, data } = await this.write(this.channel.post("/queue/suspend", request), problem);
     if (suspended) {
       this.delivery.suspend();
       return never();
@@ -135,6 +135,17 @@ export class Journal {
     this.steps.set(name, step);
     if (step.state === "received") this.signals.set(name, data);
     return step;
+  }
+
+  private async write<Reply>(request: Promise<Reply>, problem: string): Promise<Reply> {
+    try {
+      return await request;
+    } catch (error) {
+      if (this.delivery.isSuspended) return never();
+      if (FINAL_REFUSALS.includes(asSimpulError(error).code)) throw new Reject(`${problem}: ${errorSummary(error)}`);
+      this.failure = error;
+      throw error;
+    }
   }
 }
 
