@@ -38,7 +38,7 @@ export class Journal {
    * Why a step could not be stored. This run then begins no other: a handler would take the error for a failure of the
    * step, and undo its work while another worker continues the job.
    */
-  private failure: unknown;
+  private failure: SimpulError | undefined;
 
   constructor(
     private readonly channel: Channel,
@@ -142,9 +142,10 @@ export class Journal {
       return await request;
     } catch (error) {
       if (this.delivery.isSuspended) return never();
-      if (FINAL_REFUSALS.includes(asSimpulError(error).code)) throw new Reject(`${problem}: ${errorSummary(error)}`);
-      this.failure = error;
-      throw error;
+      const failure = asSimpulError(error);
+      if (FINAL_REFUSALS.includes(failure.code)) throw new Reject(`${problem}: ${errorSummary(error)}`);
+      this.failure = failure;
+      throw failure;
     }
   }
 }
