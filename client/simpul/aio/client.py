@@ -26,10 +26,11 @@ from simpul.errors import KeyAbsent
 from simpul.lock.hold import LockOptions  # async only
 from simpul.queue import topic_admin
 from simpul.queue.jobs import require_topic_name
-from simpul.queue.publish_options import JobOptions, checked
+from simpul.queue.publish_options import JobOptions, checked, outgoing
 from simpul.queue.tasks import TaskCall, call_by_name
 from simpul.queue.topic_admin import ListedTopic, ListedWorker, TopicOrder
 from simpul.queue.topic_settings import TopicSettings
+from simpul.transport import tracing
 
 
 @explains_arguments
@@ -237,10 +238,27 @@ class AsyncSimpul(AsyncBaseClient):
         task: str,
         args: Sequence[Any] = (),
         kwargs: Mapping[str, Any] | None = None,
+        *,
+        run_hooks: bool = True,
         **options: Unpack[JobOptions],
     ) -> AsyncJob[Any]:
-        """Add a job for a task by its name, without importing its function. `options` are those of JobOptions."""
-        return await enqueue(self._topic_of(topic), call_by_name(task, args, kwargs), checked(options), None)
+        """Add a job for a task by its name, without importing its function. `options` are those of JobOptions.
+
+        `run_hooks=False` skips the `before_publish` hooks, for `headers` that come from `headers_for`.
+        """
+        target, call = self._topic_of(topic), call_by_name(task, args, kwargs)
+        if run_hooks:
+            return await enqueue(target, call, checked(options), None)
+        message = outgoing(target.name, call, **options)
+        await self._send_settings(target)
+        published = await self._publisher(target.name).publish(message)
+        return AsyncJob(target, published.id, None, is_duplicate=published.duplicate)
+
+    def headers_for(self, topic: str, headers: Mapping[str, str] | None = None) -> dict[str, str]:
+        """`headers` with what the `before_publish` hooks and the current trace add. Store them with a job that is
+        enqueued later, outside the caller's context. This sends nothing.
+        """
+        return tracing.message_headers(topic, self._hooks.publish_headers(topic, headers)) or {}
 
     @overload
     def job(self, topic: str | AsyncTopic[Any], id: str, type: type[Result]) -> AsyncJob[Result]: ...

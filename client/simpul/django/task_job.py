@@ -3,19 +3,16 @@
 from __future__ import annotations
 
 import json
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from typing import Any
 
 import msgspec
 
 from simpul import Simpul
-from simpul.api_types import MESSAGE_HEADERS_MAX
-from simpul.queue.publish_options import outgoing
-from simpul.queue.tasks import call_by_name
-from simpul.transport import tracing
 
 _BYTES_MAX = 1024 * 1024
 _DEPTH_MAX = 128
+_HEADERS_MAX = 32
 _HEADERS_BYTES_MAX = 4 * 1024
 
 
@@ -32,20 +29,19 @@ class TaskJob:
     priority: int
     headers: dict[str, str]
 
-    def with_context(self, client: Simpul, topic: str) -> TaskJob:
-        """This job with the headers that the `before_publish` hooks and the current trace add."""
-        headers = tracing.message_headers(topic, client._hooks.publish_headers(topic, self.headers))
-        return replace(self, headers=headers or {})
-
-    def publish(self, client: Simpul, topic: str, keep: float | None) -> None:
-        self.with_context(client, topic).publish_as_is(client, topic, keep)
-
-    def publish_as_is(self, client: Simpul, topic: str, keep: float | None) -> None:
-        """Runs no hooks, which would see the context of whoever publishes and not that of the caller."""
-        call = call_by_name(self.task, self.args, self.kwargs)
-        message = outgoing(topic, call, id=self.id, at=self.at, priority=self.priority, keep=keep, headers=self.headers)
-        client._send_settings(client.topic(topic))
-        client._publisher(topic).publish(message)
+    def publish(self, client: Simpul, topic: str, keep: float | None, *, run_hooks: bool = True) -> None:
+        client.enqueue(
+            topic,
+            self.task,
+            self.args,
+            self.kwargs,
+            run_hooks=run_hooks,
+            id=self.id,
+            at=self.at,
+            priority=self.priority,
+            keep=keep,
+            headers=self.headers,
+        )
 
     def require_publishable(self) -> None:
         """Raises ValueError if the cluster would never accept this job."""
@@ -60,11 +56,11 @@ class TaskJob:
             )
         if (
             not all(isinstance(text, str) for header in self.headers.items() for text in header)
-            or len(self.headers) > MESSAGE_HEADERS_MAX
+            or len(self.headers) > _HEADERS_MAX
             or len(msgspec.json.encode(self.headers)) > _HEADERS_BYTES_MAX
         ):
             raise ValueError(
-                f"The task {self.task} may have {MESSAGE_HEADERS_MAX} headers, all strings, of {_HEADERS_BYTES_MAX} "
+                f"The task {self.task} may have {_HEADERS_MAX} headers, all strings, of {_HEADERS_BYTES_MAX} "
                 "bytes together. Check what the before_publish hooks add."
             )
 

@@ -10,7 +10,7 @@ import json
 import logging
 import time
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from importlib import import_module
 from typing import Any
@@ -69,7 +69,8 @@ class Outbox:
         """
         if len(queue) > _NAME_LENGTH_MAX or not queue.isprintable():
             raise ValueError(f"The queue {queue!r} needs a name of up to {_NAME_LENGTH_MAX} printable characters.")
-        job = job.with_context(self.client, self.topic_of(queue))
+        # The hooks run now: at the commit and in a relay, the caller's context is gone.
+        job = replace(job, headers=self.client.headers_for(self.topic_of(queue), job.headers))
         job.require_publishable()
         now, connection = time.time(), connections[self.database]
         self.rows().create(
@@ -117,7 +118,7 @@ class Outbox:
 
     def publish(self, queue: str, job: TaskJob) -> None:
         if job.at is None or job.at - time.time() <= _DELAY_S_MAX:
-            job.publish_as_is(self.client, self.topic_of(queue), max(self.keep or 0, _KEEP_S_MIN))
+            job.publish(self.client, self.topic_of(queue), max(self.keep or 0, _KEEP_S_MIN), run_hooks=False)
 
     def find(self, job_id: str) -> tuple[TaskJob, float] | None:
         """The job of a task that has not ended, and when it was enqueued."""
