@@ -9144,6 +9144,7 @@ paths:
                     forced_releases: []
                     applied_index: 42
                     warnings: []
+                    early_warnings: []
         '400':
           description: 'Refused: `request_malformed`.'
           content:
@@ -17334,6 +17335,12 @@ components:
           items:
             type: string
           description: Settings that may lead to a loss of data or locks.
+        early_warnings:
+          type: array
+          items:
+            $ref: '#/components/schemas/EarlyWarning'
+          description: 'Conditions that may lead to an outage: memory, no failover, a slow replica, or a backlog without a
+            worker.'
       required:
       - wrong
       - data_losses
@@ -17351,6 +17358,7 @@ components:
       - forced_releases
       - applied_index
       - warnings
+      - early_warnings
     ClusterFault:
       type: object
       description: A fault that currently keeps the cluster from working.
@@ -17574,6 +17582,27 @@ components:
       - resource
       - reason
       - holds
+    EarlyWarning:
+      type: object
+      description: A condition that may lead to an outage.
+      properties:
+        kind:
+          $ref: '#/components/schemas/WarningKind'
+          description: What the warning is about.
+        detail:
+          type: string
+          description: What was found.
+        action:
+          type: string
+          description: What to do.
+        page:
+          type: string
+          description: Path of a page with more information. Each node serves it.
+      required:
+      - kind
+      - detail
+      - action
+      - page
     Emptied:
       type: object
       description: The last time at which Redis, or a part of it, was found empty. A rollback to older data does not count.
@@ -18276,6 +18305,14 @@ components:
       - late
       - stored
       description: Whether a signal was stored, or why not.
+    WarningKind:
+      type: string
+      enum:
+      - memory
+      - no_failover
+      - no_worker
+      - slow_replica
+      description: What an early warning is about.
     RaftRole:
       type: string
       enum:

@@ -22,6 +22,27 @@ groups:
         annotations:
           summary: "Redis may evict any key (maxmemory-policy allkeys-*): mutual exclusion is not guaranteed"
           page: docs/operate/runbook.md#simpulredisevictslocks
+      - alert: SimpulRedisMemoryHigh
+        expr: max(simpul_store_warning{kind="memory"}) > 0
+        for: 1m
+        labels: { severity: page }
+        annotations:
+          summary: "Data that cannot be evicted nearly fills Redis: publishes will be refused"
+          page: docs/operate/runbook.md#simpulredismemoryhigh
+      - alert: SimpulNoFailover
+        expr: max(simpul_store_warning{kind="no_failover"}) > 0
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "Redis lacks the sentinels or replicas to survive the loss of its primary"
+          page: docs/operate/runbook.md#simpulnofailover
+      - alert: SimpulReplicaSlow
+        expr: max(avg_over_time(simpul_store_warning{kind="slow_replica"}[5m])) > 0.5
+        for: 2m
+        labels: { severity: ticket }
+        annotations:
+          summary: "A Redis replica does not keep up: a failover to it may lose writes"
+          page: docs/operate/runbook.md#simpulreplicaslow
       - alert: SimpulNoLeader
         expr: simpul_raft_has_leader == 0
         for: 15s
@@ -62,6 +83,13 @@ groups:
         annotations:
           summary: "The next message of {{ $labels.topic }} was published {{ $value | humanizeDuration }} ago"
           page: docs/operate/runbook.md#simpultopicstuck
+      - alert: SimpulTopicWithoutWorker
+        expr: max by (topic, subscription) (simpul_topic_without_worker) > 0
+        for: 1m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.topic }} has a backlog and no worker"
+          page: docs/operate/runbook.md#simpultopicwithoutworker
       - alert: SimpulTopicFull
         expr: sum(rate(simpul_answers_total{endpoint=~"/queue/publish|/atomic",status="429"}[2m])) > 0
         for: 5m

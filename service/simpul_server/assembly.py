@@ -27,6 +27,7 @@ from simpul_server.cache.metrics import cache_metrics
 from simpul_server.cache.near.audit import Auditor
 from simpul_server.cache.near.near_cache import NearCache
 from simpul_server.cluster.data_losses import loss_metrics
+from simpul_server.cluster.early_warnings import EarlyWarnings
 from simpul_server.decisions.authority import Authority
 from simpul_server.decisions.member import Member, OpenDisk
 from simpul_server.decisions.node.fence import Fence
@@ -85,6 +86,7 @@ class NodeContext:
     config: Config
     authority: Authority
     health: ProbedHealth
+    early_warnings: EarlyWarnings
     duties: DutyScheduler
     primaries: Primaries
     subscriber: Subscriber
@@ -188,7 +190,7 @@ def assemble(config: Config, open_disk: OpenDisk = Writer.open) -> NodeContext:
     readers = WaitingReaders(parked_max, partial(traffic.limits_met.count, FILL_WAITERS))
     caches = _caches(core, subscriber, readers)
     own_topics = OwnTopics(scripts, primaries, authority.owned)
-    topic_metrics = TopicMetrics(own_topics, queues.waiting_consumers, config.topic_series_max)
+    topic_listing = TopicListing(scripts, keys, queues.rates)
     on_due: dict[bytes, Duty] = {
         b"due": ProcessDueQueues(scripts, queues.topics, queues.moves),
         b"timetable": FireSchedules(scripts, queues.topics, queues.fan_out, queues.rates),
@@ -198,6 +200,7 @@ def assemble(config: Config, open_disk: OpenDisk = Writer.open) -> NodeContext:
         config=config,
         authority=authority,
         health=ProbedHealth(primaries, authority),
+        early_warnings=EarlyWarnings(primaries, member, queues, topic_listing),
         duties=_duties(core, on_due),
         primaries=primaries,
         subscriber=subscriber,
@@ -209,9 +212,9 @@ def assemble(config: Config, open_disk: OpenDisk = Writer.open) -> NodeContext:
         event_streams=event_streams,
         lock_listing=LockListing(primaries, locks),
         queues=queues,
-        topic_listing=TopicListing(scripts, keys, queues.rates),
+        topic_listing=topic_listing,
         own_topics=own_topics,
-        topic_metrics=topic_metrics,
+        topic_metrics=TopicMetrics(own_topics, queues, config.topic_series_max),
         blocked_locks=blocked_locks,
         caches=caches,
         auditor=Auditor(scripts, keys, caches.near, per_s=config.near_audit_per_s),
@@ -228,13 +231,15 @@ def assemble(config: Config, open_disk: OpenDisk = Writer.open) -> NodeContext:
 
 async def _refresh(context: NodeContext) -> None:
     """Asks Redis for the numbers that no counter of this node has."""
-    await asyncio.gather(context.topic_metrics.refresh(), context.blocked_locks.refresh())
+    parts = (context.topic_metrics, context.blocked_locks, context.early_warnings)
+    await asyncio.gather(*(part.refresh() for part in parts))
 
 
 def _metrics_of(context: NodeContext) -> Iterator[Metric]:
     yield from context.traffic.metrics()
     yield from context.access.quotas.metrics()
     yield from store_metrics(context.scripts, context.primaries, context.subscriber)
+    yield from context.early_warnings.collect()
     yield from decision_metrics(context.authority)
     yield from loss_metrics(context.authority.member.machine.state)
     yield from lock_metrics(context.waiting, context.deadlocks, context.watching, context.event_streams)

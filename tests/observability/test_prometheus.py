@@ -281,6 +281,22 @@ def test_a_restart_that_may_have_lost_nothing_has_an_alert_of_its_own(
         assert not difference(tmp_path, alert, series, "1m", [{}] if alert in raised else []), alert
 
 
+@pytest.mark.parametrize(
+    ("alert", "series", "labels"),
+    [
+        ("SimpulRedisMemoryHigh", 'simpul_store_warning{kind="memory"}', {}),
+        ("SimpulNoFailover", 'simpul_store_warning{kind="no_failover"}', {}),
+        ("SimpulReplicaSlow", 'simpul_store_warning{kind="slow_replica"}', {}),
+        ("SimpulTopicWithoutWorker", 'simpul_topic_without_worker{topic="orders"}', {"topic": "orders"}),
+    ],
+)
+def test_early_warning_alerts_only_when_it_lasts(
+    tmp_path: Path, alert: str, series: str, labels: dict[str, str]
+) -> None:
+    assert not difference(tmp_path, alert, {series: "0x38 1 1"}, "10m", [])
+    assert not difference(tmp_path, alert, {series: "0x8 1x32"}, "10m", [labels])
+
+
 def test_every_alert_leads_to_its_chapter() -> None:
     chapters = re.findall(r"^### (Simpul\w+)$", (ROOT / "docs/operate/runbook.md").read_text(), re.MULTILINE)
     assert chapters == [rule["alert"] for rule in ALERTS]

@@ -90,7 +90,10 @@ class Evictor:
             link.memory.on_update = partial(self._on_memory_update, link)
 
     def _on_memory_update(self, link: Link) -> None:
-        if not self._is_running or link in self._tasks or not link.is_up or not self._scripts.has(EVICT):
+        if not self._is_running or link in self._tasks or not link.is_up:
+            return
+        if not self._scripts.has(EVICT):
+            link.memory.is_eviction_exhausted = link.memory.excess_bytes > 0
             return
         partitions = self._primaries.partitions_of(link)
         reads = [self._near.evictable_reads[partition.number] for partition in partitions]
@@ -144,6 +147,7 @@ class Evictor:
         """Evict the oldest keys of a primary, at most one page of each partition. Returns whether any were removed."""
         pages = await all_at_once(self._list(partition, self._page_size[partition.number]) for partition in partitions)
         if not any(pages):
+            link.memory.is_eviction_exhausted = link.memory.excess_bytes > 0
             return False
         # The memory is read after the pages. Keys that another node evicts meanwhile are then still among those chosen.
         await _refresh_memory(link)

@@ -41,7 +41,7 @@ def status(node: Node, as_json: bool) -> None:
 
 
 def _summary(cluster: Mapping[str, Any], url: str) -> Iterable[str]:
-    """The problems and what to do about them, the worst first. Then what was lost within the last hour."""
+    """The problems and what to do about them, the worst first. Then recent losses, and warnings."""
     for fault in cluster["wrong"]:
         what = ", ".join(fault["concerns"])
         yield from entry("wrong", f"{what}: {fault['detail']} {fault['action']} See {url}/{fault['page']}", "red")
@@ -51,9 +51,12 @@ def _summary(cluster: Mapping[str, Any], url: str) -> Iterable[str]:
         yield from entry("data lost" if loss.get("is_certain", True) else "restarted", text, "yellow")
     if len(losses) > _LOSSES_SHOWN:
         yield from entry("", f"and {len(losses) - _LOSSES_SHOWN} more within the last hour", "yellow")
+    early_warnings = cluster.get("early_warnings", ())
+    for warning in early_warnings:
+        yield from entry("warning", f"{warning['detail']} {warning['action']} See {url}/{warning['page']}", "yellow")
     if not cluster["wrong"]:
-        # After a loss, only new requests are fine.
-        yield from entry("now" if losses else "fine", "locks, queues and caches work", "green")
+        # After a loss or before a likely outage, only the present is fine.
+        yield from entry("now" if losses or early_warnings else "fine", "locks, queues and caches work", "green")
     for sentence in cluster["warnings"]:
         yield from entry("warning", sentence, "yellow")
     yield ""

@@ -7,6 +7,7 @@ import msgspec
 from simpul_server.api.read import read
 from simpul_server.api.scope import Need
 from simpul_server.cluster.data_losses import DataLoss, recent_losses
+from simpul_server.cluster.early_warnings import EarlyWarning, EarlyWarnings
 from simpul_server.cluster.faults import ClusterFault, faults_of
 from simpul_server.cluster.nodes import ClusterNode, nodes_of
 from simpul_server.decisions.authority import Authority
@@ -85,6 +86,8 @@ class ClusterState(msgspec.Struct):
     """Index of the last log entry that this node has applied."""
     warnings: list[str]
     """Settings that may lead to a loss of data or locks."""
+    early_warnings: list[EarlyWarning] = []
+    """Conditions that may lead to an outage: memory, no failover, a slow replica, or a backlog without a worker."""
 
 
 _ID = "6f1c2a9b0d4e4a52b7f3c1d2e3f40516"
@@ -117,7 +120,9 @@ _SCRIPT_SET = "3f0c9a1b2d4e"
     ),
     asks_redis=False,
 )
-async def inspect(primaries: Primaries, authority: Authority, request: InspectClusterRequest) -> ClusterState:
+async def inspect(
+    primaries: Primaries, authority: Authority, early_warnings: EarlyWarnings, request: InspectClusterRequest
+) -> ClusterState:
     """Show the cluster state, as far as this node knows it. With `strong`, wait until the node has applied every
     change that was committed earlier."""
     member = authority.member
@@ -125,7 +130,8 @@ async def inspect(primaries: Primaries, authority: Authority, request: InspectCl
         await member.decisions.confirm_read()
     machine, runner = member.machine, member.runner
     found = await node_health.check(primaries, authority)
-    servers = await inspection.redis(primaries, machine, authority.member.config.durability)
+    servers = await inspection.redis(primaries, machine, member.config.durability)
+    predicted = await early_warnings.current(is_store_usable=found.store is None)
     nodes = await nodes_of(authority)
     state = machine.state
     return ClusterState(
@@ -148,4 +154,5 @@ async def inspect(primaries: Primaries, authority: Authority, request: InspectCl
         ],
         applied_index=runner.applied,
         warnings=inspection.warnings(servers, machine),
+        early_warnings=predicted,
     )

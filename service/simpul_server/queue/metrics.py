@@ -8,10 +8,12 @@ from collections.abc import Iterator
 from prometheus_client.core import GaugeMetricFamily, Metric
 
 from simpul_server.errors import SimpulError
-from simpul_server.queue.delivery.waiting_consumers import WaitingConsumers
+from simpul_server.queue.admin.inspect import TopicState
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.listing import unattended
 from simpul_server.queue.listing.own_topics import OwnTopics
 from simpul_server.queue.listing.topic_counts import Counted
-from simpul_server.runtime.prometheus_helpers import gauges
+from simpul_server.runtime.prometheus_helpers import gauge, gauges
 
 log = logging.getLogger("simpul.queue")
 
@@ -20,25 +22,27 @@ COUNTED_WITHIN_S = 0.25
 
 
 class TopicMetrics:
-    def __init__(self, own: OwnTopics, waiting_consumers: WaitingConsumers, series_max: int) -> None:
+    def __init__(self, own: OwnTopics, queues: QueueContext, series_max: int) -> None:
         self._own = own
-        self._waiting_consumers = waiting_consumers
+        self._queues = queues
         self._series_max = series_max
         self._found: list[Counted] | None = None
+        self._unattended: list[TopicState] = []
 
     async def refresh(self) -> None:
         """Count the topics before the metrics are rendered. If Redis does not respond, no topics are shown instead of
         old numbers."""
         if not self._series_max:
             return
-        found = None
+        found, without_worker = None, []
         try:
             async with asyncio.timeout(COUNTED_WITHIN_S):
                 found = await self._own.counted()
+                without_worker = await unattended.among(self._queues, found)
         except (SimpulError, TimeoutError) as error:
             log.debug("topics not counted: %s", error)
         # Set only now, so that a concurrent scrape still finds the previous counts.
-        self._found = found
+        self._found, self._unattended = found, without_worker
 
     def collect(self) -> Iterator[Metric]:
         found = self._found or []
@@ -62,6 +66,12 @@ class TopicMetrics:
             dead.add_metric([topic, subscription], counted.dead)
             longest.add_metric([topic, subscription], max(counted.longest_delivery_ms, 0) / 1000)
         yield from (depth, age, dead, longest)
+        yield gauge(
+            "simpul_topic_without_worker",
+            "1 for a topic that has a backlog and no worker.",
+            labels,
+            (((topic.topic, topic.subscription or ""), 1) for topic in self._unattended[: self._series_max]),
+        )
         yield from gauges(
             ("simpul_topics_counted", "1 if the topics of this node could be counted.", int(self._found is not None)),
             (
@@ -72,6 +82,6 @@ class TopicMetrics:
             (
                 "simpul_queue_consumers",
                 "Requests on this node that wait for a message.",
-                self._waiting_consumers.parked,
+                self._queues.waiting_consumers.parked,
             ),
         )

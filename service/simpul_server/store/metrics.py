@@ -23,6 +23,7 @@ def store_metrics(scripts: Scripts, primaries: Primaries, subscriber: Subscriber
             "The fewest replicas that responses wait for, over all primaries.",
             _in_sync(primaries),
         ),
+        ("simpul_store_memory_ratio", "The highest share of maxmemory that a primary uses.", _memory_ratio(primaries)),
     )
     yield from counters(("simpul_store_connects", "Connections to Redis that were established.", primaries.connects))
     yield _risks(primaries)
@@ -30,6 +31,12 @@ def store_metrics(scripts: Scripts, primaries: Primaries, subscriber: Subscriber
 
 def _in_sync(primaries: Primaries) -> int:
     return min(len(link.barrier.copies.replicas) if link.barrier else 0 for link in primaries.table)
+
+
+def _memory_ratio(primaries: Primaries) -> float:
+    limits = (link.memory for link in primaries.links)
+    percents = (limit.percent_max + limit.points_above for limit in limits if limit.points_above is not None)
+    return max(percents, default=0) / 100
 
 
 def _risks(primaries: Primaries) -> Metric:

@@ -29,6 +29,9 @@ def test_full_cache_evicts_on_redis_cluster_with_the_documented_user(tmp_path: P
             assert outcome.evicted > 0
             assert outcome.skipped < outcome.written / 2
             assert not nodes[0].get("/cluster").json["wrong"]
+            assert not [
+                w for node in nodes for w in node.get("/cluster").json["early_warnings"] if w["kind"] == "memory"
+            ]
             for node, size in zip(nodes, log_sizes, strict=True):
                 assert "WARNING" not in node.log.read_text()[size:].upper()
         assert redis.refusals() <= DISPENSABLE

@@ -63,6 +63,7 @@ function Faults({ cluster }) {
   const faults = [
     ...cluster.wrong.map((item) => html`<li><strong>${item.concerns.join(", ")}:</strong> ${describe(item)}</li>`),
     ...(cluster.data_losses ?? []).map((item) => html`<li><strong>${item.is_certain === false ? "Redis restarted" : "Data lost"}, ${moment(item.at_ms)}:</strong> ${describe(item)}</li>`),
+    ...(cluster.early_warnings ?? []).map((item) => html`<li><strong>Warning:</strong> ${describe(item)}</li>`),
   ];
   return html`${faults.length > 0 && html`<ul class="faults" role="alert">${faults}</ul>`}
     ${!cluster.wrong.length && html`<p class="good" role="status">Locks, queues and caches work.</p>`}`;

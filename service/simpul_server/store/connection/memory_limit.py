@@ -51,7 +51,7 @@ class MemoryLimit:
         request_info: Callable[[], None],
         refuse: Callable[[int, int], SimpulError] = refuse_to_store,
     ) -> None:
-        self._percent_max = percent_max
+        self.percent_max = percent_max
         self._resumes_percent = percent_max - RESUMES_POINTS_BELOW
         self._request_info = request_info
         self._refuse = refuse
@@ -72,13 +72,15 @@ class MemoryLimit:
         """How many bytes eviction should free; 0 if it need not run."""
         self.is_eviction_near = False
         """Whether half of the memory is in use at which eviction begins."""
+        self.is_eviction_exhausted = False
+        """Whether eviction found nothing to evict. It stays set until memory use is below the eviction threshold."""
         self.on_update: Callable[[], None] = lambda: None
         """Called whenever the memory use was read."""
 
     @property
     def refusal(self) -> SimpulError | None:
         """The error for requests that exceed the limit now."""
-        return None if self._left > 0 else self._refuse(self._percent_max, self._resumes_percent)
+        return None if self._left > 0 else self._refuse(self.percent_max, self._resumes_percent)
 
     def has_room_for_evictable(self, size: int) -> bool:
         unseen = self._evictable_in_flight + self._evictable_since_poll
@@ -103,7 +105,7 @@ class MemoryLimit:
     def take(self, size: int) -> None:
         """Call this before sending `size` bytes that Redis will keep. Raises `refusal`."""
         if self._left <= 0:
-            raise self._refuse(self._percent_max, self._resumes_percent)
+            raise self._refuse(self.percent_max, self._resumes_percent)
         self.count(size)
 
     def count(self, size: int) -> None:
@@ -130,16 +132,18 @@ class MemoryLimit:
             self._left = self._until_refresh = self._evictable_room = self._evictable_share = math.inf
             self.free_bytes = math.inf
             self.points_above, self.excess_bytes, self.is_eviction_near = None, 0.0, False
+        if not self.excess_bytes:
+            self.is_eviction_exhausted = False
         self.on_update()
 
     def _update(self, used: int, maxmemory: int) -> None:
         point = maxmemory / 100
-        percent = self._percent_max if self._left > 0 else self._resumes_percent
+        percent = self.percent_max if self._left > 0 else self._resumes_percent
         self._left = maxmemory * percent / 100 - used
         self._evictable_room = self._resumes_percent * point - used
-        self._evictable_share = (self._percent_max * point - used) / _WRITING_NODES
+        self._evictable_share = (self.percent_max * point - used) / _WRITING_NODES
         self._until_refresh = maxmemory * _REFRESH_EVERY
-        self.points_above = 100 * used / maxmemory - self._percent_max
+        self.points_above = 100 * used / maxmemory - self.percent_max
         self.free_bytes = max(maxmemory - used, point)
         evicts_from = self._evicts_percent * point
         self.is_eviction_near = used >= evicts_from / 2

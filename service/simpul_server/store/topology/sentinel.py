@@ -31,6 +31,17 @@ class _Response(NamedTuple):
     is_final: bool
     """The sentinel that leads a failover has the new epoch, but names the old primary until all replicas follow."""
     address: str
+    sentinels: int
+    """How many sentinels it knows, including itself and those that are down."""
+    quorum: int
+
+
+class Quorum(NamedTuple):
+    """Whether the sentinels could agree on a failover."""
+
+    available: int
+    needed: int
+    unreachable: list[str]
 
 
 class Sentinels:
@@ -61,6 +72,19 @@ class Sentinels:
         if not responses:
             raise DialError(f"no sentinel names the primary of {self._redis_url.service!r}: {'; '.join(failures)}")
         return self._redis_url.server(max(responses).address)
+
+    async def quorum(self) -> Quorum:
+        """Query every sentinel of REDIS_URL. Sentinels that it does not list count as available."""
+        seeds = self._redis_url.seeds
+        results = await asyncio.gather(
+            *(survey([self._redis_url.sentinel(seed)], self._query, self._timeout_s) for seed in seeds)
+        )
+        responses = [response for found, _ in results for response in found]
+        unreachable = [seed for seed, (found, _) in zip(seeds, results, strict=True) if not found]
+        known = max((response.sentinels for response in responses), default=len(seeds))
+        # A failover needs both the configured quorum and a majority.
+        needed = max(known // 2 + 1, min((response.quorum for response in responses), default=0))
+        return Quorum(max(len(responses), known - len(unreachable)), needed, unreachable)
 
     def on_switch(self, callback: Callable[[str], None]) -> None:
         """Register a function that gets the new address after every failover of the service. Call this only before
@@ -93,9 +117,9 @@ class Sentinels:
                 flat = await line.execute("SENTINEL", "MASTER", self._redis_url.service)
             fields = dict(zip(flat[::2], flat[1::2], strict=True))
             is_final = b"failover_in_progress" not in fields[b"flags"]
-            return _Response(
-                int(fields[b"config-epoch"]), is_final, join(fields[b"ip"].decode(), fields[b"port"].decode())
-            )
+            address = join(fields[b"ip"].decode(), fields[b"port"].decode())
+            sentinels, quorum = int(fields.get(b"num-other-sentinels", 0)) + 1, int(fields.get(b"quorum", 0))
+            return _Response(int(fields[b"config-epoch"]), is_final, address, sentinels, quorum)
         except DialError as error:
             raise DialError(f"{sentinel.address}: {error}") from error
         except (ValueError, KeyError, TypeError) as error:

@@ -201,7 +201,7 @@ def shown(metrics: TopicMetrics) -> dict[tuple[str, str], float]:
 
 async def test_metrics_show_the_topics_with_the_most_messages(node: DirectNode) -> None:
     await five_topics(node)
-    metrics = TopicMetrics(own(node), node.queues.waiting_consumers, 2)
+    metrics = TopicMetrics(own(node), node.queues, 2)
     assert shown(metrics)["simpul_topics_counted", ""] == 0
     await metrics.refresh()
     found = shown(metrics)
@@ -222,7 +222,7 @@ def _loading() -> None:
 
 
 async def test_metrics_without_topics_ask_redis_nothing(node: DirectNode) -> None:
-    await TopicMetrics(own(node), node.queues.waiting_consumers, 0).refresh()
+    await TopicMetrics(own(node), node.queues, 0).refresh()
     assert node.scripts.calls == []
 
 

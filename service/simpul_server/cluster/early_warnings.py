@@ -1,0 +1,134 @@
+"""Conditions that predict an outage, for the status, the console and Prometheus. They never affect readiness."""
+
+import asyncio
+import logging
+import math
+from collections.abc import Iterator
+from typing import Literal
+
+import msgspec
+from prometheus_client.core import Metric
+
+from simpul_server.cluster.guidance import RUNBOOK
+from simpul_server.decisions.member import Member
+from simpul_server.decisions.status.failover_risks import failover_risks
+from simpul_server.errors import SimpulError
+from simpul_server.queue.admin.inspect import TopicState
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.listing import unattended
+from simpul_server.queue.listing.list_topics import TopicListing
+from simpul_server.runtime.clock import steady_s
+from simpul_server.runtime.prometheus_helpers import gauge
+from simpul_server.runtime.throttled_call import ThrottledCall
+from simpul_server.store.topology.primaries import Primaries
+
+log = logging.getLogger("simpul.store")
+
+TOPICS_CACHED_S = 10.0
+"""The console polls, and listing the topics takes a call for each partition."""
+TOPICS_TIMEOUT_S = 1.0
+TOPICS_SHOWN = 5
+
+WarningKind = Literal["memory", "no_failover", "slow_replica", "no_worker"]
+"""What an early warning is about."""
+_STORE_KINDS: tuple[WarningKind, ...] = ("memory", "no_failover", "slow_replica")
+_GUIDANCE: dict[WarningKind, tuple[str, str]] = {
+    "memory": ("Consume or purge messages, invalidate cache values, or raise maxmemory.", "simpulredismemoryhigh"),
+    "no_failover": ("Start or add the missing sentinels and replicas.", "simpulnofailover"),
+    "slow_replica": ("A failover to it may lose writes. Check its CPU, disk and network.", "simpulreplicaslow"),
+    "no_worker": (
+        "Start a worker, or pause its deliveries if the messages are meant to wait.",
+        "simpultopicwithoutworker",
+    ),
+}
+"""The action and the heading in the runbook."""
+
+
+class EarlyWarning(msgspec.Struct):
+    """A condition that may lead to an outage."""
+
+    kind: WarningKind
+    """What the warning is about."""
+    detail: str
+    """What was found."""
+    action: str
+    """What to do."""
+    page: str
+    """Path of a page with more information. Each node serves it."""
+
+
+class EarlyWarnings:
+    """Checks on demand, so that an idle cluster stays idle."""
+
+    def __init__(self, primaries: Primaries, member: Member, queues: QueueContext, listing: TopicListing) -> None:
+        self._primaries = primaries
+        self._member = member
+        self._queues = queues
+        self._listing = listing
+        self._store_check = ThrottledCall(self._check_store, 0)
+        self._topic_check = ThrottledCall(self._check_topics, 0)
+        self._of_store: list[EarlyWarning] = []
+        self._of_topics: list[EarlyWarning] = []
+        self._topics_checked_s = -math.inf
+
+    async def current(self, *, is_store_usable: bool) -> list[EarlyWarning]:
+        """All warnings. Topics are left out while Redis refuses requests."""
+        if not is_store_usable:
+            await self.refresh()
+            return self._of_store
+        await asyncio.gather(self.refresh(), self._topic_check.result())
+        return [*self._of_store, *self._of_topics]
+
+    async def refresh(self) -> None:
+        """Check Redis before the metrics are rendered. The metrics of topics come from their owners."""
+        await self._store_check.result()
+
+    def collect(self) -> Iterator[Metric]:
+        raised = {warning.kind for warning in self._of_store}
+        about = "1 while this node sees a condition of Redis that may lead to an outage."
+        yield gauge("simpul_store_warning", about, ("kind",), (((kind,), kind in raised) for kind in _STORE_KINDS))
+
+    async def _check_store(self) -> None:
+        risks = await failover_risks(self._primaries, self._member.machine.state, self._member.config.durability)
+        self._of_store = [
+            *_memory_warnings(self._primaries),
+            *(_warning("no_failover", detail) for detail in risks.obstacles),
+            *(_warning("slow_replica", detail) for detail in risks.slow_replicas),
+        ]
+
+    async def _check_topics(self) -> None:
+        """If Redis does not respond in time, the previous result stays."""
+        if steady_s() - self._topics_checked_s < TOPICS_CACHED_S:
+            return
+        self._topics_checked_s = steady_s()
+        try:
+            async with asyncio.timeout(TOPICS_TIMEOUT_S):
+                self._of_topics = list(_topic_warnings(await unattended.in_cluster(self._queues, self._listing)))
+        except (SimpulError, TimeoutError) as error:
+            log.debug("topics were not checked for workers: %s", error)
+
+
+def _warning(kind: WarningKind, detail: str) -> EarlyWarning:
+    action, heading = _GUIDANCE[kind]
+    return EarlyWarning(kind, detail, action, f"{RUNBOOK}#{heading}")
+
+
+def _memory_warnings(primaries: Primaries) -> Iterator[EarlyWarning]:
+    for link in dict.fromkeys(primaries.table):
+        memory = link.memory
+        if link.is_up and memory.points_above is not None and (memory.is_eviction_exhausted or memory.refusal):
+            yield _warning(
+                "memory",
+                f"Redis at {link.address} uses {memory.percent_max + memory.points_above:.0f} % of maxmemory for data "
+                f"that cannot be evicted. Publishes and puts are refused from {memory.percent_max} %.",
+            )
+
+
+def _topic_warnings(topics: list[TopicState]) -> Iterator[EarlyWarning]:
+    for topic in topics[:TOPICS_SHOWN]:
+        # repr() escapes control characters, which must not reach a terminal.
+        name = f"The subscription {topic.subscription!r} of" if topic.subscription else "The topic"
+        backlog = f"{topic.ready} ready, the next published {(topic.oldest_age_ms or 0) // 60_000} min ago"
+        yield _warning("no_worker", f"{name} {topic.topic!r} has a backlog ({backlog}) and no worker.")
+    if len(topics) > TOPICS_SHOWN:
+        yield _warning("no_worker", f"More topics have a backlog and no worker: at least {len(topics) - TOPICS_SHOWN}.")
