@@ -15,6 +15,33 @@ const NO_MESSAGES = {
 };
 const TIME_TITLES = { dead: "Died", inflight: "Running for", delayed: "Due", finished: "Ended" };
 const PER_REQUEST = 1000;
+// A search reads up to 10 pages of 100 messages, so it is repeated rarely.
+const SEARCH = { pageSize: 100, pages: 10, enough: 20, everyMs: 30_000 };
+
+/** The name of a job's task. Celery has it in the headers of its envelope. */
+function taskOf({ message: { data } }) {
+  const task = data?.task ?? data?.headers?.task;
+  return typeof task === "string" ? task : undefined;
+}
+
+/** Like /queue/peek, but only the jobs whose task contains `text`. The page may be empty and still have a `next`. */
+async function searchByTask(request, text) {
+  const messages = [];
+  let page = { next: request.offset };
+  for (let read = 0; read < SEARCH.pages && page.next != null && messages.length < SEARCH.enough; read++) {
+    page = await post("/queue/peek", { ...request, offset: page.next, max: SEARCH.pageSize });
+    messages.push(...page.messages.filter((row) => taskOf(row)?.toLowerCase().includes(text.toLowerCase())));
+  }
+  return { ...page, messages };
+}
+
+function TaskFilter({ onChange }) {
+  const submit = (event) => {
+    event.preventDefault();
+    onChange(new FormData(event.target).get("task").trim());
+  };
+  return html`<form class="key" onSubmit=${submit}><label>Task <input name="task" placeholder="all" /></label><button>Filter</button></form>`;
+}
 
 /** Redrives up to `most` dead letters. It stops there, because they may die again meanwhile. */
 export async function redrive(which, most) {
@@ -84,9 +111,13 @@ function timeOf(state, row, nowMs) {
 }
 
 export function Messages({ about, state, total, changes, onChange }) {
-  const [offset, pager] = useCursor([]);
+  const [task, setTask] = useState("");
+  const [offset, pager] = useCursor([task]);
   const [chosen, setChosen] = useState([]);
-  const { value, error } = useLive(() => post("/queue/peek", { ...about, state, offset: Number(offset) }), [offset], undefined, changes);
+  const request = { ...about, state, offset: Number(offset) };
+  const load = () => (task ? searchByTask(request, task) : post("/queue/peek", request));
+  const { value, error } = useLive(load, [offset, task], task ? SEARCH.everyMs : undefined, changes);
+  const noMatch = `No job of such a task${value?.next ? " so far. Next searches further" : offset ? " in the rest" : ""}.`;
   const shown = value?.messages.map((row) => row.id) ?? [];
   // Only what the user can see is acted on.
   const selected = shown.filter((id) => chosen.includes(id));
@@ -102,6 +133,7 @@ export function Messages({ about, state, total, changes, onChange }) {
     isResting && [box("Select all of this page", shown), (row) => box(`Select ${row.id}`, [row.id])],
     ["Message", (row) => html`<${JobLink} topic=${about} id=${row.id} />
       <details><summary class="payload">${stringify(row.message.data).slice(0, 200)}</summary><${Json} value=${row.message} /></details>`],
+    hasAny(taskOf) && ["Task", (row) => html`<${Name}>${taskOf(row)}<//>`],
     state !== "dead" && hasAny((row) => row.message.key) && ["Key", (row) => html`<${Name}>${row.message.key}<//>`],
     [TIME_TITLES[state] ?? "Published", (row) => timeOf(state, row, value.now_ms)],
     hasAny((row) => row.attempts) && ["Attempts", (row) => row.attempts ?? 0, true],
@@ -109,11 +141,12 @@ export function Messages({ about, state, total, changes, onChange }) {
     !isResting && ["", (row) => html`<div class="actions"><${Cancel} about=${about} id=${row.id} onDone=${onDone} /></div>`],
   ];
   return html`<div><h2>${STATE_TITLES[state]}</h2>
+    <${TaskFilter} onChange=${setTask} />
     ${isResting && shown.length > 0 && html`<div class="actions">
       <${ForSome} about=${about} state=${state} ids=${selected} suffix=" selected" onDone=${onDone} />
-      <${ForAll} about=${about} state=${state} total=${total} onDone=${onDone} />
+      ${!task && html`<${ForAll} about=${about} state=${state} total=${total} onDone=${onDone} />`}
     </div>`}
     <${Problem} error=${error} />
-    ${!error && html`<${Table} label=${STATE_TITLES[state]} rows=${value?.messages} none=${NO_MESSAGES[state]} columns=${columns.filter(Boolean)} />`}
+    ${!error && html`<${Table} label=${STATE_TITLES[state]} rows=${value?.messages} none=${task ? noMatch : NO_MESSAGES[state]} columns=${columns.filter(Boolean)} />`}
     ${pager(value?.next)}</div>`;
 }
