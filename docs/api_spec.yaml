@@ -5992,6 +5992,7 @@ paths:
                         id: order-17
                         attempt: 1
                         since_ms: 1763890299000
+                      unapplied_settings: []
                     next: null
                     now_ms: 1763890300000
         '400':
@@ -12023,6 +12024,12 @@ components:
           maxLength: 512
           minLength: 1
           description: 'Not needed: a retry has the same effect.'
+        unapplied_settings:
+          type: array
+          items:
+            $ref: '#/components/schemas/DeclaredSetting'
+          maxItems: 1024
+          description: Settings that the worker declares, but that its key may not apply. /workers and the console show them.
       required:
       - consumer
       - topics
@@ -12046,6 +12053,37 @@ components:
       required:
       - topic
       - id
+      additionalProperties: false
+    DeclaredSetting:
+      type: object
+      description: A setting of a topic, as a worker's program declares it.
+      properties:
+        topic:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the topic.
+        setting:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of a field of /queue/settings.
+        value:
+          anyOf:
+          - type: integer
+            minimum: 0
+            maximum: 9007199254740991
+            format: int64
+          - pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+            type: string
+            maxLength: 512
+            minLength: 1
+          description: Declared value; null for the default.
+      required:
+      - topic
+      - setting
       additionalProperties: false
     ImportRequest:
       type: object
@@ -17169,6 +17207,11 @@ components:
           items:
             $ref: '#/components/schemas/RunningMessage'
           description: Its deliveries, oldest first. At most 1000 deliveries of each topic are searched.
+        unapplied_settings:
+          type: array
+          items:
+            $ref: '#/components/schemas/UnappliedSetting'
+          description: Settings that it declares, but that its key may not apply.
       required:
       - name
       - host
@@ -17179,6 +17222,7 @@ components:
       - started_ms
       - seen_ms
       - running
+      - unapplied_settings
     RunningMessage:
       type: object
       description: A message in flight.
@@ -17202,6 +17246,27 @@ components:
       - id
       - attempt
       - since_ms
+    UnappliedSetting:
+      type: object
+      description: A setting that a worker declares, but that its key may not apply. The topic may have that value anyway.
+      properties:
+        topic:
+          type: string
+          description: Name of the topic.
+        setting:
+          type: string
+          description: Name of a field of /queue/settings.
+        value:
+          anyOf:
+          - type: integer
+            format: int64
+          - type: string
+          - type: 'null'
+          description: Declared value; null for the default.
+      required:
+      - topic
+      - setting
+      - value
     CacheKeyList:
       type: object
       description: One page of the keys.

@@ -525,6 +525,12 @@ class KnownMessage(Struct, kw_only=True, omit_defaults=True):
     id: str
 
 
+class DeclaredSetting(Struct, kw_only=True, omit_defaults=True):
+    topic: str
+    setting: str
+    value: int | str | None = None
+
+
 class HeartbeatRequest(Request):
     path = "/queue/heartbeat"
     consumer: str
@@ -537,6 +543,7 @@ class HeartbeatRequest(Request):
     known: list[KnownMessage] | None = None
     leaving: bool | None = None
     request_id: str | None = None
+    unapplied_settings: list[DeclaredSetting] | None = None
 
 
 class MessageName(Struct, kw_only=True):

@@ -419,3 +419,38 @@ def test_job_page_shows_steps_errors_and_the_awaited_signal(page: Page, node: No
     expect(page.get_by_role("row", name="<b>charge</b>")).to_contain_text("payment-1")
     expect(page.get_by_role("region", name="Failed attempts")).to_contain_text("no stock")
     node.post("/queue/delete", {"topic": "durable"})
+
+
+@pytest.mark.slow
+def test_jobs_show_their_task_and_are_filtered_by_it(page: Page, node: NodeProcess) -> None:
+    jobs = [{"data": {"task": "resize"}}] * 120 + [{"data": None}, {"id": "mail", "data": {"task": "<b>send_mail"}}]
+    jobs.append({"id": "celery", "data": {"headers": {"task": "shop.send_mail"}}})
+    node.ok("/queue/publish", topic="tasks", messages=jobs)
+    open_page(page, "topics", "tasks")
+    tasks = page.get_by_role("region", name="Ready").locator('td[data-title="Task"]')
+    expect(tasks).to_have_text(["resize"] * 20)
+    page.get_by_label("Task", exact=True).fill("Send_mail")
+    page.get_by_role("button", name="Filter").click()
+    expect(tasks).to_have_text(["<b>send_mail", "shop.send_mail"])
+    # It would also remove the jobs that the filter hides.
+    expect(page.get_by_role("button", name="Purge")).to_have_count(0)
+    page.get_by_label("Select all of this page").check()
+    confirm(page, "Remove selected")
+    expect(page.get_by_text("No job of such a task.")).to_be_visible()
+    assert ready(node, "tasks") == 121
+    node.ok("/queue/purge", topic="tasks", state="ready")
+
+
+@pytest.mark.slow
+def test_declared_settings_that_differ_from_the_topic_are_shown(page: Page, node: NodeProcess) -> None:
+    values = {"max_deliveries": 2, "visibility_ms": 60_000, "of_a_later_release": 1}
+    unapplied = [{"topic": "narrow", "setting": setting, "value": value} for setting, value in values.items()]
+    node.ok("/queue/heartbeat", consumer="narrow-1", topics=["narrow"], unapplied_settings=unapplied)
+    alert = page.get_by_role("alert").filter(has_text="Declared settings of narrow")
+    for place in (("workers",), ("topics", "narrow")):
+        open_page(page, *place)
+        expect(page.get_by_role("heading", level=1)).to_contain_text(place[-1], ignore_case=True)
+        expect(alert).to_contain_text("are not applied. max_deliveries is 5, but a worker declares 2.Change")
+    node.ok("/queue/settings", topic="narrow", max_deliveries=2)
+    expect(alert).to_have_count(0, timeout=ANSWER_MS_MAX)
+    node.ok("/queue/heartbeat", consumer="narrow-1", topics=["narrow"], leaving=True)

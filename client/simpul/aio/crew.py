@@ -4,12 +4,14 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import sys
 from collections.abc import Sequence
 from contextlib import AsyncExitStack
 from typing import NamedTuple
 
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.aio.handler_pool import MakePool, Tasks
+from simpul.aio.health import Health
 from simpul.aio.heartbeat import Heartbeat, heartbeats_for
 from simpul.aio.worker import Worker
 from simpul.common import stop_signals
@@ -31,19 +33,35 @@ async def run_workers(client: AsyncBaseClient, workers: Sequence[RegisteredWorke
     await run_crews([Crew(client, workers, Tasks)])
 
 
-async def _workers_of(crew: Crew, heartbeat: Heartbeat, stop: asyncio.Event, stack: AsyncExitStack) -> list[Worker]:
+async def _workers_of(
+    crew: Crew, heartbeat: Heartbeat, health: Health, stop: asyncio.Event, stack: AsyncExitStack
+) -> list[Worker]:
     """The workers that share a heartbeat. It runs until `stack` ends."""
     name = stack.enter_context(heartbeat.named())
-    workers = {worker.topic.name: Worker(crew.client, worker, crew.pool, name) for worker in heartbeat.workers}
+    workers = {worker.topic.name: Worker(crew.client, worker, crew.pool, name, health) for worker in heartbeat.workers}
     concurrency = crew.processes or sum(worker.options.concurrency for worker in heartbeat.workers)
     running = heartbeat.beating(name, concurrency, lambda topic, ids: workers[topic].check_cancelled(ids), stop)
     await stack.enter_async_context(running)
     return list(workers.values())
 
 
-async def run_crews(crews: Sequence[Crew]) -> None:
+def _is_reimport_by_multiprocessing() -> bool:
+    """Whether this is a new process of `multiprocessing` that is still importing its parent's main module. It does so
+    with the start methods "spawn" and "forkserver", the default on Linux since Python 3.14."""
+    multiprocessing = sys.modules.get("multiprocessing")
+    return multiprocessing is not None and getattr(multiprocessing.current_process(), "_inheriting", False)
+
+
+async def run_crews(crews: Sequence[Crew], health: Health | None = None) -> None:
     """Runs all workers until the program gets SIGTERM or Ctrl-C, or this task is cancelled. A second signal ends the
     program at once."""
+    if _is_reimport_by_multiprocessing():
+        _log.warning(
+            "multiprocessing has rerun the main module in a new process, which starts no workers. Put run_workers() "
+            'and the code after it under `if __name__ == "__main__":`.'
+        )
+        return
+    health = health or Health()
     topics = [worker.topic.name for crew in crews for worker in crew.workers]
     if not topics:
         raise RuntimeError(
@@ -62,8 +80,8 @@ async def run_crews(crews: Sequence[Crew]) -> None:
         stack.callback(restore_signal_handlers)
         workers = list[Worker]()
         for crew in crews:
-            for heartbeat in heartbeats_for(crew.client, crew.workers):
-                workers += await _workers_of(crew, heartbeat, stop, stack)
+            for heartbeat in heartbeats_for(crew.client, crew.workers, health):
+                workers += await _workers_of(crew, heartbeat, health, stop, stack)
         tasks = [asyncio.create_task(worker.run(stop)) for worker in workers]
         try:
             for task in (await asyncio.wait(tasks, return_when=asyncio.FIRST_EXCEPTION))[0]:

@@ -10,22 +10,26 @@ import socket
 import threading
 from collections.abc import AsyncIterator, Callable, Collection, Iterator, Sequence
 from contextlib import asynccontextmanager, contextmanager, suppress
+from functools import partial
+from http import HTTPStatus
 from typing import Any
 
 import msgspec
 
 from simpul.aio.base_client import AsyncBaseClient
-from simpul.api_types import HEARTBEAT_TOPICS_MAX, HeartbeatRequest
+from simpul.aio.health import Health
+from simpul.api_types import HEARTBEAT_TOPICS_MAX, DeclaredSetting, HeartbeatRequest
 from simpul.common.owner import process_owner
 from simpul.common.seconds import to_ms
 from simpul.error import NoAnswer, SimpulError
+from simpul.errors import FieldInvalid, FieldUnknown
 from simpul.queue.worker_options import RegisteredWorker
 from simpul.transport.call import RELEASE_TIMEOUT_S, Call, call
 
 _WAIT_S = 20.0
-_WHILE_CANCELLING_S = 0.5
-"""The wait while a cancellation is pending. Each response repeats it, so it also reaches a message that was still in
-transit."""
+_SHORT_WAIT_S = 0.5
+"""The wait while a cancellation is pending: each response repeats it, so it also reaches a message that was still in
+transit. Also while the key is refused or declared settings are unsent, so that the outcome is reported soon."""
 _PAUSE_S = 0.5
 _REFUSED_PAUSE_S = 10.0
 """The pause after a persistent error, such as that from nodes which are not upgraded yet."""
@@ -44,7 +48,8 @@ class _HeartbeatResponse(msgspec.Struct):
 class Heartbeat:
     """The heartbeat of the workers that one request can name: some topics, with the same subscription or none."""
 
-    def __init__(self, client: AsyncBaseClient, workers: Sequence[RegisteredWorker]) -> None:
+    def __init__(self, client: AsyncBaseClient, workers: Sequence[RegisteredWorker], health: Health) -> None:
+        self._health = health
         self.workers = workers
         self._client = client
 
@@ -90,23 +95,43 @@ class Heartbeat:
         )
         return call(request, wait_s)._replace(is_optional=True)
 
+    async def _send(self, name: str, known: list[dict[str, str]], details: dict[str, Any]) -> _HeartbeatResponse:
+        declared = self._client._declared
+        queues = [(worker.topic.name, worker.topic.subscription) for worker in self.workers]
+        is_steady = not known and self._health.is_ok(self) and declared.unsent.keys().isdisjoint(queues)
+        request = partial(self._request, name, _WAIT_S if is_steady else _SHORT_WAIT_S, known=known or None, **details)
+        unapplied = [
+            DeclaredSetting(topic=queue[0], setting=setting, value=value)
+            for queue in queues
+            for setting, value in declared.unapplied.get(queue, {}).items()
+        ]
+        try:
+            reply = await self._client._call(request(unapplied_settings=unapplied or None))
+        except (FieldUnknown, FieldInvalid):
+            if not unapplied:
+                raise
+            # A node of release 0.4.0 does not know the field, and a declared value may be invalid.
+            reply = await self._client._call(request())
+        return msgspec.json.decode(reply.body, type=_HeartbeatResponse)
+
     async def _beat(self, name: str, concurrency: int, on_cancel: OnCancel) -> None:
         details = {"host": socket.gethostname()[:200] or None, "pid": os.getpid(), "concurrency": concurrency}
         known: list[dict[str, str]] = []
         logged_code = ""
         while True:
-            request = self._request(name, _WHILE_CANCELLING_S if known else _WAIT_S, known=known or None, **details)
             try:
-                cancelling = msgspec.json.decode(
-                    (await self._client._call(request)).body, type=_HeartbeatResponse
-                ).cancelling
+                cancelling = (await self._send(name, known, details)).cancelling
             except SimpulError as error:
+                # A busy worker fetches nothing, so only its heartbeat notices a revoked key.
+                if error.status == HTTPStatus.UNAUTHORIZED:
+                    self._health.on_error(self, error)
                 is_persistent = error.retry == "no" or error.code == "script_absent"
                 if is_persistent and not isinstance(error, NoAnswer) and logged_code != error.code:
                     logged_code = error.code
                     _log.info("this worker is not listed, and receives cancellations late: %s", error)
                 await asyncio.sleep(_REFUSED_PAUSE_S if is_persistent else _PAUSE_S)
                 continue
+            self._health.on_success(self)
             for topic in {entry["topic"] for entry in cancelling}:
                 on_cancel(topic, {entry["id"] for entry in cancelling if entry["topic"] == topic})
             if not cancelling and not known:
@@ -115,8 +140,8 @@ class Heartbeat:
             known = cancelling
 
 
-def heartbeats_for(client: AsyncBaseClient, workers: Sequence[RegisteredWorker]) -> Iterator[Heartbeat]:
+def heartbeats_for(client: AsyncBaseClient, workers: Sequence[RegisteredWorker], health: Health) -> Iterator[Heartbeat]:
     for subscription in dict.fromkeys(worker.topic.subscription for worker in workers):
         group = [worker for worker in workers if worker.topic.subscription == subscription]
         for start in range(0, len(group), HEARTBEAT_TOPICS_MAX):
-            yield Heartbeat(client, group[start : start + HEARTBEAT_TOPICS_MAX])
+            yield Heartbeat(client, group[start : start + HEARTBEAT_TOPICS_MAX], health)

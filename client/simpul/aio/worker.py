@@ -9,11 +9,13 @@ import math
 from collections import deque
 from collections.abc import Callable, Collection, Coroutine
 from functools import partial
+from http import HTTPStatus
 from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary, WeakSet
 
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.aio.handler_pool import MakePool
+from simpul.aio.health import Health
 from simpul.api_types import ACK_BATCH_MAX, CONSUME_BATCH_MAX
 from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError, TimeLimitExceeded
@@ -31,6 +33,8 @@ from simpul.transport.request_id import new_request_id
 
 WAIT_S = 20.0
 """How many seconds one request waits for messages."""
+_FIRST_WAIT_S = 0.1
+"""The wait at the start and after an error, so that probes soon see whether requests succeed."""
 FETCHED_AHEAD_S = 0.1
 """Workers prefetch messages for this many seconds of work. So fast handlers never wait for messages, and other programs
 still get their share."""
@@ -70,8 +74,12 @@ class _PendingFetch(NamedTuple):
 class Worker:
     """Fetches messages, runs their handlers, and acknowledges the handled ones, several at a time."""
 
-    def __init__(self, client: AsyncBaseClient, registered: RegisteredWorker, pool: MakePool, name: str) -> None:
+    def __init__(
+        self, client: AsyncBaseClient, registered: RegisteredWorker, pool: MakePool, name: str, health: Health
+    ) -> None:
         self._client = client
+        self._health = health
+        health.on_start(self)
         self._name = name
         """Its name as a consumer."""
         self._time_limit_of = registered.time_limit_of
@@ -152,7 +160,8 @@ class Worker:
         """Logs a problem once while it lasts. `Nodes` logs that no node responds, once for all requests."""
         if not isinstance(error, NoAnswer) and self._warned.get(what) != error.code:
             self._warned[what] = error.code
-            _log.warning(f"{what}: %s", self._source.name, error)
+            level = logging.ERROR if error.status == HTTPStatus.FORBIDDEN else logging.WARNING
+            _log.log(level, f"{what}: %s", self._source.name, error)
 
     # -- fetching
 
@@ -176,11 +185,13 @@ class Worker:
                 return
             try:
                 await self._client._send_settings(self._source)
-                attempts = await self._request_messages(WAIT_S)
+                attempts = await self._request_messages(WAIT_S if self._health.is_ok(self) else _FIRST_WAIT_S)
             except SimpulError as error:
+                self._health.on_error(self, error)
                 self._warn_once(_NO_MESSAGES, error)
                 await asyncio.sleep(_PAUSE_S)
                 continue
+            self._health.on_success(self)
             self._warned.pop(_NO_MESSAGES, None)
             if not attempts and has_messages:
                 await self._warn_of_subscriptions()

@@ -33,6 +33,11 @@ from simpul.cli.options import url_option
     show_default=True,
     help="What to log, unless the program sets up logging.",
 )
+@click.option(
+    "--health",
+    metavar="[HOST:]PORT",
+    help="Serve /livez and /readyz for probes at this address. The default host is 127.0.0.1.",
+)
 @url_option
 @click.argument("module")
 def worker(
@@ -42,6 +47,7 @@ def worker(
     concurrency: int | None,
     topics: tuple[str, ...],
     log_level: str,
+    health: str | None,
     url: str | None,
 ) -> None:
     """Run the tasks and workers of the Python module MODULE.
@@ -50,7 +56,7 @@ def worker(
     name no address.
 
     On SIGTERM or Ctrl-C the worker finishes the jobs that it has started, and requeues the others. A second signal ends
-    it at once.
+    it at once. A worker whose key was never accepted exits after 30 s.
 
     \b
     Examples:
@@ -62,6 +68,7 @@ def worker(
         raise click.UsageError("--max-jobs replaces child processes: add --processes")
     if concurrency is not None and processes is not None:
         raise click.UsageError("Each process runs one job at a time: give --processes or --concurrency")
+    from simpul.aio.health import HealthEndpointError  # noqa: PLC0415
     from simpul.worker.loading import NoWorkers  # noqa: PLC0415
     from simpul.worker.program import run_worker  # noqa: PLC0415
 
@@ -76,8 +83,9 @@ def worker(
             concurrency=concurrency,
             topics=topics,
             log_level=log_level.upper(),
+            health=health,
         )
     except NoWorkers as error:
         raise click.UsageError(str(error)) from None
-    except ChildProcessError as error:
+    except (ChildProcessError, HealthEndpointError) as error:
         raise click.ClickException(str(error)) from None

@@ -79,6 +79,8 @@ class Declarations:
         """Reset, because the client now uses another cluster."""
         self.unsent = dict(self._named)
         """Named settings that have not been compared with those of the cluster yet."""
+        self.unapplied: dict[_Queue, dict[str, Any]] = {}
+        """Named settings that the key may not apply. Workers report them with their heartbeats."""
         self.is_watched = False
         """Whether the client must run `watch` every POLL_INTERVAL_S."""
         self._polled_at = 0.0
@@ -114,11 +116,15 @@ class Declarations:
             if fields:
                 yield from topic_settings.reconcile(*queue, fields)
                 yield from self._keep_settings(queue, fields)
+                self.unapplied.pop(queue, None)
         except ScopeMissing as error:
             # A program that only publishes and consumes may lack the permission for this.
-            _log.warning(
-                "%s keeps the settings that it has. To change them, a key needs queue:read and queue:manage. %s",
-                *(source.name, error),
+            self.unapplied[queue] = fields
+            declared = ", ".join(f"{field}={value!r}" for field, value in fields.items())
+            _log.error(
+                "%s keeps the settings that it has, although this program declares %s. A key needs queue:read to "
+                "compare them, and queue:manage to change them. %s",
+                *(source.name, declared, error),
             )
         if source.subscription is not None:
             yield from self._keep_subscription(source.name, source.subscription)

@@ -39,7 +39,12 @@ _PAUSE_S = 1.0
 """The pause after a child that could not start."""
 _START_ATTEMPTS = 4
 """How often each child is tried before a worker gives up, if none has ever started."""
-_CHILD_COMMAND = (sys.executable, "-P", "-m", "simpul.worker.child")
+_INTERPRETER_OPTIONS = (
+    *["-O"] * sys.flags.optimize,
+    *(f"-W{option}" for option in sys.warnoptions),
+    *(f"-X{name}" if value is True else f"-X{name}={value}" for name, value in sys._xoptions.items()),
+)
+_CHILD_COMMAND = (sys.executable, *_INTERPRETER_OPTIONS, "-P", "-m", "simpul.worker.child")
 _RERUN = "SIMPUL_WORKER_CHILD"
 """Set for a child that reruns its parent's command. The value is the file descriptor of its socket."""
 _log = logging.getLogger("simpul")

@@ -11,6 +11,7 @@ from typing import Any
 
 from simpul.aio.crew import Crew, run_crews
 from simpul.aio.handler_pool import MakePool, Tasks, Threads
+from simpul.aio.health import UNAUTHENTICATED_EXIT_S, Health, parse_address
 from simpul.blocking.crew import async_twin
 from simpul.common.require_list import require_list
 from simpul.queue.worker_options import RegisteredWorker
@@ -27,6 +28,7 @@ def run_worker(
     topics: Sequence[str] = (),
     log_level: str | None = None,
     rerun: bool = False,
+    health: str | None = None,
 ) -> None:
     """Run the tasks and workers of a program until SIGTERM or Ctrl-C, as `simpul worker` does.
 
@@ -39,6 +41,9 @@ def run_worker(
 
     With `rerun`, each child runs the command line of this program again, up to this call, with SIMPUL_WORKER_CHILD set.
     So it has what the program prepares. Raises ChildProcessError if no child ever starts.
+
+    `health` is an address for probes of /livez and /readyz, such as "8080" or "0.0.0.0:8080". If the key was never
+    accepted, the error of the nodes is raised after 30 s.
     """
     if rerun:
         serve_if_rerun()
@@ -51,13 +56,15 @@ def run_worker(
         raise ValueError("Each process runs one job at a time: give `processes` or `concurrency`")
     if not all(isinstance(argument, str) for argument in arguments):
         raise TypeError(f"arguments: {arguments!r} are not all strings. Name the options, as in processes=4")
+    address = None if health is None else parse_address(health)
     program = Program(target, arguments, tuple(require_list("topics", topics)), log_level)
     workers = program.load()
     if concurrency is not None:
         workers = [worker._replace(options=replace(worker.options, concurrency=concurrency)) for worker in workers]
     if processes is not None:
         _require_distinct(workers)
-    asyncio.run(_run(workers, None if processes is None else Processes(program, processes, max_jobs, rerun=rerun)))
+    children = None if processes is None else Processes(program, processes, max_jobs, rerun=rerun)
+    asyncio.run(_run(workers, children, address))
 
 
 def _require_distinct(workers: list[RegisteredWorker]) -> None:
@@ -67,11 +74,16 @@ def _require_distinct(workers: list[RegisteredWorker]) -> None:
             raise NoWorkers(f"{count} clients have a function for {topic}: name one of them, as in shop.tasks:sp")
 
 
-async def _run(workers: list[RegisteredWorker], processes: Processes | None) -> None:
+async def _run(
+    workers: list[RegisteredWorker], processes: Processes | None, health_address: tuple[str, int] | None
+) -> None:
     by_client: dict[Any, list[RegisteredWorker]] = {}
     for worker in workers:
         by_client.setdefault(worker.topic._client, []).append(worker)
+    health = Health(UNAUTHENTICATED_EXIT_S)
     async with AsyncExitStack() as stack:
+        if health_address is not None:
+            await stack.enter_async_context(health.serving(*health_address))
         crews = []
         for client, group in by_client.items():
             pool: MakePool = Tasks if is_async(group[0]) else Threads
@@ -83,4 +95,4 @@ async def _run(workers: list[RegisteredWorker], processes: Processes | None) -> 
             )
         if processes is not None:
             await stack.enter_async_context(processes.running())
-        await run_crews(crews)
+        await run_crews(crews, health)

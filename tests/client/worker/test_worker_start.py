@@ -1,11 +1,14 @@
 """The start of a worker: child processes that fail, and the log that it sets up."""
 
+import os
+import signal
 import subprocess
 import sys
 from collections.abc import Callable
 from pathlib import Path
 
 import pytest
+from simpul import Simpul
 
 from tests.harness.support import START_MOST_S
 
@@ -53,3 +56,59 @@ logging.getLogger("simpul").error("unknown task %s", "\\x1b[2J", exc_info=ValueE
 def test_the_log_of_a_worker_escapes_control_characters() -> None:
     log = subprocess.check_output([sys.executable, "-c", LOGGING], stderr=subprocess.STDOUT)
     assert log.endswith(b"unknown task \\x1b[2J\nValueError: \\x9b2J\\r\n")
+
+
+OPTIONS = """
+import sys
+from simpul import Simpul
+
+sp = Simpul()
+sp.task("unused")(len)
+if sys.argv[0].endswith("child.py"):
+    print(sys.flags.optimize, sys.warnoptions, sys._xoptions, flush=True)
+"""
+
+
+@pytest.mark.slow
+def test_child_processes_inherit_interpreter_options(urls: list[str], tmp_path: Path) -> None:
+    (tmp_path / "tasks.py").write_text(OPTIONS)
+    python = [sys.executable, "-O", "-W", "ignore::UserWarning", "-X", "utf8", "-X", "int_max_str_digits=999"]
+    command = [*python, "-m", "simpul", "worker", "tasks", "--processes", "1", "--url", urls[0]]
+    with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, text=True) as worker:
+        assert worker.stdout is not None
+        printed = worker.stdout.readline()
+        worker.terminate()
+    assert printed == "1 ['ignore::UserWarning'] {'utf8': True, 'int_max_str_digits': '999'}\n"
+
+
+UNGUARDED = """
+import multiprocessing, os, sys
+from concurrent.futures import ProcessPoolExecutor
+from simpul import Simpul
+
+sp = Simpul(sys.argv[1])
+
+def square(number):
+    return number * number
+
+@sp.task(sys.argv[2])
+def in_pool(method):
+    with ProcessPoolExecutor(1, multiprocessing.get_context(method)) as pool:
+        return pool.submit(square, 7).result()
+
+sp.run_workers()
+"""
+
+
+@pytest.mark.slow
+def test_unguarded_run_workers_allows_a_process_pool(
+    sp: Simpul, urls: list[str], name: Callable[[], str], tmp_path: Path
+) -> None:
+    (tmp_path / "main.py").write_text(UNGUARDED)
+    topic = name()
+    with subprocess.Popen([sys.executable, "main.py", urls[0], topic], cwd=tmp_path, start_new_session=True) as worker:
+        try:
+            for method in ("forkserver", "spawn"):
+                assert sp.enqueue(topic, "in_pool", [method], keep=60).result(wait=START_MOST_S) == 49
+        finally:
+            os.killpg(worker.pid, signal.SIGKILL)

@@ -6,6 +6,7 @@ import { DeadGroups } from "./dead.js";
 import { Job } from "./job.js";
 import { Messages, STATE_TITLES } from "./messages.js";
 import { Action, Chart, Excerpt, JobLink, Link, Name, Problem, Table, TopicLink, count, duration, hashOf, moment, pathOf, pathOfJob, plural, titleOf, useCursor, useLive } from "./parts.js";
+import { ConflictsOfTopic } from "./workers.js";
 import { Settings } from "./settings.js";
 
 const CHART_EVERY_MS = 10_000;
@@ -61,6 +62,7 @@ function Queue({ about, state }) {
   };
   return html`<div><${Problem} error=${error} />
     ${found && html`<${State} about=${about} found=${found} />`}
+    ${found && html`<${ConflictsOfTopic} about=${about} settings=${found.settings} />`}
     <${Course} about=${about} />
     <div class="actions">
       ${found && html`<${Pause} about=${about} settings=${found.settings} onDone=${reload} /><${Settings} about=${about} settings=${found.settings} onDone=${reload} />`}

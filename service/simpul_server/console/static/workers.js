@@ -1,10 +1,11 @@
 // The workers that have reported lately, and what each is running.
 
 import { html, useState } from "./vendor/htm-preact.js";
-import { get } from "./api.js";
+import { get, nameIn } from "./api.js";
 import { JobLink, Name, Problem, Table, TopicLink, duration, useCursor, useLive } from "./parts.js";
 
 const JOBS_SHOWN = 5;
+const CONFLICTS_EVERY_MS = 10_000;
 
 function Running({ worker: { running, subscription }, nowMs }) {
   const line = ({ topic, id, attempt, since_ms }) => html`<div key=${`${topic} ${id}`}><${JobLink} topic=${{ topic, subscription }} id=${id} />
@@ -14,6 +15,32 @@ function Running({ worker: { running, subscription }, nowMs }) {
     ${running.length > JOBS_SHOWN && html`<details><summary>${running.length - JOBS_SHOWN} more</summary>${running.slice(JOBS_SHOWN).map(line)}</details>`}`;
 }
 
+/** Compares what `workers` declare but may not apply with the present `settings` of the topic `about`. */
+function SettingConflicts({ about, settings, workers }) {
+  const conflicts = workers
+    .filter((worker) => worker.subscription === (about.subscription || null))
+    .flatMap((worker) => worker.unapplied_settings ?? [])
+    .filter(({ topic, setting, value }) => topic === about.topic && value !== (settings[setting] ?? null))
+    .map(({ setting, value }) => `${setting} is ${settings[setting] ?? "not set"}, but a worker declares ${value ?? "the default"}.`);
+  return conflicts.length > 0 && html`<div class="problem" role="alert">
+    <strong>Declared settings of <${TopicLink} topic=${about} /> are not applied.</strong> ${[...new Set(conflicts)].join(" ")}
+    <p>Change the settings of the topic, or give the worker's key queue:read and queue:manage and restart it.</p></div>`;
+}
+
+export function ConflictsOfTopic({ about, settings }) {
+  const { value } = useLive(() => get("/workers", { topic: about.topic }), [], CONFLICTS_EVERY_MS);
+  return value && html`<${SettingConflicts} about=${about} settings=${settings} workers=${value.workers} />`;
+}
+
+function ConflictsOfWorkers({ about, workers }) {
+  const { value } = useLive(() => get(nameIn("/queue", about.topic), about.subscription ? { subscription: about.subscription } : {}), [], CONFLICTS_EVERY_MS);
+  return value && html`<${SettingConflicts} about=${about} settings=${value.settings} workers=${workers} />`;
+}
+
+/** The topics for which workers have unapplied settings, each with a unique key. */
+const topicsToCompare = (workers = []) => [...new Map(workers.flatMap(({ subscription, unapplied_settings = [] }) =>
+  unapplied_settings.map(({ topic }) => [JSON.stringify([topic, subscription]), { topic, subscription }])))];
+
 export function Workers({ names: [chosen = ""] }) {
   const [topic, setTopic] = useState(chosen);
   const [after, pager] = useCursor([topic]);
@@ -22,6 +49,7 @@ export function Workers({ names: [chosen = ""] }) {
       <label>Topic <input placeholder="all" value=${topic} onInput=${(event) => setTopic(event.target.value)} /></label>
     </form>
     <${Problem} error=${error} />
+    <div>${topicsToCompare(value?.workers).map(([key, about]) => html`<${ConflictsOfWorkers} key=${key} about=${about} workers=${value.workers} />`)}</div>
     ${!error && html`<${Table} label="Workers" rows=${value?.workers} idOf=${(row) => row.name}
       none="No worker has reported. Programs that only consume, without heartbeats, are not listed." columns=${[
       ["Worker", (row) => html`<${Name}>${row.name}<//><small><${Name}>${row.host}<//>${row.pid != null && `, process\u00a0${row.pid}`}</small>`],

@@ -4,7 +4,7 @@ from functools import partial
 from typing import Annotated
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.caller import PRESENT, Caller
 from simpul_server.api.names import Name, RequestId, encode_name, encode_names
@@ -20,6 +20,7 @@ from simpul_server.limits import (
     INTEGER_MAX,
     WORKER_LISTED_MS,
 )
+from simpul_server.queue.admin.configure import SettingsRequest
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.jobs.job_notices import cancelled
 from simpul_server.queue.topics import Topic
@@ -29,6 +30,8 @@ from simpul_server.store.scripts.script_call import Script
 LEAVE = Script("queue.heartbeat")
 HEARTBEAT = LEAVE._replace(needs_memory=True)
 CANCELLING = Script("queue.cancelling")
+_SETTINGS = frozenset(SettingsRequest.__struct_fields__) - {"topic", "subscription", "request_id"}
+_DECLARED_SETTINGS_MAX = 32 * HEARTBEAT_TOPICS_MAX
 
 
 class MessageName(msgspec.Struct):
@@ -44,6 +47,16 @@ class KnownMessage(msgspec.Struct, forbid_unknown_fields=True):
     topic: Name
     id: Name
     """Id of the message."""
+
+
+class DeclaredSetting(msgspec.Struct, forbid_unknown_fields=True):
+    """A setting of a topic, as a worker's program declares it."""
+
+    topic: Name
+    setting: Name
+    """Name of a field of /queue/settings."""
+    value: Annotated[int, Meta(ge=0, le=INTEGER_MAX)] | Name | None = None
+    """Declared value; null for the default."""
 
 
 class HeartbeatRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -68,6 +81,8 @@ class HeartbeatRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Takes the worker off the list."""
     request_id: RequestId | None = None
     """Not needed: a retry has the same effect."""
+    unapplied_settings: Annotated[list[DeclaredSetting], Meta(max_length=_DECLARED_SETTINGS_MAX)] | UnsetType = UNSET
+    """Settings that the worker declares, but that its key may not apply. /workers and the console show them."""
 
 
 class Heard(msgspec.Struct):
@@ -85,6 +100,7 @@ class About(msgspec.Struct, array_like=True):
     host: str | None
     pid: int | None
     concurrency: int | None
+    unapplied_settings: dict[str, int | str | None] = {}
 
 
 @operation(
@@ -121,7 +137,12 @@ async def heartbeat(queues: QueueContext, request: HeartbeatRequest, caller: Cal
 
 async def _register(queues: QueueContext, topic: Topic, consumer: bytes, request: HeartbeatRequest) -> bool:
     script, listed_ms = (LEAVE, 0) if request.leaving else (HEARTBEAT, request.wait_ms + WORKER_LISTED_MS)
-    about = msgspec.json.encode(About(request.host, request.pid, request.concurrency))
+    unapplied = {
+        declared.setting: declared.value
+        for declared in request.unapplied_settings or ()
+        if declared.topic == topic.name and declared.setting in _SETTINGS
+    }
+    about = msgspec.json.encode(About(request.host, request.pid, request.concurrency, unapplied))
     member = topic.name_in_keys + b"\0" + consumer
     try:
         reply = await queues.scripts.call(script, topic, member=member, about=about, listed_ms=listed_ms)

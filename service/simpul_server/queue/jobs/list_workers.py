@@ -50,6 +50,16 @@ class RunningMessage(msgspec.Struct):
     """Time of the delivery, in milliseconds since 1970 by the clock of Redis."""
 
 
+class UnappliedSetting(msgspec.Struct):
+    """A setting that a worker declares, but that its key may not apply. The topic may have that value anyway."""
+
+    topic: str
+    setting: str
+    """Name of a field of /queue/settings."""
+    value: int | str | None
+    """Declared value; null for the default."""
+
+
 class ListedWorker(msgspec.Struct):
     """A worker, as its heartbeats describe it."""
 
@@ -71,6 +81,8 @@ class ListedWorker(msgspec.Struct):
     """Time at which its last heartbeat began."""
     running: list[RunningMessage]
     """Its deliveries, oldest first. At most 1000 deliveries of each topic are searched."""
+    unapplied_settings: list[UnappliedSetting] = []
+    """Settings that it declares, but that its key may not apply."""
 
 
 class WorkerList(msgspec.Struct):
@@ -141,6 +153,7 @@ def _add(workers: dict[tuple[str, str | None], ListedWorker], name: str, topic: 
     new = ListedWorker(name, about.host, about.pid, about.concurrency, topic.subscription, [], listed.started_ms, 0, [])
     worker = workers.setdefault((name, topic.subscription), new)
     worker.topics.append(topic.name)
+    worker.unapplied_settings += [UnappliedSetting(topic.name, *item) for item in about.unapplied_settings.items()]
     worker.started_ms, worker.seen_ms = min(worker.started_ms, listed.started_ms), max(worker.seen_ms, listed.seen_ms)
 
 

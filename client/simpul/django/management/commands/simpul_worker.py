@@ -10,7 +10,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError
 
-from simpul import run_worker
+from simpul import SimpulError, run_worker
 from simpul.django.outbox.relay import relaying
 from simpul.django.task_api import default_api
 from simpul.django.tasks import SimpulBackend
@@ -34,6 +34,7 @@ class Command(BaseCommand):
         how.add_argument("--processes", type=_count, help="Run the tasks in this many child processes.")
         how.add_argument("--concurrency", type=_count, help="Run them in this many threads for each queue. Default: 1.")
         parser.add_argument("--max-jobs", type=_count, help="Replace a child process after this many tasks.")
+        parser.add_argument("--health", metavar="[HOST:]PORT", help="Serve /livez and /readyz there.")
 
     def execute(self, *args: Any, **options: Any) -> Any:
         if _is_child():  # the parent has reported all this
@@ -66,9 +67,9 @@ class Command(BaseCommand):
                     *queues,
                     topics=[tasks.topic_of(name) for name in queues],
                     rerun=self._is_whole_program,
-                    **{name: options[name] for name in ("processes", "concurrency", "max_jobs")},
+                    **{name: options[name] for name in ("processes", "concurrency", "max_jobs", "health")},
                 )
-        except ChildProcessError as error:
+        except (OSError, SimpulError) as error:
             raise CommandError(str(error)) from error
 
 
