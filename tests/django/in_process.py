@@ -9,8 +9,9 @@ from django.utils.functional import empty
 
 @contextmanager
 def django_settings(**values: object) -> Iterator[None]:
+    previous, settings._wrapped = settings._wrapped, empty
     settings.configure(**values)
     try:
         yield
     finally:
-        settings._wrapped = empty
+        settings._wrapped = previous
