@@ -5,15 +5,27 @@ import shlex
 import shutil
 from ipaddress import IPv4Address
 from pathlib import Path
+from urllib.parse import parse_qsl
 
 import click
+from click.core import ParameterSource
 
 from simpul_server.cli.common import Failure, Misuse, OperatorCommand, checked_redis_url
 from simpul_server.cli.host_files import Cluster, Host, host_files, operator_env
 from simpul_server.cli.install_script import install_script
-from simpul_server.settings.redis_url import parse
+from simpul_server.settings.redis_url import Topology, parse, split
 
 _LABEL = r"[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?"
+_LOOPBACK = re.compile(r"localhost|127(\.\d+){3}|::1")
+_FILE_OPTIONS = (
+    "password_file",
+    "sentinel_password_file",
+    "ssl_ca_certs",
+    "ssl_ca_path",
+    "ssl_certfile",
+    "ssl_keyfile",
+)
+_MAXMEMORY_MIN_MB = 16
 
 
 def _checked_hosts(_: click.Context, __: click.Parameter, values: tuple[str, ...]) -> tuple[Host, ...]:
@@ -22,12 +34,14 @@ def _checked_hosts(_: click.Context, __: click.Parameter, values: tuple[str, ...
             address = IPv4Address(value)
         except ValueError:
             raise click.BadParameter(f"{value!r} is not an IPv4 address. Give DNS names with --name") from None
-        if address.is_unspecified or address.is_multicast:
+        if address.is_unspecified or address.is_multicast or address == IPv4Address("255.255.255.255"):
             raise click.BadParameter(f"{value} is not the address of one host")
         if values.count(value) > 1:
             raise click.BadParameter(f"{value} is given twice. Each node needs a host of its own")
     if len(values) not in (3, 5):
         raise click.BadParameter(f"give the addresses of 3 or 5 hosts, not of {len(values)}")
+    if len({IPv4Address(value).is_loopback for value in values}) > 1:
+        raise click.BadParameter("other hosts cannot reach a loopback address. Give each host's address in the network")
     return tuple(Host(f"n{number}", address) for number, address in enumerate(values, 1))
 
 
@@ -41,7 +55,31 @@ def _checked_names(_: click.Context, __: click.Parameter, values: tuple[str, ...
 def _checked_size(_: click.Context, __: click.Parameter, value: str) -> str:
     if not re.fullmatch(r"[1-9][0-9]*[mg]b", value.lower()):
         raise click.BadParameter(f"{value!r} is not a size such as 512mb or 4gb")
+    if value.lower().endswith("mb") and int(value[:-2]) < _MAXMEMORY_MIN_MB:
+        raise click.BadParameter(f"{value} leaves no room for data. Give at least {_MAXMEMORY_MIN_MB}mb")
     return value.lower()
+
+
+def _files_in(redis_url: str) -> list[str]:
+    return [value for name, value in parse_qsl(redis_url.partition("?")[2]) if name in _FILE_OPTIONS]
+
+
+def _check_external_redis(redis_url: str, hosts: tuple[Host, ...]) -> None:
+    """Checks the URL as the hosts will use it. The files that it names need not exist on this machine."""
+    if click.get_current_context().get_parameter_source("maxmemory") is not ParameterSource.DEFAULT:
+        raise Misuse("--maxmemory has no effect with --redis-url. Set maxmemory in your Redis")
+    try:
+        url = parse(re.sub(r"(?<=[?&])((?:sentinel_)?password)_file=", r"\1=", redis_url))
+    except ValueError as error:
+        raise Misuse(f"--redis-url cannot be used: {error}") from None
+    is_local = url.scheme == "unix" or (
+        url.topology is Topology.STANDALONE and _LOOPBACK.fullmatch(split(url.seeds[0])[0])
+    )
+    if is_local and not IPv4Address(hosts[0].address).is_loopback:
+        raise Misuse("--redis-url is local to each host, but the nodes must share one Redis. Give its network address")
+    for file in _files_in(redis_url):
+        if not file.startswith("/"):
+            raise Misuse(f"--redis-url names the file {file!r}. Give the absolute path that it will have on the hosts")
 
 
 @click.command(cls=OperatorCommand)
@@ -86,10 +124,7 @@ def init(*, hosts: tuple[Host, ...], names: tuple[str, ...], redis_url: str | No
       simpul init 10.0.0.1 10.0.0.2 10.0.0.3 --name simpul.example.org
     """
     if redis_url is not None:
-        try:
-            parse(redis_url)
-        except ValueError as error:
-            raise Misuse(f"--redis-url cannot be used: {error}") from None
+        _check_external_redis(redis_url, hosts)
     try:
         out.mkdir(mode=0o700, parents=True)
     except FileExistsError:
@@ -102,6 +137,8 @@ def init(*, hosts: tuple[Host, ...], names: tuple[str, ...], redis_url: str | No
         shutil.rmtree(out, ignore_errors=True)
         raise Failure(f"the files cannot be written to {out}: {error}") from error
     click.echo(f"{out} has a folder for each host. Keep it safe: it holds the secrets and the key of the CA.")
+    if files := _files_in(redis_url or ""):
+        click.echo(f"Put the files of --redis-url on each host, readable by the user simpul: {', '.join(files)}")
     click.echo("Copy each folder and the wheel of Simpul to its host, and run there as root, in this order:")
     for host in hosts:
         click.echo(f"  on {host.address}: sh {host.node_id}/install.sh simpul-*.whl")

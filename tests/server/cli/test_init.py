@@ -10,6 +10,7 @@ from simpul.cli.main import cli
 from simpul_server.settings.redis_url import parse
 
 HOSTS = ("127.0.0.1", "127.0.0.2", "127.0.0.3")
+REMOTE_HOSTS = ("10.0.0.1", "10.0.0.2", "10.0.0.3")
 
 
 def _init(out: Path, *arguments: str) -> Result:
@@ -47,6 +48,14 @@ def test_init_with_redis_url_leaves_redis_out_and_keeps_the_password_intact(tmp_
     assert parse(url).login.now() == parse(f"@{tmp_path}/url").login.now()
 
 
+def test_init_names_the_files_of_redis_url_that_only_the_hosts_need(tmp_path: Path) -> None:
+    url = f"rediss://127.0.0.9?password_file={tmp_path}/absent&ssl_ca_certs=/etc/redis-ca.pem"
+    result = _init(out := tmp_path / "cluster", *HOSTS, "--redis-url", url)
+    assert result.exit_code == 0, result.output
+    assert f"readable by the user simpul: {tmp_path}/absent, /etc/redis-ca.pem\n" in result.output
+    assert f"REDIS_URL='{url}'\n" in (out / "n1/node.env").read_text()
+
+
 def test_five_hosts_need_three_sentinels_for_a_failover(tmp_path: Path) -> None:
     _init(out := tmp_path / "cluster", *HOSTS, "127.0.0.4", "127.0.0.5")
     assert "sentinel monitor simpul 127.0.0.1 6379 3\n" in (out / "n5/sentinel.conf").read_text()
@@ -60,7 +69,15 @@ def test_five_hosts_need_three_sentinels_for_a_failover(tmp_path: Path) -> None:
         ((*HOSTS[:2], "localhost"), "not an IPv4 address"),
         ((*HOSTS, "--name", "https://simpul.example.org"), "not a host name"),
         ((*HOSTS, "--name", "a\nB=c"), "not a host name"),
+        ((*HOSTS[:2], "255.255.255.255"), "not the address of one host"),
+        ((*REMOTE_HOSTS[:2], HOSTS[0]), "cannot reach a loopback address"),
         ((*HOSTS, "--maxmemory", "2"), "not a size"),
+        ((*HOSTS, "--maxmemory", "2mb"), "at least 16mb"),
+        ((*HOSTS, "--maxmemory", "4gb", "--redis-url", "redis://127.0.0.9"), "Set maxmemory in your Redis"),
+        ((*REMOTE_HOSTS, "--redis-url", "redis://localhost"), "must share one Redis"),
+        ((*REMOTE_HOSTS, "--redis-url", "redis://[::1]:6380"), "must share one Redis"),
+        ((*REMOTE_HOSTS, "--redis-url", "unix:///run/redis.sock"), "must share one Redis"),
+        ((*HOSTS, "--redis-url", "rediss://127.0.0.9?ssl_ca_certs=ca.pem"), "absolute path"),
         ((*HOSTS, "--redis-url", "redis://:secret@127.0.0.9"), "@FILE"),
         ((*HOSTS, "--redis-url", "http://127.0.0.9"), "--redis-url cannot be used"),
         ((*HOSTS, "--redis-url", ""), "--redis-url cannot be used"),
