@@ -155,6 +155,7 @@ def read(url: str) -> object:
         return json.load(answer)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["blocking", "async"])
 def test_the_signals_of_a_handlers_children_are_their_own(sp: Simpul, urls, name, kind: str) -> None:
     topic = sp.topic(name())

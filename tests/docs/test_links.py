@@ -16,6 +16,7 @@ NAMED_PAGE = re.compile(r"\b(docs/[\w/-]+\.md)(?:#([\w-]+))?")
 SOURCES = ("service", "client/simpul", "lua", "docker")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "page",
     [*PAGES, read_page("client/README.md"), read_page("client/js/README.md"), read_page("CHANGELOG.md")],

@@ -34,6 +34,7 @@ def fast(tmp_path: Path) -> Iterator[Runner]:
     server.kill()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mode", MODES)
 def test_no_lease_ends_before_a_holder_with_a_slow_clock_has_counted_it_out(fast: Runner, mode: str) -> None:
     asked_at = time.monotonic()

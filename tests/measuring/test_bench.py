@@ -26,6 +26,7 @@ def test_each_measurement_prints_figures() -> None:
     assert [one.split()[0] for one in sections if re.search(r"\| [\d,.]+ \|", one)] == names
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("argument", "said"),
     [("speed", "choose from programs"), ("--write", "full runs"), ("--against=no-such-commit", "nor a commit")],

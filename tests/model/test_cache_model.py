@@ -3,6 +3,7 @@
 from dataclasses import dataclass, field
 from typing import Any
 
+import pytest
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant, precondition, rule
 
@@ -286,5 +287,6 @@ class CacheMachine(World):
             assert self.run.get(key) == ((value.version, value.data) if value and is_shown else None)
 
 
+@pytest.mark.slow
 def test_reads_see_the_latest_write_in_any_order_of_events(any_server: RedisServer, examples_max: int) -> None:
     explore(CacheMachine, any_server, examples_max=examples_max)

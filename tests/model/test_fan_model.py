@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Mapping
 from typing import Any
 
+import pytest
 from hypothesis import strategies as st
 from hypothesis.stateful import invariant, rule
 
@@ -182,6 +183,7 @@ class FanMachine(TopicMachine):
         assert self.run.purge("topic", topic=SOURCE) == ("ok", [0, 0])
 
 
+@pytest.mark.slow
 def test_subscriptions_share_nothing_but_payloads_in_any_order_of_events(
     any_server: RedisServer, examples_max: int
 ) -> None:

@@ -14,6 +14,7 @@ from dataclasses import dataclass, replace
 from enum import Enum
 from typing import Any
 
+import pytest
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant, precondition, rule
 
@@ -387,5 +388,6 @@ class LockMachine(World):
             assert self.in_quarantine() or self.is_running(lease)
 
 
+@pytest.mark.slow
 def test_locks_keep_their_promises_in_any_order_of_events(any_server: RedisServer, examples_max: int) -> None:
     explore(LockMachine, any_server, examples_max=examples_max)

@@ -6,6 +6,7 @@ cleared away yet. Every owner has at most one place of each kind in the line.
 
 from dataclasses import dataclass
 
+import pytest
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant, rule
 
@@ -266,5 +267,6 @@ class ModesMachine(World):
             assert shown == (hold.kind.mode, hold.kind.limit, hold.kind.permits, hold.holds)
 
 
+@pytest.mark.slow
 def test_a_lock_in_all_its_modes_is_what_was_asked_of_it(any_server: RedisServer, examples_max: int) -> None:
     explore(ModesMachine, any_server, examples_max=examples_max)

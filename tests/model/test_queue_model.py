@@ -2,6 +2,7 @@
 
 from typing import Any, NamedTuple
 
+import pytest
 from hypothesis import strategies as st
 from hypothesis.stateful import precondition, rule
 
@@ -116,6 +117,7 @@ class QueueMachine(TopicMachine):
             self.topic.remove(one)
 
 
+@pytest.mark.slow
 def test_messages_are_neither_lost_nor_brought_back_in_any_order_of_events(
     any_server: RedisServer, examples_max: int
 ) -> None:

@@ -8,6 +8,7 @@ two requests can wait for each other.
 
 from dataclasses import dataclass, field
 
+import pytest
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant, rule
 
@@ -354,6 +355,7 @@ class SeveralMachine(World):
         assert not self.run.kinds() & {"waiters", "waiter_info"}
 
 
+@pytest.mark.slow
 def test_locks_are_granted_together_and_in_order_in_any_order_of_events(
     any_server: RedisServer, examples_max: int
 ) -> None:

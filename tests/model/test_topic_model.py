@@ -2,6 +2,7 @@
 
 from typing import Any, NamedTuple
 
+import pytest
 from hypothesis import strategies as st
 from hypothesis.stateful import initialize, invariant, rule
 
@@ -544,6 +545,7 @@ class TopicMachine(World):
         return bool(batch)
 
 
+@pytest.mark.slow
 def test_a_topic_keeps_order_turns_and_limits_in_any_order_of_events(
     any_server: RedisServer, examples_max: int
 ) -> None:

@@ -54,6 +54,7 @@ def test_the_suite_in_javascript_passes(suite: str, folder: Path, env: dict[str,
     assert "# fail 0" in run("node", "--test-reporter=tap", suite, cwd=folder, env=env)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("extension", ["mjs", "cjs"])
 def test_an_esbuild_bundle_works_with_a_second_copy_of_the_package(
     extension: str, folder: Path, env: dict[str, str]

@@ -125,6 +125,7 @@ def test_others_get_the_old_value_at_once_while_one_computes(
     assert refreshed.result() == 2
 
 
+@pytest.mark.slow
 def test_a_value_that_is_read_is_computed_anew_before_it_ends(programs: list[Program], sp: Simpul, name: Name) -> None:
     key, were_there = name(), list[bool]()
 
@@ -316,6 +317,7 @@ def test_a_value_has_the_type_that_the_function_returns(programs: list[Program],
     wait_until(is_repaired, "the value that does not fit to be computed anew")
 
 
+@pytest.mark.slow
 def test_a_result_that_comes_too_late_is_not_cached_but_the_next_one_is(
     programs: list[Program], sp: Simpul, name: Name, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -376,6 +378,7 @@ def test_a_result_is_never_that_of_other_arguments(programs: list[Program], sp: 
     assert sp.get(f"{key}:ada:eu:secret") == "'eu:secret' of 'ada'"
 
 
+@pytest.mark.slow
 def test_a_function_works_without_the_cluster(begin: Callable[[str], Program], name: Name) -> None:
     """One node refuses connections. Another takes none, as a host that is switched off."""
     with socket.socket() as refuses, socket.create_server(("127.0.0.1", 0), backlog=0) as full:
@@ -407,6 +410,7 @@ def test_values_are_read_from_the_cache_while_redis_refuses_to_store_new_ones(
     assert computed == [1, 2, 2]
 
 
+@pytest.mark.slow
 def test_a_removal_that_a_hung_node_carries_out_late_removes_nothing_newer(
     sp: Simpul, nodes: list[NodeProcess], name: Name
 ) -> None:

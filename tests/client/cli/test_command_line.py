@@ -151,6 +151,7 @@ def test_only_the_main_thread_receives_the_signals_for_the_command(name: Name) -
         assert process.wait(20) == 128 + signal.SIGTERM
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("victim", ["the program", "the keeper of the lock"])
 def test_a_command_ends_when_one_of_the_two_processes_that_guard_it_is_killed(
     sp: Simpul, name: Name, victim: str

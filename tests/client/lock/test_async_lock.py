@@ -10,6 +10,7 @@ from simpul.common.clock import steady_s
 Name = Callable[[], str]
 
 
+@pytest.mark.slow
 async def test_a_lock_is_lost_soon_after_the_machine_was_suspended(
     asp: AsyncSimpul, name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:

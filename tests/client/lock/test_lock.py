@@ -56,6 +56,7 @@ def test_who_comes_in_vain_is_told_who_holds_the_lock(sp: Simpul, name: Name) ->
         assert str(os.getpid()) in held.owner, "people find the process by the owner"
 
 
+@pytest.mark.slow
 def test_a_lock_is_lost_before_others_can_get_it(sp: Simpul, hung: Callable[[], None], name: Name) -> None:
     told: list[LockLost] = []
     held = sp.lock(name(), ttl=4, on_lost=told.append).acquire()
@@ -69,6 +70,7 @@ def test_a_lock_is_lost_before_others_can_get_it(sp: Simpul, hung: Callable[[], 
         held.release()
 
 
+@pytest.mark.slow
 async def test_a_release_that_no_node_answers_takes_no_longer_than_any_call(
     urls: list[str], hung: Callable[[], None], name: Name
 ) -> None:

@@ -40,6 +40,7 @@ def test_blocking_code_pauses_between_refused_renewals(
     assert 2 <= refusing.tries <= TRIES_MAX
 
 
+@pytest.mark.slow
 def test_blocking_code_is_told_of_a_loss_after_an_upgrade(
     sp: Simpul, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -39,6 +39,7 @@ def has_waiter(node: NodeProcess, lock: str) -> bool:
     return bool(node.get(f"/lock/{lock}").json["waiter_count"])
 
 
+@pytest.mark.slow
 def test_a_thread_gets_its_lock_though_the_node_where_it_waits_hangs(
     sp: Simpul, nodes: list[NodeProcess], name: Name
 ) -> None:
@@ -60,6 +61,7 @@ def test_a_thread_gets_its_lock_though_the_node_where_it_waits_hangs(
     thread.join()
 
 
+@pytest.mark.slow
 async def test_a_wait_that_goes_on_at_another_node_ends_with_an_answer(
     urls: list[str], nodes: list[NodeProcess], name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -49,6 +49,7 @@ def relay(node: NodeProcess, path: str, moment: Callable[[], None]) -> Iterator[
         server.shutdown()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", ["/queue/consume", "/queue/ack", "/queue/nack", "/queue/extend", "/queue/undeliver"])
 @pytest.mark.parametrize("late_s", [0, 1, 4], ids=["in time", "late", "too late"])
 def test_no_moment_is_a_bad_one_to_end(

@@ -64,6 +64,7 @@ async def test_what_raised_comes_again_as_its_error_says(urls: list[str], name: 
         assert attempts.count(("snooze", 1)) == 4
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("takes_s", [DEADLINE_S, 0.5], ids=["one that hangs", "many that are slow"])
 async def test_messages_that_were_fetched_behind_long_ones_are_given_back(
     urls: list[str], name: Name, takes_s: float
@@ -182,6 +183,7 @@ def test_a_busy_process_that_is_asked_to_end_loses_and_repeats_nothing(
         assert terminate(Trial(nodes, name(), tmp_path, seed)) == 0, "what was only fetched is given back"
 
 
+@pytest.mark.slow
 def test_a_killed_process_repeats_only_what_it_had_not_acknowledged(
     nodes: list[NodeProcess], name: Name, tmp_path: Path
 ) -> None:

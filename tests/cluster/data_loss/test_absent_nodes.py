@@ -18,6 +18,7 @@ def reboot(node: TimedNode) -> None:
     node.start()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("keeps_data", [True, False])
 @pytest.mark.parametrize("ttl_ms", [30_000, TWO_HOURS_MS])
 @on_virtual_time
@@ -60,6 +61,7 @@ def restart_leader_and_redis(cluster: TimedCluster, running: list[TimedNode]) ->
     cluster.pass_time(3)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("dead_node_led", [True, False])
 @on_virtual_time
 def test_a_node_that_died_long_ago_causes_no_quarantine_under_a_new_leader(
@@ -92,6 +94,7 @@ def test_a_node_that_returns_after_a_long_pause_counts_again(cluster: TimedClust
     assert acquire(other, "bob")["code"] == "lock_quarantine"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("dead_node_is_old", [True, False])
 @on_virtual_time
 def test_no_node_is_suspended_while_a_member_has_release_0_4_0(cluster: TimedCluster, dead_node_is_old: bool) -> None:

@@ -3,6 +3,8 @@
 from functools import partial
 from typing import Any
 
+import pytest
+
 from simpul_server.decisions.replicated.rules.generations import ADOPTED_MAX
 from simpul_server.keys import Keys
 from tests.cluster.lock_requests import acquire
@@ -22,6 +24,7 @@ def adopt(node: TimedNode, cluster_id: str, quarantine_ms: int = 0) -> Answer:
     return node.post("/cluster/adopt", request)
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_only_clusters_whose_data_redis_holds_are_adopted_and_their_leases_are_waited_for(
     cluster: TimedCluster,

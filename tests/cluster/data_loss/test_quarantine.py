@@ -61,6 +61,7 @@ def end_quarantine(cluster: TimedCluster, node: TimedNode) -> None:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("ttl_ms", [2_000, 3_600_000])
 @on_virtual_time
 def test_only_the_locks_that_were_held_wait(cluster: TimedCluster, ttl_ms: int) -> None:
@@ -120,6 +121,7 @@ def test_holds_beyond_one_page_are_restored(cluster: TimedCluster) -> None:
     assert all(renew(leader, grant)["renewed"] for grant in grants)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("in_replica", [0, 1, 2, 3, 4])
 @on_virtual_time
 def test_a_reentrant_hold_has_its_latest_count_whichever_nodes_changed_it(
@@ -180,6 +182,7 @@ def test_a_downgraded_hold_is_restored_beside_the_readers_that_came_since(cluste
     assert holders(one, "r") == ["alice", "bob"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("more", [{}, {"mode": "shared"}, {"limit": 1}])
 @pytest.mark.parametrize("names_token", [False, True])
 @on_virtual_time

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 LONG_MS = 600_000
@@ -13,6 +15,7 @@ def acquire(node: TimedNode, owner: str, **more: Any) -> dict[str, Any]:
     return answer
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_long_lease_granted_before_a_crash_holds_the_lock_back_after_a_loss(cluster: TimedCluster) -> None:
     victim, other, _ = cluster.nodes

@@ -14,6 +14,7 @@ def acquire(node: TimedNode, resource: str, **more: Any) -> dict[str, Any]:
     return answer
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_leader", [True, False], ids=["leader", "follower"])
 @on_virtual_time
 def test_a_node_alone_grants_and_renews_nothing_and_serves_the_rest(cluster: TimedCluster, *, is_leader: bool) -> None:

@@ -162,6 +162,7 @@ def test_commands_reach_an_open_node_whose_secret_this_user_does_not_have(
         assert simpul(ROOT, "keys", "create", "app", "--allow", "cache:read:", "--url", node.url).returncode == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("expires", [("--expires", "90d"), ()], ids=["for 90 days", "for ever"])
 def test_a_key_can_be_rotated_twice_and_each_new_key_is_valid_for_as_long_as_the_old_one_was(
     tmp_path: Path, server: RedisServer, expires: tuple[str, ...]

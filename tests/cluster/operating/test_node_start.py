@@ -22,6 +22,7 @@ def start(folder: Path, **env: str) -> subprocess.CompletedProcess[str]:
     return forked_nodes.run(full, "node", timeout_s=20)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("setting", ["HTTP_PORT", "METRICS_PORT", "SIMPUL_PEER_LISTEN"])
 def test_a_port_in_use_is_named_by_its_setting(tmp_path: Path, setting: str) -> None:
     peers = "http://127.0.0.1:1,http://127.0.0.1:2" if setting == "SIMPUL_PEER_LISTEN" else ""

@@ -292,6 +292,7 @@ def foreign_cluster(node: NodeProcess) -> str:
     return str(answer["cluster_id"]) if answer.get("code") == "cluster_foreign" else ""
 
 
+@pytest.mark.slow
 def test_a_learner_that_is_told_to_leaves_when_it_is_stopped(tmp_path: Path, redis: RedisServer) -> None:
     with growing(tmp_path, redis.url) as cluster:
         first = cluster.add()

@@ -133,6 +133,7 @@ def _is_moved(old: TimedNode, new: TimedNode) -> bool:
     return answer.status == 200
 
 
+@pytest.mark.slow
 def test_a_node_that_runs_gets_another_name_for_its_address(tmp_path: Path, redis: RedisServer) -> None:
     with growing(tmp_path, redis.url) as cluster:
         first = cluster.add()

@@ -150,6 +150,7 @@ def test_a_restart_of_all_keeps_everything(nodes: list[NodeProcess]) -> None:
     assert state(nodes[0])["term"] > term
 
 
+@pytest.mark.slow
 @pytest.mark.speed
 def test_sigterm_hands_leadership_over_within_300_ms(nodes: list[NodeProcess]) -> None:
     old = leader_of(nodes)

@@ -34,6 +34,7 @@ async def test_a_repeated_wait_counts_replicas_outside_the_set_only_if_they_are_
     assert waiting._count_after(Replication(9, offsets, {}, frozenset())) == count
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("continues", [True, False])
 async def test_callers_pass_though_a_demotion_ends_the_connection_if_the_successor_continues_the_data(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, continues: bool

@@ -109,6 +109,7 @@ def test_a_url_of_the_wrong_kind_is_told_the_right_one(tmp_path, server):
     assert checked("redis://127.0.0.1?ssl=perhaps")[0] == 2
 
 
+@pytest.mark.slow
 def test_every_primary_of_a_cluster_is_checked(tmp_path):
     with redis_cluster(tmp_path, DEFAULT_FLAVOUR) as redis:
         first, _, last = redis.primaries

@@ -73,6 +73,7 @@ def test_a_policy_that_evicts_locks_is_told_in_log_status_and_metrics_when_it_is
         assert node.get("/readyz").status == 200
 
 
+@pytest.mark.slow
 def test_a_cluster_given_as_one_server_is_told_its_url(tmp_path):
     with redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR) as redis:
         node = NodeProcess(tmp_path, redis.primaries[0].url).start(ready=False)
@@ -101,6 +102,7 @@ def test_a_new_connection_uses_the_password_that_is_in_the_file_now(tmp_path, se
         node.wait_for("/readyz")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("stays", ["links", "subscriptions"])
 def test_link_and_subscription_move_together_when_the_address_leads_to_another_server(tmp_path, server, stays):
     def clients(of):

@@ -50,6 +50,7 @@ def node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[NodeProcess]:
             script.join()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("path", [page.path for page in READS if page.path != "/events"])
 def test_a_page_says_what_is_wrong_when_redis_answers_with_errors(node: NodeProcess, path: str) -> None:
     answer = node.get(path.replace("{", "").replace("}", ""))

@@ -70,6 +70,7 @@ def test_every_operation_works_on_three_primaries(tmp_path: Path, flavour: str) 
         assert got[0].json["waited_ms"] < 4000, "the wake-up crossed the servers and the nodes"
 
 
+@pytest.mark.slow
 def test_a_lock_granted_while_others_are_taken_back_is_remembered(tmp_path: Path) -> None:
     """One server takes back at once what a client that left had held, another hangs, and the owner asks anew."""
     with (
@@ -211,6 +212,7 @@ def partition_of(name: str) -> Partition:
     return KEYS.partition_of(name.encode())
 
 
+@pytest.mark.slow
 def test_a_slot_that_nobody_serves_is_a_typed_503(tmp_path: Path) -> None:
     with (
         redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR) as redis,

@@ -176,6 +176,7 @@ def node_of_a_user_with_all_rights(folder: Path, server: RedisServer) -> Iterato
         yield node
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("taken", "rule"), [("resetchannels", "&simpul:simpul:*"), ("-publish", "+publish")])
 def test_a_node_finds_by_itself_that_scripts_cannot_publish_any_more(
     tmp_path: Path, any_server: RedisServer, taken: str, rule: str

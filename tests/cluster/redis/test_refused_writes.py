@@ -55,6 +55,7 @@ REASONS: dict[str, tuple[str, Callable[[DeterministicValkey], None]]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("reason", [reason for reason in REASONS if reason != "no memory"])
 @on_virtual_time
 def test_a_loss_while_redis_refuses_writes_costs_one_generation_and_clients_hear_why(

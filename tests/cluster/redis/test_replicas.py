@@ -40,6 +40,7 @@ def test_a_founder_that_has_never_run_does_not_keep_replicas_out_of_the_set(tmp_
         wait_until(lambda: complete_replicas(nodes[0]) == 1, "the replica to be in sync")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("flavour", ["redis-6.2", DEFAULT_FLAVOUR])
 def test_a_replica_has_each_write_when_it_is_acknowledged_even_if_redis_is_full(tmp_path: Path, flavour: str) -> None:
     with (

@@ -102,6 +102,7 @@ def _example(operation: Operation | Variant) -> dict[str, Any]:
 VARIANTS = [one.variant for one in OPERATIONS if one.variant]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("operation", [*OPERATIONS, *VARIANTS], ids=lambda one: f"{one.path} {type(one).__name__}")
 def test_an_operation_needs_its_scopes_for_its_names(operation: Operation | Variant, guarded: Guarded) -> None:
     def ask(key: str, name: str) -> Answer:
@@ -280,6 +281,7 @@ def test_each_client_has_request_ids_of_its_own(guarded: Guarded) -> None:
     assert call(guarded.node.url + "/queue/%7Bids%7Dboth", headers=root).json["ready"] == 2
 
 
+@pytest.mark.slow
 def test_nobody_makes_up_a_deadlock_of_others(guarded: Guarded) -> None:
     mine, more = (guarded.key("lock:use:my/", name="me", expires_at_ms=expires) for expires in (0, 4_000_000_000_000))
     theirs = guarded.key("lock:use:your/", name="somebody else")

@@ -47,6 +47,7 @@ def test_the_keys_of_other_programs_keep_their_time(movable_node: NodeProcess, o
         assert client.exists("session", "simpul:another:key") == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("body", [{}, {"ms": 1.5}, {"ms": 1e30}, {"ms": 10**15}, {"ms": -(10**15)}])
 def test_a_bad_request_names_the_field_and_moves_nothing(movable_node: NodeProcess, body: object) -> None:
     before_ms = advance(movable_node, {"ms": 0}).json["now_ms"]

@@ -56,6 +56,7 @@ def refused_values(field: dict[str, Any]) -> tuple[Any, ...]:
     return (field["minimum"] - 1, field["maximum"] + 1, "1") if "maximum" in field else ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("operation", OPERATIONS, ids=lambda one: one.path)
 def test_every_operation_names_what_is_wrong_with_a_body(
     quiet: tuple[NodeProcess, RedisServer], operation: Operation

@@ -13,6 +13,7 @@ ABOUT_FIELDS = ("field_invalid", "field_missing", "field_unknown")
 RESETTING = "/queue/settings"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("operation", OPERATIONS, ids=lambda one: one.path)
 def test_nulls_beside_a_request_change_nothing_about_it(node: NodeProcess, operation: Operation) -> None:
     if operation.path == RESETTING:

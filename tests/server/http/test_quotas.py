@@ -56,6 +56,7 @@ def tenant(limited: LoopNode, name: Callable[[], str]) -> Callable[..., str]:
     return make
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("cut", [3, 60])
 def test_a_head_that_arrives_while_a_request_waits_is_not_taken_for_its_own(
     limited: LoopNode, tenant: Callable[..., str], cut: int
@@ -72,6 +73,7 @@ def test_a_head_that_arrives_while_a_request_waits_is_not_taken_for_its_own(
         assert wire.answer().status == 200
 
 
+@pytest.mark.slow
 def test_a_tenant_at_its_quota_keeps_no_newcomer_out(limited: LoopNode, tenant: Callable[..., str]) -> None:
     shop = tenant(requests_per_s=CONNECTIONS_MAX)
     request = get(f"/lock/{shop}/a", key_of(limited, f"lock:read:{shop}/", tenant=shop))

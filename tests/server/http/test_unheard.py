@@ -50,6 +50,7 @@ def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
         yield Stage(server, nodes[0])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("way", "path", "more"),
     [
@@ -105,6 +106,7 @@ def holders(stage: Stage, form: dict[str, Any]) -> int:
     return sum(stage.node.get(f"/lock/{name}").json["holder_count"] for name in names)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("form", FORMS.values(), ids=FORMS)
 @pytest.mark.parametrize("timeout", [0, 5])
 def test_a_client_that_goes_while_redis_grants_holds_no_lock(stage: Stage, form: dict[str, Any], timeout: int) -> None:
@@ -164,6 +166,7 @@ def test_a_hold_entered_again_loses_the_entry_that_its_owner_did_not_hear_of(sta
     wait_until(lambda: stage.node.get("/lock/entered").json["holders"][0]["holds"] == 1, "one entry to be gone")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("more", [{}, {"request_id": "second"}], ids=["plain", "identified"])
 def test_an_owner_keeps_the_entries_that_a_release_counted(stage: Stage, more: dict[str, str]) -> None:
     """The release comes between the second entry, of which nobody hears, and the moment when that would be taken

@@ -28,6 +28,7 @@ async def consume_all(node: DirectNode, topic: str = "t") -> list[str]:
     return ids
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("to", [None, "t", "other"])
 @pytest.mark.parametrize("chosen", [{"max": 11}, {"ids": IDS[:11]}], ids=["max", "ids"])
 async def test_redrive_of_large_letters_moves_all_chosen_once(node: DirectNode, to: str | None, chosen: Any) -> None:

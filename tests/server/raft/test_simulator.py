@@ -56,6 +56,7 @@ def test_every_invariant_holds_under_every_seed() -> None:
     assert max(outcome.terms for outcome in outcomes) > 4
 
 
+@pytest.mark.slow
 def test_members_come_and_go_in_runs_with_spare_nodes() -> None:
     clusters = [Cluster(Spec(seed, 3, 2), is_traced=False) for seed in range(6)]
     for cluster in clusters:
@@ -98,6 +99,7 @@ def test_a_trace_does_not_depend_on_the_hash_seed_of_the_process() -> None:
     assert outputs[0].strip() == str([simulate(Spec(seed, 5)).digest for seed in (3, 4)])
 
 
+@pytest.mark.slow
 def test_a_crash_after_any_single_step_breaks_nothing() -> None:
     """From the first election through the first hundred commands, then in a heap of stragglers."""
     for step in range(1, 700, 19):
@@ -105,6 +107,7 @@ def test_a_crash_after_any_single_step_breaks_nothing() -> None:
         assert outcome.violation is None, f"{outcome.violation}\nreplay: {outcome.spec.command()}"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["heal", "deaf leader", "mute leader", "lost link", "full omission"])
 def test_a_cluster_serves_and_stays_calm_under_a_permanent_fault(fault: str) -> None:
     for seed in range(2):

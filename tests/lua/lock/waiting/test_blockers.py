@@ -94,6 +94,7 @@ def test_a_long_line_is_read_in_pages_and_no_one_is_missed(run: Runner) -> None:
     assert (third.after, second.holders) == (b"", [])
 
 
+@pytest.mark.slow
 def test_many_readers_are_read_in_pages_and_no_one_is_missed(run: Runner) -> None:
     for number in range(2_500):
         run.granted(f"r{number}", "shared")

@@ -119,6 +119,7 @@ async def test_a_near_cache_that_breaks_its_bound_is_found_out(emptied: RedisSer
     assert found.oldest_stale_ms >= BOUND_MS
 
 
+@pytest.mark.slow
 async def test_a_key_that_was_taken_from_redis_behind_every_script_is_found_out(emptied: RedisServer) -> None:
     """By hand, or by Redis itself for want of memory: no message tells of it, and the counter does not rise."""
     async with connected_node(emptied, LONG_MS) as node:

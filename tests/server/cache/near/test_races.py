@@ -6,6 +6,7 @@ from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
 from tests.server.cache.near.races import SCENARIOS, play
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", SCENARIOS)
 async def test_the_race_is_won(name: str, servers: dict[str, RedisServer]) -> None:
     server = servers[DEFAULT_FLAVOUR]

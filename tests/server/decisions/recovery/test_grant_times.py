@@ -37,6 +37,7 @@ def test_a_grant_is_as_old_as_the_moment_at_which_its_token_was_seen(clock: Cloc
     assert times.age_ms(Keys("simpul").partitions[4], 1) == 0
 
 
+@pytest.mark.slow
 def test_after_two_days_of_grants_each_second_ages_are_still_nearly_right(clock: Clock) -> None:
     times, days_s = GrantTimes(), 2 * 86_400
     for second in range(1, days_s + 1):

@@ -78,6 +78,7 @@ def test_all_removes_everything(pair: tuple[list[NodeProcess], RedisServer]) -> 
     assert remove(two, "a", all=True)["invalidated"] == 2
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "body"),
     [

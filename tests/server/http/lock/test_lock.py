@@ -81,6 +81,7 @@ def test_renew_lengthens_a_lease_and_shortens_none(node: NodeProcess, resource: 
     assert node.post("/lock/renew", renewal).json["ttl_ms"] == 40_000, "as long as the longest so far"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("operation", ["acquire", "acquire several", "renew", "renew several", "upgrade", "downgrade"])
 def test_a_repeat_promises_no_more_than_the_lease_that_runs(node: NodeProcess, name: NewName, operation: str) -> None:
     """The client may count on it until the time of sending + waited_ms + ttl_ms, whichever answer it heard."""

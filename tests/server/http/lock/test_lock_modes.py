@@ -121,6 +121,7 @@ MODES: dict[str, dict[str, Any]] = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("held", "waited"),
     [*(("exclusive", waited) for waited in MODES), ("shared", "exclusive"), ("semaphore", "semaphore")],

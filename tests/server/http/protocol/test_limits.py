@@ -61,6 +61,7 @@ def head_of(size: int) -> bytes:
     return head + b"x" * (size - len(head) - 4) + b"\r\n\r\n"
 
 
+@pytest.mark.slow
 @also_over_tls
 @pytest.mark.parametrize(
     "sent",
@@ -144,6 +145,7 @@ def test_what_is_sent_beside_a_chunked_body_has_the_limit_of_a_head(wire: Wire, 
     assert wire.answer().document["code"] == "head_too_large"
 
 
+@pytest.mark.slow
 @also_over_tls
 @pytest.mark.parametrize(
     ("sent", "status", "limit"),
@@ -164,6 +166,7 @@ def test_who_does_not_go_on_is_disconnected(strict: LoopNode, sent: bytes, statu
     assert counted(strict, limit) == before + 1
 
 
+@pytest.mark.slow
 @also_over_tls
 def test_who_connects_and_says_nothing_is_disconnected(strict: LoopNode) -> None:
     before = counted(strict, "head_time")
@@ -172,6 +175,7 @@ def test_who_connects_and_says_nothing_is_disconnected(strict: LoopNode) -> None
     assert counted(strict, "head_time") == before + 1
 
 
+@pytest.mark.slow
 @also_over_tls
 def test_a_connection_is_kept_between_requests_for_a_while(strict: LoopNode) -> None:
     with strict.connected() as wire:
@@ -181,6 +185,7 @@ def test_a_connection_is_kept_between_requests_for_a_while(strict: LoopNode) -> 
         assert wire.is_closed()
 
 
+@pytest.mark.slow
 def test_a_request_that_waits_is_not_idle(strict: LoopNode) -> None:
     with strict.connected() as wire:
         wire.send(post("/queue/consume", {"topic": "patience", "wait_ms": 2_500}))
@@ -263,6 +268,7 @@ def test_a_client_that_reads_nothing_is_disconnected(strict: LoopNode, long_answ
         wait_until(lambda: counted(strict, "stall") > before, "it to be disconnected")
 
 
+@pytest.mark.slow
 @also_over_tls
 def test_answers_that_nobody_reads_have_a_limit_together(strict: LoopNode, long_answer: bytes) -> None:
     before = counted(strict, "buffers")
@@ -279,6 +285,7 @@ SHORT = b" " * 60_000
 WAITING = post("/queue/consume", {"topic": "wait", "wait_ms": 60_000})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("before", [b"", WAITING], ids=["alone", "behind a request that waits"])
 def test_short_requests_that_do_not_end_have_a_limit_together(
     tmp_path: Path, server: RedisServer, before: bytes
@@ -299,6 +306,7 @@ def test_short_requests_that_do_not_end_have_a_limit_together(
         node.stop()
 
 
+@pytest.mark.slow
 def test_requests_that_wait_leave_connections_to_others(tmp_path: Path, server: RedisServer) -> None:
     lock, value = {"resource": "r", "owner": "o", "timeout": 60}, {"key": "k", "fill_ms": 60_000}
     waits = {"/queue/consume": {"topic": "t", "wait_ms": 60_000}, "/lock/acquire": lock, "/cache/get": value}
@@ -325,6 +333,7 @@ def test_a_head_that_is_under_way_counts_as_held(strict: LoopNode) -> None:
         wait_until(lambda: any(one.held_bytes() > 15_000 for one in strict.connections()), "the node to count it")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "fields"),
     [
@@ -359,6 +368,7 @@ def test_silent_clients_keep_nobody_out(strict: LoopNode) -> None:
             assert regular.answer().status == 200, "one that was there before"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "sent",
     [b"P", post("/cache/put", {"key": "half", "value": 1})[:-1], post("/cache/get", {"key": "long"}) * 100],

@@ -18,6 +18,7 @@ def looks(node: LoopNode) -> int:
     return sum(node.context.scripts.latency["queue.inspect"].counts)
 
 
+@pytest.mark.slow
 def test_a_stream_begins_with_the_state_of_each_topic_and_tells_every_change(
     loop_node: LoopNode, name: NewName
 ) -> None:

@@ -50,6 +50,7 @@ async def five_topics(node: DirectNode) -> None:
         await node.ask("/queue/bury", topic="graves", receipt=taken["receipt"])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_summed_up", [False, True])
 @pytest.mark.parametrize(
     ("sort", "first"),
