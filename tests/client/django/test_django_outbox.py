@@ -15,7 +15,6 @@ from tests.docs.pages import page
 from tests.harness.postgres import postgres_server
 from tests.harness.support import START_MOST_S, RedisServer, cluster, free_port, redis_server, wait_until
 
-pytestmark = pytest.mark.slow
 
 (SETTINGS,) = (block.text for block in page("docs/guide/durable-jobs.md").blocks if "INSTALLED_APPS" in block.text)
 TWO_DATABASES = """
@@ -53,7 +52,7 @@ def url(tmp_path_factory: pytest.TempPathFactory, redis: RedisServer) -> Iterato
         yield node.url
 
 
-@pytest.fixture(scope="module", params=["sqlite", "postgresql"])
+@pytest.fixture(scope="module", params=["sqlite", pytest.param("postgresql", marks=pytest.mark.slow)])
 def project(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory, url: str) -> Iterator[Path]:
     with postgres_server() if request.param == "postgresql" else nullcontext() as port:
         database = {"NAME": "postgres", "USER": "postgres", "HOST": "127.0.0.1", "PORT": port}
@@ -84,6 +83,7 @@ def test_transactions_relay_and_settings(project: Path, url: str) -> None:
     assert "Ran 21 tests" in manage(project, "test", "probe.outbox_tests", SIMPUL_URL=url)
 
 
+@pytest.mark.slow
 def test_modules_import_without_django_settings(tmp_path: Path) -> None:
     program = (
         "import importlib, pkgutil, simpul.django as package\n"
@@ -102,6 +102,7 @@ def wait_until_done(sp: Simpul, job_id: str) -> None:
     wait_until(is_done, f"the job {job_id}", START_MOST_S)
 
 
+@pytest.mark.slow
 def test_committed_tasks_survive_a_killed_caller_an_outage_and_an_emptied_redis(
     project: Path, url: str, redis: RedisServer
 ) -> None:
