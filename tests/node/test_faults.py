@@ -214,7 +214,14 @@ def prefetched_jobs_are_requeued_behind_a_long_one_and_not_charged_an_attempt(st
     wait_until(lambda: ["j", 1] in worker.events["began"], "the long job", 30)
     wait_until(lambda: stage.topic()["inflight"] == 1, "the others to be requeued")
     assert stage.ways.requests.count("/queue/consume") + stage.ways.requests.count("/queue/ack") < 200
-    rest = stage.other.ok("/queue/consume", topic=stage.name, max=100)["messages"]
+    rest = []
+
+    def has_all_others() -> bool:
+        """The worker may prefetch them only now, and then requeues them a second later."""
+        rest.extend(stage.other.ok("/queue/consume", topic=stage.name, max=100)["messages"])
+        return len(rest) + len(worker.events["began"]) >= 221
+
+    wait_until(has_all_others, "the jobs behind the long one")
     # After a stall, the worker may have requeued the long job once, and run some of those behind it first.
     assert [delivery["attempt"] for delivery in rest] == [1] * (221 - len(worker.events["began"]))
 

@@ -25,6 +25,8 @@ local id, name, now_ms = ARGV.id, ARGV.name, queue.now_ms
 local code, delivered = look_up_receipt(queue, id, ARGV.delivery, ARGV.generation, generation_of(ARGV.fence))
 if code ~= OK then
   return { code }
+elseif not delivered then
+  return { RECEIPT_SUPERSEDED } -- Redis has lost the record of the delivery
 end
 local journal = redis.call("HGET", queue.messages, journal_field .. id) or ""
 local entry, state, until_ms = find_entry(journal, step_section, name)
