@@ -15,7 +15,6 @@ from tests.docs.pages import page
 from tests.harness.postgres import postgres_server
 from tests.harness.support import START_MOST_S, RedisServer, cluster, free_port, redis_server, wait_until
 
-
 (SETTINGS,) = (block.text for block in page("docs/guide/durable-jobs.md").blocks if "INSTALLED_APPS" in block.text)
 TWO_DATABASES = """
 DATABASES["default"]["TEST"] = {"NAME": "test_default"}
