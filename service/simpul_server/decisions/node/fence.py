@@ -41,6 +41,8 @@ REPORT_RETRY_S = 1.25
 Redis up to a second later than this one, and only then can it name the cause."""
 REFUSED_S = 0.25
 """Seconds for which the leader's last response is reused for calls that Redis refuses."""
+_LOADED_AT_ONCE = 60
+"""Many, because Redis may be far away, but few enough for a small SIMPUL_STORE_IN_FLIGHT."""
 _LOADED = ""
 
 
@@ -272,10 +274,11 @@ class Fence:
 
 async def _load_all(script_set: ScriptSet, link: Link) -> tuple[SimpulError | None, str]:
     """Returns the error and its reason for the leader, if a script cannot be loaded."""
-    scripts = script_set.scripts.values()
+    scripts, replies = list(script_set.scripts.values()), []
     try:
-        # All scripts are sent at once, because a node that is far from Redis has no other traffic in the meantime.
-        replies = await link.execute_all(("SCRIPT", "LOAD", script.source) for script in scripts)
+        for first in range(0, len(scripts), _LOADED_AT_ONCE):
+            batch = scripts[first : first + _LOADED_AT_ONCE]
+            replies += await link.execute_all(("SCRIPT", "LOAD", script.source) for script in batch)
     except SimpulError as error:
         return error, f"{link.address}: {error.detail}"
     for script, reply in zip(scripts, replies, strict=True):
