@@ -34,7 +34,7 @@ class AsyncLock:
         self._options = options
         self._entered: dict[Hold, AsyncHeld] = {}
         """The holds whose blocks have begun and not ended, the latest last."""
-        self._acquired = Acquired[AsyncHeld]()
+        self._acquired: Acquired[AsyncHeld] = Acquired()
 
     # `asyncio.wait_for` runs the coroutine in a task of its own, so the caller is noted now.  # async only
     @function_checks.counts_as_async  # async only
@@ -50,8 +50,9 @@ class AsyncLock:
         if self._options.once is not None:
             raise TypeError("`once` needs a block, whose end says that the work is done: use `async with`")
         self._acquired.ask(caller)
-        held = await self._acquire(generator)
-        self._acquired.add(held, caller, task_owner())
+        runner = task_owner()
+        held = await self._acquire(runner, generator)
+        self._acquired.add(held, caller, runner)
         return held
 
     @function_checks.counts_as_async  # async only
@@ -79,8 +80,8 @@ class AsyncLock:
     def __call__(self, *_: object) -> NoReturn:
         raise TypeError(f'To decorate a function, use locked("{self._options.names[0]}").')
 
-    async def _acquire(self, generator: Block | None = None) -> AsyncHeld:
-        place = reentry.here(task_owner(), generator)
+    async def _acquire(self, runner: str, generator: Block | None) -> AsyncHeld:
+        place = reentry.here(runner, generator)
         owner = self._options.owner or reentry.owner_at(place, self._options.names, reentrant=self._options.reentrant)
         reply = await self._client._run(
             self._options.acquire(owner, place.caller, "task", blocks.running(place.caller))
@@ -97,9 +98,10 @@ class AsyncLock:
         return held
 
     async def __aenter__(self) -> AsyncHeld:
-        held = await self._acquire(reentry.generator_at(sys._getframe(1)))
+        runner, frame = task_owner(), sys._getframe(1)
+        held = await self._acquire(runner, reentry.generator_at(frame))
         held._guard()  # async only
-        blocks.enter(held, self._entered, sys._getframe(1), task_owner())
+        blocks.enter(held, self._entered, frame, runner)
         return held
 
     async def __aexit__(
@@ -111,7 +113,7 @@ class AsyncLock:
         is_ours = held._is_our_cancel(kind)  # async only
         try:
             try:
-                if has_succeeded(kind, error):
+                if held._once is not None and has_succeeded(kind, error):
                     await self._client._run(mark_done(held))
             finally:
                 await held.release()

@@ -35,7 +35,7 @@ class Lock:
         self._options = options
         self._entered: dict[Hold, Held] = {}
         """The holds whose blocks have begun and not ended, the latest last."""
-        self._acquired = Acquired[Held]()
+        self._acquired: Acquired[Held] = Acquired()
 
     def acquire(self) -> Held:
         """Take the lock, and hold it until you call `release()`. Call `check()` on the result to see whether the lock
@@ -49,8 +49,9 @@ class Lock:
         if self._options.once is not None:
             raise TypeError("`once` needs a block, whose end says that the work is done: use `with`")
         self._acquired.ask(caller)
-        held = self._acquire(generator)
-        self._acquired.add(held, caller, thread_owner())
+        runner = thread_owner()
+        held = self._acquire(runner, generator)
+        self._acquired.add(held, caller, runner)
         return held
 
     def release(self) -> None:
@@ -77,8 +78,8 @@ class Lock:
     def __call__(self, *_: object) -> NoReturn:
         raise TypeError(f'To decorate a function, use locked("{self._options.names[0]}").')
 
-    def _acquire(self, generator: Block | None = None) -> Held:
-        place = reentry.here(thread_owner(), generator)
+    def _acquire(self, runner: str, generator: Block | None) -> Held:
+        place = reentry.here(runner, generator)
         owner = self._options.owner or reentry.owner_at(place, self._options.names, reentrant=self._options.reentrant)
         reply = self._client._run(
             self._options.acquire(owner, place.caller, "thread", blocks.running(place.caller))
@@ -95,8 +96,9 @@ class Lock:
         return held
 
     def __enter__(self) -> Held:
-        held = self._acquire(reentry.generator_at(sys._getframe(1)))
-        blocks.enter(held, self._entered, sys._getframe(1), thread_owner())
+        runner, frame = thread_owner(), sys._getframe(1)
+        held = self._acquire(runner, reentry.generator_at(frame))
+        blocks.enter(held, self._entered, frame, runner)
         return held
 
     def __exit__(
@@ -107,7 +109,7 @@ class Lock:
             return
         try:
             try:
-                if has_succeeded(kind, error):
+                if held._once is not None and has_succeeded(kind, error):
                     self._client._run(mark_done(held))
             finally:
                 held.release()

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from simpul.blocking import Held, Lock, Simpul
 from simpul.cli.lock_exits import EXIT_LOST, exit_code_for
 from simpul.cli.output import echo
+from simpul.common.owner import thread_owner
 from simpul.error import AlreadyDone, SimpulError
 from simpul.lock.hold import LockOptions
 from simpul.lock.once import mark_done
@@ -15,7 +16,7 @@ from simpul.lock.once import mark_done
 def run_while_held(sp: Simpul, options: LockOptions, work: Callable[[Held], int]) -> int:
     """Takes the lock, does the work and releases the lock. Both this and `work` return an exit code."""
     try:
-        held = Lock(sp, options)._acquire()
+        held = Lock(sp, options)._acquire(thread_owner(), None)
     except AlreadyDone:
         return 0
     except SimpulError as error:

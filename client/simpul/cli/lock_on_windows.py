@@ -10,9 +10,10 @@ import ctypes
 import shutil
 import signal
 import subprocess
-from dataclasses import replace
 from threading import Event
 from typing import Any
+
+from msgspec.structs import replace
 
 from simpul.blocking import Held, Simpul
 from simpul.cli.lock_exits import EXIT_LOST, exit_code_for_start, report_lock_lost

@@ -13,7 +13,8 @@ import socket
 import struct
 import sys
 import threading
-from dataclasses import replace
+
+from msgspec.structs import replace
 
 from simpul.blocking import Held, Simpul
 from simpul.cli import process_group

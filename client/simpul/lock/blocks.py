@@ -8,7 +8,6 @@ its own.
 from __future__ import annotations
 
 import sys
-from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import AsyncExitStack, ExitStack
 from types import FrameType
@@ -21,7 +20,7 @@ from simpul.lock.place import Block, block_of
 AnyHold = TypeVar("AnyHold", bound=Hold)
 
 _holds: dict[Block, list[Hold]] = {}
-_callers: Counter[str] = Counter()
+_callers: dict[str, int] = {}
 """How many open blocks each thread or task has. Only callers with an open block search the stack."""
 
 
@@ -31,12 +30,12 @@ def enter(held: AnyHold, entered: dict[Hold, AnyHold], frame: FrameType, caller:
     """
     stack = frame.f_locals.get("self") if frame.f_globals.get("__name__") == "contextlib" else None
     held._exit_stack = None
-    if isinstance(stack, (ExitStack, AsyncExitStack)) and frame.f_back is not None:
+    if stack is not None and isinstance(stack, (ExitStack, AsyncExitStack)) and frame.f_back is not None:
         # The stack holds the lock for the function that called it.
         held._exit_stack, frame = ref(stack), frame.f_back
     held._block, held._caller = block_of(frame), caller
     entered[held] = held
-    _callers[caller] += 1
+    _callers[caller] = _callers.get(caller, 0) + 1
     _holds.setdefault(held._block, []).append(held)
 
 
@@ -44,9 +43,10 @@ def leave(entered: dict[Hold, AnyHold], frame: FrameType, caller: Callable[[], s
     """End a block, and return its hold."""
     candidates = _candidates(entered, block_of(frame), caller)
     held = next(found for hold in candidates if (found := entered.pop(hold, None)))
-    _callers[held._caller] -= 1
-    if _callers[held._caller] <= 0:
-        del _callers[held._caller]
+    if (still_open := _callers.get(held._caller, 0) - 1) > 0:
+        _callers[held._caller] = still_open
+    else:
+        _callers.pop(held._caller, None)
     others = [hold for hold in _holds.pop(held._block, ()) if hold is not held]
     if others:
         _holds[held._block] = others

@@ -6,10 +6,9 @@ import logging
 import random
 from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
-from dataclasses import dataclass, replace
 from datetime import datetime
 from functools import partial
-from typing import Any, NamedTuple
+from typing import Any
 from weakref import WeakValueDictionary, ref
 
 import msgspec
@@ -52,10 +51,10 @@ _RENEWAL_PAUSE = 1 / 20
 """Share of a lease between a failed renewal and the next attempt."""
 _TRY_S_MIN = 0.05
 _log = logging.getLogger("simpul")
+_decode_granted = msgspec.json.Decoder(Granted).decode
 
 
-@dataclass(frozen=True)
-class LockOptions:
+class LockOptions(msgspec.Struct, frozen=True):
     """The options of a lock. Times are in seconds."""
 
     names: tuple[str, ...]
@@ -86,14 +85,15 @@ class LockOptions:
                 f"once: {self.once!r} has a time of day, so each program would have a period of its own. Give the day: "
                 "date.today()"
             )
-        name_of(self.once, "once")
+        if self.once is not None:
+            name_of(self.once, "once")
 
     @property
     def mode(self) -> str:
         return "shared" if self.shared else "semaphore" if self.limit else "exclusive"
 
     def renamed(self, names: tuple[str, ...]) -> LockOptions:
-        return replace(self, names=names)
+        return msgspec.structs.replace(self, names=names)
 
     def acquire(self, owner: str, caller: str, kind: str, enclosing: Iterable[Hold]) -> Steps[Reply]:
         """Requests the lock until it is granted or the time to wait is over. `caller` names a thread or a task, as
@@ -188,7 +188,7 @@ class LockOptions:
         )
 
 
-ARGUMENTS_OF["lock(name, {}=...)"] = LockOptions.__dataclass_fields__
+ARGUMENTS_OF["lock(name, {}=...)"] = LockOptions.__struct_fields__
 
 
 def _usage_hint(name: object) -> str:
@@ -197,7 +197,7 @@ def _usage_hint(name: object) -> str:
     return ', as in locked("report")' if callable(name) else ""
 
 
-class _Grant(NamedTuple):
+class _Grant(msgspec.Struct, frozen=True):
     tokens: Mapping[str, int]
     ends_at: float
     """When the lease ends, by `steady_s`."""
@@ -206,7 +206,7 @@ class _Grant(NamedTuple):
 def _read_grant(names: tuple[str, ...], reply: Reply) -> _Grant:
     granted: Granted | GrantedAll
     if len(names) == 1:
-        granted = msgspec.json.decode(reply.body, type=Granted)
+        granted = _decode_granted(reply.body)
         tokens: Mapping[str, int] = {names[0]: granted.token}
     else:
         granted = msgspec.json.decode(reply.body, type=GrantedAll)
@@ -247,7 +247,8 @@ class Hold:
         """Where the lock was taken, and the caller's other holds of it: see `reentry`."""
         self.tokens: Mapping[str, int]
         """The fencing token of each lock."""
-        self.tokens, self._ends_at = _read_grant(self.names, reply)
+        grant = _read_grant(self.names, reply)
+        self.tokens, self._ends_at = grant.tokens, grant.ends_at
         holds[id(self)] = self
 
     @property

@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from types import FrameType
-from typing import NamedTuple
+
+import msgspec
 
 Block = tuple[int, int]
 """The addresses of a frame and of its code. A reference to the frame would keep an abandoned generator from being
@@ -14,7 +15,7 @@ def block_of(frame: FrameType) -> Block:
     return id(frame), id(frame.f_code)
 
 
-class Place(NamedTuple):
+class Place(msgspec.Struct, frozen=True):
     """Where a lock is taken."""
 
     caller: str

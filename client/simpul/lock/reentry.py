@@ -56,13 +56,17 @@ def _is_context_manager(frame: FrameType) -> bool:
 
 
 def here(caller: str, generator: Block | None) -> Place:
-    job = next((frame for frame in _stack() if frame.f_code.co_qualname == _JOB), None)
+    job: FrameType | None = sys._getframe(1)
+    while job is not None and job.f_code.co_qualname != _JOB:
+        job = job.f_back
     return Place(caller, context_owner(caller), task_owner(), job, generator)
 
 
 def owner_at(place: Place, names: Sequence[str], *, reentrant: bool) -> str:
     """The owner of a hold of these locks that encloses the place. Without one, an owner that holds none of them."""
-    own = [held for name in names for held in _unended(_taken.get((place.caller, name), ()))]
+    own = [held for name in names if (taken := _taken.get((place.caller, name))) for held in _unended(taken)]
+    if not own:
+        return place.owner
     for held in own:
         if _encloses(held._place, place) and (reentrant or not _is_suspended(held._place.generator)):
             return held.owner
@@ -74,7 +78,9 @@ def note(held: Hold, place: Place) -> None:
     held._place = place
     held._taken = [_taken.setdefault((place.caller, name), _Taken()) for name in held.names]
     for taken in held._taken:
-        taken[:] = map(ref, [*_unended(taken), held])
+        if taken:
+            taken[:] = map(ref, [*_unended(taken)])
+        taken.append(ref(held))
 
 
 def _unended(taken: Sequence[ref[Hold]]) -> Iterator[Hold]:
