@@ -213,7 +213,7 @@ def test_a_path_in_the_address_of_a_node_is_kept() -> None:
 
 def why_not_put(urls: Sequence[str], timeout_s: float = 10, tls: Path | None = None) -> Iterator[NoAnswer]:
     """What is raised in blocking code, and then in async code, when each node was tried once."""
-    put = cache_calls.put("x", 1)._replace(is_optional=True)
+    put = cache_calls.put("x", 1).as_optional()
 
     async def put_async() -> None:
         async with AsyncSimpul(urls, timeout=timeout_s, tls=tls) as sp:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import ssl
 from collections.abc import AsyncGenerator, Coroutine, Mapping, Sequence
-from contextlib import nullcontext, suppress
+from contextlib import suppress
 from contextvars import Context
 from types import TracebackType
 from typing import TYPE_CHECKING, Any
@@ -178,9 +178,11 @@ class AsyncBaseClient:
             return end.value  # type: ignore[no-any-return]
 
     async def _call(self, call: Call, *, timeout_s: float | None = None) -> Reply:
-        span = nullcontext({}) if call.is_background else tracing.request(call.method, call.path, call.published_in)
-        with span as headers:
-            return await self._send(call, headers, self._timeout_s if timeout_s is None else timeout_s)
+        timeout_s = self._timeout_s if timeout_s is None else timeout_s
+        if call.is_background or not tracing.is_on():
+            return await self._send(call, {}, timeout_s)
+        with tracing.request(call.method, call.path, call.published_in) as headers:
+            return await self._send(call, headers, timeout_s)
 
     async def _send(self, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
         state = self._loop_state()
@@ -197,7 +199,7 @@ class AsyncBaseClient:
             else:
                 reply = exchange.on_response(*response)
                 if reply is not None:
-                    if self._nodes.is_refresh_due():
+                    if self._nodes.is_refresh_due(reply.sent_at):
                         state.start(self._refresh_nodes(state.connections), "simpul nodes")
                     return reply
             await asyncio.sleep(exchange.pause_s)

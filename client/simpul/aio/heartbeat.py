@@ -93,7 +93,7 @@ class Heartbeat:
             wait_ms=to_ms(wait_s) or None,
             **fields,
         )
-        return call(request, wait_s)._replace(is_optional=True)
+        return call(request, wait_s, is_optional=True)
 
     async def _send(self, name: str, known: list[dict[str, str]], details: dict[str, Any]) -> _HeartbeatResponse:
         declared = self._client._declared

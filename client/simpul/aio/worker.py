@@ -237,7 +237,7 @@ class Worker:
         visibility = self._options.visibility
         request = consuming(self._source, self._name, pending.most, wait_s, visibility, request_id=pending.request_id)
         try:
-            reply = await self._client._call(request._replace(is_optional=wait_s == 0))
+            reply = await self._client._call(request if wait_s else request.as_optional())
         except SimpulError as error:
             if error.retry != "same-id":
                 self._pending_fetch = None

@@ -7,7 +7,7 @@ import ssl
 import threading
 import time
 from collections.abc import Mapping, Sequence
-from contextlib import nullcontext, suppress
+from contextlib import suppress
 from types import TracebackType
 from typing import TYPE_CHECKING
 from weakref import WeakSet, ref
@@ -203,25 +203,28 @@ class BaseClient:
                 state.watching = ended
 
     def _call(self, call: Call, *, timeout_s: float | None = None) -> Reply:
-        span = nullcontext({}) if call.is_background else tracing.request(call.method, call.path, call.published_in)
-        with span as headers:
-            return self._send(call, headers, self._timeout_s if timeout_s is None else timeout_s)
+        timeout_s = self._timeout_s if timeout_s is None else timeout_s
+        if call.is_background or not tracing.is_on():
+            return self._send(call, {}, timeout_s)
+        with tracing.request(call.method, call.path, call.published_in) as headers:
+            return self._send(call, headers, timeout_s)
 
     def _send(self, call: Call, headers: Mapping[str, str], timeout_s: float) -> Reply:
-        if self._declared.is_watched and self._state.watching is None:
+        state = self._state
+        if self._declared.is_watched and state.watching is None:
             self._start_watching()
         exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
         while True:
             node, connect_timeout_s, response_timeout_s = exchange.begin()
             call = exchange.call
             try:
-                response = self._connections.send(node, call, headers, connect_timeout_s, response_timeout_s)
+                response = state.connections.send(node, call, headers, connect_timeout_s, response_timeout_s)
             except ConnectionFailed as error:
                 exchange.failed(error.reason, was_reused=error.was_reused, was_sent=error.was_sent)
             else:
                 reply = exchange.on_response(*response)
                 if reply is not None:
-                    if self._nodes.is_refresh_due():
+                    if self._nodes.is_refresh_due(reply.sent_at):
                         threading.Thread(target=self._refresh_nodes, name="simpul-nodes", daemon=True).start()
                     return reply
             time.sleep(exchange.pause_s)

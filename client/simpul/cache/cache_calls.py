@@ -65,9 +65,12 @@ def get_request(key: str, *, strong: bool, stale: float, fill: float, wait: floa
     """A read of one value. `fill`: how long this caller would need to compute a missing value. `wait`: how long to wait
     while another caller computes it.
     """
+    consistency = "strong" if strong else None
+    if stale == fill == 0:
+        return GetRequest(key=key, consistency=consistency)
     return GetRequest(
         key=key,
-        consistency="strong" if strong else None,
+        consistency=consistency,
         stale_ms=to_ms(stale) or None,
         fill_ms=to_ms(fill) or None,
         wait_ms=to_ms(wait) if fill else None,

@@ -228,7 +228,7 @@ class CachedFunction:
 
 
 def _optional(call: Call) -> Call:
-    return call._replace(is_optional=True)
+    return call.as_optional()
 
 
 def _send_optional(call: Call) -> Steps[Reply]:

@@ -48,4 +48,4 @@ def release_lease(key: str, read: Read) -> Steps[None]:
     """Lets the next caller compute the value. If that fails, the lease expires."""
     if read.fill_token is not None:
         with suppress(SimpulError):
-            yield cache_calls.release_lease(key, read.fill_token)._replace(is_optional=True)
+            yield cache_calls.release_lease(key, read.fill_token).as_optional()

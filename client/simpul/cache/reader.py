@@ -43,25 +43,31 @@ class CacheReader:
         is_optional: bool = False,
     ) -> Steps[Read]:
         """Reads one value, with the arguments of `cache_calls.get_request`."""
-        if not strong and (copy := self._local.get(key)) is not None:
+        may_copy = self._local.entries_max and not strong
+        if may_copy and (copy := self._local.get(key)) is not None:
             return copy
-        request, began_at = cache_calls.get_request(key, strong=strong, stale=stale, fill=fill, wait=wait), steady_s()
-        reply = yield from self._send(request, (key,), wait, is_optional=is_optional)
+        request = cache_calls.get_request(key, strong=strong, stale=stale, fill=fill, wait=wait)
+        if may_copy:
+            began_at = steady_s()
+            reply = yield from self._send_for_copies(request, (key,), wait, is_optional=is_optional)
+        else:
+            reply = yield call(request, wait, is_optional=is_optional)
         read = _decode_read(reply.body)
         read.sent_at = reply.sent_at
-        if read.fresh_ms:
+        if may_copy:
             self._local.keep(key, read, began_at)
         return read
 
     def read_many(self, keys: Iterable[str], kind: Any, *, strong: bool) -> Steps[dict[str, Any]]:
         """Reads several values. Returns those that exist, by key, in the order of `keys`."""
-        reads = {key: None if strong else self._local.get(key) for key in require_list("keys", keys)}
+        may_copy = self._local.entries_max and not strong
+        reads = {key: self._local.get(key) if may_copy else None for key in require_list("keys", keys)}
         left, batch_size = [key for key, copy in reads.items() if copy is None], GET_MANY_MAX
         while left:
             batch, began_at = left[:batch_size], steady_s()
             request = GetManyRequest(keys=batch, consistency="strong" if strong else None)
             try:
-                reply = yield from self._send(request, batch)
+                reply = (yield from self._send_for_copies(request, batch)) if may_copy else (yield call(request))
             except FieldInvalid as error:
                 if error.fields.get("field") != "keys" or len(batch) == 1:
                     raise
@@ -74,22 +80,20 @@ class CacheReader:
                     self._local.keep(key, read, began_at)
         return {key: decode(read.value, kind) for key, read in reads.items() if read is not None and read.found}
 
-    def _send(
+    def _send_for_copies(
         self, request: GetRequest | GetManyRequest, keys: Sequence[str], wait_s: float = 0, *, is_optional: bool = False
     ) -> Steps[Reply]:
         """Nodes of release 0.4.0 or earlier do not know `max_age_ms`. They allow no copies, and only a strong read
         is certain to see this client's writes."""
-        if self._local.entries_max and request.consistency != "strong":
-            max_age_ms = self._local.max_age_ms(keys)
-            if steady_s() >= self._fallback_until:
-                with_age = call(msgspec.structs.replace(request, max_age_ms=max_age_ms), wait_s)
-                try:
-                    return (yield with_age._replace(is_optional=is_optional))
-                except FieldUnknown as error:
-                    if error.fields.get("field") != "max_age_ms":
-                        raise
-                    self._fallback_until = steady_s() + FALLBACK_S
-            if max_age_ms < AGE_MS_MAX:
-                request = msgspec.structs.replace(request, consistency="strong")
-        plain = call(request, wait_s)
-        return (yield plain._replace(is_optional=True) if is_optional else plain)
+        max_age_ms = self._local.max_age_ms(keys)
+        if steady_s() >= self._fallback_until:
+            with_age = msgspec.structs.replace(request, max_age_ms=max_age_ms)
+            try:
+                return (yield call(with_age, wait_s, is_optional=is_optional))
+            except FieldUnknown as error:
+                if error.fields.get("field") != "max_age_ms":
+                    raise
+                self._fallback_until = steady_s() + FALLBACK_S
+        if max_age_ms < AGE_MS_MAX:
+            request = msgspec.structs.replace(request, consistency="strong")
+        return (yield call(request, wait_s, is_optional=is_optional))

@@ -40,18 +40,22 @@ class CacheWriter:
     def write(
         self, request: PutRequest | PutManyRequest, *, evictable: bool, is_optional: bool = False
     ) -> Steps[Reply]:
+        steps = self._put(request, evictable=evictable, is_optional=is_optional)
+        return self._reported(request, steps) if self._local.entries_max else steps
+
+    def _reported(self, request: PutRequest | PutManyRequest, steps: Steps[Reply]) -> Steps[Reply]:
         keys = (request.key,) if isinstance(request, PutRequest) else (item.key for item in request.items)
         with self._local.writing(keys):
-            return (yield from self._put(request, evictable=evictable, is_optional=is_optional))
+            return (yield from steps)
 
     def _put(self, request: PutRequest | PutManyRequest, *, evictable: bool, is_optional: bool) -> Steps[Reply]:
         """Falls back to ordinary values on nodes that do not know `evictable`. The fallback keeps the request id: nodes
         treat a put with and without it as the same request."""
         if evictable and steady_s() >= self._fallback_until:
             try:
-                return (yield call(msgspec.structs.replace(request, evictable=True))._replace(is_optional=is_optional))
+                return (yield call(msgspec.structs.replace(request, evictable=True), is_optional=is_optional))
             except FieldUnknown as error:
                 if error.fields.get("field") != "evictable":
                     raise
                 self._fallback_until = steady_s() + FALLBACK_S  # the node is of release 0.4.0 or earlier
-        return (yield call(request)._replace(is_optional=is_optional))
+        return (yield call(request, is_optional=is_optional))

@@ -26,7 +26,7 @@ from simpul.transport.call import Call, Steps
 
 POLL_INTERVAL_S = 2.0
 _LAST_EMPTYING = Call("/cluster/emptied", b"", is_optional=True, is_background=True)
-_READINESS = _LAST_EMPTYING._replace(path="/readyz")
+_READINESS = Call("/readyz", b"", is_optional=True, is_background=True)
 _EMPTIED = ("is empty", "was emptied", "lost keys in")
 """How release 0.1.0 describes a data loss that was more than a rollback."""
 _log = logging.getLogger("simpul")

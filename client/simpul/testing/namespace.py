@@ -149,9 +149,10 @@ class Namespace:
         if call.is_background:
             return call
         if not call.body:
-            return call._replace(path=self._in_path(call.path))
+            return msgspec.structs.replace(call, path=self._in_path(call.path))
         fields = msgspec.json.decode(call.body, type=_Fields)
-        return call._replace(body=msgspec.json.encode(self._named(fields, is_cache=call.path.startswith("/cache/"))))
+        named = self._named(fields, is_cache=call.path.startswith("/cache/"))
+        return msgspec.structs.replace(call, body=msgspec.json.encode(named))
 
     def _in_path(self, path: str) -> str:
         """Adds the prefix to a path. The name is the last part of the path, or, for a list, the beginning of the
@@ -172,7 +173,7 @@ class Namespace:
             yield call(InvalidateRequest(keys=keys[start : start + _KEYS_AT_ONCE]))
 
     def without(self, reply: Reply) -> Reply:
-        return reply._replace(body=self._clean(reply.body))
+        return msgspec.structs.replace(reply, body=self._clean(reply.body))
 
     def _clean(self, body: bytes) -> bytes:
         return body.replace(self._prefix.encode(), b"")

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Generator
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, TypeVar
 from urllib.parse import urlencode
+
+import msgspec
 
 from simpul.api_types import Request
 from simpul.common.payload import to_json
@@ -13,7 +15,7 @@ RELEASE_TIMEOUT_S = 1.0
 """How many seconds an interrupted caller spends releasing the locks or messages that it may have received."""
 
 
-class Call(NamedTuple):
+class Call(msgspec.Struct, frozen=True):
     """A request in the form in which it is sent. It may be sent more than once: it has a request id, or a repeat
     changes nothing.
     """
@@ -36,15 +38,19 @@ class Call(NamedTuple):
     def method(self) -> str:
         return "POST" if self.body else "GET"
 
+    def as_optional(self) -> Call:
+        return msgspec.structs.replace(self, is_optional=True)
+
 
 def call(
     request: Request,
     waits_s: float = 0.0,
     *,
+    is_optional: bool = False,
     published_in: tuple[str, ...] = (),
     with_wait: Callable[[float], Call] | None = None,
 ) -> Call:
-    return Call(request.path, to_json(request), waits_s, published_in=published_in, with_wait=with_wait)
+    return Call(request.path, to_json(request), waits_s, is_optional, published_in, with_wait)
 
 
 def read(path: str, **query: Any) -> Call:
@@ -56,7 +62,7 @@ def read(path: str, **query: Any) -> Call:
 LIST_NODES = read("/nodes")
 
 
-class Reply(NamedTuple):
+class Reply(msgspec.Struct, frozen=True):
     body: bytes
     sent_at: float
     """When the successful attempt was sent, by `steady_s`."""

@@ -89,6 +89,8 @@ class Nodes:
 
     def choose(self) -> str:
         """The node for the next request. If all have failed recently, this is the one that failed first."""
+        if not self._avoided_until and not self._silent_until and self._current in self.urls:
+            return self._current
         urls, url, now = self.candidates, self._current, steady_s()
         if url not in urls or self._avoided_until.get(url, 0.0) > now:
             at = urls.index(url) if url in urls else 0
@@ -96,9 +98,8 @@ class Nodes:
             url = self._current = min(following, key=lambda node: max(self._avoided_until.get(node, 0.0), now))
         return url
 
-    def is_refresh_due(self) -> bool:
+    def is_refresh_due(self, now: float) -> bool:
         """Whether it is time to ask a node for the list of nodes. A caller that gets True must do so."""
-        now = steady_s()
         if now < self._refresh_at:
             return False
         self._refresh_at = now + REFRESH_EVERY_S

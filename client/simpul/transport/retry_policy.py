@@ -54,7 +54,21 @@ lead to another node."""
 
 
 class Exchange:
-    """One request, with all attempts to send it."""
+    """One request, with all attempts to send it. Most requests have one attempt, which changes few of the defaults."""
+
+    sent_at = 0.0
+    is_repeat = False
+    pause_s = 0.0
+    """How many seconds to wait before the next attempt."""
+    _node = ""
+    _tried: tuple[str, ...] = ()
+    """Nodes that were tried since the last pause."""
+    _was_refused = False
+    """Whether one of them has responded."""
+    _pauses = 0
+    _has_resent = False
+    _may_have_executed = False
+    """Whether a node may have received the request and executed it."""
 
     def __init__(self, nodes: Nodes, call: Call, timeout_s: float, *, fail_fast: bool = False) -> None:
         require_fixture(nodes.urls)
@@ -63,37 +77,26 @@ class Exchange:
         """The request to send. A retry may ask for a shorter wait."""
         self._timeout_s = timeout_s
         self._fail_fast = fail_fast
-        self._response_s = min(RESPONSE_TIMEOUT_S, timeout_s)
-        self._began_at = steady_s()
-        self._ends_at = self._began_at + call.waits_s + timeout_s
-        self._tried: list[str] = []
-        """Nodes that were tried since the last pause."""
-        self._was_refused = False
-        """Whether one of them has responded."""
-        self._pauses = 0
-        self._has_resent = False
-        self._may_have_executed = False
-        """Whether a node may have received the request and executed it."""
-        self._node = ""
         self._reasons: dict[str, str] = {}
         """What went wrong at each node that was tried."""
-        self.sent_at = 0.0
-        self.is_repeat = False
-        self.pause_s = 0.0
-        """How many seconds to wait before the next attempt."""
 
     def begin(self) -> tuple[str, float, float]:
         """The node to try next, and how many seconds to wait for a connection and for the response."""
-        now = steady_s()
-        self.is_repeat = self._may_have_executed
-        self.sent_at = now
-        left_s = max(self._ends_at - now - self._response_s, 0.0)
-        if self._node and left_s < self.call.waits_s and self.call.with_wait is not None:
-            # With the whole wait once more, the node would respond only after the client has given up.
-            self.call = self.call.with_wait(left_s)
+        now = self.sent_at = steady_s()
+        if self._node:
+            self._prepare_retry(now)
+        else:
+            self._began_at, self._ends_at = now, now + self.call.waits_s + self._timeout_s
         self._node = self._nodes.choose()
         timeout_s = max(min(RESPONSE_TIMEOUT_S + self.call.waits_s, self._ends_at - now), 0.001)
         return self._node, min(_CONNECT_S, timeout_s * _CONNECT_SHARE), timeout_s
+
+    def _prepare_retry(self, now: float) -> None:
+        self.is_repeat = self._may_have_executed
+        left_s = max(self._ends_at - now - min(RESPONSE_TIMEOUT_S, self._timeout_s), 0.0)
+        if left_s < self.call.waits_s and self.call.with_wait is not None:
+            # With the whole wait once more, the node would respond only after the client has given up.
+            self.call = self.call.with_wait(left_s)
 
     def on_response(self, status: int, retry_after: str | None, body: bytes) -> Reply | None:
         """The reply, or None if the request must be sent again. Raises an error that is not retried."""
@@ -178,7 +181,7 @@ class Exchange:
     def _try_another_node(self, error: SimpulError, least_pause_s: float = 0.0) -> None:
         """Retries at once, or after a pause if all nodes were tried."""
         if self._has_other_nodes:
-            self._tried.append(self._node)
+            self._tried += (self._node,)
             self._nodes.failed(self._node)
             self._pause_or_raise(error, 0.0)
         else:
@@ -191,8 +194,7 @@ class Exchange:
             raise error from None
         if not self._was_refused:
             self._nodes.try_silent_again()
-        self._tried.clear()
-        self._was_refused = False
+        self._tried, self._was_refused = (), False
         back_off_s = min(_PAUSE_S * 2**self._pauses, _PAUSE_S_MAX)
         self._pauses += 1
         # Jitter, so that clients that were rejected together do not all retry together.

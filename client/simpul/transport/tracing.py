@@ -6,6 +6,7 @@ linked to the publish, even days later and in another program.
 
 from __future__ import annotations
 
+import os
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from typing import Any, Protocol
@@ -14,6 +15,7 @@ from simpul.api_types import MESSAGE_HEADERS_MAX
 from simpul.error import SimpulError
 
 try:
+    from opentelemetry import context as otel_context
     from opentelemetry import trace
     from opentelemetry.trace.propagation.tracecontext import TraceContextTextMapPropagator
 except ImportError:
@@ -38,7 +40,8 @@ _EXPECTED_CODES = frozenset(
     }
 )
 """Outcomes that a correct program expects: a condition that is not met, or something that does not exist."""
-_NO_HEADERS: AbstractContextManager[dict[str, str]] = nullcontext({})
+_NO_SPAN = nullcontext()
+_PROVIDER_IS_IN_ENVIRONMENT = "OTEL_PYTHON_TRACER_PROVIDER" in os.environ
 
 
 class Message(Protocol):
@@ -50,17 +53,13 @@ class Message(Protocol):
     headers: dict[str, str]
 
 
-def request(method: str, path: str, published_in: Sequence[str] = ()) -> AbstractContextManager[dict[str, str]]:
-    """The span of a request, for the duration of the block. Yields headers that pass the span's context to the node.
+@contextmanager
+def request(method: str, path: str, published_in: Sequence[str]) -> Iterator[dict[str, str]]:
+    """The span of a request, if tracing `is_on`. Yields headers that pass the span's context to the node.
 
     `published_in` has the trace contexts in which its messages were published. The span is linked to them, because a
     worker acknowledges, extends and requeues messages outside the spans of their handling.
     """
-    return _request(method, path, published_in) if _is_on() else _NO_HEADERS
-
-
-@contextmanager
-def _request(method: str, path: str, published_in: Sequence[str]) -> Iterator[dict[str, str]]:
     # The span is named after the operation, because the path of a read contains names of topics or keys.
     name = path if method == "POST" else "/" + path.split("?", maxsplit=1)[0].split("/")[1]
     attributes = {"http.request.method": method, "url.path": path}
@@ -97,7 +96,7 @@ def _span(
 def message_headers(topic: str, headers: Mapping[str, str] | None) -> dict[str, str] | None:
     """The headers for a message that is about to be published, with the context of its span."""
     given = None if headers is None else dict(headers)
-    if not _is_on() or (given and (MESSAGE_HEADER in given or len(given) >= MESSAGE_HEADERS_MAX)):
+    if not is_on() or (given and (MESSAGE_HEADER in given or len(given) >= MESSAGE_HEADERS_MAX)):
         return given
     about = {**_SYSTEM, "messaging.operation.name": "publish", "messaging.destination.name": topic}
     with _tracer().start_as_current_span(f"publish {topic}", kind=trace.SpanKind.PRODUCER, attributes=about):
@@ -109,8 +108,8 @@ def message_headers(topic: str, headers: Mapping[str, str] | None) -> dict[str, 
 
 def handling(message: Message) -> AbstractContextManager[Any]:
     """The span of a worker's function, linked to the span of the publish."""
-    if not _is_on():
-        return _NO_HEADERS
+    if not is_on():
+        return _NO_SPAN
     return _span(
         f"process {message.topic}",
         kind=trace.SpanKind.CONSUMER,
@@ -137,12 +136,15 @@ def _links(headers: Mapping[str, str]) -> list[trace.Link]:
     return [trace.Link(published)] if published.is_valid else []
 
 
-def _is_on() -> bool:
+def is_on() -> bool:
     """Other libraries install the package, too. Spans that nobody records would cost more than an empty job."""
     if not IS_INSTALLED:
         return False
-    has_provider = not isinstance(trace.get_tracer_provider(), trace.ProxyTracerProvider)
-    return has_provider or trace.get_current_span().get_span_context().is_valid
+    # Without a provider, `get_tracer_provider` searches the environment each time, which is slow.
+    may_have_provider = _PROVIDER_IS_IN_ENVIRONMENT or getattr(trace, "_TRACER_PROVIDER", True) is not None
+    if may_have_provider and not isinstance(trace.get_tracer_provider(), trace.ProxyTracerProvider):
+        return True
+    return bool(otel_context.get_current()) and trace.get_current_span().get_span_context().is_valid
 
 
 def _tracer() -> trace.Tracer:

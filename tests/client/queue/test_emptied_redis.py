@@ -6,6 +6,7 @@ import threading
 from collections.abc import Iterator
 
 import pytest
+from msgspec.structs import replace
 from simpul import AsyncSimpul, Simpul
 from simpul.common import clock
 from simpul.queue import declarations
@@ -61,7 +62,7 @@ def shown(operator: Simpul, topic: str) -> tuple:
 @pytest.mark.parametrize("kind", [Simpul, AsyncSimpul])
 @pytest.mark.parametrize("path", ["/cluster/emptied", "/unknown-to-release-0.1.0"])
 async def test_what_is_absent_comes_back_only_after_redis_was_emptied(own, looks, monkeypatch, kind, path) -> None:
-    monkeypatch.setattr(declarations, "_LAST_EMPTYING", declarations._LAST_EMPTYING._replace(path=path))
+    monkeypatch.setattr(declarations, "_LAST_EMPTYING", replace(declarations._LAST_EMPTYING, path=path))
     (redis, node), sp, topic = own, kind(own[1].url), f"orders-{kind.__name__}-{len(path)}"
 
     async def do(result):

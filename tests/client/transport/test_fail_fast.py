@@ -57,7 +57,7 @@ def test_calls_fail_fast_from_the_first_timeout_until_one_is_served(attempts, ou
 def test_a_short_outage_or_a_quota_does_not_make_calls_fail_fast(attempts) -> None:
     attempts("quota_exceeded")
     attempts("refuses", timeout_s=1)
-    attempts("refuses", GET._replace(is_optional=True))
+    attempts("refuses", GET.as_optional())
     assert attempts("refuses") > 3
 
 

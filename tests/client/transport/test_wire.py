@@ -30,6 +30,14 @@ def test_a_response_may_be_cut_at_any_byte(sent, status, retry_after) -> None:
         assert read(Packets(sent[:cut], sent[cut:])) == Response(status, retry_after, b'{"a":1}', False)
 
 
+@pytest.mark.parametrize(
+    ("value", "will_close"), [(b"keep-alive", False), (b"close", True), (b"keep-alive, close", True)]
+)
+def test_the_connection_header_of_a_proxy_decides_whether_the_connection_is_reused(value, will_close) -> None:
+    sent = USUAL.replace(b"\r\n\r\n", b"\r\nConnection: %b\r\n\r\n" % value)
+    assert read(Packets(sent)) == Response(200, None, b'{"a":1}', will_close)
+
+
 def test_a_connection_that_ends_early_is_an_error() -> None:
     with pytest.raises(RemoteDisconnected):
         read(Packets())
