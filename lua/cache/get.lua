@@ -24,9 +24,11 @@ local reply = { OK, found[2] }
 for at = FIRST.entry, #KEYS do
   local entry, known, left_ms = found[at], ARGV[FIRST.known + at - FIRST.entry], nil
   if entry then
-    if known ~= "" and string.sub(entry, 1, #known + 1) == known .. " " then
+    -- Most values have no marks, or no fresh_until. They are fresh for as long as they exist.
+    local version = string.match(entry, "^(%d+) ") or string.match(entry, "^([1-9]%d*)~0%.")
+    if version == known then
       entry, left_ms = "=", -1
-    elseif string.find(entry, "^%d+ ") then
+    elseif version then
       left_ms = redis.call("PTTL", KEYS[at])
     else
       left_ms = fresh_left_ms(entry, KEYS[at])

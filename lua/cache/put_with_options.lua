@@ -28,9 +28,11 @@ if early_reply then
   return early_reply
 end
 local entry, value, fill_token, delta_ms, granted_version = KEYS.entry, ARGV.value, ARGV.fill_token, 0, nil
-local mismatch = version_against(entry, ARGV.if_version)
-if mismatch then
-  return { VERSION_MISMATCH, mismatch }
+if ARGV.if_version ~= "" then
+  local mismatch = version_against(entry, ARGV.if_version)
+  if mismatch then
+    return { VERSION_MISMATCH, mismatch }
+  end
 end
 if fill_token ~= "" then
   local _, _, token = parse_marks(read_head(entry))
@@ -43,12 +45,14 @@ end
 if is_counter_lost(counted, ARGV.fence) then
   return { FENCE_MISSING }
 end
-for at = FIRST.tag, granted_version and #KEYS or 0 do
-  local removed = redis.call("ZSCORE", KEYS[at], tag_removed)
-  -- A tag may expire after the time of the longest lease.
-  if delta_ms > fill_ms_max or (removed and removed - granted_version > 0) then
-    end_lease(entry, fill_token, KEYS.versions, ARGV.channel)
-    return { FILL_SUPERSEDED }
+if granted_version then
+  for at = FIRST.tag, #KEYS do
+    local removed = redis.call("ZSCORE", KEYS[at], tag_removed)
+    -- A tag may expire after the time of the longest lease.
+    if delta_ms > fill_ms_max or (removed and removed - granted_version > 0) then
+      end_lease(entry, fill_token, KEYS.versions, ARGV.channel)
+      return { FILL_SUPERSEDED }
+    end
   end
 end
 if ARGV.skip == "1" then
@@ -72,19 +76,20 @@ end
 local kept_ms = ttl_ms == 0 and 0 or ttl_ms + stale_ms
 keep_name(counted, KEYS.names, entry)
 write_entry(entry, numeral, head .. evictable .. " " .. value, kept_ms, ARGV.channel)
-for at = FIRST.tag, #KEYS do
-  give_tag(KEYS[at], ARGV.name, numeral, kept_ms)
-end
 if evictable ~= "" then
-  local index, now_ms, tags = KEYS.evictable, redis_now_ms(), {}
-  add_evictable(index, entry, #value, now_ms)
+  local now_ms = redis_now_ms()
+  add_evictable(KEYS.evictable, entry, #value, now_ms)
   if ARGV.fingerprint ~= "" then
-    add_evictable(index, KEYS.outcome, 0, now_ms)
+    add_evictable(KEYS.evictable, KEYS.outcome, 0, now_ms)
   end
+end
+if #KEYS >= FIRST.tag then
+  local index, tags = KEYS.evictable, {}
   for at = FIRST.tag, #KEYS do
+    give_tag(KEYS[at], ARGV.name, numeral, kept_ms)
     tags[#tags + 1] = string.sub(member_of(KEYS[at], index), #"tag:" + 1)
   end
-  if #tags > 0 then
+  if evictable ~= "" then
     redis.call("HSET", KEYS.evictable_tags, member_of(entry, index), table.concat(tags, "\n"))
   end
 end

@@ -8,6 +8,8 @@ from enum import Enum
 from typing import NamedTuple
 from zlib import crc32
 
+import msgspec
+
 PARTITIONS = 64
 
 COUNTER_BITS = 36
@@ -82,7 +84,7 @@ class Partition:
         self.tag = prefix + b"tag:"
 
 
-class Place(NamedTuple):
+class Place(msgspec.Struct, frozen=True):
     """The name of something in Redis, and its partition."""
 
     partition: Partition
@@ -122,6 +124,7 @@ class KeyForm(NamedTuple):
 
 _HEADER_ALIASES = {
     "entry": "cache",
+    "entry_fence": "fence",
     "hold": "lock",
     "part": "cache",
     "report": "rates",

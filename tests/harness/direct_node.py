@@ -109,7 +109,7 @@ class _Scripts(Scripts):
     """Lets a test act before a call, or after Redis has done what it says."""
 
     def __init__(self, link: DirectLink, keys: Keys) -> None:
-        primaries = SimpleNamespace(table=[link] * PARTITIONS, links=[link], trip=lambda _: None)
+        primaries = SimpleNamespace(table=[link] * PARTITIONS, links=[link], is_cluster=False, trip=lambda _: None)
         self.primaries = cast(Primaries, primaries)
         fences = cast(Any, SimpleNamespace(refusal=None))
         super().__init__(self.primaries, fences, keys, outcome_keep_ms=60_000)

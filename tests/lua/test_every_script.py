@@ -105,6 +105,7 @@ READS: dict[str, Callable[[Runner], Reply]] = {
     "queue.running": lambda run: run.call("queue.running", "topic"),
     "queue.left": lambda run: run.call("queue.left", "topic", **bare("m1")),
     "cache.get": lambda run: run.read("k", "none"),
+    "cache.get_across": lambda run: run.call("cache.get_across", "k", bytes_max=9),
     "cache.get_within_budget": lambda run: run.call("cache.get_within_budget", "k", items=[{"known": ""}]),
     "cache.list_evictable": lambda run: run.call("cache.list_evictable", "", max=9),
     "cache.find_stale": lambda run: run.compare(k=1),

@@ -42,6 +42,11 @@ local function fresh_value(stored, now_ms)
   end
 end
 
+-- Whether an entry has a value that is fresh for as long as it exists. That is true of most, and needs no parsing.
+local function has_no_stale_period(stored)
+  return string.find(stored, "^[1-9]%d*~0%.") or string.find(stored, "^%d+ ")
+end
+
 -- The remaining lifetime in ms (-1 = it does not expire) of an entry, given whole or by its head. Returns nothing if it is not
 -- fresh, or holds only a lease.
 local function fresh_left_ms(stored, entry)

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from typing import Any, Protocol
 
 from simpul_server.api.names import encode_name, identity_of
+from simpul_server.cache.cross_partition_reads import CrossPartitionReader
 from simpul_server.cache.eviction import Evictor
 from simpul_server.cache.fields import tag_keys
 from simpul_server.cache.filling import Filler, WaitingReaders
@@ -47,6 +48,7 @@ class CacheContext:
         self._subscriptions = subscriptions
         self.anti_entropy = AntiEntropy(scripts, keys, near, subscribe=self.subscribe, unsubscribe=self.unsubscribe)
         self.reader = Reader(scripts, near, self.anti_entropy.request_check)
+        self.cross_partition_reader = CrossPartitionReader(scripts, near)
         self.filler = Filler(self.reader, near, key_names, waiting)
 
     async def call_on_tagged(self, script: Script, request: Any, /, **arguments: Any) -> Reply:

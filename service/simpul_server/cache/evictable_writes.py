@@ -1,7 +1,7 @@
 """Writes of evictable values. They are never refused for lack of memory: they are skipped, and remove the old value."""
 
 from collections.abc import Awaitable, Callable
-from contextlib import suppress
+from functools import cache
 from typing import Annotated, Literal
 
 from msgspec import Meta
@@ -34,9 +34,19 @@ async def write_or_skip(
     """
     if not caches.scripts.accepts(script, "evictable"):
         return await call(script)  # the scripts of 0.4.0 are active, and store ordinary values
-    script, memory = script._replace(needs_memory=False), caches.scripts.memory_limit(partition)
+    script, memory = _never_refused(script), caches.scripts.memory_limit(partition)
     size_bytes += _OUTCOME_BYTES
     if memory.has_room_for_evictable(size_bytes):
-        with suppress(StoreOutOfMemory), memory.writing_evictable(size_bytes):
+        memory.begin_evictable(size_bytes)
+        try:
             return await call(script, evictable=1)
+        except StoreOutOfMemory:
+            pass  # Redis filled up since the last poll, and stored nothing
+        finally:
+            memory.end_evictable(size_bytes)
     return await call(script, skip=1)
+
+
+@cache
+def _never_refused(script: Script) -> Script:
+    return script._replace(needs_memory=False)

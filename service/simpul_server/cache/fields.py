@@ -47,5 +47,7 @@ RESPONSE_TEXTS = {
 
 def tag_keys(partition: Partition, tags: list[str] | UnsetType) -> tuple[bytes, ...]:
     """The Redis keys of these tags, without duplicates. Raises FieldInvalid."""
-    named = (partition.tag + encode_name(f"tags[{position}]", tag) for position, tag in enumerate(tags or ()))
+    if not tags:
+        return ()
+    named = (partition.tag + encode_name(f"tags[{position}]", tag) for position, tag in enumerate(tags))
     return tuple(dict.fromkeys(named))

@@ -16,6 +16,7 @@ from contextlib import contextmanager
 from typing import Protocol
 
 from msgspec import UNSET, UnsetType
+from msgspec.structs import replace
 
 from simpul_server.api.caller import Caller
 from simpul_server.cache.fields import Consistency
@@ -204,7 +205,8 @@ class Filler:
         response = response_of(entry, source)
         if request.max_age_ms is not UNSET and isinstance(response, FoundValue):
             if request.fill_ms:
-                entry = entry._replace(expires_at=entry.expires_at - EARLY_REFRESH_SPAN * entry.delta_ms / 1000)
+                early_s = EARLY_REFRESH_SPAN * entry.delta_ms / 1000
+                entry = replace(entry, expires_at=entry.expires_at - early_s)
             response.fresh_ms = self._near.fresh_ms(entry, is_copy=source == "local")
         return response
 

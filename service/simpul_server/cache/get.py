@@ -68,5 +68,5 @@ async def get(caches: CacheContext, request: GetRequest, caller: Caller = PRESEN
             return await caches.filler.refreshed(partition, entry_key, request, entry, "local")
     if request.fill_ms is not None or request.stale_ms is not None:
         return await caches.filler.get(partition, entry_key, request, caller)
-    (found,) = await caches.reader.read(partition, (entry_key,), is_strong=request.consistency == "strong")
+    found = await caches.reader.read_one(partition, entry_key, is_strong=request.consistency == "strong")
     return MissingValue() if found is None else caches.filler.fresh_response(request, found, "redis")

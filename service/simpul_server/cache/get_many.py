@@ -1,6 +1,7 @@
 """Read several values."""
 
 import asyncio
+from itertools import starmap
 from typing import Annotated, Literal
 
 import msgspec
@@ -48,6 +49,7 @@ class GetManyDone(msgspec.Struct):
 
 
 _NULL = msgspec.Raw(b"null")
+_MISSING = CacheEntry(_NULL, False)
 
 
 @operation(
@@ -75,42 +77,48 @@ async def get_many(caches: CacheContext, request: GetManyRequest) -> GetManyDone
 
 
 async def read_entries(caches: CacheContext, request: GetManyRequest) -> list[CacheEntry]:
-    found: list[CacheEntry | None] = [None] * len(request.keys)
-    to_read: dict[Partition, list[tuple[int, bytes]]] = {}
-    is_local = request.consistency == "local"
-    for position, key in enumerate(encode_names("keys", request.keys)):
-        partition = caches.keys.partition_of(key)
-        entry_key = partition.cache + key
-        entry = caches.near.get(entry_key, partition.number, None, request.max_age_ms) if is_local else None
+    keys = [
+        (partition := caches.keys.partition_of(name), partition.cache + name)
+        for name in encode_names("keys", request.keys)
+    ]
+    is_plain_strong = request.consistency == "strong" and request.max_age_ms is UNSET
+    if is_plain_strong and any(partition is not keys[0][0] for partition, _ in keys):
+        entries = await caches.cross_partition_reader.read(keys)
+        if entries is not None:
+            return [_to_cache_entry(caches, request, entry, "redis") for entry in entries]
+    return await _read_by_partition(caches, request, keys)
+
+
+async def _read_by_partition(
+    caches: CacheContext, request: GetManyRequest, keys: list[tuple[Partition, bytes]]
+) -> list[CacheEntry]:
+    found = [_MISSING] * len(keys)
+    to_read: dict[Partition, list[int]] = {}
+    is_strong = request.consistency == "strong"
+    for position, (partition, key) in enumerate(keys):
+        entry = None if is_strong else caches.near.get(key, partition.number, None, request.max_age_ms)
         if entry is not None:
             found[position] = _to_cache_entry(caches, request, entry, "local")
         else:
-            to_read.setdefault(partition, []).append((position, entry_key))
-    if len(to_read) == 1:  # a single call needs no task
-        await _read_into(caches, found, *to_read.popitem(), request)
-    elif to_read:
-        await asyncio.gather(
-            *(_read_into(caches, found, partition, wanted, request) for partition, wanted in to_read.items())
-        )
-    return [entry or CacheEntry(_NULL, False) for entry in found]
+            to_read.setdefault(partition, []).append(position)
 
-
-async def _read_into(
-    caches: CacheContext,
-    found: list[CacheEntry | None],
-    partition: Partition,
-    wanted: list[tuple[int, bytes]],
-    request: GetManyRequest,
-) -> None:
-    entries = await caches.reader.read(
-        partition, [entry_key for _, entry_key in wanted], is_strong=request.consistency == "strong"
-    )
-    for (position, _), entry in zip(wanted, entries, strict=True):
-        if entry is not None:
+    async def read(partition: Partition, positions: list[int]) -> None:
+        entries = await caches.reader.read(partition, [keys[at][1] for at in positions], is_strong=is_strong)
+        for position, entry in zip(positions, entries, strict=True):
             found[position] = _to_cache_entry(caches, request, entry, "redis")
 
+    if len(to_read) == 1:  # a single call needs no task
+        await read(*to_read.popitem())
+    elif to_read:
+        await asyncio.gather(*starmap(read, to_read.items()))
+    return found
 
-def _to_cache_entry(caches: CacheContext, request: GetManyRequest, entry: Entry, source: ValueSource) -> CacheEntry:
+
+def _to_cache_entry(
+    caches: CacheContext, request: GetManyRequest, entry: Entry | None, source: ValueSource
+) -> CacheEntry:
+    if entry is None:
+        return _MISSING
     if not entry.value:
         return CacheEntry(_NULL, False, UNSET, UNSET, True)
     fresh_ms = UNSET if request.max_age_ms is UNSET else caches.near.fresh_ms(entry, is_copy=source == "local")

@@ -18,7 +18,8 @@ docs/internals.md#the-near-cache.
 """
 
 from enum import Enum
-from typing import NamedTuple
+
+import msgspec
 
 from simpul_server.keys import PARTITIONS
 
@@ -28,7 +29,7 @@ RENEW = 0.6
 """A partition in use is renewed when less than this part of the bound is left."""
 
 
-class RequestStamp(NamedTuple):
+class RequestStamp(msgspec.Struct, frozen=True):
     """A request to Redis, recorded before it is sent."""
 
     at: float

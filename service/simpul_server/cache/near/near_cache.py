@@ -12,9 +12,9 @@ partition how long copies may be served if such messages are lost. Two races are
 
 from collections import OrderedDict
 from collections.abc import Collection, Mapping
-from typing import NamedTuple
 
-from msgspec import UNSET, UnsetType
+from msgspec import UNSET, Struct, UnsetType
+from msgspec.structs import replace
 
 from simpul_server.cache.near.freshness import Freshness, RequestStamp, Verdict
 from simpul_server.keys import PARTITIONS
@@ -26,7 +26,7 @@ LAG_SAMPLE_EVERY = 16
 """One out of this many of the node's own writes is timed until its message comes back."""
 
 
-class Entry(NamedTuple):
+class Entry(Struct, frozen=True):
     version: int
     value: bytes
     """The value; empty if it is known that there is none."""
@@ -41,14 +41,11 @@ class Entry(NamedTuple):
     is_evictable: bool = False
 
 
-class Fill:
+class Fill(Struct):
     """Reads of one key that are in progress, and the newest write of the key that was reported meanwhile."""
 
-    __slots__ = ("readers", "written")
-
-    def __init__(self) -> None:
-        self.readers = 0
-        self.written = 0
+    readers: int = 0
+    written: int = 0
 
 
 class NearCache:
@@ -209,8 +206,20 @@ class NearCache:
         held = self._entries.get(key)
         if held is None or held.version != copy.version:
             return
-        self._entries[key] = held._replace(read_at=stamp.at)
+        self._entries[key] = replace(held, read_at=stamp.at)
         self._entries.move_to_end(key)
+
+    def note_read(self, key: bytes, latest: Entry | None) -> None:
+        """Count a value from Redis that is not kept. No later reader on this node gets an older copy."""
+        if latest is None:
+            self.not_found += 1
+        else:
+            self.sent += 1
+            if latest.is_evictable:
+                self.evictable_reads[latest.number][key] = None
+        held = self._entries.get(key)
+        if held is not None and (latest is None or held.version != latest.version):
+            self._drop(key)
 
     # -- writes
 

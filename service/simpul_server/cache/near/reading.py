@@ -4,6 +4,9 @@ from collections.abc import Callable, Sequence
 from itertools import count
 from math import inf
 
+from msgspec.structs import replace
+
+from simpul_server.cache.near.freshness import RequestStamp
 from simpul_server.cache.near.near_cache import Entry, NearCache
 from simpul_server.keys import Partition, Place
 from simpul_server.runtime import system_calls
@@ -35,13 +38,27 @@ class Reader:
         self._near = near
         self._request_check = request_check
 
+    async def read_one(self, partition: Partition, key: bytes, *, is_strong: bool = False) -> Entry | None:
+        """The latest value of a key. Raises store errors."""
+        near, number = self._near, partition.number
+        copy, fill, stamp = near.held(key), near.begin_fill(key), near.stamp_request(number)
+        try:
+            known = (b"" if copy is None else copy.version,)
+            reply = await self._scripts.call(STRONG_GET if is_strong else GET, partition, keys=(key,), items=known)
+            may_keep = near.on_reply(number, reply.counter, stamp)
+        finally:
+            written = near.end_fill(key, fill)
+        entry = self._received(number, key, copy, reply.entries[0], stamp, written if may_keep else inf)
+        if near.is_used(number):
+            self._request_check(number)
+        return entry
+
     async def read(self, partition: Partition, keys: Sequence[bytes], *, is_strong: bool = False) -> list[Entry | None]:
-        """The latest values of keys in one partition, all from the same moment. Raises store errors."""
+        """The same for keys in one partition, all from the same moment."""
         near, number = self._near, partition.number
         held = [near.held(key) for key in keys]
         fills = [near.begin_fill(key) for key in keys]
         stamp = near.stamp_request(number)
-        may_keep = False
         try:
             known = [b"" if entry is None else entry.version for entry in held]
             if len(keys) > UNSPLIT_KEYS_MAX and self._scripts.has(GET_WITHIN_BUDGET):
@@ -52,30 +69,38 @@ class Reader:
         finally:
             # A list and not a generator, because every fill must be ended.
             written = [near.end_fill(key, fill) for key, fill in zip(keys, fills, strict=True)]
-        found: list[Entry | None] = []
-        for at, key in enumerate(keys):
-            sent, copy = reply.entries[at], held[at]
-            stored, left_ms = sent.entry, sent.left_ms
-            if copy is not None:
-                if stored == _UNCHANGED:
-                    near.unchanged += 1
-                    if may_keep:
-                        near.confirm(key, copy, stamp)
-                    found.append(copy._replace(read_at=stamp.at))
-                    continue
-                near.drop_stale(key, copy.version)
-            # Counted from before the request, so that the copy never outlives the original.
-            expires_at = stamp.at + left_ms / 1000 if left_ms >= 0 else inf
-            entry = self._counted(stored, expires_at, number, stamp.at)
-            if entry is not None and may_keep and entry.version >= written[at]:
-                near.keep(key, entry)
-            found.append(entry)
-        for key, entry in zip(keys, found, strict=True):
-            if entry is not None and entry.is_evictable:
-                near.evictable_reads[number][key] = None
+        found = [
+            self._received(number, key, held[at], reply.entries[at], stamp, written[at] if may_keep else inf)
+            for at, key in enumerate(keys)
+        ]
         if near.is_used(number):
             self._request_check(number)
         return found
+
+    def _received(  # noqa: PLR0917
+        self, number: int, key: bytes, copy: Entry | None, sent: Record, stamp: RequestStamp, kept_from: float
+    ) -> Entry | None:
+        """The entry in a reply of cache.get. The near cache keeps it if its version is at least `kept_from`."""
+        near = self._near
+        if copy is not None and sent.entry == _UNCHANGED:
+            near.unchanged += 1
+            entry = replace(copy, read_at=stamp.at)
+            if kept_from < inf:
+                near.confirm(key, copy, stamp)
+        else:
+            if copy is not None:
+                near.drop_stale(key, copy.version)
+            if sent.entry == _NOTHING:
+                near.not_found += 1
+                return None
+            near.sent += 1
+            # Counted from before the request, so that the copy never outlives the original.
+            entry = parsed(sent.entry, stamp.at + sent.left_ms / 1000 if sent.left_ms >= 0 else inf, number, stamp.at)
+            if entry.version >= kept_from:
+                near.keep(key, entry)
+        if entry.is_evictable:
+            near.evictable_reads[number][key] = None
+        return entry
 
     async def _read_in_parts(
         self, partition: Partition, keys: Sequence[bytes], known: Sequence[bytes | int], *, is_strong: bool
@@ -128,13 +153,6 @@ class Reader:
         if entry.is_evictable:
             near.evictable_reads[number][key] = None
         return reply, entry
-
-    def _counted(self, stored: bytes, expires_at: float, number: int, read_at: float) -> Entry | None:
-        if stored == _NOTHING:
-            self._near.not_found += 1
-            return None
-        self._near.sent += 1
-        return parsed(stored, expires_at, number, read_at)
 
 
 def parsed(stored: bytes, expires_at: float, number: int, read_at: float = 0.0) -> Entry:

@@ -230,6 +230,8 @@ def _has_single_message_fields(request: PublishRequest) -> bool:
     if isinstance(data, msgspec.Raw) and bytes(data) != b"null":
         return True
     defaults = OutgoingMessage.__struct_defaults__
+    if tuple(values) == defaults:  # the usual case, which one comparison shows
+        return False
     return any(value not in (default, None, {}) for value, default in zip(values, defaults, strict=True))
 
 

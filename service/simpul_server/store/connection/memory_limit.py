@@ -12,8 +12,7 @@ the data grow before that point. It asks Redis for its memory use once a second,
 """
 
 import math
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 
 from simpul_server.error_registry import LongLeaseRefused, StoreNearlyFull
 from simpul_server.errors import SimpulError
@@ -90,17 +89,14 @@ class MemoryLimit:
             self._poll()
         return False
 
-    @contextmanager
-    def writing_evictable(self, size: int) -> Iterator[None]:
-        """Count an evictable write during its call and afterwards. A poll that completes in between may not show
-        it."""
+    def begin_evictable(self, size: int) -> None:
+        """Count an evictable write during its call. A poll that completes before `end_evictable` may not show it."""
         self._evictable_in_flight += size
-        try:
-            yield
-        finally:
-            self._evictable_in_flight -= size
-            self._evictable_since_poll += size
-            self.count(size)
+
+    def end_evictable(self, size: int) -> None:
+        self._evictable_in_flight -= size
+        self._evictable_since_poll += size
+        self.count(size)
 
     def take(self, size: int) -> None:
         """Call this before sending `size` bytes that Redis will keep. Raises `refusal`."""

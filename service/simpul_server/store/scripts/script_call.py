@@ -35,6 +35,8 @@ class Script(NamedTuple):
     """Whether the response of this read-only script waits for the replicas, as that of every other script does."""
     is_sent_at_once: bool = False
     """Whether a call is flushed immediately instead of at the end of the event-loop iteration."""
+    spans_partitions: bool = False
+    """Whether this read-only script has keys of several partitions. Any error reply counts as a refusal of that."""
 
 
 class Place(Protocol):

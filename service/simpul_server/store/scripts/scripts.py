@@ -79,6 +79,8 @@ class Scripts:
         self.outcome_keep_ms = outcome_keep_ms
         self._active: Mapping[str, LuaScript] = {}
         self._commands: dict[str, Commands] = {}
+        self._arguments: dict[str, set[str]] = {}
+        """The names of the arguments of each active script."""
         self._fence = b""
         self.generation = 0
         self._version = ""
@@ -88,6 +90,7 @@ class Scripts:
         """Use these scripts and this fence from the next call on. Both change together."""
         if script_set.version != self._version:
             self._active, self._commands = script_set.scripts, {}
+            self._arguments = {name: {arg.name for arg in script.args} for name, script in self._active.items()}
         self._version, self.generation, self._fence = script_set.version, generation, fence
 
     def are_on_one_server(self, first: Partition, other: Partition) -> bool:
@@ -111,13 +114,13 @@ class Scripts:
         return self._links[partition.number].may_evict
 
     def has(self, script: Script) -> bool:
-        """Whether the active set has the script. During an upgrade, it may be the set of an earlier release."""
-        return script.name in self._active
+        """Whether the active set has the script. During an upgrade, it may be the set of an earlier release. A Redis
+        Cluster has no script that spans partitions."""
+        return script.name in self._active and not (script.spans_partitions and self._primaries.is_cluster)
 
     def accepts(self, script: Script, argument: str) -> bool:
         """Whether the active script has this argument. During an upgrade, it may be that of an earlier release."""
-        active = self._active.get(script.name)
-        return active is not None and any(arg.name == argument for arg in active.args)
+        return argument in self._arguments.get(script.name, ())
 
     def require(self, script: Script, feature: str) -> None:
         """Check that the active set has the script with which a feature came. Raises the same errors as a call."""
@@ -237,7 +240,7 @@ class Scripts:
                 trip = trip or self._primaries.trip(call.place.partition)
                 hop = await trip.next_hop(link, error) if trip else None
                 if hop is None:
-                    raise self._typed(reply, link)
+                    raise self._typed(reply, link, may_have_written=not call.script.spans_partitions)
                 link, asks = hop
             packed = self._packed(call)
             reply = await (link.send_asking(packed) if asks else link.send(packed))

@@ -44,6 +44,10 @@ class Primaries(Routes):
         return all(link.is_up for link in self.table)
 
     @property
+    def is_cluster(self) -> bool:
+        return isinstance(self.finder, Cluster)
+
+    @property
     def serves(self) -> bool:
         """Whether the node should get requests. After all primaries were connected once, one connected primary is
         enough. So during the failover of one primary, requests for the partitions of the others still work."""

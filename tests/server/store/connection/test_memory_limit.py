@@ -64,9 +64,10 @@ def test_evictable_writes_in_flight_count_although_a_poll_does_not_show_them() -
     polls: list[None] = []
     limit, info = MemoryLimit(85, lambda: polls.append(None)), b"used_memory:730\r\nmaxmemory:1000\r\n"
     limit.update(info)
-    with limit.writing_evictable(40):
-        limit.update(info)
-        assert not limit.has_room_for_evictable(1), "the rest of the room is for the other nodes"
+    limit.begin_evictable(40)
+    limit.update(info)
+    assert not limit.has_room_for_evictable(1), "the rest of the room is for the other nodes"
+    limit.end_evictable(40)
     assert (limit.has_room_for_evictable(1), limit.refusal, len(polls)) == (False, None, 1)
     limit.update(info)
     assert limit.has_room_for_evictable(70)

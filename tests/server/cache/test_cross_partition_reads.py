@@ -1,0 +1,78 @@
+"""A strong mget of several partitions is one script call, unless Redis or the size of the values prevents that."""
+
+import hiredis
+import pytest
+
+from simpul_server.cache import cross_partition_reads
+from simpul_server.store.connection.memory_limit import MemoryLimit
+from tests.harness.direct_node import DirectNode
+
+KEYS = [f"key{number}" for number in range(20)]
+
+
+@pytest.fixture
+async def filled(node: DirectNode) -> DirectNode:
+    await node.ask("/cache/mput", items=[{"key": key, "value": key} for key in KEYS])
+    node.scripts.calls.clear()
+    return node
+
+
+async def values(node: DirectNode, consistency: str = "strong") -> list:
+    response = await node.ask("/cache/mget", keys=KEYS, consistency=consistency)
+    return [entry["value"] for entry in response["entries"]]
+
+
+async def test_one_call_gives_the_response_of_one_call_for_each_partition(filled: DirectNode) -> None:
+    await filled.ask("/cache/put", key="absent", negative_ttl_ms=60_000)
+    body = {"keys": [*KEYS, "absent", "missing", KEYS[0]], "consistency": "strong"}
+    filled.scripts.calls.clear()
+    response = await filled.ask("/cache/mget", **body)
+    assert filled.scripts.calls == ["cache.get_across"]
+    filled.scripts.primaries.is_cluster = True
+    assert await filled.ask("/cache/mget", **body) == response
+    assert set(filled.scripts.calls[1:]) == {"cache.get"}
+
+
+async def test_no_older_copy_is_served_after_the_read(filled: DirectNode) -> None:
+    filled.caches.subscribe()
+    await values(filled, "local")
+    other = DirectNode(filled.link, filled.keys)
+    await other.ask("/cache/put", key=KEYS[0], value="new")
+    await other.ask("/cache/invalidate", key=KEYS[1])
+    other.subscriber.close()
+    assert await values(filled, "local") == KEYS, "the notifications are not delivered"
+    assert await values(filled) == await values(filled, "local") == ["new", None, *KEYS[2:]]
+
+
+async def test_the_read_protects_evictable_values_from_eviction(node: DirectNode) -> None:
+    node.link.memory = MemoryLimit(85, lambda: None)
+    await node.ask("/cache/mput", items=[{"key": key, "value": key, "ttl_ms": 60_000} for key in KEYS], evictable=True)
+    await values(node)
+    assert sum(map(len, node.near.evictable_reads)) == len(KEYS)
+
+
+async def test_large_values_are_read_by_partition_and_then_only_compared(
+    filled: DirectNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(cross_partition_reads, "BYTES_MAX", 50)
+    assert await values(filled) == await values(filled) == KEYS
+    assert (filled.scripts.calls.count("cache.get_across"), filled.near.unchanged) == (1, len(KEYS))
+
+
+async def test_no_value_is_served_from_a_partition_with_another_fence(filled: DirectNode) -> None:
+    keys = [(partition := filled.keys.partition_of(key.encode()), partition.cache + key.encode()) for key in KEYS]
+    assert keys[-1][0] is not keys[0][0]
+    filled.link.ask("SET", keys[-1][0].fence, "2.set")
+    assert await filled.caches.cross_partition_reader.read(keys) is None
+
+
+@pytest.mark.parametrize("text", ["CROSSSLOT Keys in request don't hash to the same slot", "ERR keys in several slots"])
+async def test_a_sharded_redis_that_refuses_the_call_is_read_by_partition(
+    filled: DirectNode, monkeypatch: pytest.MonkeyPatch, text: str
+) -> None:
+    ask = filled.link.ask_packed
+    monkeypatch.setattr(
+        filled.link, "ask_packed", lambda sent: hiredis.ReplyError(text) if sent.count(b":fence") > 1 else ask(sent)
+    )
+    assert await values(filled) == await values(filled) == KEYS
+    assert filled.scripts.calls.count("cache.get_across") == 1
