@@ -146,6 +146,18 @@ async def test_a_node_hears_of_writes_only_while_somebody_reads(
         await soon(lambda: not near.freshness.is_on, "the end of the subscription")
 
 
+async def test_waiting_readers_keep_the_subscription_without_a_round_for_each(node: DirectNode) -> None:
+    keeper = node.caches.anti_entropy
+    keeper.start()
+    await node.ask("/cache/wait", keys=["k"])
+    await soon(lambda: node.near.freshness.is_on and not keeper._wanted.is_set(), "the subscription and its round")
+    await node.ask("/cache/wait", keys=["k"])
+    await soon(lambda: not keeper._wanted.is_set(), "the round after the first wait")
+    await node.ask("/cache/wait", keys=["k"])
+    assert not keeper._wanted.is_set()
+    await keeper.stop()
+
+
 async def test_a_copy_in_use_is_renewed_before_its_time_is_up(kept: DirectNode) -> None:
     freshness, number = kept.near.freshness, kept.keys.partition_of(b"k").number
     await source(kept, "k")

@@ -48,6 +48,8 @@ class AntiEntropy(background.Daemon, work="near cache keeper"):
         self._unsubscribe = unsubscribe
         self._wanted = asyncio.Event()
         self._is_idle = True
+        self._has_waiting_readers = False
+        """Whether a reader has begun to wait since the last round."""
         self.repairs = 0
 
     def request_check(self, number: int) -> None:
@@ -57,6 +59,7 @@ class AntiEntropy(background.Daemon, work="near cache keeper"):
 
     def keep_subscribed(self) -> None:
         """Stay subscribed for the next SUBSCRIBED_S at least, because a reader waits for one."""
+        self._has_waiting_readers = True
         if self._is_idle:
             self._wanted.set()
 
@@ -76,7 +79,8 @@ class AntiEntropy(background.Daemon, work="near cache keeper"):
         pause_s = self._near.freshness.bound_s / ROUNDS
         while True:
             self._wanted.clear()
-            self._is_idle = not await self.round()
+            is_read = await self.round()
+            self._is_idle, self._has_waiting_readers = not (is_read or self._has_waiting_readers), False
             try:
                 async with asyncio.timeout(SUBSCRIBED_S if self._is_idle else pause_s):
                     await self._wanted.wait()
