@@ -180,6 +180,14 @@ class DirectNode:
         async with asyncio.timeout(ANSWER_MOST_S):
             return msgspec.json.decode(msgspec.json.encode(await self._performs[path](request, caller)))
 
+    async def ask_another(self, path: str, /, **body: Any) -> Any:
+        """The same through another node, so that this one learns of a write only by its notification."""
+        other = DirectNode(self.link, self.keys)
+        try:
+            return await other.ask(path, **body)
+        finally:
+            other.subscriber.close()
+
     async def refusal(self, path: str, caller: Caller = PRESENT, /, **body: Any) -> SimpulError:
         """Of a request that must be refused."""
         with pytest.raises(SimpulError) as refused:

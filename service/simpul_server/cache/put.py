@@ -86,7 +86,7 @@ async def put(caches: CacheContext, request: PutRequest) -> PutDone:
     key = encode_name("key", request.key)
     value, ttl_ms = _value_of(request)
     partition = caches.keys.partition_of(key)
-    place = Place(partition, key)
+    place, entry_key = Place(partition, key), partition.cache + key
     is_evictable = request.evictable is True
     # A client retries its request without `evictable` if a node of 0.4.0 refuses the field.
     identified = request if request.evictable is UNSET else msgspec.structs.replace(request, evictable=UNSET)
@@ -97,6 +97,8 @@ async def put(caches: CacheContext, request: PutRequest) -> PutDone:
         "if_version": b"" if request.if_version is None else request.if_version,
     }
     needs_more = is_evictable or not value or request.tags or request.stale_ms or request.fill_token
+    # Readers that wait here are woken early, so that their reads follow the write without a round trip in between.
+    caches.filler.watches.on_invalidation(entry_key)
     reply = None
     if not needs_more and not caches.key_names.are_kept(partition.number):
         reply = await caches.scripts.call(PUT, place, identity, **given)
@@ -107,15 +109,15 @@ async def put(caches: CacheContext, request: PutRequest) -> PutDone:
         given["keys"] = tag_keys(partition, request.tags)
         call = partial(_call, caches, place, identity, given)
         if is_evictable:
-            size_bytes = stored_size(partition.cache + key, value)
+            size_bytes = stored_size(entry_key, value)
             reply = await write_or_skip(caches, PUT_WITH_OPTIONS, partition, size_bytes, call)
         else:
             reply = await call(PUT_WITH_OPTIONS)
     if reply.is_ok and is_evictable:
-        caches.wrote_evictable(partition, partition.cache + key, reply.version)
+        caches.wrote_evictable(partition, entry_key, reply.version)
         return PutDone(version=reply.version, skipped=UNSET if reply.version else True)
     if reply.is_ok:
-        caches.wrote(partition, partition.cache + key, reply.version)
+        caches.wrote(partition, entry_key, reply.version)
         return PutDone(version=reply.version)
     if reply.code == "version_mismatch":
         raise VersionMismatch(key=request.key, version=reply.version, if_version=request.if_version)

@@ -41,6 +41,8 @@ class Topic:
         """Whether its latest requests arrived together: see `request_batcher`."""
         self.is_idle = False
         """Whether the latest consumer that was willing to wait found no message at first."""
+        self.wakes_early_from = 0.0
+        """From when on a publish wakes a consumer early: see `WaitingConsumers.wake_early`."""
         self.ready = self.partition.ready + name
         self.queue_keys: tuple[bytes, ...] = tuple(getattr(self.partition, kind) + name for kind in QUEUE_KEYS)
 

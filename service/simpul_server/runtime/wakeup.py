@@ -12,6 +12,10 @@ class Wakeup:
         self._is_set = False
         self._asleep: asyncio.Future[None] | None = None
 
+    @property
+    def is_asleep(self) -> bool:
+        return self._asleep is not None and not self._asleep.done()
+
     def set(self) -> None:
         """End the present wait, or else the next one."""
         self._is_set = True

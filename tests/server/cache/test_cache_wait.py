@@ -15,11 +15,20 @@ async def waiting(node, readers=1, **body):
 
 async def test_a_write_wakes_all_readers_and_only_its_key_is_read_again(node):
     answers = await waiting(node, 3, keys=["a", "b", "c"])
-    version = (await node.ask("/cache/put", key="b", value=[1]))["version"]
+    version = (await node.ask_another("/cache/put", key="b", value=[1]))["version"]
     node.scripts.calls.clear()
     node.subscriber.deliver()
     assert await answers == [{"changed": [{"key": "b", "value": [1], "version": version}]}] * 3
     assert len(node.scripts.calls) == 3
+
+
+async def test_a_put_on_the_same_node_wakes_a_reader_without_a_notification(node):
+    answers = await waiting(node, keys=["k"])
+    assert (await node.refusal("/cache/put", key="k", value=0, if_version=1)).code == "version_mismatch"
+    while node.scripts.calls.count("cache.get") < 2:  # noqa: ASYNC110
+        await asyncio.sleep(0)
+    version = (await node.ask("/cache/put", key="k", value=1))["version"]
+    assert await answers == [{"changed": [{"key": "k", "value": 1, "version": version}]}]
 
 
 async def test_a_known_version_is_no_change_and_a_removal_is_one(node):
@@ -35,7 +44,7 @@ async def test_a_known_version_is_no_change_and_a_removal_is_one(node):
 async def test_a_gap_in_the_messages_and_the_end_of_the_node_wake_a_reader(node, event, changes):
     answers = await waiting(node, keys=["k"])
     if changes:
-        await node.ask("/cache/put", key="k", value=1)
+        await node.ask_another("/cache/put", key="k", value=1)
         node.subscriber.skip()
     getattr(node.caches.filler, event)()
     assert [len(one["changed"]) for one in await answers] == [changes]

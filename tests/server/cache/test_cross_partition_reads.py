@@ -36,10 +36,8 @@ async def test_one_call_gives_the_response_of_one_call_for_each_partition(filled
 async def test_no_older_copy_is_served_after_the_read(filled: DirectNode) -> None:
     filled.caches.subscribe()
     await values(filled, "local")
-    other = DirectNode(filled.link, filled.keys)
-    await other.ask("/cache/put", key=KEYS[0], value="new")
-    await other.ask("/cache/invalidate", key=KEYS[1])
-    other.subscriber.close()
+    await filled.ask_another("/cache/put", key=KEYS[0], value="new")
+    await filled.ask_another("/cache/invalidate", key=KEYS[1])
     assert await values(filled, "local") == KEYS, "the notifications are not delivered"
     assert await values(filled) == await values(filled, "local") == ["new", None, *KEYS[2:]]
 

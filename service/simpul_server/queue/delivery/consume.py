@@ -163,6 +163,7 @@ class ConsumeCall:
                 self.topic.is_idle = has_waited = has_waited or not messages
                 if messages:
                     return messages
+                waiting.note_no_message(waiter)
                 if not await caller.while_connected(waiter.woken.wait(ends_at)):
                     break
             return await self.take(waiter.id)

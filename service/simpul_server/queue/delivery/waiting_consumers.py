@@ -18,6 +18,7 @@ from simpul_server.keys import Keys, Partition
 from simpul_server.queue.jobs.job_notices import JobNotices
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime import background, system_calls
+from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.time_slices import StepScheduler
 from simpul_server.runtime.wakeup import Wakeup
 from simpul_server.store.scripts.script_call import Script
@@ -33,17 +34,20 @@ SESSION_MS = 10_000
 RENEWED_EVERY_S = 3.0
 WOKEN_PER_ITERATION = 32
 """Number of consumers that check for messages in one event-loop iteration, when all have to check."""
+EARLY_WAKE_PAUSE_S = 1.0
+"""How long a topic has no early wake-up after one was in vain: its messages go to other nodes, or must wait."""
 
 
 class WaitingConsumer:
     """A request that waits for a message."""
 
-    __slots__ = ("id", "topic", "woken")
+    __slots__ = ("id", "is_woken_early", "topic", "woken")
 
     def __init__(self, topic: Topic, consumer_id: bytes) -> None:
         self.topic = topic
         self.id = consumer_id
         self.woken = Wakeup()
+        self.is_woken_early = False
 
 
 class WaitingConsumers(background.Daemon, work="renewing the sessions of consumers"):
@@ -56,6 +60,7 @@ class WaitingConsumers(background.Daemon, work="renewing the sessions of consume
         self.channel = keys.wake_channel + b":" + self.session
         """Channel on which this node learns of messages for its consumers."""
         self._parked: dict[bytes, WaitingConsumer] = {}
+        self._by_topic: dict[bytes, dict[WaitingConsumer, None]] = {}
         self._numbers = count(1)
         self._throttle = StepScheduler(WOKEN_PER_ITERATION)
         self.job_notices = JobNotices(keys, self._throttle, parked_max)
@@ -84,10 +89,28 @@ class WaitingConsumers(background.Daemon, work="renewing the sessions of consume
             raise ConsumersFull(limit=self._parked_max)
         consumer = WaitingConsumer(topic, b"%b:%d" % (self.session, next(self._numbers)))
         self._parked[consumer.id] = consumer
+        self._by_topic.setdefault(topic.ready, {})[consumer] = None
         return consumer
 
     def leave(self, consumer: WaitingConsumer) -> None:
-        self._parked.pop(consumer.id, None)
+        if self._parked.pop(consumer.id, None):
+            others = self._by_topic[consumer.topic.ready]
+            del others[consumer]
+            if not others:
+                del self._by_topic[consumer.topic.ready]
+
+    def wake_early(self, topic: Topic) -> None:
+        """Wake the first consumer of a topic to which this node is about to publish, so that its call follows the
+        publish to Redis without a round trip in between. Redis still decides whose message it is."""
+        first = next(iter(self._by_topic.get(topic.ready, ())), None)
+        if first is not None and first.woken.is_asleep and steady_s() >= first.topic.wakes_early_from:
+            first.is_woken_early = True
+            first.woken.set()
+
+    def note_no_message(self, consumer: WaitingConsumer) -> None:
+        if consumer.is_woken_early:
+            consumer.is_woken_early = False
+            consumer.topic.wakes_early_from = steady_s() + EARLY_WAKE_PAUSE_S
 
     def on_message(self, message: bytes) -> None:
         """Wake the consumer whose id was received."""

@@ -5,7 +5,7 @@ triggers another check.
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable, Collection
+from collections.abc import Awaitable, Callable, Collection, Iterable
 from typing import TypeVar
 
 from simpul_server.error_registry import ConsumersFull
@@ -70,6 +70,13 @@ class JobNotices:
     def on_message(self, notice: bytes) -> None:
         for woken in self._by_notice.get(notice):
             self._throttle.call(woken.set)
+
+    def wake_early(self, topic: Topic, message_ids: Iterable[str]) -> None:
+        """Wake those who wait for messages that this node is about to acknowledge, so that their checks follow the
+        acknowledgement to Redis without a round trip in between."""
+        if self._waiting:
+            for message_id in message_ids:
+                self.on_message(ended(topic, message_id.encode()))
 
     def wake_all(self) -> None:
         """Make all waiters check again. Needed after a gap in which notices were lost."""

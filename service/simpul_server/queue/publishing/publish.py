@@ -1,12 +1,13 @@
 """Publish messages."""
 
+from collections.abc import Awaitable
 from operator import attrgetter
-from typing import Annotated, Literal
+from typing import Annotated, Any, Literal
 
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
-from simpul_server.api.names import Name, RequestId, encode_name, identity_of
+from simpul_server.api.names import Name, RequestId, RequestIdentity, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import PUBLISHED
 from simpul_server.api.scope import Need
@@ -37,6 +38,7 @@ from simpul_server.queue.fields import (
 from simpul_server.queue.publishing import coalesce, outgoing
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.refusals import refusal
+from simpul_server.queue.topics import Topic
 from simpul_server.store.scripts.script_reply import Reply
 
 _DEAD = -1
@@ -138,7 +140,7 @@ async def publish(queues: QueueContext, request: PublishRequest) -> Published | 
         stored = await queues.publishes.serve(topic, identity, arguments.values(), reserves)
     if stored is None:
         arguments |= reserves
-        (stored,) = _stored(request, await queues.fan_out.publish(topic, identity, arguments, is_delayed=is_delayed))
+        (stored,) = _stored(request, await _send(queues, topic, identity, arguments, is_delayed=is_delayed))
     queues.rates.published(topic, stored == 1)
     return _published(message_id, stored)
 
@@ -176,9 +178,17 @@ async def _publish_batch(
     is_delayed = any(message.delay_ms or message.deliver_at_ms for message in messages)
     if is_delayed or arguments["options"]:
         queues.require_fields_of(messages)
-    each = _stored(request, await queues.fan_out.publish(topic, identity, arguments, is_delayed=is_delayed))
+    each = _stored(request, await _send(queues, topic, identity, arguments, is_delayed=is_delayed))
     queues.rates.published(topic, each.count(1))
     return _published_batch(ids, each)
+
+
+def _send(
+    queues: QueueContext, topic: Topic, identity: RequestIdentity, arguments: dict[str, Any], *, is_delayed: bool
+) -> Awaitable[Reply]:
+    if not is_delayed:
+        queues.waiting_consumers.wake_early(topic)
+    return queues.fan_out.publish(topic, identity, arguments, is_delayed=is_delayed)
 
 
 async def _coalesce(

@@ -29,7 +29,7 @@ async def settled() -> None:
 
 
 async def publish(node: DirectNode, data: Any = 1) -> None:
-    await node.ask("/queue/publish", topic="t", data=data)
+    await node.ask_another("/queue/publish", topic="t", data=data)
 
 
 async def counts(node: DirectNode) -> tuple[int, int]:
@@ -45,6 +45,32 @@ async def test_a_message_wakes_a_consumer(node: DirectNode) -> None:
     node.subscriber.deliver()
     assert (await asking)["message"]["data"] == 1
     assert (await counts(node), node.queues.waiting_consumers.parked) == ((0, 0), 0)
+
+
+@pytest.mark.parametrize("body", [{"data": 1}, {"messages": [{"data": 1}]}])
+async def test_a_publish_on_the_same_node_wakes_the_first_consumer_without_a_notification(
+    node: DirectNode, body: dict[str, Any]
+) -> None:
+    first, second = await begin(node), await begin(node)
+    node.scripts.calls.clear()
+    await node.ask("/queue/publish", topic="t", **body)
+    assert (await first)["message"]["data"] == 1
+    assert node.scripts.calls.count("queue.consume") == 1
+    second.cancel()
+
+
+async def test_an_early_wake_up_takes_no_message_of_another_node_and_is_not_repeated(node: DirectNode) -> None:
+    other = DirectNode(node.link, node.keys)
+    earlier, later = await begin(other), await begin(node)
+    for consumes in (1, 0):
+        node.scripts.calls.clear()
+        await node.ask("/queue/publish", topic="t", data=consumes)
+        await settled()
+        assert (node.scripts.calls.count("queue.consume"), later.done()) == (consumes, False)
+    for waiting_node, waiting, data in ((other, earlier, 1), (node, later, 0)):
+        waiting_node.subscriber.deliver()
+        assert (await waiting)["message"]["data"] == data
+    other.subscriber.close()
 
 
 async def test_a_consumer_that_is_woken_in_vain_waits_again(node: DirectNode) -> None:

@@ -17,18 +17,19 @@ async def running(node: DirectNode, *ids: str, **more: Any) -> list[str]:
     return [one["receipt"] for one in (await node.ask("/queue/consume", topic="t", max=9))["messages"]]
 
 
-@pytest.mark.parametrize("is_heard", [True, False])
-async def test_a_wait_ends_with_the_job_even_if_the_notice_is_lost(node: DirectNode, is_heard: bool) -> None:
+@pytest.mark.parametrize("woken_by", ["notice", "gap", "own ack"])
+async def test_a_wait_ends_with_the_job_even_if_the_notice_is_lost(node: DirectNode, woken_by: str) -> None:
     (receipt,) = await running(node, "j", keep_finished_ms=60_000)
     waiting, looked = node.queues.waiting_consumers, asyncio.Event()
     node.subscriber.subscribe(waiting.job_notices.channel, waiting.job_notices.on_message)
     node.scripts.after["queue.find"] = looked.set
     found = asyncio.create_task(node.ask("/queue/find", topic="t", id="j", wait_ms=60_000))
     await looked.wait()
-    await node.ask("/queue/ack", topic="t", receipt=receipt, result=7)
-    if is_heard:
+    ask = node.ask if woken_by == "own ack" else node.ask_another
+    await ask("/queue/ack", topic="t", receipt=receipt, result=7)
+    if woken_by == "notice":
         node.subscriber.deliver()
-    else:
+    elif woken_by == "gap":
         waiting.wake_all()
     assert (await asyncio.wait_for(found, 5))["result"] == 7
     assert node.scripts.calls.count("queue.find") == 2
