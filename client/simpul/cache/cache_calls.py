@@ -30,6 +30,8 @@ from simpul.common.seconds import to_ms
 from simpul.transport.call import Call, Steps, call
 from simpul.transport.request_id import new_request_id
 
+_decode_put = msgspec.json.Decoder(PutDone).decode
+
 
 class Entry(NamedTuple):
     """A value that was found in the cache."""
@@ -191,4 +193,4 @@ def sum_of(body: bytes) -> int:
 
 def version_of(body: bytes) -> int:
     """Reads the version from the reply to a put."""
-    return msgspec.json.decode(body, type=PutDone).version
+    return _decode_put(body).version

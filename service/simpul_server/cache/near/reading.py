@@ -29,6 +29,7 @@ once."""
 _LEFT_OUT = b"?"
 _UNCHANGED = b"="
 _NOTHING = b""
+_ONLY_EVICTABLE = b"0.0..0.0.e"
 
 
 class Reader:
@@ -158,8 +159,8 @@ class Reader:
 def parsed(stored: bytes, expires_at: float, number: int, read_at: float = 0.0) -> Entry:
     """Decode an entry as stored in Redis. lua/cache/lib/entry.lua describes the format."""
     head, _, value = stored.partition(b" ")
-    if b"~" not in head:
-        return Entry(int(head), value, expires_at, number, 0, read_at)
     version, _, marks = head.partition(b"~")
+    if not marks or marks == _ONLY_EVICTABLE:
+        return Entry(int(version), value, expires_at, number, 0, read_at, bool(marks))
     _, delta_ms, _, _, absent, *evictable = marks.split(b".")
     return Entry(int(version) or int(absent), value, expires_at, number, int(delta_ms), read_at, bool(evictable))
