@@ -5,8 +5,8 @@ from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
+from simpul.cli.main import cli
 
-from simpul_server.cli.status import status
 from simpul_server.cluster import early_warnings
 from simpul_server.queue.listing import unattended
 from tests.harness.redis_servers import ask, watched
@@ -24,7 +24,7 @@ def raised_in_metrics(node: HttpNode) -> set[str]:
 
 def status_text(node: HttpNode) -> str:
     """The output of `simpul status` on one line. Checks that the node still counts as healthy."""
-    result = CliRunner().invoke(status, ["--url", node.url])
+    result = CliRunner().invoke(cli, ["status", "--url", node.url])
     assert (result.exit_code, node.get("/readyz").status) == (0, 200), result.output
     return " ".join(result.output.split())
 
