@@ -9,7 +9,7 @@ from math import inf
 
 from simpul_server.cache.near.near_cache import Entry, NearCache
 from simpul_server.cache.near.reading import parsed
-from simpul_server.error_registry import StoreRefused
+from simpul_server.error_registry import ScriptAbsent, StoreRefused
 from simpul_server.keys import Partition
 from simpul_server.runtime.clock import steady_s
 from simpul_server.store.connection.congestion import Rank
@@ -43,6 +43,8 @@ class CrossPartitionReader:
             return None
         try:
             reply = await self._scripts.call(GET_ACROSS, keys[0][0], keys=pairs, bytes_max=BYTES_MAX)
+        except ScriptAbsent:
+            return None  # earlier scripts were activated during the call
         except StoreRefused:
             self._refused_until = steady_s() + RETRY_AFTER_REFUSAL_S
             return None

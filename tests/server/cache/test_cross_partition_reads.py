@@ -1,11 +1,15 @@
 """A strong mget of several partitions is one script call, unless Redis or the size of the values prevents that."""
 
+from dataclasses import replace
+from functools import partial
+
 import hiredis
 import pytest
 
 from simpul_server.cache import cross_partition_reads
 from simpul_server.store.connection.memory_limit import MemoryLimit
-from tests.harness.direct_node import DirectNode
+from simpul_server.store.lua_build.bundle import shipped
+from tests.harness.direct_node import GENERATION, DirectNode
 
 KEYS = [f"key{number}" for number in range(20)]
 
@@ -62,6 +66,15 @@ async def test_no_value_is_served_from_a_partition_with_another_fence(filled: Di
     assert keys[-1][0] is not keys[0][0]
     filled.link.ask("SET", keys[-1][0].fence, "2.set")
     assert await filled.caches.cross_partition_reader.read(keys) is None
+
+
+async def test_a_read_during_a_return_to_earlier_scripts_is_done_by_partition(filled: DirectNode) -> None:
+    earlier = {name: script for name, script in shipped().scripts.items() if name != "cache.get_across"}
+    script_set = replace(shipped(), version="earlier", scripts=earlier)
+    # The same happens when a call is sent again, because the activation has changed the fence.
+    activate = partial(filled.scripts.activate, script_set, GENERATION, b"%d.set" % GENERATION)
+    filled.scripts.before["cache.get_across"] = activate
+    assert await values(filled) == KEYS
 
 
 @pytest.mark.parametrize("text", ["CROSSSLOT Keys in request don't hash to the same slot", "ERR keys in several slots"])
