@@ -30,6 +30,7 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.delivery.waiting_consumers import WaitingConsumers
 from simpul_server.queue.listing.list_topics import TopicListing
 from simpul_server.queue.listing.measured_rates import Rates
+from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.scripts.script_call import Place, Request, Script
 from simpul_server.store.scripts.scripts import Scripts
@@ -62,6 +63,9 @@ class DirectLink(BlockingRedis):
     async def send(self, packed: bytes, *_: Any) -> Any:
         self.sent = packed
         return self.ask_packed(packed)
+
+    def has_room(self, _: Rank) -> bool:
+        return True
 
     def flush(self) -> None:
         return

@@ -97,8 +97,8 @@ async def put(caches: CacheContext, request: PutRequest) -> PutDone:
         "if_version": b"" if request.if_version is None else request.if_version,
     }
     needs_more = is_evictable or not value or request.tags or request.stale_ms or request.fill_token
-    # Readers that wait here are woken early, so that their reads follow the write without a round trip in between.
-    caches.filler.watches.on_invalidation(entry_key)
+    if caches.filler.parked and caches.scripts.takes_calls(partition):
+        caches.filler.watches.wake_early(entry_key)
     reply = None
     if not needs_more and not caches.key_names.are_kept(partition.number):
         reply = await caches.scripts.call(PUT, place, identity, **given)

@@ -37,9 +37,18 @@ class Watches:
 
     def on_invalidation(self, key: bytes) -> None:
         for watch in self._by_key.get(key):
-            if not watch.written:
-                self._throttle.call(watch.woken.set)
-            watch.written.add(key)
+            self._wake(watch, key)
+
+    def wake_early(self, key: bytes) -> None:
+        """Wake the first reader of a key that this node is about to write, so that its read follows the write to Redis
+        without a round trip in between. Only one is woken, because the write may be refused."""
+        if watch := self._by_key.first(key):
+            self._wake(watch, key)
+
+    def _wake(self, watch: Watch, key: bytes) -> None:
+        if not watch.written:
+            self._throttle.call(watch.woken.set)
+        watch.written.add(key)
 
     def wake_all(self) -> None:
         """Make all requests read all their keys, because messages may have been missed."""

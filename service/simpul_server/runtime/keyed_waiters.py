@@ -35,6 +35,9 @@ class KeyedWaiters(Generic[Waiter]):
     def get(self, key: bytes) -> Collection[Waiter]:
         return self._by_key.get(key, ())
 
+    def first(self, key: bytes) -> Waiter | None:
+        return next(iter(self._by_key.get(key, ())), None)
+
     def pop(self, key: bytes) -> Collection[Waiter]:
         """Unregister the waiters of a key and return them, for waiters that need only one notification."""
         return self._by_key.pop(key, ())

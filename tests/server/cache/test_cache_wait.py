@@ -31,6 +31,18 @@ async def test_a_put_on_the_same_node_wakes_a_reader_without_a_notification(node
     assert await answers == [{"changed": [{"key": "k", "value": 1, "version": version}]}]
 
 
+async def test_a_refused_put_causes_one_read_however_many_readers_wait(node):
+    answers = await waiting(node, 10, keys=["k"])
+    node.scripts.calls.clear()
+    assert (await node.refusal("/cache/put", key="k", value=0, if_version=1)).code == "version_mismatch"
+    for _ in range(20):
+        await asyncio.sleep(0)
+    assert node.scripts.calls.count("cache.get") == 1
+    await node.ask("/cache/put", key="k", value=1)
+    node.subscriber.deliver()
+    assert [len(answer["changed"]) for answer in await answers] == [1] * 10
+
+
 async def test_a_known_version_is_no_change_and_a_removal_is_one(node):
     version = (await node.ask("/cache/put", key="k", value=1))["version"]
     assert await node.ask("/cache/wait", keys=["k"], versions=[version], wait_ms=1) == {"changed": []}

@@ -186,7 +186,8 @@ async def _acknowledge(
     script, identity = ACK_CONSUME if request.then else ACK, _identity(queues, topic, request)
     results = [] if request.result is UNSET and not isinstance(request.results, list) else await _results_of(request)
     call = partial(_call_with_results, queues, results) if results else queues.topics.call
-    queues.waiting_consumers.job_notices.wake_early(topic, (receipt.id for receipt in receipts))
+    if queues.scripts.takes_calls(topic.partition):
+        queues.waiting_consumers.job_notices.wake_early(topic, (receipt.id for receipt in receipts))
     reply: Any = await call(script, topic, identity, items=[*chain(*receipts)], **arguments)
     if not reply.is_ok:
         raise refusal(reply, request.topic, "", request.request_id)

@@ -16,6 +16,7 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DELIVERED
 from simpul_server.api.scope import Need
 from simpul_server.error_registry import ConsumersFull, RequestIdReused, SubscriptionUnknown
+from simpul_server.errors import SimpulError
 from simpul_server.limits import VISIBILITY_MS_DEFAULT
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.delivery import receipt_format
@@ -159,7 +160,7 @@ class ConsumeCall:
         has_waited = False
         try:
             while not waiting.is_closed:
-                messages = await self.take(waiter.id, SESSION_MS)
+                messages = await self._take_waiting(waiter)
                 self.topic.is_idle = has_waited = has_waited or not messages
                 if messages:
                     return messages
@@ -173,6 +174,14 @@ class ConsumeCall:
             raise
         finally:
             waiting.leave(waiter)
+
+    async def _take_waiting(self, waiter: WaitingConsumer) -> list[Record]:
+        try:
+            return await self.take(waiter.id, SESSION_MS)
+        except SimpulError as error:
+            if waiter.is_woken_early and error.changed_nothing:
+                return []  # it keeps its position, and Redis wakes it if there is a message
+            raise
 
     async def _withdraw(self, waiter: WaitingConsumer) -> None:
         async def withdraw() -> None:

@@ -48,6 +48,11 @@ class WaitingConsumer:
         self.id = consumer_id
         self.woken = Wakeup()
         self.is_woken_early = False
+        """Whether a publish of this node is its only reason to check for a message."""
+
+    def wake(self) -> None:
+        self.is_woken_early = False
+        self.woken.set()
 
 
 class WaitingConsumers(background.Daemon, work="renewing the sessions of consumers"):
@@ -116,14 +121,14 @@ class WaitingConsumers(background.Daemon, work="renewing the sessions of consume
         """Wake the consumer whose id was received."""
         consumer = self._parked.get(message)
         if consumer is not None:
-            consumer.woken.set()
+            consumer.wake()
 
     def wake_all(self, partition: Partition | None = None) -> None:
         """Make all consumers check for messages. Needed after a gap in which wake-ups or queue positions were
         lost."""
         for consumer in self._parked.values():
             if partition is None or consumer.topic.partition is partition:
-                self._throttle.call(consumer.woken.set)
+                self._throttle.call(consumer.wake)
         if partition is None:
             self.job_notices.wake_all()
 

@@ -72,11 +72,12 @@ class JobNotices:
             self._throttle.call(woken.set)
 
     def wake_early(self, topic: Topic, message_ids: Iterable[str]) -> None:
-        """Wake those who wait for messages that this node is about to acknowledge, so that their checks follow the
-        acknowledgement to Redis without a round trip in between."""
+        """Wake the first waiter of each message that this node is about to acknowledge, so that its check follows the
+        acknowledgement to Redis without a round trip in between. Only one is woken, because the ack may be refused."""
         if self._waiting:
             for message_id in message_ids:
-                self.on_message(ended(topic, message_id.encode()))
+                if woken := self._by_notice.first(ended(topic, message_id.encode())):
+                    self._throttle.call(woken.set)
 
     def wake_all(self) -> None:
         """Make all waiters check again. Needed after a gap in which notices were lost."""

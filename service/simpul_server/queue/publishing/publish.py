@@ -186,7 +186,7 @@ async def _publish_batch(
 def _send(
     queues: QueueContext, topic: Topic, identity: RequestIdentity, arguments: dict[str, Any], *, is_delayed: bool
 ) -> Awaitable[Reply]:
-    if not is_delayed:
+    if not is_delayed and queues.scripts.takes_calls(topic.partition):
         queues.waiting_consumers.wake_early(topic)
     return queues.fan_out.publish(topic, identity, arguments, is_delayed=is_delayed)
 

@@ -21,6 +21,7 @@ from simpul_server.error_registry import (
 from simpul_server.errors import SimpulError
 from simpul_server.keys import Keys, Partition
 from simpul_server.runtime.histogram import LatencyHistogram
+from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.connection.error_replies import is_lack_of_rights, refusal, typed_error
 from simpul_server.store.connection.link import Link
 from simpul_server.store.connection.memory_limit import LOCK_BYTES, MemoryLimit
@@ -108,6 +109,11 @@ class Scripts:
         """Whether a call would be sent now, and its response would wait for no replica or disk."""
         link = self._links[partition.number]
         return link.barrier is None and link.has_room(script.rank)
+
+    def takes_calls(self, partition: Partition) -> bool:
+        """Whether a new call of a client would be sent now: Redis is connected, is not busy and has its replicas."""
+        link = self._links[partition.number]
+        return link.has_room(Rank.BEGINNING) and (link.barrier is None or link.barrier.refusal is None)
 
     def may_evict(self, partition: Partition) -> bool:
         """Whether the partition's primary may evict keys."""

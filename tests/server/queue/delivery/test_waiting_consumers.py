@@ -73,6 +73,23 @@ async def test_an_early_wake_up_takes_no_message_of_another_node_and_is_not_repe
     other.subscriber.close()
 
 
+async def test_a_refused_take_ends_the_wait_of_an_early_woken_consumer_that_redis_has_woken_too(
+    node: DirectNode,
+) -> None:
+    """Otherwise its only wake-up would be lost."""
+
+    async def fail() -> None:
+        raise StoreLoading()
+
+    asking = await begin(node)
+    node.scripts.before["queue.consume"] = fail
+    await node.ask("/queue/publish", topic="t", data=1)
+    node.subscriber.deliver()
+    with pytest.raises(StoreLoading):
+        await asking
+    await node.queues.waiting_consumers.rollbacks.stop()
+
+
 async def test_a_consumer_that_is_woken_in_vain_waits_again(node: DirectNode) -> None:
     asking = await begin(node)
     node.scripts.calls.clear()
