@@ -20,6 +20,7 @@ from asgiref.sync import async_to_sync
 from simpul import AsyncSimpul, NoAnswer, Simpul, SimpulError
 from simpul.common import clock
 from simpul.errors import BY_CODE
+from simpul.transport.nodes import FIRST_REFRESH_S
 from simpul.transport.retry_policy import Exchange
 
 from tests.harness.support import DEADLINE_S, eventually, wait_until
@@ -302,3 +303,23 @@ def test_the_connections_of_a_loop_that_was_only_closed_end_with_the_next_call(f
     asyncio.run(sp.put("a", 1))
     wait_until(lambda: len(server.closed) == 6, "all connections to be closed")
     gc.collect()
+
+
+async def test_nodes_are_listed_right_after_a_long_wait(program, front, monkeypatch) -> None:
+    """The holder needs the other nodes for its first renewal, if this one fails."""
+
+    def answer(asked: Asked) -> tuple:
+        if asked.path == "/lock/acquire":
+            monkeypatch.setattr("simpul.common.clock.moved_s", clock.moved_s + FIRST_REFRESH_S)
+        return 200, {}, {**DONE[2], "resource": "a", "owner": "b", "mode": "exclusive", "ttl_ms": 600_000}
+
+    def get(handler: _Handler) -> None:
+        paths.append(handler.path)
+        handler.send_error(404)
+
+    paths: list[str] = []
+    monkeypatch.setattr(_Handler, "do_GET", get, raising=False)
+    one = program(front(answer).url)
+    held = await one.do(one.sp.lock("a", ttl=600, wait=60).acquire)
+    await asyncio.to_thread(wait_until, lambda: "/nodes" in paths, "GET /nodes")
+    await one.do(held.release)

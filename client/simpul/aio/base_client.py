@@ -199,7 +199,7 @@ class AsyncBaseClient:
             else:
                 reply = exchange.on_response(*response)
                 if reply is not None:
-                    if self._nodes.is_refresh_due(reply.sent_at):
+                    if self._nodes.is_refresh_due():
                         state.start(self._refresh_nodes(state.connections), "simpul nodes")
                     return reply
             await asyncio.sleep(exchange.pause_s)

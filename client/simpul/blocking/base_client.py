@@ -224,7 +224,7 @@ class BaseClient:
             else:
                 reply = exchange.on_response(*response)
                 if reply is not None:
-                    if self._nodes.is_refresh_due(reply.sent_at):
+                    if self._nodes.is_refresh_due():
                         threading.Thread(target=self._refresh_nodes, name="simpul-nodes", daemon=True).start()
                     return reply
             time.sleep(exchange.pause_s)

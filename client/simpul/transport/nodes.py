@@ -98,8 +98,9 @@ class Nodes:
             url = self._current = min(following, key=lambda node: max(self._avoided_until.get(node, 0.0), now))
         return url
 
-    def is_refresh_due(self, now: float) -> bool:
+    def is_refresh_due(self) -> bool:
         """Whether it is time to ask a node for the list of nodes. A caller that gets True must do so."""
+        now = steady_s()
         if now < self._refresh_at:
             return False
         self._refresh_at = now + REFRESH_EVERY_S

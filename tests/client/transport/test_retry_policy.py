@@ -391,11 +391,11 @@ def test_nodes_are_listed_once_in_a_while(monkeypatch: pytest.MonkeyPatch) -> No
     now = steady_s()
     monkeypatch.setattr("simpul.transport.nodes.steady_s", lambda: now)
     nodes = Nodes(["http://n1"])
-    assert not nodes.is_refresh_due(now)
+    assert not nodes.is_refresh_due()
     now += FIRST_REFRESH_S
-    assert [nodes.is_refresh_due(now), nodes.is_refresh_due(now)] == [True, False]
+    assert [nodes.is_refresh_due(), nodes.is_refresh_due()] == [True, False]
     now += REFRESH_EVERY_S
-    assert nodes.is_refresh_due(now)
+    assert nodes.is_refresh_due()
 
 
 @pytest.mark.parametrize(("fail", "asked_again"), [("store_unavailable", False), (ConnectionRefusedError(), True)])
