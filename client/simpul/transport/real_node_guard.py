@@ -36,8 +36,6 @@ def require_fixture(urls: Sequence[str]) -> None:
 
     Django's tests get only a warning if the project uses neither integration: such projects predate the guard.
     """
-    if not _STARTED_IN_TEST and "simpul.pytest_plugin" not in sys.modules and "django.test.utils" not in sys.modules:
-        return  # only those two change the variable, and reading it is slow
     guard = os.environ.get(GUARD)
     if not guard and (_IS_DJANGO_TEST_COMMAND or _is_django_set_up_for_tests()):
         if _uses_integration():
@@ -94,7 +92,6 @@ class _ImportWatcher:
 
 
 _IS_DJANGO_TEST_COMMAND = _is_django_test_command()
-_STARTED_IN_TEST = _IS_DJANGO_TEST_COMMAND or GUARD in os.environ
 if _IS_DJANGO_TEST_COMMAND:
     if _uses_integration():
         os.environ.setdefault(GUARD, _DJANGO)
