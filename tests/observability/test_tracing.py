@@ -11,6 +11,7 @@ from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 from opentelemetry.util._once import Once
 from simpul import AsyncMessage, AsyncSimpul, LockHeld, Simpul, SimpulError, VersionMismatch
+from simpul.transport import tracing
 
 from tests.harness.support import redis_server, wait_until
 from tests.server.http.loop_node import LoopNode
@@ -147,3 +148,12 @@ def test_expected_outcomes_are_not_error_spans(node: LoopNode, spans: Spans) -> 
     assert outcome("/cache/touch") == (True, 0, "key_absent")
     assert outcome("/lock/acquire") == (True, 0, "lock_held")
     assert outcome("/cache/increment") == (False, 1, "value_not_integer")
+
+
+def test_a_provider_may_be_named_in_the_environment_after_the_import(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Programs call `load_dotenv` below their imports."""
+    monkeypatch.setattr(trace, "_TRACER_PROVIDER", None)
+    monkeypatch.setattr(trace, "_TRACER_PROVIDER_SET_ONCE", Once())
+    assert tracing.message_headers("orders", None) is None
+    monkeypatch.setenv("OTEL_PYTHON_TRACER_PROVIDER", "sdk_tracer_provider")
+    assert "traceparent" in (tracing.message_headers("orders", None) or {})

@@ -6,7 +6,6 @@ linked to the publish, even days later and in another program.
 
 from __future__ import annotations
 
-import os
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from typing import Any, Protocol
@@ -41,7 +40,6 @@ _EXPECTED_CODES = frozenset(
 )
 """Outcomes that a correct program expects: a condition that is not met, or something that does not exist."""
 _NO_SPAN = nullcontext()
-_PROVIDER_IS_IN_ENVIRONMENT = "OTEL_PYTHON_TRACER_PROVIDER" in os.environ
 
 
 class Message(Protocol):
@@ -140,9 +138,7 @@ def is_on() -> bool:
     """Other libraries install the package, too. Spans that nobody records would cost more than an empty job."""
     if not IS_INSTALLED:
         return False
-    # Without a provider, `get_tracer_provider` searches the environment each time, which is slow.
-    may_have_provider = _PROVIDER_IS_IN_ENVIRONMENT or getattr(trace, "_TRACER_PROVIDER", True) is not None
-    if may_have_provider and not isinstance(trace.get_tracer_provider(), trace.ProxyTracerProvider):
+    if not isinstance(trace.get_tracer_provider(), trace.ProxyTracerProvider):
         return True
     return bool(otel_context.get_current()) and trace.get_current_span().get_span_context().is_valid
 
