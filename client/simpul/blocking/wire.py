@@ -22,7 +22,7 @@ import msgspec
 
 from simpul.transport.call import Call
 
-_OTHER_HEADERS = rb"(?:(?:connection: keep-alive|(?!connection|transfer-encoding|content-length)[\w-]+: [^\r]*)\r\n)*"
+_OTHER_HEADERS = rb"(?:(?:connection: keep-alive|(?!connection|transfer-encoding|content-length)[\w-]+: [^\r\n]*)\r\n)*"
 _USUAL_HEAD = re.compile(
     rb"HTTP/1\.1 200 OK\r\n%bcontent-length: (\d{1,9})\r\n%b\r\n" % (_OTHER_HEADERS, _OTHER_HEADERS), re.IGNORECASE
 )

@@ -47,3 +47,8 @@ def test_a_connection_that_ends_early_is_an_error() -> None:
 
 def test_a_connection_with_bytes_after_the_response_is_not_reused() -> None:
     assert read(Packets(USUAL + b"more")) == Response(200, None, b'{"a":1}', True)
+
+
+def test_a_header_after_a_bare_line_feed_is_not_overlooked() -> None:
+    sent = USUAL.replace(b"\r\n\r\n", b"\r\nVia: proxy\nConnection: close\r\n\r\n")
+    assert read(Packets(sent)) == Response(200, None, b'{"a":1}', True)
