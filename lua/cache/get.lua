@@ -24,8 +24,7 @@ local reply = { OK, found[2] }
 for at = FIRST.entry, #KEYS do
   local entry, known, left_ms = found[at], ARGV[FIRST.known + at - FIRST.entry], nil
   if entry then
-    -- Most values have no marks, or no fresh_until. They are fresh for as long as they exist.
-    local version = string.match(entry, "^(%d+) ") or string.match(entry, "^([1-9]%d*)~0%.")
+    local version = version_if_never_stale(entry)
     if version == known then
       entry, left_ms = "=", -1
     elseif version then

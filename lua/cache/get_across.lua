@@ -10,7 +10,7 @@
 -- Complexity: O(n) with n entries, at most 100
 -- Retry: read-only
 --- @use cache/lib/entry
--- Eight values at a time, because more could stall Redis if they are large.
+-- Eight values and their fences at a time, because more could stall Redis if they are large.
 local reply, bytes_left, keys_at_once = { OK }, tonumber(ARGV.bytes_max), 16
 for first = FIRST.entry_fence, #KEYS, keys_at_once do
   local found = redis.call("MGET", unpack(KEYS, first, math.min(first + keys_at_once - 1, #KEYS)))
@@ -20,7 +20,7 @@ for first = FIRST.entry_fence, #KEYS, keys_at_once do
     if found[at - 1] ~= ARGV.fence or bytes_left < 0 then
       return { OK }
     end
-    local is_served = entry == "" or has_no_stale_period(entry) or fresh_left_ms(entry, KEYS[first + at - 1])
+    local is_served = entry == "" or version_if_never_stale(entry) or fresh_left_ms(entry, KEYS[first + at - 1])
     reply[#reply + 1] = is_served and entry or ""
   end
 end

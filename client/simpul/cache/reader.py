@@ -43,31 +43,34 @@ class CacheReader:
         is_optional: bool = False,
     ) -> Steps[Read]:
         """Reads one value, with the arguments of `cache_calls.get_request`."""
-        may_copy = self._local.entries_max and not strong
-        if may_copy and (copy := self._local.get(key)) is not None:
+        uses_copies = self._local.entries_max and not strong
+        if uses_copies and (copy := self._local.get(key)) is not None:
             return copy
         request = cache_calls.get_request(key, strong=strong, stale=stale, fill=fill, wait=wait)
-        if may_copy:
+        if uses_copies:
             began_at = steady_s()
             reply = yield from self._send_for_copies(request, (key,), wait, is_optional=is_optional)
         else:
             reply = yield call(request, wait, is_optional=is_optional)
         read = _decode_read(reply.body)
         read.sent_at = reply.sent_at
-        if may_copy:
+        if uses_copies:
             self._local.keep(key, read, began_at)
         return read
 
     def read_many(self, keys: Iterable[str], kind: Any, *, strong: bool) -> Steps[dict[str, Any]]:
         """Reads several values. Returns those that exist, by key, in the order of `keys`."""
-        may_copy = self._local.entries_max and not strong
-        reads = {key: self._local.get(key) if may_copy else None for key in require_list("keys", keys)}
+        uses_copies = self._local.entries_max and not strong
+        reads = {key: self._local.get(key) if uses_copies else None for key in require_list("keys", keys)}
         left, batch_size = [key for key, copy in reads.items() if copy is None], GET_MANY_MAX
         while left:
             batch, began_at = left[:batch_size], steady_s()
             request = GetManyRequest(keys=batch, consistency="strong" if strong else None)
             try:
-                reply = (yield from self._send_for_copies(request, batch)) if may_copy else (yield call(request))
+                if uses_copies:
+                    reply = yield from self._send_for_copies(request, batch)
+                else:
+                    reply = yield call(request)
             except FieldInvalid as error:
                 if error.fields.get("field") != "keys" or len(batch) == 1:
                     raise

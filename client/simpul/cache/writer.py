@@ -41,9 +41,9 @@ class CacheWriter:
         self, request: PutRequest | PutManyRequest, *, evictable: bool, is_optional: bool = False
     ) -> Steps[Reply]:
         steps = self._put(request, evictable=evictable, is_optional=is_optional)
-        return self._reported(request, steps) if self._local.entries_max else steps
+        return self._dropping_copies(request, steps) if self._local.entries_max else steps
 
-    def _reported(self, request: PutRequest | PutManyRequest, steps: Steps[Reply]) -> Steps[Reply]:
+    def _dropping_copies(self, request: PutRequest | PutManyRequest, steps: Steps[Reply]) -> Steps[Reply]:
         keys = (request.key,) if isinstance(request, PutRequest) else (item.key for item in request.items)
         with self._local.writing(keys):
             return (yield from steps)

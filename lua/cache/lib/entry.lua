@@ -42,9 +42,9 @@ local function fresh_value(stored, now_ms)
   end
 end
 
--- Whether an entry has a value that is fresh for as long as it exists. That is true of most, and needs no parsing.
-local function has_no_stale_period(stored)
-  return string.find(stored, "^[1-9]%d*~0%.") or string.find(stored, "^%d+ ")
+-- The version of a value that is fresh for as long as it exists, as most are. Returns nothing for any other entry.
+local function version_if_never_stale(stored)
+  return string.match(stored, "^(%d+) ") or string.match(stored, "^([1-9]%d*)~0%.")
 end
 
 -- The remaining lifetime in ms (-1 = it does not expire) of an entry, given whole or by its head. Returns nothing if it is not
