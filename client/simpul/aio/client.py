@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio  # async only
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from functools import cached_property
 from types import UnionType
 from typing import Any, Unpack, overload
 
@@ -30,6 +31,7 @@ from simpul.queue.publish_options import JobOptions, checked, outgoing
 from simpul.queue.tasks import TaskCall, call_by_name
 from simpul.queue.topic_admin import ListedTopic, ListedWorker, TopicOrder
 from simpul.queue.topic_settings import TopicSettings
+from simpul.queue.worker_options import OutboxRelay
 from simpul.transport import tracing
 
 
@@ -284,6 +286,10 @@ class AsyncSimpul(AsyncBaseClient):
 
     def _topic_of(self, topic: str | AsyncTopic[Any]) -> AsyncTopic[Any]:
         return topic if isinstance(topic, AsyncTopic) else self.topic(require_topic_name(topic))
+
+    @cached_property
+    def _relays(self) -> list[OutboxRelay]:
+        return []
 
     async def run_workers(self) -> None:
         """Run the tasks and the functions of `topic.worker` until SIGTERM, Ctrl-C, or a cancel of this task.

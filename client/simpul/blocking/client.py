@@ -4,6 +4,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from functools import cached_property
 from types import UnionType
 from typing import Any, Unpack, overload
 
@@ -29,6 +30,7 @@ from simpul.queue.publish_options import JobOptions, checked, outgoing
 from simpul.queue.tasks import TaskCall, call_by_name
 from simpul.queue.topic_admin import ListedTopic, ListedWorker, TopicOrder
 from simpul.queue.topic_settings import TopicSettings
+from simpul.queue.worker_options import OutboxRelay
 from simpul.transport import tracing
 
 
@@ -282,6 +284,10 @@ class Simpul(BaseClient):
 
     def _topic_of(self, topic: str | Topic[Any]) -> Topic[Any]:
         return topic if isinstance(topic, Topic) else self.topic(require_topic_name(topic))
+
+    @cached_property
+    def _relays(self) -> list[OutboxRelay]:
+        return []
 
     def run_workers(self) -> None:
         """Run the tasks and the functions of `topic.worker` until SIGTERM or Ctrl-C.

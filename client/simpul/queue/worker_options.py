@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Collection, Sequence
+from contextlib import AbstractAsyncContextManager
 from dataclasses import dataclass, replace
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Protocol
 from weakref import WeakSet
 
 from simpul.api_types import Delivery
@@ -62,6 +63,16 @@ def options_of(
     return WorkerOptions(1 if concurrency is None else concurrency, visibility, time_limit)
 
 
+class OutboxRelay(Protocol):
+    """The relay of an outbox, as the workers of its client see it."""
+
+    def running(self, sender: Any, topics: Sequence[str]) -> AbstractAsyncContextManager[None]:
+        """Runs the relay beside the workers of these topics. `sender` is an async client."""
+
+    def on_ended(self, topic: str, ids: Collection[str]) -> None:
+        """Notes that the cluster has confirmed the end of these jobs. It must not block."""
+
+
 class RegisteredWorker(NamedTuple):
     """A function that handles the messages of a topic."""
 
@@ -75,6 +86,17 @@ class RegisteredWorker(NamedTuple):
     def hooks(self) -> Hooks:
         hooks: Hooks = self.topic._client._hooks
         return hooks
+
+    @property
+    def relays(self) -> list[OutboxRelay]:
+        relays: list[OutboxRelay] = self.topic._client._relays
+        return relays
+
+    def on_ended(self, ids: Collection[str]) -> None:
+        """Reports messages whose end the cluster has confirmed: they are done, dead, cancelled or expired."""
+        if self.topic.subscription is None:
+            for relay in self.relays:
+                relay.on_ended(self.topic.name, ids)
 
     def message_of(self, delivery: Delivery) -> Delivered:
         message: Delivered = self.topic._message(delivery)
