@@ -6,7 +6,6 @@ started, nodes before Redis.
 
 import asyncio
 import fcntl
-import json
 import logging
 import os
 import secrets
@@ -20,10 +19,9 @@ from pathlib import Path
 from time import perf_counter
 from typing import Any
 
-from simpul_server.decisions.leader.layout_2 import MIGRATION_NOTICE
 from simpul_server.development import local_redis
 from simpul_server.development.local_redis import LocalRedis, LocalRedisError
-from simpul_server.error_registry import ClusterForeign
+from simpul_server.development.readiness import NotReady, wait_until_ready
 from simpul_server.runtime import child_process, logs
 from simpul_server.runtime.child_process import Child
 from simpul_server.runtime.folder_format import FolderRefused, open_folder
@@ -33,18 +31,11 @@ from simpul_server.settings.redis_url import without_password
 
 log = logging.getLogger("simpul.up")
 
-READY_S = 30.0
 NODE_STOP_GRACE_S = 8.0
 URL_FILE = "redis-url"
 NODE_FILE = "node-url"
 PASSWORD_FILE = "redis-password"  # noqa: S105 - the name of a file
-_PROBE_EVERY_S = 0.02
 _SHOWN_LINES = 8
-_OK = 200
-_NOT_OURS = (
-    "waiting %g s for an operator: this Redis holds the data of the cluster %s. If that one is permanently lost, "
-    "take its data over: simpul adopt %s --quarantine-ms N --url %s"
-)
 _SOURCE = str(Path(__file__).resolve().parent.parent.parent)
 
 
@@ -105,7 +96,7 @@ class Cluster:
             if not self._over.done():
                 await starting
             return await self._over
-        except LocalRedisError as error:
+        except (LocalRedisError, NotReady) as error:
             raise UpError(str(error)) from error
         finally:
             starting.cancel()
@@ -129,7 +120,7 @@ class Cluster:
         _write_url_file(self._options.data / URL_FILE, redis_url)
         _write_url_file(self._options.data / NODE_FILE, urls[0])
         await asyncio.gather(*(self._start_node(number, redis_url) for number in numbers))
-        await _until_ready(urls, owns_redis=self._redis is not None)
+        await wait_until_ready(urls, owns_redis=self._redis is not None)
         self._print(_next_steps(self._options, urls, redis_url, perf_counter() - self._started))
 
     async def _start_redis(self) -> str:
@@ -253,79 +244,6 @@ def _peer_address(options: Options, number: int) -> str:
 def _node_url(options: Options, host: str, number: int) -> str:
     reached = {"0.0.0.0": "127.0.0.1", "::": "[::1]"}.get(host, f"[{host}]" if ":" in host else host)  # noqa: S104
     return f"http://{reached}:{options.port + number - 1}"
-
-
-async def _until_ready(urls: list[str], *, owns_redis: bool) -> None:
-    """Waits until all nodes are ready. Raises UpError with the reason of each late node if this takes too long.
-
-    With `owns_redis`, data of another cluster in that Redis is taken over. That cluster used the same folder before,
-    with other ports or another number of nodes. It has ended, because this process now has the lock of the folder.
-    """
-    reasons = dict.fromkeys(urls, "it does not respond")
-    seen: set[str] = set()
-    """Former clusters that were adopted or reported."""
-
-    async def wait_for(url: str) -> None:
-        while reasons[url]:
-            status, body = await _request(url, "GET /readyz")
-            reasons[url] = "" if status == _OK else str(body.get("detail") or f"it responds with status {status}")
-            if MIGRATION_NOTICE in reasons[url]:
-                deadline.reschedule(asyncio.get_running_loop().time() + READY_S)  # a migration has no time limit
-            former = str(body.get("cluster_id")) if body.get("code") == ClusterForeign.code else ""
-            if former and former not in seen:
-                seen.add(former)
-                if not owns_redis:
-                    log.warning(_NOT_OURS, READY_S, former, former, url)
-                elif not await _adopt(url, former):
-                    seen.discard(former)
-            if reasons[url]:
-                await asyncio.sleep(_PROBE_EVERY_S)
-
-    try:
-        async with asyncio.timeout(READY_S) as deadline:
-            await asyncio.gather(*map(wait_for, urls))
-    except TimeoutError:
-        late = "".join(f"\n    {url}: {reason}" for url, reason in reasons.items() if reason)
-        raise UpError(f"not every node was ready within {READY_S:g} s, so all are stopped:{late}") from None
-
-
-async def _adopt(url: str, cluster_id: str) -> bool:
-    """Takes over the data of a former cluster without a quarantine. Redis ended regularly and started with all its
-    data, so it has forgotten no lock.
-    """
-    status, body = await _request(url, "POST /cluster/adopt", {"cluster_id": cluster_id, "quarantine_ms": 0})
-    if status != _OK:
-        log.info("the data of cluster %s is not adopted yet: %s", cluster_id, body.get("detail", status))
-        return False
-    log.info(
-        "adopted the data of cluster %s, which ran in this folder before with other nodes; no quarantine, "
-        "because Redis lost nothing",
-        cluster_id,
-    )
-    return True
-
-
-async def _request(url: str, what: str, fields: dict[str, Any] | None = None) -> tuple[int, dict[str, Any]]:
-    """Status and fields of the response. Without a response, the status is 0 and `detail` has the reason. This sends a
-    plain request, because importing an HTTP client takes longer than all requests together."""
-    host, _, port = url.removeprefix("http://").rpartition(":")
-    body = b"" if fields is None else json.dumps(fields).encode()
-    head = f"{what} HTTP/1.1\r\nhost: {host}:{port}\r\nconnection: close\r\ncontent-length: {len(body)}\r\n\r\n"
-    try:
-        reader, writer = await asyncio.open_connection(host.strip("[]"), int(port))
-        try:
-            writer.write(head.encode() + body)
-            response = await reader.read()
-        finally:
-            writer.close()
-    except OSError as error:
-        return 0, {"detail": f"it does not respond ({error.strerror})"}
-    status_line, _, rest = response.partition(b"\r\n")
-    try:
-        found = json.loads(rest.partition(b"\r\n\r\n")[2])
-        return int(status_line.split()[1]), found if isinstance(found, dict) else {}
-    except (ValueError, IndexError):
-        return 0, {"detail": status_line.decode("latin-1") or "it closed the connection"}
 
 
 def _next_steps(options: Options, urls: list[str], redis_url: str, took_s: float) -> str:

@@ -14,13 +14,13 @@ import sys
 from pathlib import Path
 
 from simpul_server.development import redis_files
+from simpul_server.development.readiness import REPORT_EVERY_S
 from simpul_server.runtime import child_process
 from simpul_server.runtime.child_process import Child
 
 log = logging.getLogger("simpul.redis")
 
 HOST = "127.0.0.1"
-START_S = 10.0
 STOP_GRACE_S = 10.0
 _PROBE_EVERY_S = 0.01
 _PORT_TRIES = 3
@@ -133,22 +133,17 @@ async def _start_once(program: Path, folder: Path, port: int, appendfsync: str, 
 
 
 async def _wait_until_ready(redis: LocalRedis) -> None:
-    """Waits for PONG. A server that loads its AOF replies LOADING, which may take any length of time."""
+    """Waits for PONG, or until the process exits. A busy machine or a large AOF can take any length of time."""
     loop = asyncio.get_running_loop()
-    deadline = loop.time() + START_S
-    is_loading = False
+    report_at = loop.time() + REPORT_EVERY_S
     while redis.child.exit_code is None:
         reply = await _ping(redis)
         if reply.startswith(b"+PONG"):
             return
-        if reply.startswith(b"-LOADING"):
-            if not is_loading:
-                log.info("Redis is loading its data from %s", redis.log_path.parent)
-            is_loading = True
-        elif loop.time() > deadline:
-            raise LocalRedisError(
-                f"Redis has not responded on port {redis.port} for {START_S:g} s: {_last_output(redis)}"
-            )
+        if loop.time() > report_at:
+            report_at = loop.time() + REPORT_EVERY_S
+            state = "is loading its data" if reply.startswith(b"-LOADING") else "does not respond"
+            log.info("waiting for Redis on port %d: it %s; its log is %s", redis.port, state, redis.log_path)
         await asyncio.sleep(_PROBE_EVERY_S)
     await redis.child.ended()
     output = _last_output(redis)

@@ -1,0 +1,129 @@
+"""Waits until the nodes of `simpul up` are ready.
+
+A start has no time limit, because a busy machine can make it arbitrarily slow. The limit is a number of probes that
+every node has responded to. So it only counts time in which the nodes were running, and could have become ready.
+"""
+
+import asyncio
+import json
+import logging
+from typing import Any
+
+from simpul_server.decisions.leader.layout_2 import MIGRATION_NOTICE
+from simpul_server.error_registry import ClusterForeign, NoDelegation, StoreLoading
+
+log = logging.getLogger("simpul.up")
+
+PATIENCE_S = 30.0
+"""How long running nodes may stay unready on an idle machine."""
+REPORT_EVERY_S = 5.0
+_PROBE_EVERY_S = 0.05
+_OK = 200
+_NOT_OURS = (
+    "waiting %g s for an operator: this Redis holds the data of the cluster %s. If that one is permanently lost, "
+    "take its data over: simpul adopt %s --quarantine-ms N --url %s"
+)
+
+
+class NotReady(Exception):
+    """The nodes are running, and waiting does not make them ready. The message has the reason of each."""
+
+
+async def wait_until_ready(urls: list[str], *, owns_redis: bool) -> None:
+    """Waits until all nodes are ready, and regularly logs what it is waiting for. Raises NotReady.
+
+    With `owns_redis`, data of another cluster in that Redis is taken over. That cluster used the same folder before,
+    with other ports or another number of nodes. It has ended, because this process now has the lock of the folder.
+    """
+    start = _Start(urls, owns_redis=owns_redis)
+    reporting = asyncio.create_task(start.report(), name="report what the start is waiting for")
+    try:
+        probes_left = round(PATIENCE_S / _PROBE_EVERY_S)
+        while True:
+            is_starting = await asyncio.gather(*map(start.probe, list(start.reasons)))
+            if not start.reasons:
+                return
+            probes_left -= not any(is_starting)
+            if probes_left <= 0:
+                late = "".join(f"\n    {url}: {reason}" for url, reason in start.reasons.items())
+                raise NotReady(f"not every node was ready after {PATIENCE_S:g} s of running, so all are stopped:{late}")
+            await asyncio.sleep(_PROBE_EVERY_S)
+    finally:
+        reporting.cancel()
+
+
+class _Start:
+    def __init__(self, urls: list[str], *, owns_redis: bool) -> None:
+        self.reasons = dict.fromkeys(urls, "it does not respond")
+        """The nodes that are not ready yet, and why."""
+        self._owns_redis = owns_redis
+        self._former_clusters: set[str] = set()
+        """Those that were adopted or reported."""
+
+    async def report(self) -> None:
+        while True:
+            await asyncio.sleep(REPORT_EVERY_S)
+            for url, reason in self.reasons.items():
+                log.info("waiting for %s: %s", url, reason)
+
+    async def probe(self, url: str) -> bool:
+        """Updates the reason of a node. Returns whether the node is in a phase that may take any length of time."""
+        status, body = await _request(url, "GET /readyz")
+        if status == _OK:
+            # A node without a leader calls itself ready after a while, because it can serve queues and caches.
+            body = body["locks"]
+            if body.get("code") != NoDelegation.code:
+                del self.reasons[url]
+                return False
+        reason = self.reasons[url] = str(body.get("detail") or f"it responds with status {status}")
+        if body.get("code") == ClusterForeign.code:
+            await self._on_foreign_data(url, str(body.get("cluster_id")))
+        return status == 0 or body.get("code") == StoreLoading.code or MIGRATION_NOTICE in reason
+
+    async def _on_foreign_data(self, url: str, cluster_id: str) -> None:
+        if cluster_id in self._former_clusters:
+            return
+        self._former_clusters.add(cluster_id)
+        if not self._owns_redis:
+            log.warning(_NOT_OURS, PATIENCE_S, cluster_id, cluster_id, url)
+        elif not await _adopt(url, cluster_id):
+            self._former_clusters.discard(cluster_id)
+
+
+async def _adopt(url: str, cluster_id: str) -> bool:
+    """Takes over the data of a former cluster without a quarantine. Redis ended regularly and started with all its
+    data, so it has forgotten no lock.
+    """
+    status, body = await _request(url, "POST /cluster/adopt", {"cluster_id": cluster_id, "quarantine_ms": 0})
+    if status != _OK:
+        log.info("the data of cluster %s is not adopted yet: %s", cluster_id, body.get("detail", status))
+        return False
+    log.info(
+        "adopted the data of cluster %s, which ran in this folder before with other nodes; no quarantine, "
+        "because Redis lost nothing",
+        cluster_id,
+    )
+    return True
+
+
+async def _request(url: str, what: str, fields: dict[str, Any] | None = None) -> tuple[int, dict[str, Any]]:
+    """Status and fields of the response. Without a response, the status is 0 and `detail` has the reason. This sends a
+    plain request, because importing an HTTP client takes longer than all requests together."""
+    host, _, port = url.removeprefix("http://").rpartition(":")
+    body = b"" if fields is None else json.dumps(fields).encode()
+    head = f"{what} HTTP/1.1\r\nhost: {host}:{port}\r\nconnection: close\r\ncontent-length: {len(body)}\r\n\r\n"
+    try:
+        reader, writer = await asyncio.open_connection(host.strip("[]"), int(port))
+        try:
+            writer.write(head.encode() + body)
+            response = await reader.read()
+        finally:
+            writer.close()
+    except OSError as error:
+        return 0, {"detail": f"it does not respond ({error.strerror})"}
+    status_line, _, rest = response.partition(b"\r\n")
+    try:
+        found = json.loads(rest.partition(b"\r\n\r\n")[2])
+        return int(status_line.split()[1]), found if isinstance(found, dict) else {}
+    except (ValueError, IndexError):
+        return 0, {"detail": status_line.decode("latin-1") or "it closed the connection"}
