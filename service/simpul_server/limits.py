@@ -131,6 +131,8 @@ JOBS_AT_ONCE_MAX = 200
 """Messages of a topic with jobs that one call to Redis acknowledges or purges. Their ends cost more than others."""
 SMALL_RESULT_BYTES_MAX = 1024
 """A `result` up to this size is stored even while Redis is nearly full."""
+SMALL_REQUEST_BYTES_MAX = 4 * 1024
+"""A signal, or a write from a step, with a body of up to this size is not refused while Redis is nearly full."""
 DRAIN_MARGIN_POINTS = 5
 """How many percentage points above the limit for publishes acks and nacks may fill with optional data."""
 TINY_TEXT_BYTES_MAX = 64
