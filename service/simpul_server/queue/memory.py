@@ -69,7 +69,8 @@ class QueueMemory:
             return identity
         limit = self._scripts.memory_limit(partition)
         keep_ms = math.ceil(1000 * _OUTCOME_SHARE * limit.free_bytes / self._outcome_rates[limit].add(size))
-        return RequestIdentity(identity.key_suffix, identity.fingerprint, min(keep_ms, self._scripts.outcome_keep_ms))
+        keep_ms = min(keep_ms, identity.keep_ms or self._scripts.outcome_keep_ms)
+        return RequestIdentity(identity.key_suffix, identity.fingerprint, keep_ms)
 
     def results_when_nearly_full(self, partition: Partition, results: list[bytes]) -> list[bytes]:
         """The results, with RESULT_DROPPED in place of those for which there is no room."""

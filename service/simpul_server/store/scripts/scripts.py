@@ -132,6 +132,12 @@ class Scripts:
         """Check that the active set has the script with which a feature came. Raises the same errors as a call."""
         self._active_script(script.name, feature)
 
+    def require_argument(self, script: Script, argument: str) -> None:
+        """Check that the active script has the argument with which a feature came. Raises the same errors as a call."""
+        self._active_script(script.name, argument)
+        if not self.accepts(script, argument):
+            raise ScriptAbsent(script=script.name, argument=argument, version=self._version)
+
     def take_long_leases(self, partition: Partition, locks: int, text_bytes: int) -> None:
         """Check the memory before locks are taken with a lease longer than LEASE_MS_SHORT. Raises LongLeaseRefused.
 
