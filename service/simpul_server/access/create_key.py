@@ -5,6 +5,7 @@ import msgspec
 from simpul_server.access.context import AccessContext
 from simpul_server.access.fields import ERRORS, Allow, Digest, KeyId, TimeMs, checked_scopes
 from simpul_server.api.caller import Caller
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.names import Name, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
@@ -42,6 +43,7 @@ DIGEST = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"
 @operation(
     DECIDED,
     name="createKey",
+    memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
     errors=(*ERRORS, AccessKeysFull, TenantUnknown),
     examples=(

@@ -5,6 +5,7 @@ import msgspec
 from simpul_server.access.context import AccessContext
 from simpul_server.access.fields import ERRORS
 from simpul_server.api.caller import Caller
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
@@ -30,6 +31,7 @@ class KeysEnforced(msgspec.Struct):
 @operation(
     DECIDED,
     name="enforceKeys",
+    memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
     errors=ERRORS,
     examples=(Example({"enforce": False}, KeysEnforced(False)),),

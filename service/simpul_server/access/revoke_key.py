@@ -7,6 +7,7 @@ import msgspec
 from simpul_server.access.context import AccessContext
 from simpul_server.access.fields import ERRORS, KeyId
 from simpul_server.api.caller import Caller
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
@@ -35,6 +36,7 @@ class KeyRevoked(msgspec.Struct):
 @operation(
     DECIDED,
     name="revokeKey",
+    memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
     errors=(*ERRORS, AccessKeyUnknown),
     examples=(Example({"key_id": "60303ae22b99"}, KeyRevoked("60303ae22b99")),),

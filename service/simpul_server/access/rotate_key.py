@@ -6,6 +6,7 @@ from simpul_server.access.context import AccessContext
 from simpul_server.access.create_key import DIGEST, KeyCreated
 from simpul_server.access.fields import ERRORS, Digest, KeyId, TimeMs
 from simpul_server.api.caller import Caller
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
@@ -30,6 +31,7 @@ class RotateKeyRequest(msgspec.Struct, forbid_unknown_fields=True):
 @operation(
     DECIDED,
     name="rotateKey",
+    memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
     errors=(*ERRORS, AccessKeyUnknown, AccessKeysFull),
     examples=(

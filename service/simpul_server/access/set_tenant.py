@@ -8,6 +8,7 @@ from msgspec import Meta
 from simpul_server.access.context import AccessContext
 from simpul_server.access.fields import ERRORS, KeyId
 from simpul_server.api.caller import Caller
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.names import Name, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
@@ -42,6 +43,7 @@ class TenantSet(msgspec.Struct):
 @operation(
     DECIDED,
     name="setTenant",
+    memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
     errors=ERRORS,
     examples=(Example({"tenant": "shop", "prefix": "shop/", "requests_per_s": 500}, TenantSet("shop")),),

@@ -13,7 +13,7 @@ from typing import Any, NamedTuple, TypeVar, get_args, get_type_hints
 import msgspec
 
 from simpul_server.api.caller import Caller
-from simpul_server.api.memory_classes import NEW_WORK, MemoryClass
+from simpul_server.api.memory_classes import MemoryClass
 from simpul_server.api.response_guarantees import Guarantee
 from simpul_server.api.scope import Needs
 from simpul_server.errors import SimpulError
@@ -99,7 +99,7 @@ class Operation(Declared):
     _: KW_ONLY
     name: str
     """The name of the method in generated clients."""
-    memory: MemoryClass = NEW_WORK
+    memory: MemoryClass
     """What happens to a request when Redis runs short of memory."""
     path: str = ""
     """The path. By default, it consists of the names of the folder and of the function, with hyphens."""

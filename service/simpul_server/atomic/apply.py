@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 import msgspec
 
+from simpul_server.api.memory_classes import ENDING, NEW_WORK
 from simpul_server.api.names import identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import GROUP
@@ -68,6 +69,7 @@ class AtomicContext(NamedTuple):
 @operation(
     GROUP,
     name="runAtomically",
+    memory=NEW_WORK.unless("no publish, put or increment", ENDING),
     needs=(NeedOfEach("operations"),),
     path="/atomic",
     errors=(OperationRefused, TagNotShared, PayloadTooLarge, StoreNearlyFull),

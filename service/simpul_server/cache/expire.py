@@ -3,6 +3,7 @@
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from simpul_server.api.memory_classes import NEW_WORK
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import STORED
@@ -36,6 +37,7 @@ class ExpirySet(msgspec.Struct):
 @operation(
     STORED,
     name="expireValue",
+    memory=NEW_WORK,
     needs=(Need("cache:write", "key"), Need("cache:write", "tags")),
     errors=(KeyAbsent, StoreNearlyFull),
     examples=(Example({"key": "k", "ttl_ms": 60_000}, ExpirySet(68_719_476_737)),),

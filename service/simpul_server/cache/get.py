@@ -6,6 +6,7 @@ import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.caller import PRESENT, Caller
+from simpul_server.api.memory_classes import CACHE
 from simpul_server.api.names import Name, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import READ
@@ -42,6 +43,7 @@ _VALUE = msgspec.Raw(b'{"x":1}')
 @operation(
     READ,
     name="getValue",
+    memory=CACHE,
     needs=(Need("cache:read", "key"), Need("cache:write", "key", when="fill_ms")),
     examples=(
         Example({"key": "k"}, FoundValue(_VALUE, True, _VERSION, "local")),

@@ -7,6 +7,7 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.names import Name, encode_names
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import READ
@@ -55,6 +56,7 @@ _MISSING = CacheEntry(_NULL, False)
 @operation(
     READ,
     name="getValues",
+    memory=STORES_NOTHING,
     needs=(Need("cache:read", "keys"),),
     path="/cache/mget",
     examples=(

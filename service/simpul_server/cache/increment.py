@@ -3,6 +3,7 @@
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from simpul_server.api.memory_classes import NEW_WORK
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import STORED
@@ -40,6 +41,7 @@ class Incremented(msgspec.Struct):
 @operation(
     STORED,
     name="incrementValue",
+    memory=NEW_WORK,
     needs=(Need("cache:write", "key"), Need("cache:write", "tags")),
     errors=(KeyAbsent, ValueNotInteger, StoreNearlyFull),
     examples=(Example({"key": "visits", "by": 2}, Incremented(2, 68_719_476_737)),),

@@ -5,6 +5,7 @@ from typing import Annotated, Any, Literal
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
+from simpul_server.api.memory_classes import ENDING
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import STORED
@@ -68,6 +69,7 @@ class Invalidated(msgspec.Struct, kw_only=True):
 @operation(
     STORED,
     name="invalidateValues",
+    memory=ENDING,
     needs=(
         Need("cache:write", "key"),
         Need("cache:write", "keys"),

@@ -7,6 +7,7 @@ from typing import Annotated, Any, Literal
 import msgspec
 from msgspec import UNSET, Meta, Raw, UnsetType
 
+from simpul_server.api.memory_classes import CACHE, NEW_WORK
 from simpul_server.api.names import Name, RequestId, RequestIdentity, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
@@ -74,6 +75,7 @@ _JSON_NULL = Raw(b"null")
 @operation(
     STORED,
     name="putValue",
+    memory=NEW_WORK.unless("`evictable`", CACHE),
     needs=(Need("cache:write", "key"), Need("cache:write", "tags")),
     errors=(PayloadTooLarge, StoreNearlyFull, VersionMismatch, FillSuperseded),
     refusal={"ok": False},

@@ -7,6 +7,7 @@ from typing import Annotated, Any, ClassVar, NamedTuple
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
+from simpul_server.api.memory_classes import CACHE, NEW_WORK
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
@@ -83,6 +84,7 @@ _VERSION = 68_719_476_737
 @operation(
     STORED,
     name="putValues",
+    memory=NEW_WORK.unless("`evictable`", CACHE),
     needs=(NeedOfEach("items"),),
     path="/cache/mput",
     errors=(PayloadTooLarge, StoreNearlyFull),

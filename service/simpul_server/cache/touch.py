@@ -3,6 +3,7 @@
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from simpul_server.api.memory_classes import ADMINISTRATION
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import STORED
@@ -39,6 +40,7 @@ class Touched(msgspec.Struct):
 @operation(
     STORED,
     name="touchValue",
+    memory=ADMINISTRATION,
     needs=(Need("cache:write", "key"), Need("cache:write", "tags")),
     errors=(KeyAbsent,),
     examples=(Example({"key": "k", "ttl_ms": 60_000}, Touched(68_719_476_737, 60_000)),),

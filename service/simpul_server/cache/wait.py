@@ -7,6 +7,7 @@ import msgspec
 from msgspec import Meta
 
 from simpul_server.api.caller import PRESENT, Caller
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.names import Name, encode_names
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import READ
@@ -48,6 +49,7 @@ class ChangedValues(msgspec.Struct):
 @operation(
     READ,
     name="waitForValues",
+    memory=STORES_NOTHING,
     needs=(Need("cache:read", "keys"),),
     errors=(ReadersFull,),
     examples=(Example({"keys": ["k1", "k2"]}, ChangedValues([ChangedValue("k1", msgspec.Raw(b"1"), 68_719_476_737)])),),

@@ -5,6 +5,7 @@ from typing import Annotated
 import msgspec
 
 from simpul_server.api.caller import Caller
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
@@ -28,6 +29,7 @@ _URL = "http://127.0.0.1:8004"
 @operation(
     DECIDED,
     name="promoteNode",
+    memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
     errors=(*DECISION_ERRORS, MemberUnknown, MemberBehind, MemberNotReplaced, QuorumAtRisk),
     examples=(Example({"url": _URL}, NodeChanged(True, _URL)),),

@@ -3,6 +3,7 @@
 import msgspec
 
 from simpul_server.api.caller import Caller
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
@@ -24,6 +25,7 @@ _URL = "http://127.0.0.1:8004"
 @operation(
     DECIDED,
     name="removeNode",
+    memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
     errors=(*DECISION_ERRORS, MemberUnknown, QuorumAtRisk),
     examples=(Example({"url": _URL}, NodeChanged(True, _URL)),),

@@ -5,6 +5,7 @@ from typing import Annotated, Literal
 import msgspec
 
 from simpul_server.api.caller import Caller
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
@@ -37,6 +38,7 @@ _URL = "http://127.0.0.1:8003"
 @operation(
     DECIDED,
     name="replaceDisk",
+    memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
     errors=(*DECISION_ERRORS, DiskInUse, DiskNotRegistered),
     examples=(Example({"url": _URL, "lost": "6f1c2a9b0d4e4a52b7f3c1d2e3f40516"}, DiskReplaced(True, _URL)),),

@@ -5,6 +5,7 @@ from typing import Annotated, Literal
 import msgspec
 
 from simpul_server.api.caller import Caller
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
@@ -43,6 +44,7 @@ class SettingChanged(msgspec.Struct):
 @operation(
     DECIDED,
     name="changeClusterSetting",
+    memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
     errors=DECISION_ERRORS,
     examples=(Example({"name": "snapshot_entries", "value": 4096}, SettingChanged(True, "snapshot_entries", 4096)),),

@@ -6,6 +6,7 @@ import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.caller import PRESENT, Caller
+from simpul_server.api.memory_classes import BEGUN, LONG_LEASE
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation, variant_of
 from simpul_server.api.payload import check_payload
@@ -136,6 +137,7 @@ _TOKENS = {"r1": 68_719_476_737, "r2": 68_719_476_738}
 @operation(
     LEASE,
     name="acquireLock",
+    memory=LONG_LEASE.unless("a lease of up to 60 s", BEGUN),
     needs=(Need("lock:use", "resource"),),
     errors=(
         LockHeld,

@@ -4,6 +4,7 @@ from typing import Literal
 
 import msgspec
 
+from simpul_server.api.memory_classes import ENDING
 from simpul_server.api.names import Name, RequestId, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import LEASE
@@ -54,6 +55,7 @@ _TOKEN = 68_719_476_737
 @operation(
     LEASE,
     name="downgradeLock",
+    memory=ENDING,
     needs=(Need("lock:use", "resource"),),
     errors=(LockNotHeld, TokenStale, LockModeMismatch, LockQuarantine, NoDelegation, LeaseNotCovered),
     refusal={"downgraded": False},

@@ -11,6 +11,7 @@ from typing import Literal
 import msgspec
 
 from simpul_server.api.caller import Caller
+from simpul_server.api.memory_classes import ENDING
 from simpul_server.api.names import Name, RequestId, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import RELEASED
@@ -70,6 +71,7 @@ class ForceReleased(msgspec.Struct, kw_only=True):
 @operation(
     RELEASED,
     name="forceReleaseLock",
+    memory=ENDING,
     needs=(Need("lock:force", "resource"),),
     errors=(NoSuchHold, NotCommitted, DecisionUnknown),
     refusal={"released": False},

@@ -6,6 +6,7 @@ from typing import Any, Literal
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from simpul_server.api.memory_classes import ENDING
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation, variant_of
 from simpul_server.api.response_guarantees import RELEASED
@@ -68,6 +69,7 @@ class ReleasedAll(msgspec.Struct):
 @operation(
     RELEASED,
     name="releaseLock",
+    memory=ENDING,
     needs=(Need("lock:use", "resource"),),
     errors=(LockNotHeld, TokenStale),
     refusal={"released": False},

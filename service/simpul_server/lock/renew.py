@@ -5,6 +5,7 @@ from typing import Any, Literal, NamedTuple
 
 import msgspec
 
+from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation, variant_of
 from simpul_server.api.response_guarantees import LEASE
@@ -92,6 +93,7 @@ _TOKENS = {"r1": _TOKEN, "r2": _TOKEN + 1}
 @operation(
     LEASE,
     name="renewLock",
+    memory=BEGUN,
     needs=(Need("lock:use", "resource"),),
     errors=(LockLost, LeaseUnproven, LockHoldExceeded, NoDelegation, LeaseNotCovered),
     refusal={"renewed": False},

@@ -9,6 +9,7 @@ import msgspec
 from msgspec import Meta
 
 from simpul_server.api.caller import PRESENT, Caller
+from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import LEASE
@@ -83,6 +84,7 @@ _TOKEN = 68_719_476_737
 @operation(
     LEASE,
     name="upgradeLock",
+    memory=BEGUN,
     needs=(Need("lock:use", "resource"),),
     errors=(
         LockHeld,

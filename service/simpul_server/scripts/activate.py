@@ -3,6 +3,7 @@
 import msgspec
 
 from simpul_server.api.caller import Caller
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
@@ -22,6 +23,7 @@ class ActivateRequest(msgspec.Struct, forbid_unknown_fields=True):
 @operation(
     DECIDED,
     name="activateScripts",
+    memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
     errors=ACTIVATION_ERRORS,
     examples=(Example({"version": "3f0c9a1b2d4e"}, DECIDED_EXAMPLE),),

@@ -3,6 +3,7 @@
 import msgspec
 
 from simpul_server.api.caller import Caller
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
@@ -21,6 +22,7 @@ class RollbackRequest(msgspec.Struct, forbid_unknown_fields=True):
 @operation(
     DECIDED,
     name="rollBackScripts",
+    memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
     errors=(*ACTIVATION_ERRORS, ScriptSetFirst),
     examples=(Example({}, DECIDED_EXAMPLE),),

@@ -6,6 +6,7 @@ from typing import Annotated
 import msgspec
 
 from simpul_server.api.caller import Caller
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.api.scope import Need
@@ -31,6 +32,7 @@ class StageRequest(msgspec.Struct, forbid_unknown_fields=True):
 @operation(
     DECIDED,
     name="stageScripts",
+    memory=STORES_NOTHING,
     needs=(Need("cluster:operate"),),
     errors=(*DECISION_ERRORS, ScriptSetNotInstalled),
     examples=(Example({"version": "3f0c9a1b2d4e"}, DECIDED_EXAMPLE),),

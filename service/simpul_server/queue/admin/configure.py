@@ -5,6 +5,7 @@ from typing import Annotated
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
+from simpul_server.api.memory_classes import ADMINISTRATION
 from simpul_server.api.names import Name, RequestId, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
@@ -86,6 +87,7 @@ class SettingsRequest(msgspec.Struct, forbid_unknown_fields=True):
 @operation(
     CHANGED,
     name="changeTopicSettings",
+    memory=ADMINISTRATION,
     needs=(Need("queue:manage", "topic"), Need("queue:publish", "dead_letter_topic")),
     path="/queue/settings",
     errors=(SubscriptionUnknown, TopicInUse),

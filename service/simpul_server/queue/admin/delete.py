@@ -2,6 +2,7 @@
 
 import msgspec
 
+from simpul_server.api.memory_classes import ENDING
 from simpul_server.api.names import Name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
@@ -34,6 +35,7 @@ class Deleted(msgspec.Struct):
 @operation(
     CHANGED,
     name="deleteTopic",
+    memory=ENDING,
     needs=(Need("queue:manage", "topic"),),
     errors=(TopicInUse, TopicUnknown),
     examples=(Example({"topic": "t"}, Deleted(deleted=True, purged=1)),),

@@ -6,6 +6,7 @@ from typing import Annotated, Literal, get_args
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.names import Name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import SHOWN
@@ -127,6 +128,7 @@ EXAMPLE = ExportedMessage("order-17", "ready", 1_763_890_000_123, msgspec.Raw(b'
 @operation(
     SHOWN,
     name="exportMessages",
+    memory=STORES_NOTHING,
     needs=(Need("queue:read", "topic"),),
     errors=(SubscriptionUnknown,),
     examples=(Example({"topic": "t"}, ExportedPage([EXAMPLE], None)),),

@@ -6,6 +6,7 @@ import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.caller import Caller
+from simpul_server.api.memory_classes import NEW_WORK
 from simpul_server.api.names import Name, RequestId, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
@@ -76,6 +77,7 @@ class ImportedPage(msgspec.Struct):
 @operation(
     PUBLISHED,
     name="importMessages",
+    memory=NEW_WORK,
     path="/queue/import",
     needs=(Need("queue:manage", "topic"), Need("queue:publish", "topic")),
     errors=(PayloadTooLarge, StoreNearlyFull, SubscriptionUnknown),

@@ -5,6 +5,7 @@ from typing import Any
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from simpul_server.api.memory_classes import ADMINISTRATION
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
@@ -30,6 +31,7 @@ class PauseRequest(msgspec.Struct, forbid_unknown_fields=True):
 @operation(
     CHANGED,
     name="pauseTopic",
+    memory=ADMINISTRATION,
     needs=(Need("queue:manage", "topic"),),
     errors=(SubscriptionUnknown,),
     examples=(Example({"topic": "t", "consume": True}, Configured("t", TopicSettings(paused_out=True))),),

@@ -5,6 +5,7 @@ from typing import Annotated, Any, Literal
 import msgspec
 from msgspec import Meta
 
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.names import Name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import SHOWN
@@ -106,6 +107,7 @@ _DEAD = Peeked(
 @operation(
     SHOWN,
     name="peekMessages",
+    memory=STORES_NOTHING,
     needs=(Need("queue:read", "topic"),),
     errors=(SubscriptionUnknown,),
     examples=(Example({"topic": "t", "state": "dead"}, PeekedPage([_DEAD], None, 1_763_890_400_000)),),

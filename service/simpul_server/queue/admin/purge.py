@@ -5,6 +5,7 @@ from typing import Literal
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from simpul_server.api.memory_classes import ENDING
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
@@ -49,6 +50,7 @@ class Purged(msgspec.Struct):
 @operation(
     CHANGED,
     name="purgeMessages",
+    memory=ENDING,
     needs=(Need("queue:manage", "topic"),),
     errors=(SubscriptionUnknown,),
     examples=(Example({"topic": "t", "state": "dead"}, Purged(purged=1, more=False)),),

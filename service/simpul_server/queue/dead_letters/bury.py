@@ -5,6 +5,7 @@ from typing import Literal
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from simpul_server.api.memory_classes import ENDING
 from simpul_server.api.names import Name, RequestId, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
@@ -40,6 +41,7 @@ class Buried(msgspec.Struct):
 @operation(
     CHANGED,
     name="buryMessage",
+    memory=ENDING,
     needs=(Need("queue:consume", "topic"),),
     errors=DELIVERY_ERRORS,
     refusal={"buried": False},

@@ -8,6 +8,7 @@ from typing import Annotated
 import msgspec
 from msgspec import Meta
 
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.names import Name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import SHOWN
@@ -78,6 +79,7 @@ _GROUP = DeadGroup(
 @operation(
     SHOWN,
     name="groupDeadLetters",
+    memory=STORES_NOTHING,
     needs=(Need("queue:read", "topic"),),
     errors=(SubscriptionUnknown,),
     examples=(Example({"topic": "t"}, DeadGroups([_GROUP], 0, 1, 1)),),

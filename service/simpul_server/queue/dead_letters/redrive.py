@@ -6,6 +6,7 @@ import msgspec
 from msgspec import UNSET, UnsetType
 
 from simpul_server.api.caller import Caller
+from simpul_server.api.memory_classes import ADMINISTRATION, NEW_WORK
 from simpul_server.api.names import Name, RequestId, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import PUBLISHED
@@ -58,6 +59,7 @@ class Redriven(msgspec.Struct):
 @operation(
     PUBLISHED,
     name="redriveMessages",
+    memory=NEW_WORK.unless("both topics on one Redis server", ADMINISTRATION),
     needs=(Need("queue:manage", "topic"), Need("queue:publish", "to")),
     errors=(ClaimExpired, SubscriptionUnknown, StoreNearlyFull, TopicFull, TopicPaused, TopicSubscribed),
     examples=(Example({"topic": "t", "max": 10}, Redriven(redriven=1, left=0)),),

@@ -9,6 +9,7 @@ import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.caller import PRESENT, Caller
+from simpul_server.api.memory_classes import ENDING
 from simpul_server.api.names import Name, RequestId, RequestIdentity, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
@@ -114,6 +115,7 @@ class BatchAcked(msgspec.Struct):
 @operation(
     ACKNOWLEDGED,
     name="ackMessages",
+    memory=ENDING,
     needs=(Need("queue:consume", "topic"),),
     errors=(ReceiptExpired, ReceiptSuperseded, AlreadyAcked, PayloadTooLarge, SubscriptionUnknown),
     payload_field="result",

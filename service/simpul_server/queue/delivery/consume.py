@@ -11,6 +11,7 @@ import msgspec
 from msgspec import UNSET, UnsetType
 
 from simpul_server.api.caller import PRESENT, Caller
+from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.names import Name, RequestId, RequestIdentity, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import DELIVERED
@@ -83,6 +84,7 @@ class NoMessage(msgspec.Struct):
 @operation(
     DELIVERED,
     name="consumeMessages",
+    memory=BEGUN,
     needs=(Need("queue:consume", "topic"),),
     errors=(ConsumersFull, SubscriptionUnknown),
     examples=(

@@ -5,6 +5,7 @@ from typing import Literal
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
@@ -51,6 +52,7 @@ class Extended(msgspec.Struct, kw_only=True):
 @operation(
     DELIVERED,
     name="extendDelivery",
+    memory=BEGUN,
     needs=(Need("queue:consume", "topic"),),
     errors=(*DELIVERY_ERRORS, ExtensionTooLong, PayloadTooLarge, StoreNearlyFull),
     payload_field="progress",

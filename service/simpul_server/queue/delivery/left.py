@@ -2,6 +2,7 @@
 
 import msgspec
 
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.names import Name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import SHOWN
@@ -37,6 +38,7 @@ class DeliveryLeft(msgspec.Struct, kw_only=True):
 @operation(
     SHOWN,
     name="getDeliveryLeft",
+    memory=STORES_NOTHING,
     needs=(Need("queue:consume", "topic"),),
     errors=DELIVERY_ERRORS,
     examples=(

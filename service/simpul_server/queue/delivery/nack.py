@@ -7,6 +7,7 @@ from typing import Annotated, Any, Literal
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
+from simpul_server.api.memory_classes import ENDING
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
@@ -75,6 +76,7 @@ class Nacked(msgspec.Struct):
 @operation(
     CHANGED,
     name="nackMessage",
+    memory=ENDING,
     needs=(Need("queue:consume", "topic"),),
     errors=DELIVERY_ERRORS,
     refusal={"nack": False},

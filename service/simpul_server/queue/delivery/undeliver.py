@@ -5,6 +5,7 @@ from typing import Annotated
 import msgspec
 from msgspec import Meta
 
+from simpul_server.api.memory_classes import ENDING
 from simpul_server.api.names import Name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
@@ -38,6 +39,7 @@ class Undelivered(msgspec.Struct):
 @operation(
     CHANGED,
     name="undeliverMessages",
+    memory=ENDING,
     needs=(Need("queue:consume", "topic"),),
     errors=(SubscriptionUnknown,),
     examples=(Example({"topic": "t", "receipts": ["1.1.1763890000123.order-17"]}, Undelivered(1)),),

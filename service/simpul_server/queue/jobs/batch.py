@@ -5,6 +5,7 @@ from typing import Annotated
 import msgspec
 from msgspec import Meta
 
+from simpul_server.api.memory_classes import NEW_WORK
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
@@ -78,6 +79,7 @@ class BatchPublished(msgspec.Struct):
 @operation(
     PUBLISHED,
     name="publishBatch",
+    memory=NEW_WORK,
     needs=(Need("queue:publish", "topic"),),
     errors=(BatchClosed, BatchTooLarge, BatchUnknown, PayloadTooLarge, StoreNearlyFull, TopicFull, TopicPaused),
     payload_field="messages",

@@ -4,6 +4,7 @@ from typing import Literal
 
 import msgspec
 
+from simpul_server.api.memory_classes import ENDING
 from simpul_server.api.names import Name, RequestId, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
@@ -40,6 +41,7 @@ class Cancelled(msgspec.Struct):
 @operation(
     CHANGED,
     name="cancelMessage",
+    memory=ENDING,
     needs=(Need("queue:manage", "topic"),),
     errors=(MessageUnknown, SubscriptionUnknown),
     examples=(Example({"topic": "t", "id": "order-18"}, Cancelled(cancelled=True, state="cancelled")),),

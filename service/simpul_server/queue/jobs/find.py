@@ -7,6 +7,7 @@ import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.caller import PRESENT, Caller
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.names import Name, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import SHOWN
@@ -75,6 +76,7 @@ _WAITING = Found(
 @operation(
     SHOWN,
     name="findMessage",
+    memory=STORES_NOTHING,
     needs=(Need("queue:read", "topic"),),
     errors=(ConsumersFull, MessageNotKept, MessageUnknown, SubscriptionUnknown),
     examples=(Example({"topic": "t", "id": "order-18"}, _WAITING),),

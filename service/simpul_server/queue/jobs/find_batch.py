@@ -4,6 +4,7 @@ from typing import Literal
 
 import msgspec
 
+from simpul_server.api.memory_classes import STORES_NOTHING
 from simpul_server.api.names import Name, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import SHOWN
@@ -47,6 +48,7 @@ class FoundBatch(msgspec.Struct):
 @operation(
     SHOWN,
     name="findBatch",
+    memory=STORES_NOTHING,
     needs=(Need("queue:read", "topic"),),
     errors=(BatchUnknown,),
     examples=(

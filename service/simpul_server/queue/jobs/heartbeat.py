@@ -7,6 +7,7 @@ import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.caller import PRESENT, Caller
+from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.names import Name, RequestId, encode_name, encode_names
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import SHOWN
@@ -106,6 +107,7 @@ class About(msgspec.Struct, array_like=True):
 @operation(
     SHOWN,
     name="sendHeartbeat",
+    memory=BEGUN,
     needs=(Need("queue:consume", "topics"),),
     errors=(ConsumersFull, SubscriptionUnknown),
     examples=(Example({"consumer": "web-3:4711", "topics": ["t"], "host": "web-3"}, Heard([])),),

@@ -7,6 +7,7 @@ from typing import Annotated, Any, Literal
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
+from simpul_server.api.memory_classes import NEW_WORK
 from simpul_server.api.names import Name, RequestId, RequestIdentity, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import PUBLISHED
@@ -106,6 +107,7 @@ class PublishedBatch(msgspec.Struct, kw_only=True):
 @operation(
     PUBLISHED,
     name="publishMessages",
+    memory=NEW_WORK,
     needs=(Need("queue:publish", "topic"),),
     errors=(BatchTooLarge, PayloadTooLarge, StoreNearlyFull, TopicFull, TopicPaused, TopicSubscribed),
     payload_field="data",

@@ -2,6 +2,7 @@
 
 import msgspec
 
+from simpul_server.api.memory_classes import NEW_WORK
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import PUBLISHED
@@ -40,6 +41,7 @@ class ScheduleRun(msgspec.Struct):
 @operation(
     PUBLISHED,
     name="runSchedule",
+    memory=NEW_WORK,
     needs=(Need("queue:publish", "topic"),),
     errors=(ScheduleUnknown, StoreNearlyFull, TopicFull, TopicPaused, TopicSubscribed),
     examples=(Example({"topic": "t", "name": "nightly"}, ScheduleRun("6vHk2mQ1-1")),),

@@ -8,6 +8,7 @@ from cronsim import CronSimError
 from msgspec import UNSET, Meta, UnsetType
 from simpul.queue.cron import normalised
 
+from simpul_server.api.memory_classes import NEW_WORK
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
@@ -100,6 +101,7 @@ _encode = msgspec.json.Encoder().encode
 @operation(
     CHANGED,
     name="scheduleMessage",
+    memory=NEW_WORK,
     needs=(Need("queue:publish", "topic"),),
     errors=(PayloadTooLarge, SchedulesFull, StoreNearlyFull),
     payload_field="data",

@@ -2,6 +2,7 @@
 
 import msgspec
 
+from simpul_server.api.memory_classes import ENDING
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
@@ -34,6 +35,7 @@ class Unscheduled(msgspec.Struct):
 @operation(
     CHANGED,
     name="unscheduleMessage",
+    memory=ENDING,
     needs=(Need("queue:publish", "topic"),),
     examples=(Example({"topic": "t", "name": "nightly"}, Unscheduled(unscheduled=True)),),
 )

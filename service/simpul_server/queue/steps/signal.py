@@ -5,6 +5,7 @@ from typing import Literal
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from simpul_server.api.memory_classes import FOLLOW_UP
 from simpul_server.api.names import Name, RequestId, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
@@ -53,6 +54,7 @@ class Signalled(msgspec.Struct):
 @operation(
     CHANGED,
     name="signalJob",
+    memory=FOLLOW_UP,
     needs=(Need("queue:publish", "topic"),),
     errors=(JournalFull, MessageUnknown, PayloadTooLarge, StoreNearlyFull, SubscriptionUnknown),
     payload_field="data",

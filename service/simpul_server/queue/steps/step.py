@@ -2,6 +2,7 @@
 
 import msgspec
 
+from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.names import Name, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
@@ -36,6 +37,7 @@ class StepRequest(msgspec.Struct, forbid_unknown_fields=True):
 @operation(
     CHANGED,
     name="storeStep",
+    memory=BEGUN,
     needs=(Need("queue:consume", "topic"),),
     errors=(*DELIVERY_ERRORS, JournalFull, PayloadTooLarge, StoreNearlyFull),
     payload_field="result",

@@ -2,6 +2,7 @@
 
 import msgspec
 
+from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.names import Name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
@@ -28,6 +29,7 @@ class StepsRequest(msgspec.Struct, forbid_unknown_fields=True):
 @operation(
     CHANGED,
     name="readSteps",
+    memory=BEGUN,
     needs=(Need("queue:consume", "topic"),),
     errors=DELIVERY_ERRORS,
     examples=(Example({"topic": "t", "receipt": "1.1.1763890000123.order-17"}, Journal([EXAMPLE], [], [])),),

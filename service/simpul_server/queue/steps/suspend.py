@@ -5,6 +5,7 @@ from typing import Literal
 import msgspec
 from msgspec import UNSET, UnsetType
 
+from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.names import Name, RequestId, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
@@ -53,6 +54,7 @@ class Suspension(msgspec.Struct):
 @operation(
     CHANGED,
     name="suspendJob",
+    memory=BEGUN,
     needs=(Need("queue:consume", "topic"),),
     errors=(*DELIVERY_ERRORS, JournalFull),
     examples=(

@@ -5,6 +5,7 @@ from typing import Annotated, Literal
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
+from simpul_server.api.memory_classes import ADMINISTRATION
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
@@ -41,6 +42,7 @@ class Subscribed(msgspec.Struct):
 @operation(
     CHANGED,
     name="createSubscription",
+    memory=ADMINISTRATION,
     needs=(Need("queue:consume", "topic"),),
     errors=(SubscriptionsFull, TopicInUse),
     examples=(Example({"topic": "t", "subscription": "s"}, Subscribed(subscribed=True, created=True)),),

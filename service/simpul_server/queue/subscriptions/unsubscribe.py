@@ -4,6 +4,7 @@ from contextlib import suppress
 
 import msgspec
 
+from simpul_server.api.memory_classes import ENDING
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
@@ -44,6 +45,7 @@ class Unsubscribed(msgspec.Struct):
 @operation(
     CHANGED,
     name="deleteSubscription",
+    memory=ENDING,
     needs=(Need("queue:manage", "topic"),),
     errors=(SubscriptionUnknown, TopicInUse),
     examples=(Example({"topic": "t", "subscription": "s"}, Unsubscribed(unsubscribed=True, purged=1)),),
