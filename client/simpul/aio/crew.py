@@ -5,8 +5,8 @@ from __future__ import annotations
 import asyncio
 import logging
 import sys
-from collections.abc import Sequence
-from contextlib import AsyncExitStack
+from collections.abc import Iterator, Sequence
+from contextlib import AsyncExitStack, contextmanager, nullcontext
 from typing import NamedTuple
 
 from simpul.aio.base_client import AsyncBaseClient
@@ -14,7 +14,9 @@ from simpul.aio.handler_pool import MakePool, Tasks
 from simpul.aio.health import Health
 from simpul.aio.heartbeat import Heartbeat, heartbeats_for
 from simpul.aio.worker import Worker
+from simpul.aio.worker_services import running_services
 from simpul.common import stop_signals
+from simpul.common.cancellation import shielded
 from simpul.queue.worker_options import RegisteredWorker
 
 _log = logging.getLogger("simpul")
@@ -52,21 +54,38 @@ def _is_reimport_by_multiprocessing() -> bool:
     return multiprocessing is not None and getattr(multiprocessing.current_process(), "_inheriting", False)
 
 
-async def run_crews(crews: Sequence[Crew], health: Health | None = None) -> None:
-    """Runs all workers until the program gets SIGTERM or Ctrl-C, or this task is cancelled. A second signal ends the
-    program at once."""
+async def run_crews(crews: Sequence[Crew], health: Health | None = None, stop: asyncio.Event | None = None) -> None:
+    """Runs all workers until `stop` is set, or this task is cancelled. Then they finish the jobs that they have begun.
+
+    Without `stop`, SIGTERM or Ctrl-C stops them, and a second signal ends the program at once.
+    """
     if _is_reimport_by_multiprocessing():
         _log.warning(
             "multiprocessing has rerun the main module in a new process, which starts no workers. Put run_workers() "
             'and the code after it under `if __name__ == "__main__":`.'
         )
         return
-    health = health or Health()
     topics = [worker.topic.name for crew in crews for worker in crew.workers]
     if not topics:
         raise RuntimeError(
             "No tasks or workers are registered: decorate a function with `sp.task` or `topic.worker` first."
         )
+    with _stopped_by_signal() if stop is None else nullcontext(stop) as stopping:
+        _log.info("waiting for messages of %s", ", ".join(topics))
+        # In a task of its own, the clean-up is outside of the caller's cancel scopes.
+        running = asyncio.create_task(_run(crews, health or Health(), stopping))
+        try:
+            await asyncio.wait([running])
+        except asyncio.CancelledError:
+            stopping.set()
+            with shielded():
+                await asyncio.gather(running, return_exceptions=True)
+            raise
+        running.result()
+
+
+@contextmanager
+def _stopped_by_signal() -> Iterator[asyncio.Event]:
     stop = asyncio.Event()
 
     def stop_once() -> None:
@@ -75,19 +94,29 @@ async def run_crews(crews: Sequence[Crew], health: Health | None = None) -> None
         restore_signal_handlers()
 
     restore_signal_handlers = stop_signals.catch(stop_once)
-    _log.info("waiting for messages of %s", ", ".join(topics))
+    try:
+        yield stop
+    finally:
+        restore_signal_handlers()
+
+
+async def _run(crews: Sequence[Crew], health: Health, stop: asyncio.Event) -> None:
     async with AsyncExitStack() as stack:
-        stack.callback(restore_signal_handlers)
         workers = list[Worker]()
         for crew in crews:
+            await stack.enter_async_context(running_services(crew.client, crew.workers))
             for heartbeat in heartbeats_for(crew.client, crew.workers, health):
                 workers += await _workers_of(crew, heartbeat, health, stop, stack)
         tasks = [asyncio.create_task(worker.run(stop)) for worker in workers]
         try:
             for task in (await asyncio.wait(tasks, return_when=asyncio.FIRST_EXCEPTION))[0]:
                 task.result()
-        except BaseException:
-            # This task was cancelled, or a worker has failed: all others finish the messages that they are handling.
+        except asyncio.CancelledError:
+            # A second cancellation does not wait for the jobs.
+            for task in tasks:
+                task.cancel()
+            raise
+        finally:
+            # If a worker has failed, all others finish the messages that they are handling.
             stop.set()
             await asyncio.gather(*tasks, return_exceptions=True)
-            raise

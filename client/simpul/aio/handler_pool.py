@@ -18,9 +18,9 @@ from typing import Protocol
 
 from simpul.common.clock import steady_s
 from simpul.error import TimeLimitExceeded
-from simpul.queue.execution import Outcome, log_failed, logged_failure, run, start_async
-from simpul.queue.failure import Failure, described, encodable
-from simpul.queue.message import Attempt
+from simpul.queue.execution import Outcome, log_failed, logged_failure, release, run, start_async
+from simpul.queue.failure import Failure, described, drop_tracebacks, encodable
+from simpul.queue.message import Attempt, in_job_context
 from simpul.queue.worker_options import RegisteredWorker
 
 _log = logging.getLogger("simpul")
@@ -109,6 +109,8 @@ class Tasks:
         except asyncio.CancelledError as error:
             # Without an interruption, the function itself has raised this.
             outcome = logged_failure(attempt, (attempt.interruption or error).with_traceback(error.__traceback__))
+            if attempt.interruption is not None:
+                drop_tracebacks(error)
         except BaseException as error:
             outcome = logged_failure(attempt, error)
         if self._waiting:
@@ -157,7 +159,7 @@ class Threads:
         frame = sys._current_frames().get(thread)
         stack = encodable("".join(traceback.format_stack(frame))) if frame else None
         text = f"{described(error)} Its thread keeps running, because only a process can be stopped."
-        log_failed(attempt, f"{text} See `simpul worker --processes`.")
+        in_job_context(attempt.message, lambda: log_failed(attempt, f"{text} See `simpul worker --processes`."))
         self._owner.handled(attempt, Failure(text, stack, exception=error), steady_s() - began_at)
 
     def withdraw_waiting(self) -> Iterator[Attempt]:
@@ -170,23 +172,33 @@ class Threads:
             self._waiting.put(None)
 
     def _run(self) -> None:
-        thread = threading.get_ident()
-        while (attempt := self._waiting.get()) is not None:
-            began_at = steady_s()
-            outcome: Outcome
-            self._running[attempt] = began_at, thread
-            try:
-                outcome = run(self._worker, attempt)
-            except BaseException as error:
-                # This includes sys.exit(), which would only end the thread.
-                outcome = logged_failure(attempt, error) if attempt in self._running else None
-            if self._running.pop(attempt, None) is None:
-                _log.info("%s: the abandoned thread has ended", attempt)
-                return
-            self._ended.append((attempt, outcome, steady_s() - began_at))
-            if not self._is_woken:
-                self._is_woken = True
-                self._loop.call_soon_threadsafe(self._collect)
+        while self._handle_next():
+            pass
+
+    def _handle_next(self) -> bool:
+        """Returns whether the thread continues. An idle thread has no variable that refers to its last job."""
+        if (attempt := self._waiting.get()) is None:
+            return False
+        began_at = steady_s()
+        outcome: Outcome = None
+        self._running[attempt] = began_at, threading.get_ident()
+        try:
+            outcome = run(self._worker, attempt)
+        except BaseException as error:
+            # This includes sys.exit(), which would only end the thread.
+            if attempt in self._running:
+                outcome = logged_failure(attempt, error)
+            else:
+                drop_tracebacks(error)
+        if self._running.pop(attempt, None) is None:
+            _log.info("%s: the abandoned thread has ended", attempt)
+            release(attempt, outcome)
+            return False
+        self._ended.append((attempt, outcome, steady_s() - began_at))
+        if not self._is_woken:
+            self._is_woken = True
+            self._loop.call_soon_threadsafe(self._collect)
+        return True
 
     def _collect(self) -> None:
         self._is_woken = False

@@ -21,7 +21,7 @@ from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError, TimeLimitExceeded
 from simpul.errors import FieldInvalid, PayloadTooLarge
 from simpul.queue import settling
-from simpul.queue.execution import Outcome
+from simpul.queue.execution import Outcome, release
 from simpul.queue.failure import Failure
 from simpul.queue.message import Attempt, Source, consuming, deliveries, requeue_request
 from simpul.queue.pace import Pace
@@ -82,11 +82,10 @@ class Worker:
         health.on_start(self)
         self._name = name
         """Its name as a consumer."""
-        self._time_limit_of = registered.time_limit_of
+        self._registered = registered
         self._source: Source = registered.topic
         self._options = registered.options
         self._handlers = pool(registered, self)
-        self._message_of = registered.message_of
         self._hidden_until: dict[Attempt, float] = {}
         """Messages that were fetched but not acknowledged or requeued yet, with the time by `steady_s` until which
         they are hidden from other consumers."""
@@ -243,7 +242,9 @@ class Worker:
                 self._pending_fetch = None
             raise
         self._pending_fetch = None
-        attempts = [Attempt(self._message_of(delivery), self._name) for delivery in deliveries(reply.body)]
+        attempts = [Attempt(self._registered.message_of(delivery), self._name) for delivery in deliveries(reply.body)]
+        for attempt in attempts:
+            attempt.time_limit_s = self._registered.time_limit_of(attempt)
         self._hidden_until.update(dict.fromkeys(attempts, pending.sent_at + visibility))
         return attempts
 
@@ -254,15 +255,13 @@ class Worker:
 
     async def _watch(self) -> None:
         """Interrupts the functions that exceed their time limit, and sends the progress of the others."""
-        limits: dict[Attempt, float | None] = {}
         while True:
             await self._until(lambda: self._handling > 0)
             await asyncio.sleep(_CHECK_EVERY_S)
-            running, now = self._handlers.running(), steady_s()
-            limits = {key: limits[key] if key in limits else self._time_limit_of(key) for key in running}
-            for attempt, limit_s in limits.items():
-                if limit_s is not None and now >= running[attempt] + limit_s:
-                    limits[attempt] = None
+            now = steady_s()
+            for attempt, began_at in self._handlers.running().items():
+                if (limit_s := attempt.time_limit_s) is not None and now >= began_at + limit_s:
+                    attempt.time_limit_s = None
                     attempt.interruption = TimeLimitExceeded(f"The function has run for more than {limit_s:g} s.")
                     self._handlers.interrupt(attempt)
                 elif self._new_progress(attempt) is not None:
@@ -314,11 +313,15 @@ class Worker:
         self._settle(attempt, outcome)
 
     def _settle(self, attempt: Attempt, outcome: Outcome) -> None:
+        if isinstance(outcome, Failure) and not attempt.message.is_settled:
+            self._settle_in_background(self._report_failure(attempt, outcome))
+            return
+        release(attempt, outcome)
         if attempt.message.is_settled:
             self._hidden_until.pop(attempt, None)
-        elif isinstance(outcome, Failure):
-            self._settle_in_background(self._report_failure(attempt, outcome))
-        else:
+            if attempt.is_finished:
+                self._registered.on_ended([attempt.message.id])
+        elif not isinstance(outcome, Failure):
             self._acks.append(Success(attempt, outcome))
         self._changed.set()
 
@@ -376,10 +379,14 @@ class Worker:
 
     async def _report_failure(self, attempt: Attempt, failure: Failure) -> None:
         try:
-            await self._client._run(settling.report_failure(attempt.message, failure))
+            reply = await self._client._run(settling.report_failure(attempt.message, failure))
         except SimpulError as refusal:
             _log.warning("%s will be redelivered when its visibility ends: %s", attempt, refusal)
+        else:
+            if settling.is_finished(failure, reply.body):
+                self._registered.on_ended([attempt.message.id])
         finally:
+            release(attempt, failure)
             self._hidden_until.pop(attempt, None)
 
     async def _acknowledge(self) -> None:
@@ -407,6 +414,8 @@ class Worker:
                     # What no longer exists is not redelivered: an earlier request may have acknowledged it.
                     if refused.code != "already_acked":
                         _log.warning("a message was handled and may be handled again: %s", refused.detail)
+                unconfirmed = {refused.receipt for refused in response.refused}
+                self._registered.on_ended([message.id for message in delivered if message.receipt not in unconfirmed])
             for attempt, _ in batch:
                 self._hidden_until.pop(attempt, None)
             self._changed.set()
@@ -422,6 +431,8 @@ class Worker:
                     await self._report_failure(attempt, Failure(reason, is_rejected=True, exception=error))
                 else:
                     self._warn_of_redelivery(1, error)
+            else:
+                self._registered.on_ended([attempt.message.id])
             self._hidden_until.pop(attempt, None)
 
     async def _extend(self) -> None:

@@ -15,10 +15,11 @@ import msgspec
 
 from simpul.common.function_checks import finished
 from simpul.error import AlreadyDone, JobCancelled
-from simpul.queue.failure import Failure, Reject, Retry, UnknownTask, failure_of, why_to_retry
-from simpul.queue.journal import Suspended
-from simpul.queue.message import Attempt
-from simpul.queue.running_job import make_current
+from simpul.queue.failure import Failure, Reject, Retry, UnknownTask, drop_tracebacks, failure_of, why_to_retry
+from simpul.queue.message import Attempt, in_job_context
+from simpul.queue.run import Run, Suspended
+from simpul.queue.running_job import RunningJob, make_current
+from simpul.queue.tasks import Invocation
 from simpul.queue.worker_options import RegisteredWorker
 from simpul.transport import tracing
 
@@ -42,19 +43,20 @@ def run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
 
 
 def _run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
-    job, hooks = make_current(attempt), worker.hooks.around_job
+    job, hooks = _begin(worker, attempt), worker.hooks.around_job
     with tracing.handling(attempt.message):
         try:
-            with ExitStack() if hooks else _NO_HOOKS as stack:
+            with job._run if hooks else _NO_HOOKS, ExitStack() if hooks else _NO_HOOKS as stack, _KeepContext(attempt):
                 for hook in hooks:
                     stack.enter_context(hook(job))
-                function, args, kwargs, encode_result = worker.invocation(attempt)
+                function, args, kwargs, encode_result = _invocation(worker, attempt)
                 try:
-                    return encode_result(finished(function, function(*args, **kwargs)))
-                except* Suspended:
-                    _log.debug("%s is suspended", attempt)
+                    with job._run:
+                        return encode_result(finished(function, function(*args, **kwargs)))
+                except* Suspended as suspension:
+                    _on_suspended(attempt, suspension)
         except AlreadyDone as done:
-            _log.info("%s needs no work: %s", attempt, done.detail)
+            _on_already_done(attempt, done)
     return None
 
 
@@ -66,27 +68,80 @@ def start_async(
 
 
 async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
-    job, hooks = make_current(attempt), worker.hooks.around_job
+    job, hooks = _begin(worker, attempt), worker.hooks.around_job
     with tracing.handling(attempt.message):
         try:
-            async with AsyncExitStack() if hooks else _NO_HOOKS as stack:
-                for hook in hooks:
-                    if isinstance(manager := hook(job), AbstractAsyncContextManager):
-                        await stack.enter_async_context(manager)
-                    else:
-                        stack.enter_context(manager)
-                function, args, kwargs, encode_result = worker.invocation(attempt)
-                try:
-                    return encode_result(await function(*args, **kwargs))
-                except* Suspended:  # a task group wraps it
-                    _log.debug("%s is suspended", attempt)
+            async with job._run if hooks else _NO_HOOKS, AsyncExitStack() if hooks else _NO_HOOKS as stack:
+                with _KeepContext(attempt):
+                    for hook in hooks:
+                        if isinstance(manager := hook(job), AbstractAsyncContextManager):
+                            await stack.enter_async_context(manager)
+                        else:
+                            stack.enter_context(manager)
+                    function, args, kwargs, encode_result = _invocation(worker, attempt)
+                    try:
+                        async with job._run:
+                            return encode_result(await function(*args, **kwargs))
+                    except* Suspended as suspension:  # a task group wraps it
+                        _on_suspended(attempt, suspension)
         except AlreadyDone as done:
-            _log.info("%s needs no work: %s", attempt, done.detail)
+            _on_already_done(attempt, done)
     return None
+
+
+def _begin(worker: RegisteredWorker, attempt: Attempt) -> RunningJob:
+    return make_current(Run(attempt, worker.topic._client, worker.options.visibility))
+
+
+def _invocation(worker: RegisteredWorker, attempt: Attempt) -> Invocation:
+    if attempt.time_limit_s is not None:
+        attempt.message._job_context = copy_context()  # a thread that exceeds the limit is reported while it runs
+    return worker.invocation(attempt)
+
+
+class _KeepContext:
+    """Keeps the context variables for the log before the hooks reset them."""
+
+    __slots__ = ("_attempt",)
+
+    def __init__(self, attempt: Attempt) -> None:
+        self._attempt = attempt
+
+    def __enter__(self) -> None:
+        pass
+
+    def __exit__(self, *_: object) -> None:
+        self._attempt.message._job_context = copy_context()
+
+
+def _on_suspended(attempt: Attempt, suspension: BaseException) -> None:
+    _log.debug("%s is suspended", attempt)
+    drop_tracebacks(suspension)
+
+
+def _on_already_done(attempt: Attempt, done: AlreadyDone) -> None:
+    in_job_context(attempt.message, lambda: _log.info("%s needs no work: %s", attempt, done.detail))
+    drop_tracebacks(done)
+
+
+def release(attempt: Attempt, outcome: Outcome) -> None:
+    """Frees what the function has left in an attempt whose outcome is reported."""
+    attempt.message._job_context = None
+    if attempt.interruption is not None:
+        drop_tracebacks(attempt.interruption)
+    if isinstance(outcome, Failure):
+        drop_tracebacks(outcome.exception)
 
 
 def logged_failure(attempt: Attempt, error: BaseException) -> Failure:
     """Logs what a worker's function has raised, in the process that ran it, and returns the failure to report."""
+    failure = in_job_context(attempt.message, lambda: _logged_failure(attempt, error))
+    if error is not failure.exception:
+        error.with_traceback(None)  # `release` does not see a Retry or Reject that only wraps an error
+    return failure
+
+
+def _logged_failure(attempt: Attempt, error: BaseException) -> Failure:
     failure, number = failure_of(error), attempt.message.attempt
     if isinstance(attempt.interruption, JobCancelled):
         _log.info("%s is cancelled, and its function has stopped", attempt)

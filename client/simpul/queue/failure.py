@@ -102,6 +102,19 @@ def failure_of(error: BaseException) -> Failure:
     return failure(encodable(described(error)))
 
 
+def drop_tracebacks(error: BaseException | None) -> None:
+    """Frees the local variables of a function that has raised an error. Its futures often refer to the error in turn,
+    and an idle worker never runs the garbage collector.
+    """
+    pending, seen = [error], set[int]()
+    while pending:
+        if (error := pending.pop()) is not None and id(error) not in seen:
+            seen.add(id(error))
+            BaseException.with_traceback(error, None)
+            pending += [error.__cause__, error.__context__]
+            pending += error.exceptions if isinstance(error, BaseExceptionGroup) else ()
+
+
 def encodable(text: str) -> str:
     """The text without halves of surrogate pairs, which a file name may have and JSON may not."""
     return text.encode(errors="replace").decode()

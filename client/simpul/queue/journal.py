@@ -5,22 +5,26 @@ from __future__ import annotations
 import re
 from collections.abc import Awaitable, Callable, Coroutine, Iterator
 from contextlib import contextmanager
-from typing import Any, Literal, Self, get_args, get_origin
+from functools import partial
+from typing import Any, Self, get_args, get_origin
 
 import msgspec
 
 from simpul import api_types
 from simpul.api_types import DELAY_S_MAX, STEP_BYTES_MAX, STEPS_MAX, Step, StepRequest, StepsRequest, SuspendRequest
+from simpul.common.clock import steady_s
 from simpul.common.payload import decode, encode
 from simpul.common.seconds import to_ms
 from simpul.error import SimpulError
 from simpul.errors import FieldInvalid, JournalFull
 from simpul.queue.failure import Reject
-from simpul.queue.message import Delivered
+from simpul.queue.flow import Flow, Shielded, Wait
+from simpul.queue.run import Activity, Run
 from simpul.queue.tasks import TaskFunction
-from simpul.transport.call import Steps, call
+from simpul.transport.call import Call, call
 from simpul.transport.request_id import new_request_id
 
+_RETRY_PAUSE_S = 0.5
 _NAME_BYTES_MAX = 512
 _CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f]")
 _KIND_OF_STATE = {
@@ -30,104 +34,133 @@ _KIND_OF_STATE = {
 }
 
 
-class Suspended(BaseException):
-    """Unwinds the function of a job that sleeps or waits. Its delivery has already ended. This is no `Exception`, so
-    that the function's error handling lets it pass.
-    """
-
-
 class Journal:
-    def __init__(self, message: Delivered) -> None:
-        self._message = message
-        self._delivery: dict[str, Any] = {
-            "topic": message.topic,
-            "subscription": message.subscription,
-            "receipt": message.receipt,
-        }
+    """Threads and tasks may use it concurrently. The run decides when they proceed."""
+
+    def __init__(self, run: Run) -> None:
+        self._run = run
         self._steps: dict[str, Step] = {}
         self._signals: dict[str, msgspec.Raw] = {}
         self._is_loaded = False
-        self._stopped_by: BaseException | None = None
-        """Why this run may begin no other step: it is suspended, or a step could not be stored. Otherwise a handler
-        would take that for a failure of the step, and undo its work while another worker continues the job."""
-        self._used_names: set[str] = set()
+        self._used_names: dict[str, object] = {}
 
-    def begin(self, name: str, kind: str) -> Steps[Step | None]:
-        """Reserves a name for this run, and returns its stored step."""
-        if self._stopped_by is not None:
-            raise self._stopped_by
-        _require_name(name)
-        if not self._is_loaded:
-            stored = msgspec.json.decode((yield call(StepsRequest(**self._delivery))).body, type=api_types.Journal)
-            self._steps = {step.name: step for step in stored.steps} | self._steps
-            self._signals = {signal.name: signal.data for signal in stored.signals}
-            self._is_loaded = True
-        if name in self._used_names:
-            raise ValueError(f"The step {name!r} is used twice in this job. In a loop, add the item's id to the name.")
-        step = self._steps.get(name)
-        if step is None and len(self._steps) >= STEPS_MAX:
-            raise Reject(f"step {name} did not run: a job can have {STEPS_MAX} steps. Continue the work in a new job")
-        if step is not None and (stored_kind := _KIND_OF_STATE[step.state]) != kind:
-            raise ValueError(f"{name!r} is stored as a {stored_kind} of this job. Give the {kind} another name.")
-        self._used_names.add(name)
-        return step
+    @property
+    def _delivery(self) -> dict[str, Any]:
+        message = self._run.attempt.message
+        return {"topic": message.topic, "subscription": message.subscription, "receipt": message.receipt}
+
+    def begin(self, step: Activity) -> Flow[Step | None]:
+        """Returns the stored step. Without one, the step is running, and `running` must follow."""
+        try:
+            stored = yield from self._reserve(step)
+        except BaseException:
+            self._run.end(step)
+            raise
+        if stored is not None:
+            self._run.end(step)
+        return stored
 
     @contextmanager
-    def running(self, name: str) -> Iterator[None]:
-        """A step whose function fails may be tried again in the same run."""
+    def running(self, step: Activity) -> Iterator[None]:
+        """The call of a step's function. If that fails, the step may be tried again. Otherwise `store` must follow."""
         try:
-            yield
+            with self._run.inside(step):
+                yield
         except BaseException:
-            self._used_names.discard(name)
+            del self._used_names[step.name]
+            self._run.end(step)
             raise
 
-    def store(self, name: str, result: Any) -> Steps[Step]:
+    def store(self, step: Activity, result: Any) -> Flow[Step]:
         """Raises Reject for a result that cannot be stored: the work is done, and a retry would only repeat it."""
+        stored: Step = yield Shielded(self._store(step.name, result), partial(self._run.end, step))
+        return stored
+
+    def pause(self, pause: Activity, seconds: float | None) -> Flow[Any]:
+        """Returns the data of the signal, if any. Raises Suspended until the step is over, and TimeoutError."""
+        duration_ms = None if seconds is None and pause.kind == "wait" else _duration_ms(seconds)
+        step = yield from self._reserve(pause)
+        if step is None or step.state in ("sleeping", "waiting"):
+            step = yield from self._run.pause(pause, self._suspend(pause, duration_ms))
+        if step.state == "timed_out":
+            raise TimeoutError(f"The job received no signal {pause.name!r} before its timeout.")
+        return decode(self._signals[pause.name]) if step.state == "received" else None
+
+    def _reserve(self, activity: Activity) -> Flow[Step | None]:
+        """Reserves a name for this run, and returns its stored step."""
+        name, kind = activity.name, activity.kind
+        _require_name(name)
+        if not self._is_loaded:
+            yield from self._run.exclusively(self._load(), unless=lambda: self._is_loaded)
+        yield from self._run.until_idle()
+        step = self._steps.get(name)
+        if name not in self._used_names:
+            if step is None and len(self._steps) >= STEPS_MAX:
+                raise Reject(
+                    f"step {name} did not run: a job can have {STEPS_MAX} steps. Continue the work in a new job"
+                )
+            if step is not None and (stored_kind := _KIND_OF_STATE[step.state]) != kind:
+                raise ValueError(f"{name!r} is stored as a {stored_kind} of this job. Give the {kind} another name.")
+        if self._used_names.setdefault(name, claim := object()) is not claim:
+            raise ValueError(f"The step {name!r} is used twice in this job. In a loop, add the item's id to the name.")
+        return step
+
+    def _load(self) -> Flow[None]:
+        stored = msgspec.json.decode((yield call(StepsRequest(**self._delivery))).body, type=api_types.Journal)
+        self._steps = {step.name: step for step in stored.steps}
+        self._signals = {signal.name: signal.data for signal in stored.signals}
+        self._is_loaded = True
+
+    def _store(self, name: str, result: Any) -> Flow[Step]:
         problem = f"result of step {name} cannot be stored"
         try:
-            raw = encode(result)
-        except (TypeError, ValueError, RecursionError) as error:
-            raise Reject(f"{problem}: {error}") from None
-        if len(raw) > STEP_BYTES_MAX:
-            raise Reject(f"{problem}: it has {len(raw)} bytes, and the limit is {STEP_BYTES_MAX}")
-        body = yield from self._write(StepRequest(name=name, result=msgspec.Raw(raw), **self._delivery), problem)
+            request = StepRequest(name=name, result=_encoded(result, problem), **self._delivery)
+            body = yield from self._write(call(request), problem)
+        except Reject as rejection:
+            self._run.on_unstorable(rejection)
+            raise
         step = self._steps[name] = msgspec.json.decode(body, type=Step)
         return step
 
-    def pause(self, name: str, kind: Literal["sleep", "wait"], seconds: float | None) -> Steps[Any]:
-        """Returns the data of the signal, if any. Raises Suspended until the step is over, and TimeoutError."""
-        duration_ms = None if seconds is None and kind == "wait" else _duration_ms(seconds)
-        step = yield from self.begin(name, kind)
-        if step is None or step.state in ("sleeping", "waiting"):
-            step = yield from self._suspend(name, kind, duration_ms)
-        if step.state == "timed_out":
-            raise TimeoutError(f"The job received no signal {name!r} before its timeout.")
-        return decode(self._signals[name]) if step.state == "received" else None
-
-    def _suspend(self, name: str, kind: str, duration_ms: int | None) -> Steps[Step]:
+    def _suspend(self, pause: Activity, duration_ms: int | None) -> Flow[Step]:
+        name, kind = pause.name, pause.kind
         request = SuspendRequest(
             name=name, kind=kind, duration_ms=duration_ms, request_id=new_request_id(), **self._delivery
         )
-        body = yield from self._write(request, f"{kind} {name} cannot be stored")
+        body = yield from self._write(call(request), f"{kind} {name} cannot be stored")
         response = msgspec.json.decode(body, type=api_types.Suspension)
         if response.suspended:
-            self._stopped_by, self._message.is_settled = Suspended(), True
-            raise self._stopped_by
+            raise self._run.suspend()
         if response.data is not msgspec.UNSET:
             self._signals[name] = response.data
         self._steps[name] = response.step
         return response.step
 
-    def _write(self, request: StepRequest | SuspendRequest, problem: str) -> Steps[bytes]:
-        try:
-            return (yield call(request)).body
-        except (FieldInvalid, JournalFull) as error:
-            raise Reject(f"{problem}: {error.detail}") from error
-        except SimpulError as error:
-            if self._stopped_by is not None:  # a concurrent step has ended the delivery
-                raise self._stopped_by from None
-            self._stopped_by = error
-            raise
+    def _write(self, request: Call, problem: str) -> Flow[bytes]:
+        """Outlasts the client's timeout in an outage, because giving up would repeat the step."""
+        ends_at = steady_s() + self._run.patience_s
+        while True:
+            try:
+                body: bytes = (yield request).body
+            except (FieldInvalid, JournalFull) as error:
+                raise Reject(f"{problem}: {error.detail}") from error
+            except SimpulError as error:
+                if error.retry == "no" or steady_s() >= ends_at or self._run.is_stopping:
+                    self._run.on_store_error(error)
+                    raise
+            else:
+                return body
+            yield Wait(lambda: False, _RETRY_PAUSE_S)
+
+
+def _encoded(result: Any, problem: str) -> msgspec.Raw:
+    try:
+        raw = encode(result)
+    except (TypeError, ValueError, RecursionError) as error:
+        raise Reject(f"{problem}: {error}") from None
+    if len(raw) > STEP_BYTES_MAX:
+        raise Reject(f"{problem}: it has {len(raw)} bytes, and the limit is {STEP_BYTES_MAX}")
+    return msgspec.Raw(raw)
 
 
 def result_of(step: Step, function: Callable[..., Any]) -> Any:

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import random
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
+from contextvars import Context
 from datetime import UTC, datetime
-from typing import Any, Generic, Protocol
+from typing import Any, Generic, Protocol, TypeVar
 
 import msgspec
 
@@ -18,6 +19,8 @@ from simpul.error import JobCancelled, SimpulError, TimeLimitExceeded
 from simpul.transport.call import Call, Steps, call
 from simpul.transport.request_id import new_request_id
 from simpul.transport.tracing import contexts_of
+
+Logged = TypeVar("Logged")
 
 RETRY_S = 1.0
 """How long a message waits after a worker's first failure. The delay doubles with each further failure, up to about an
@@ -114,6 +117,9 @@ def requeue_request(source: Source, messages: Iterable[Delivered[Any]]) -> Call:
 class Delivered(Generic[Data]):
     """A published message, and its present delivery."""
 
+    _job_context: Context | None = None
+    """The context variables inside the hooks of its job, for the log records of a failure."""
+
     def __init__(self, topic: str, subscription: str | None, delivery: Delivery, kind: type[Data] | None) -> None:
         self.topic = topic
         self.subscription = subscription
@@ -175,6 +181,12 @@ def label_of(message: Delivered) -> str:
     return f"{f'Job {task}' if is_job else 'Message'} (id {message.id}, topic {message.topic})"
 
 
+def in_job_context(message: Delivered, log: Callable[[], Logged]) -> Logged:
+    """Logs with the context variables of a job, from which filters and error trackers take their fields."""
+    context = message._job_context
+    return log() if context is None else context.copy().run(log)
+
+
 def back_off_s(message: Delivered) -> float:
     """How long a message waits after this attempt has failed, unless its topic has a back-off."""
     return RETRY_S * 2.0 ** min(message.attempt - 1, RETRY_DOUBLINGS_MAX) * random.uniform(0.8, 1.2)  # noqa: S311
@@ -195,6 +207,9 @@ class Attempt:
         """What the function has reported last, as JSON."""
         self.interruption: JobCancelled | TimeLimitExceeded | None = None
         """Why the function must stop."""
+        self.time_limit_s: float | None = None
+        self.is_finished = False
+        """Whether a child process has reported a failure, and the cluster has replied that no retry follows."""
 
     def cancel(self) -> JobCancelled:
         self.interruption = cancelled(self.message)

@@ -6,16 +6,16 @@ import asyncio
 import inspect
 from collections.abc import Awaitable, Callable
 from contextvars import ContextVar
-from functools import cached_property
 from typing import Any, NamedTuple, ParamSpec, TypeVar, cast
 
 from simpul.api_types import PROGRESS_BYTES_MAX
 from simpul.common.function_checks import finished
 from simpul.common.payload import encode
 from simpul.error import JobCancelled
+from simpul.queue.flow import Flow
 from simpul.queue.journal import Journal, result_of
-from simpul.queue.message import Attempt, Delivered, cancelled, task_name_of
-from simpul.transport.call import Steps
+from simpul.queue.message import Delivered, cancelled, task_name_of
+from simpul.queue.run import Activity, Run, RunEnded
 
 Arguments = ParamSpec("Arguments")
 Result = TypeVar("Result")
@@ -33,8 +33,11 @@ class BatchEnd(NamedTuple):
 class RunningJob:
     """The job that this code runs for. Made by `current_job`. Only the methods for steps send requests."""
 
-    def __init__(self, attempt: Attempt) -> None:
-        self._attempt, message = attempt, attempt.message
+    def __init__(self, run: Run) -> None:
+        self._attempt = attempt = run.attempt
+        self._run = run
+        self._journal = Journal(run)
+        message = attempt.message
         self.message = message
         """The message of the job."""
         self.id = message.id
@@ -88,28 +91,27 @@ class RunningJob:
         interrupted before it is stored runs again. Raises what `check` raises, ValueError if this run has already used
         the name, and Reject if the result cannot be stored.
         """
-        self.check()
-        if (step := self._send(self._journal.begin(name, "step"))) is None:
-            with self._journal.running(name):
+        step = self._start(name, "step")
+        if (stored := self._run.driver.run(self._journal.begin(step))) is None:
+            with self._journal.running(step):
                 result = finished(function, function(*args, **kwargs))
-            step = self._send(self._journal.store(name, result))
-        return cast(Result, result_of(step, function))
+            stored = self._run.driver.run(self._journal.store(step, result))
+        return cast(Result, result_of(stored, function))
 
     def sleep(self, name: str, seconds: float) -> None:
         """Stop here, and run the job again after `seconds`. Then this returns, and the steps before it are skipped.
 
-        Meanwhile the job needs no worker and uses no attempt, but it keeps its ordering key.
+        Meanwhile the job needs no worker and uses no attempt, but it keeps its ordering key. Steps that run beside
+        this call finish first.
         """
-        self.check()
-        self._send(self._journal.pause(name, "sleep", seconds))
+        self._run.driver.run(self._journal.pause(self._start(name, "sleep"), seconds))
 
     def wait_for(self, name: str, timeout: float | None = None) -> Any:
         """The data of the signal with this name. Until `Job.signal` has sent it, the job stops as in `sleep`.
 
         Raises TimeoutError after `timeout` seconds, and then on every later run, too.
         """
-        self.check()
-        return self._send(self._journal.pause(name, "wait", timeout))
+        return self._run.driver.run(self._journal.pause(self._start(name, "wait"), timeout))
 
     async def astep(
         self,
@@ -120,43 +122,40 @@ class RunningJob:
         **kwargs: Arguments.kwargs,
     ) -> Result:
         """`step` for async code."""
-        self.check()
-        if (step := await self._send_async(self._journal.begin(name, "step"))) is None:
-            with self._journal.running(name):
+        step = self._start_async(name, "step")
+        if (stored := await self._run_async(self._journal.begin(step))) is None:
+            with self._journal.running(step):
                 called: Any = function(*args, **kwargs)
                 result = await called if inspect.isawaitable(called) else called
-            step = await self._send_async(self._journal.store(name, result))
-        return cast(Result, result_of(step, function))
+            stored = await self._run_async(self._journal.store(step, result))
+        return cast(Result, result_of(stored, function))
 
     async def asleep(self, name: str, seconds: float) -> None:
         """`sleep` for async code."""
-        self.check()
-        await self._send_async(self._journal.pause(name, "sleep", seconds))
+        await self._run_async(self._journal.pause(self._start_async(name, "sleep"), seconds))
 
     async def await_signal(self, name: str, timeout: float | None = None) -> Any:  # noqa: ASYNC109 - the node keeps it
         """`wait_for` for async code."""
+        return await self._run_async(self._journal.pause(self._start_async(name, "wait"), timeout))
+
+    def _start(self, name: str, kind: str) -> Activity:
         self.check()
-        return await self._send_async(self._journal.pause(name, "wait", timeout))
-
-    @cached_property
-    def _journal(self) -> Journal:
-        return Journal(self.message)
-
-    @property
-    def _run(self) -> Callable[[Steps[Any]], Any]:
-        """How the client that received the message sends requests. It may be blocking or async."""
-        run: Callable[[Steps[Any]], Any] = cast(Any, self.message)._client._run
-        return run
-
-    def _send(self, requests: Steps[Result]) -> Result:
-        if inspect.iscoroutinefunction(self._run):
+        if self._run.driver.has_async_client:
             raise TypeError("This is an async job: await job.astep(), job.asleep() or job.await_signal().")
-        return cast(Result, self._run(requests))
+        return self._run.start(name, kind, None)
 
-    async def _send_async(self, requests: Steps[Result]) -> Result:
-        """An async function may run for a blocking client, as Django's async tasks do."""
-        is_async = inspect.iscoroutinefunction(self._run)
-        return cast(Result, await (self._run(requests) if is_async else asyncio.to_thread(self._run, requests)))
+    def _start_async(self, name: str, kind: str) -> Activity:
+        self.check()
+        try:
+            return self._run.start(name, kind, asyncio.current_task())
+        except RunEnded as ended:
+            raise asyncio.CancelledError(str(ended)) from None
+
+    async def _run_async(self, flow: Flow[Result]) -> Result:
+        try:
+            return await self._run.driver.run_async(flow)
+        except RunEnded as ended:
+            raise asyncio.CancelledError(str(ended)) from None
 
 
 _current: ContextVar[RunningJob] = ContextVar("simpul_job")
@@ -165,16 +164,18 @@ _current: ContextVar[RunningJob] = ContextVar("simpul_job")
 def current_job() -> RunningJob:
     """The job, or the message of `topic.worker`, that this code runs for. Raises LookupError outside of any."""
     try:
-        return _current.get()
+        job = _current.get()
     except LookupError:
         raise LookupError(
             "There is no current job: no worker has called this function. Use enqueue(), and in tests simpul.drain()."
         ) from None
+    job._run.is_visible = True
+    return job
 
 
-def make_current(attempt: Attempt) -> RunningJob:
+def make_current(run: Run) -> RunningJob:
     """Sets the current job, in a context that ends with the attempt."""
-    job = RunningJob(attempt)
+    job = RunningJob(run)
     _current.set(job)
     return job
 

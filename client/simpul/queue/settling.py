@@ -27,7 +27,7 @@ from simpul.api_types import (
 from simpul.common.seconds import to_ms
 from simpul.errors import FieldUnknown
 from simpul.queue.failure import Failure, encodable
-from simpul.queue.message import Attempt, Delivered, Source, back_off_s, label_of, requeue_request
+from simpul.queue.message import Attempt, Delivered, Source, back_off_s, in_job_context, label_of, requeue_request
 from simpul.transport.call import Call, Reply, Steps, call
 from simpul.transport.request_id import new_request_id
 from simpul.transport.tracing import contexts_of
@@ -93,6 +93,11 @@ def log_if_dead(message: Delivered, failure: Failure, body: bytes) -> None:
         )
 
 
+def is_finished(failure: Failure, body: bytes) -> bool:
+    """Whether the response to `nack` confirms that the message is not retried."""
+    return failure.is_rejected or msgspec.json.decode(body, type=_Response).state in ("dead", "expired", "cancelled")
+
+
 def report_failure(message: Delivered, failure: Failure, delay: float | None = None) -> Steps[Reply]:
     """Reports that a worker's function has failed. `delay` overrides all other delays."""
     default_delay = back_off_s(message)
@@ -105,17 +110,15 @@ def report_failure(message: Delivered, failure: Failure, delay: float | None = N
         reply = yield nack(message, failure, default_delay)
     except FieldUnknown:  # a node of release 0.2.0 keeps no traceback
         reply = yield nack(message, msgspec.structs.replace(failure, traceback=None), default_delay)
-    log_if_dead(message, failure, reply.body)
+    in_job_context(message, lambda: log_if_dead(message, failure, reply.body))
     return reply
 
 
 def retry_delay(failure: Failure, body: bytes) -> float | None:
     """How many seconds a message waits after this failure, according to the response. None if it is not retried."""
-    if failure.is_rejected:
+    if is_finished(failure, body):
         return None
     response = msgspec.json.decode(body, type=Nacked)
-    if response.state in ("dead", "expired", "cancelled"):
-        return None
     # The response has a delay only if the request had none.
     return response.delay_ms / 1000 if response.delay_ms is not None else failure.delay or 0.0
 

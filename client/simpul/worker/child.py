@@ -16,11 +16,14 @@ from contextlib import suppress
 import msgspec
 
 from simpul.common import stop_signals
-from simpul.error import JobCancelled, TimeLimitExceeded
-from simpul.queue.execution import Outcome, logged_failure, run, start_async
+from simpul.error import JobCancelled, SimpulError, TimeLimitExceeded
+from simpul.queue import settling
+from simpul.queue.execution import Outcome, logged_failure, release, run, start_async
+from simpul.queue.failure import Failure
 from simpul.queue.message import Attempt, Delivered
 from simpul.queue.worker_options import RegisteredWorker
-from simpul.worker.frames import READ_BYTES, Cancel, Ended, Frame, Load, Progress, Reader, Ready, Work
+from simpul.transport.call import Steps
+from simpul.worker.frames import READ_BYTES, Cancel, Ended, Frame, Load, Progress, Reader, Ready, Reporting, Work
 from simpul.worker.loading import is_async
 
 _POLL_EVERY_S = 0.1
@@ -78,6 +81,7 @@ class _AttemptInChild(Attempt):
         if not self.is_forked:
             with self._lock:
                 if not self._is_over:
+                    self.progress = progress
                     self._parent.send(Progress(msgspec.Raw(progress)))
 
 
@@ -95,13 +99,14 @@ def _serve(parent: _Parent) -> None:
         while (frame := parent.receive()) is not None:
             if isinstance(frame, Work):
                 worker, needs_loop = workers[frame.topic, frame.subscription]
-                attempt = _AttemptInChild(worker.message_of(frame.delivery), frame.consumer, parent)
-                parent.send(_handle(worker, attempt, loop if needs_loop else None))
+                parent.send(_handle(worker, frame, parent, loop if needs_loop else None))
     finally:
         loop.close()
 
 
-def _handle(worker: RegisteredWorker, attempt: _AttemptInChild, loop: asyncio.Runner | None) -> Ended:
+def _handle(worker: RegisteredWorker, work: Work, parent: _Parent, loop: asyncio.Runner | None) -> Ended:
+    attempt = _AttemptInChild(worker.message_of(work.delivery), work.consumer, parent)
+    attempt.time_limit_s = worker.time_limit_of(attempt)
     outcome: Outcome
     try:
         outcome = run(worker, attempt) if loop is None else loop.run(_until_cancelled(worker, attempt))
@@ -113,7 +118,24 @@ def _handle(worker: RegisteredWorker, attempt: _AttemptInChild, loop: asyncio.Ru
     # A later kill must not lose what this job has printed.
     with suppress(OSError, ValueError):
         sys.stdout.flush()
-    return Ended.of(outcome, is_settled=attempt.message.is_settled)
+    if isinstance(outcome, Failure) and not attempt.message.is_settled:
+        parent.send(Reporting())
+        # The job may have left this process unable to send anything. Then the parent reports the failure.
+        with suppress(Exception):
+            reporting = worker.topic._client._run(_report(worker, attempt, outcome))
+            if loop is not None:
+                loop.run(reporting)
+    release(attempt, outcome)
+    return Ended.of(attempt, outcome)
+
+
+def _report(worker: RegisteredWorker, attempt: Attempt, failure: Failure) -> Steps[None]:
+    message = attempt.message
+    if attempt.progress is not None:
+        with suppress(SimpulError):
+            yield settling.extend(message, worker.options.visibility, attempt.progress).as_optional()
+    reply = yield from settling.report_failure(message, failure)
+    message.is_settled, attempt.is_finished = True, settling.is_finished(failure, reply.body)
 
 
 async def _until_cancelled(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:

@@ -13,7 +13,7 @@ import msgspec
 from simpul.api_types import Delivery
 from simpul.queue.execution import Outcome
 from simpul.queue.failure import Failure
-from simpul.worker.exception_copy import ExceptionCopy
+from simpul.queue.message import Attempt
 from simpul.worker.loading import Program
 
 READ_BYTES = 1 << 16
@@ -53,26 +53,31 @@ class Progress(Frame):
     value: msgspec.Raw
 
 
+class Reporting(Frame):
+    """The function has failed, and the child reports that to the cluster. Only the child has the job's exception and
+    context variables, with which a dead letter is logged."""
+
+
 class Ended(Frame):
     result: msgspec.Raw | msgspec.UnsetType = msgspec.UNSET
     failure: Failure | None = None
-    exception: ExceptionCopy | None = None
     is_settled: bool = False
+    is_finished: bool = False
 
     @classmethod
-    def of(cls, outcome: Outcome, *, is_settled: bool) -> Ended:
-        if not isinstance(outcome, Failure):
-            return cls(msgspec.UNSET if outcome is None else msgspec.Raw(outcome), is_settled=is_settled)
-        failure = msgspec.structs.replace(outcome, exception=None)
-        return cls(failure=failure, exception=ExceptionCopy.of(outcome.exception), is_settled=is_settled)
+    def of(cls, attempt: Attempt, outcome: Outcome) -> Ended:
+        ended = cls(is_settled=attempt.message.is_settled, is_finished=attempt.is_finished)
+        if isinstance(outcome, Failure):
+            ended.failure = msgspec.structs.replace(outcome, exception=None)
+        elif outcome is not None:
+            ended.result = msgspec.Raw(outcome)
+        return ended
 
     def outcome(self) -> Outcome:
-        if self.failure is None:
-            return None if self.result is msgspec.UNSET else bytes(self.result)
-        return msgspec.structs.replace(self.failure, exception=self.exception and self.exception.rebuilt())
+        return self.failure if self.result is msgspec.UNSET else bytes(self.result)
 
 
-_decode = msgspec.json.Decoder(Load | Ready | Work | Cancel | Progress | Ended).decode
+_decode = msgspec.json.Decoder(Load | Ready | Work | Cancel | Progress | Reporting | Ended).decode
 
 
 class Reader:

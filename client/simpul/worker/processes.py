@@ -26,7 +26,7 @@ from simpul.queue.message import Attempt
 from simpul.queue.worker_options import RegisteredWorker
 from simpul.worker import guardian
 from simpul.worker.child import main as run_child
-from simpul.worker.frames import READ_BYTES, Cancel, Ended, Load, Progress, Reader, Ready, Work
+from simpul.worker.frames import READ_BYTES, Cancel, Ended, Load, Progress, Reader, Ready, Reporting, Work
 from simpul.worker.loading import Program
 
 CANCELLED_WITHIN_S = 5.0
@@ -91,6 +91,9 @@ class _Child(asyncio.BufferedProtocol):
                 self._ended(self.job, frame)
             elif isinstance(frame, Progress) and self.job is not None:
                 self.job.attempt.progress = bytes(frame.value)
+            elif isinstance(frame, Reporting) and self.job is not None:
+                # From now on an extension may be refused, and a kill would lose the report.
+                self.job.attempt.message.is_settled, self.job.attempt.time_limit_s = True, None
             elif isinstance(frame, Ready):
                 self.is_ready = True
                 self._pool.keep_command(self._command)
@@ -98,7 +101,7 @@ class _Child(asyncio.BufferedProtocol):
 
     def _ended(self, job: _Job, frame: Ended) -> None:
         self.job, self._jobs = None, self._jobs + 1
-        job.attempt.message.is_settled = frame.is_settled
+        job.attempt.message.is_settled, job.attempt.is_finished = frame.is_settled, frame.is_finished
         if self._jobs < self._pool.max_jobs:
             self._pool.offer(self)
         else:
@@ -305,6 +308,7 @@ class Processes:
                     process.wait()
                 self._notify_guardian(-process.pid)
         if child.job is not None:
+            child.job.attempt.message.is_settled = False  # its report may not have been sent
             child.job.share.ended(child.job.attempt, _failure_of(child.job.attempt, code))
         elif not child.is_dismissed:
             _log.warning("process %d of the worker %s without a job; another one starts", process.pid, _end_of(code))

@@ -15,6 +15,7 @@ from simpul import AsyncSimpul, Reject, Simpul, around_every_job, current_job
 sp, asp = Simpul(), AsyncSimpul()
 trail: ContextVar[tuple[str, ...]] = ContextVar("trail")
 trail.set(("start",))
+request_id: ContextVar[str] = ContextVar("request_id")
 
 
 class EventFile(sentry_sdk.Transport):
@@ -32,6 +33,18 @@ sentry_sdk.init(
 )
 
 
+class TrailFile(logging.Handler):
+    """Writes the context in which each record of a failure is logged."""
+
+    def emit(self, record: logging.LogRecord) -> None:
+        with Path(os.environ["EVENTS"]).with_suffix(".log").open("a") as file:
+            file.write(json.dumps([record.getMessage(), request_id.get(None)]) + "\n")
+
+
+logging.getLogger("simpul").addHandler(TrailFile())
+logging.getLogger("simpul").setLevel(logging.INFO)
+
+
 def note(step: str) -> tuple[str, ...]:
     """Never resets the variable, so it would leak into the next job."""
     trail.set((*trail.get(), step))
@@ -43,7 +56,11 @@ def note(step: str) -> tuple[str, ...]:
 @contextmanager
 def use_tenant(job):
     note(job.headers["tenant"])
-    yield
+    token = request_id.set(job.id)
+    try:
+        yield
+    finally:
+        request_id.reset(token)
 
 
 @asp.around_job

@@ -55,6 +55,9 @@ def test_jobs_run_inside_the_hooks_in_a_fresh_context_and_dead_letters_reach_sen
         assert (cause["type"], error["type"], error["value"]) == ("KeyError", "CardDeclined", "card 7")
         frame = error["stacktrace"]["frames"][-1]
         assert (frame["function"], frame["context_line"].split()[:2]) == ("charge", ["raise", "CardDeclined(card=7)"])
+        records = map(json.loads, events.with_suffix(".log").read_text().splitlines())
+        contexts = [request_id for text, request_id in records if f"(id {job.id}," in text]
+        assert set(contexts) == {job.id}, "failed attempts and the dead letter are logged in the job's context"
     if mode == "children":
         assert "killed by SIGKILL" in exceptions_of[extra[0]][-1]["value"]
     if mode == "drain":

@@ -16,7 +16,7 @@ from simpul.cli.main import cli
 from tests.harness.support import DEADLINE_S, wait_until
 
 PROGRAM = """
-import asyncio, os, signal, subprocess, time
+import asyncio, os, signal, subprocess, threading, time
 from pathlib import Path
 from simpul import AsyncSimpul, Simpul, current_job
 from simpul.worker import processes
@@ -41,6 +41,29 @@ def durable():
         os.kill(os.getpid(), signal.SIGKILL)
     job.sleep("nap", 0.05)
     return [first != os.getpid(), job.attempt, job.wait_for("go")]
+
+def pay(path):
+    with open(path, "a") as file:
+        file.write("paid ")
+    for _ in range(5):
+        sp.get("nothing")
+
+@sp.task(name + "-durable")
+def leave_thread(path):
+    job = current_job()
+    thread = threading.Thread(target=job.step, args=("pay", pay, path))
+    thread.start()
+    while not Path(path).exists():
+        time.sleep(0.001)
+    assert job.attempt == 2
+    thread.join()
+
+@asp.task(asp.topic(name + "-gather", keep=60, backoff=0.01))
+async def gather(path):
+    async def mail():
+        assert job.attempt == 2
+    job = current_job()
+    await asyncio.gather(job.astep("mail", mail), job.astep("pay", asyncio.to_thread, pay, path))
 
 @sp.task(topic)
 def hold_the_gil():
@@ -172,3 +195,13 @@ def test_durable_job_resumes_after_its_process_is_killed(worker: Worker) -> None
     wait_until(lambda: job.status().steps.get("go") == "waiting", "the job to wait for its signal")
     assert job.signal("go", "now")
     assert job.result(DEADLINE_S) == [True, 2, "now"]
+
+
+@pytest.mark.slow
+def test_child_stores_a_leftover_step_before_its_job_is_retried(worker: Worker) -> None:
+    worker.start("--processes", "1")
+    for topic, task in (("-durable", "leave_thread"), ("-gather", "gather")):
+        payments = worker.folder / task
+        job = worker.sp.enqueue(worker.topic + topic, task, [str(payments)], keep=60)
+        job.result(DEADLINE_S)
+        assert (payments.read_text(), job.status().attempts) == ("paid ", 2)
