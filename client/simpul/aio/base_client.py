@@ -17,6 +17,7 @@ from simpul.cache.local_cache import LocalCache
 from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
 from simpul.common.argument_names import explains_arguments
+from simpul.common.cancellation import shielded
 from simpul.common.seconds import require_seconds, warn_of_hours
 from simpul.error import SimpulError
 from simpul.queue import declarations
@@ -138,7 +139,8 @@ class AsyncBaseClient:
         """Close the connections of this event loop. You can use the client again afterwards."""
         state = self._loops.pop(asyncio.get_running_loop(), None)
         if state is not None:
-            await state.close()
+            with shielded():
+                await state.close()
 
     async def __aenter__(self) -> Self:
         return self
@@ -166,7 +168,11 @@ class AsyncBaseClient:
             call = next(steps)
             while True:
                 try:
-                    reply = await self._call(call, timeout_s=timeout_s)
+                    if timeout_s is None:
+                        reply = await self._call(call, timeout_s=None)
+                    else:
+                        with shielded():
+                            reply = await self._call(call, timeout_s=timeout_s)
                 except SimpulError as error:
                     call = steps.throw(error)
                 except BaseException as interruption:
@@ -189,6 +195,7 @@ class AsyncBaseClient:
         if self._declared.is_watched and state.watching is None:
             _watch_later(ref(self), state)
         exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
+        headers = exchange.headers_with(headers)
         while True:
             node, connect_timeout_s, response_timeout_s = exchange.begin()
             call = exchange.call

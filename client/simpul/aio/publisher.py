@@ -8,7 +8,7 @@ from typing import Protocol
 from simpul.api_types import OutgoingMessage
 from simpul.error import NoAnswer, SimpulError
 from simpul.queue.publishing import Batcher, Published
-from simpul.transport.call import Call, Reply
+from simpul.transport.call import Call, Reply, in_step
 
 
 class _Client(Protocol):
@@ -18,11 +18,12 @@ class _Client(Protocol):
 class _Publishing:
     """A message whose task waits until it is stored."""
 
-    __slots__ = ("future", "message")
+    __slots__ = ("future", "is_in_step", "message")
 
     def __init__(self, message: OutgoingMessage, future: asyncio.Future[Published]) -> None:
         self.message = message
         self.future = future
+        self.is_in_step = in_step.get()
 
     def stored(self, published: Published) -> None:
         if not self.future.done():
@@ -61,7 +62,8 @@ class Publisher:
         error: SimpulError = NoAnswer("The event loop was stopped.", "The message may have been published.")
         reply = None
         try:
-            reply = await self._client._call(self._batcher.call(batch))
+            request = self._batcher.call(batch, is_in_step=any(item.is_in_step for item in batch))
+            reply = await self._client._call(request)
         except SimpulError as refusal:
             error = refusal
         finally:

@@ -214,6 +214,7 @@ class BaseClient:
         if self._declared.is_watched and state.watching is None:
             self._start_watching()
         exchange = Exchange(self._nodes, call, timeout_s, fail_fast=self._fail_fast)
+        headers = exchange.headers_with(headers)
         while True:
             node, connect_timeout_s, response_timeout_s = exchange.begin()
             call = exchange.call

@@ -15,7 +15,7 @@ from simpul.api_types import OutgoingMessage
 from simpul.blocking.threads import CallThreads
 from simpul.error import SimpulError
 from simpul.queue.publishing import Batcher, Published
-from simpul.transport.call import Call, Reply
+from simpul.transport.call import Call, Reply, in_step
 
 
 class _Client(Protocol):
@@ -25,12 +25,13 @@ class _Client(Protocol):
 class _Publishing:
     """A message, and the caller that waits for its result."""
 
-    __slots__ = ("_asleep", "_result", "message")
+    __slots__ = ("_asleep", "_result", "is_in_step", "message")
 
     _result: Published | Exception
 
     def __init__(self, message: OutgoingMessage) -> None:
         self.message = message
+        self.is_in_step = in_step.get()
         # An event would also work here, but costs several times as much.
         self._asleep = threading.Lock()
         self._asleep.acquire()
@@ -100,7 +101,8 @@ class Publisher:
 
     def _send(self, batcher: Batcher[_Publishing], batch: list[_Publishing]) -> None:
         try:
-            batcher.stored(batch, self._client._call(batcher.call(batch)).body)
+            request = batcher.call(batch, is_in_step=any(item.is_in_step for item in batch))
+            batcher.stored(batch, self._client._call(request).body)
         except SimpulError as refusal:
             batcher.refused(batch, refusal)
         except Exception as error:

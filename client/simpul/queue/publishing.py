@@ -6,10 +6,11 @@ import logging
 import re
 from collections import deque
 from collections.abc import Callable, Iterable, Iterator
-from typing import Generic, NamedTuple, Protocol, TypeVar
+from typing import Any, Generic, NamedTuple, Protocol, TypeVar
 
 import msgspec
 
+from simpul import api_types
 from simpul.api_types import BODY_BYTES_MAX, PUBLISH_BATCH_MAX, OutgoingMessage, PublishedBatch, PublishRequest
 from simpul.error import SimpulError
 from simpul.errors import BatchTooLarge, BodyTooLarge
@@ -22,6 +23,8 @@ _MESSAGE_OVERHEAD_BYTES = 200
 _PUBLISHERS_MAX = 1_000
 _log = logging.getLogger("simpul")
 _MESSAGE_INDEX = re.compile(r"messages\[(\d+)\]")
+_decode_one = msgspec.json.Decoder(api_types.Published).decode
+_decode_batch = msgspec.json.Decoder(PublishedBatch).decode
 
 
 class Published(NamedTuple):
@@ -91,16 +94,26 @@ class Batcher(Generic[Waiting]):
         self._waiting.extendleft(reversed(later))
         return batch
 
-    def call(self, batch: list[Waiting]) -> Call:
-        return call(
-            PublishRequest(topic=self._topic, messages=[item.message for item in batch], request_id=new_request_id())
-        )
+    def call(self, batch: list[Waiting], *, is_in_step: bool | None = None) -> Call:
+        """The request for a batch. A sender that does not run in the context of the callers passes `is_in_step`."""
+        fields: dict[str, Any]
+        if len(batch) == 1:  # nodes have a faster path for this form
+            fields = msgspec.structs.asdict(batch[0].message)
+        else:
+            fields = {"messages": [item.message for item in batch]}
+        request = call(PublishRequest(topic=self._topic, request_id=new_request_id(), **fields))
+        return request if is_in_step is None else msgspec.structs.replace(request, is_in_step=is_in_step)
 
     def stored(self, batch: list[Waiting], body: bytes) -> None:
-        response = msgspec.json.decode(body, type=PublishedBatch)
-        duplicates, dead = set(response.duplicates), response.dead or ()
-        for item, name in zip(batch, response.ids, strict=True):
-            item.stored(Published(name, name in duplicates, name in dead))
+        if len(batch) == 1:
+            lone = _decode_one(body)
+            dead = [lone.id] if lone.dead else []
+            batch[0].stored(Published(lone.id, bool(lone.duplicate), bool(dead)))
+        else:
+            response = _decode_batch(body)
+            duplicates, dead = set(response.duplicates), response.dead or []
+            for item, name in zip(batch, response.ids, strict=True):
+                item.stored(Published(name, name in duplicates, name in dead))
         if dead:
             _log.warning(
                 "Not published: %s has dead letters with the ids %s. Try those again with redrive(ids=...) "

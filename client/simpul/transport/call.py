@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Generator
+from contextvars import ContextVar
 from typing import Any, TypeVar
 from urllib.parse import urlencode
 
@@ -13,6 +14,8 @@ from simpul.common.payload import to_json
 
 RELEASE_TIMEOUT_S = 1.0
 """How many seconds an interrupted caller spends releasing the locks or messages that it may have received."""
+in_step: ContextVar[bool] = ContextVar("simpul_in_step", default=False)
+"""Whether the function of a job's step is running. A nearly full Redis still accepts its writes."""
 
 
 class Call(msgspec.Struct, frozen=True):
@@ -33,6 +36,10 @@ class Call(msgspec.Struct, frozen=True):
     """Builds the same request with a different wait, if nodes treat that as a retry."""
     is_background: bool = False
     """Whether the client sends it periodically in the background. It contains no names, and is not traced."""
+    has_one_call_id: bool = False
+    """Whether it has a request id that no later call sends again. Nodes may then forget the outcome sooner."""
+    is_in_step: bool = False
+    """Whether it was made inside a step of a job."""
 
     @property
     def method(self) -> str:
@@ -40,6 +47,10 @@ class Call(msgspec.Struct, frozen=True):
 
     def as_optional(self) -> Call:
         return msgspec.structs.replace(self, is_optional=True)
+
+    def with_reused_id(self) -> Call:
+        """The same request, for a caller that may send its request id again after this call has failed."""
+        return msgspec.structs.replace(self, has_one_call_id=False)
 
 
 def call(
@@ -50,7 +61,18 @@ def call(
     published_in: tuple[str, ...] = (),
     with_wait: Callable[[float], Call] | None = None,
 ) -> Call:
-    return Call(request.path, to_json(request), waits_s, is_optional, published_in, with_wait)
+    path = request.path
+    has_one_call_id = getattr(request, "request_id", None) is not None and not path.startswith("/lock/")
+    return Call(
+        path,
+        to_json(request),
+        waits_s,
+        is_optional,
+        published_in,
+        with_wait,
+        has_one_call_id=has_one_call_id,
+        is_in_step=in_step.get(),
+    )
 
 
 def read(path: str, **query: Any) -> Call:

@@ -11,8 +11,10 @@ This module does no I/O. The blocking and the async client send the request, and
 
 from __future__ import annotations
 
+import math
 import random
 from collections.abc import Mapping
+from functools import lru_cache
 
 from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError
@@ -34,6 +36,10 @@ _PAUSE_S = 0.05
 _PAUSE_S_MAX = 0.5
 _FAIL_FAST_S = 0.5
 """A call that fails fast tries no further node after this many seconds, so it waits for at most one node that hangs."""
+_ID_MARGIN_S = 60
+"""How many seconds longer than a call can last the nodes keep the outcome of its request id."""
+_ID_LIFETIME_S_MAX = 600
+"""A call that can last longer leaves the lifetime of its request id to the nodes."""
 _NODE_LOCAL_ERRORS = frozenset(
     {
         "buffers_full",
@@ -80,8 +86,16 @@ class Exchange:
         self._reasons: dict[str, str] = {}
         """What went wrong at each node that was tried."""
 
+    def headers_with(self, others: Mapping[str, str]) -> Mapping[str, str]:
+        """The headers of all attempts."""
+        call = self.call
+        if not call.has_one_call_id and not call.is_in_step:
+            return others
+        own = _headers(call.waits_s + self._timeout_s if call.has_one_call_id else math.inf, call.is_in_step)
+        return {**own, **others} if others else own
+
     def begin(self) -> tuple[str, float, float]:
-        """The node to try next, and how many seconds to wait for a connection and for the response."""
+        """The node to try next, and how many seconds to wait for a connection and for the response. Raises NoAnswer."""
         now = self.sent_at = steady_s()
         if self._node:
             self._prepare_retry(now)
@@ -93,6 +107,13 @@ class Exchange:
 
     def _prepare_retry(self, now: float) -> None:
         self.is_repeat = self._may_have_executed
+        if self.is_repeat and self.call.has_one_call_id and now > self._ends_at + _ID_MARGIN_S / 2:
+            # The nodes may have forgotten the request id, and would execute the request again.
+            raise NoAnswer(
+                f"{self.call.method} {self.call.path} got no response, and this program was paused or blocked for too "
+                "long to retry it safely.",
+                "It may have been executed.",
+            )
         left_s = max(self._ends_at - now - min(RESPONSE_TIMEOUT_S, self._timeout_s), 0.0)
         if left_s < self.call.waits_s and self.call.with_wait is not None:
             # With the whole wait once more, the node would respond only after the client has given up.
@@ -217,6 +238,16 @@ class Exchange:
     def _end_outage(self) -> None:
         if not self.call.is_background:  # nodes serve those without Redis
             self._nodes.outage_s = 0.0
+
+
+@lru_cache(256)
+def _headers(id_needed_s: float, is_in_step: bool) -> Mapping[str, str]:
+    headers = {"Simpul-In-Step": "1"} if is_in_step else {}
+    if id_needed_s < _ID_LIFETIME_S_MAX:
+        # Nodes cache the heads of requests, so there should be few different values.
+        lifetime_s = math.ceil(max(id_needed_s, 0) / 10) * 10 + _ID_MARGIN_S
+        headers["Simpul-Request-Id-Ttl-Ms"] = str(lifetime_s * 1000)
+    return headers
 
 
 def _seconds(retry_after: str | None) -> float:
