@@ -18,6 +18,7 @@ from simpul.errors import StoreNearlyFull, StoreOutOfMemory
 from simpul.queue.failure import Reject, Retry
 from simpul.queue.flow import Driver, Flow, LetOthersRun, Result, Shielded, Wait
 from simpul.queue.message import Attempt, task_name_of
+from simpul.transport.call import in_step
 
 PATIENCE_S_MIN = 30.0
 """A run waits for a leftover step as long as its worker's visibility timeout, but at least this many seconds."""
@@ -121,8 +122,8 @@ class Run:
 
     @contextmanager
     def inside(self, step: Activity) -> Iterator[None]:
-        """Steps that start in this block are part of `step`."""
-        token = _enclosing_steps.set((*step.parents, step))
+        """Steps that start in this block are part of `step`, and nodes treat its writes as work that has begun."""
+        enclosing, was_in_step = _enclosing_steps.set((*step.parents, step)), in_step.set(True)
         try:
             yield
         except Exception as error:
@@ -131,7 +132,8 @@ class Run:
             raise
         finally:
             with suppress(ValueError):  # the garbage collector closes a coroutine in another context
-                _enclosing_steps.reset(token)
+                _enclosing_steps.reset(enclosing)
+                in_step.reset(was_in_step)
 
     def require_open(self) -> None:
         """Raises Suspended, or the error with which a step could not be stored. Otherwise a handler would take that for
