@@ -9,7 +9,7 @@ from typing import Any
 import click
 import msgspec
 
-from simpul.common.terminal_text import CONTROL, escaped
+from simpul.common.terminal_text import escaped, escaped_json
 
 
 def echo(text: object, *, err: bool = False) -> None:
@@ -33,7 +33,7 @@ def as_line(value: Any) -> str:
 def compact(value: Any) -> str:
     """The value as JSON on one line. A `msgspec.Raw` keeps the digits of its numbers."""
     text = msgspec.json.format(msgspec.json.encode(value), indent=-1).decode()
-    return CONTROL.sub(lambda found: f"\\u{ord(found[0]):04x}", text)
+    return escaped_json(text)
 
 
 def one_line(text: str) -> str:

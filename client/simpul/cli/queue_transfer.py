@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+import io
 import shutil
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import IO
+from typing import IO, Any, cast
 
 import click
 
@@ -15,6 +16,7 @@ from simpul.cli.options import Unreadable, url_option
 from simpul.cli.output import echo
 from simpul.cli.queue_options import counted, topic_of
 from simpul.common.clock import steady_s
+from simpul.common.terminal_text import escaped_json
 from simpul.error import SimpulError
 
 _PROGRESS_INTERVAL_S = 1.0
@@ -37,11 +39,26 @@ class _Progress:
             _report(f"{counted(count, 'message')} {self._verb} so far")
 
 
+class _Terminal(io.RawIOBase):
+    """Writes control characters as escapes of JSON, which have the same meaning. It must get whole lines."""
+
+    def __init__(self, stream: IO[bytes]) -> None:
+        self._stream = stream
+
+    def write(self, lines: Any) -> int:
+        self._stream.write(escaped_json(bytes(lines).decode(errors="replace")).encode())
+        return len(lines)
+
+
+def _for_terminal(stream: IO[bytes]) -> IO[bytes]:
+    return cast("IO[bytes]", _Terminal(stream)) if stream.isatty() else stream
+
+
 @contextmanager
 def _written(path: Path) -> Iterator[IO[bytes]]:
     """A file is replaced only by a whole export."""
     if str(path) == "-":
-        yield sys.stdout.buffer
+        yield _for_terminal(sys.stdout.buffer)
         sys.stdout.buffer.flush()
         return
     is_device = path.exists() and not path.is_file()
@@ -51,7 +68,7 @@ def _written(path: Path) -> Iterator[IO[bytes]]:
         with part.open("wb") as file:
             if path.is_file():
                 shutil.copymode(path, part)
-            yield file
+            yield _for_terminal(file)
         if not is_device:
             part.replace(path)
     except OSError as error:

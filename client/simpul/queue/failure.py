@@ -10,6 +10,7 @@ from typing import Any
 import msgspec
 
 from simpul.api_types import DELAY_S_MAX
+from simpul.common.error_chain import error_chain
 from simpul.common.seconds import not_seconds, to_ms
 
 _FRAMES_MAX = 20
@@ -106,13 +107,8 @@ def drop_tracebacks(error: BaseException | None) -> None:
     """Frees the local variables of a function that has raised an error. Its futures often refer to the error in turn,
     and an idle worker never runs the garbage collector.
     """
-    pending, seen = [error], set[int]()
-    while pending:
-        if (error := pending.pop()) is not None and id(error) not in seen:
-            seen.add(id(error))
-            BaseException.with_traceback(error, None)
-            pending += [error.__cause__, error.__context__]
-            pending += error.exceptions if isinstance(error, BaseExceptionGroup) else ()
+    for linked in error_chain(error):
+        BaseException.with_traceback(linked, None)
 
 
 def encodable(text: str) -> str:
