@@ -21,6 +21,7 @@ from simpul.common.function_checks import signature_of
 from simpul.common.name_template import NameTemplate
 from simpul.common.require_list import require_list
 from simpul.common.seconds import require_seconds, to_ms
+from simpul.common.value_changes import warn_of_change
 from simpul.error import NoAnswer, SimpulError
 from simpul.errors import FillSuperseded, VersionMismatch
 from simpul.transport.call import Call, Reply, Steps
@@ -90,6 +91,8 @@ class CachedFunction:
         self._lease_s = caching.compute
         """How many seconds others wait for a result. This grows if the function takes longer."""
         self._function = function
+        self._has_warned = False
+        """Whether it was logged that the cached result differs from the computed one."""
         self._bypass_until = 0.0
         self._log_muted_until = 0.0
         """Until when errors of the cache are not logged again."""
@@ -150,6 +153,9 @@ class CachedFunction:
         request = cache_calls.put_request(
             key, value, ttl=options.ttl, stale=options.stale, tags=tags, fill_token=found.fill_token
         )
+        if not self._has_warned:
+            name = getattr(self._function, "__qualname__", key)
+            self._has_warned = warn_of_change(name, value, request.value, self._kind)
         return self._write(request)
 
     def _write(self, request: PutRequest) -> Steps[Reply]:

@@ -15,6 +15,8 @@ from typing import TYPE_CHECKING, Any, TypeVar, get_args, get_origin
 
 import msgspec
 
+from simpul.common.alias_loss import warning_of_aliases
+
 if TYPE_CHECKING:
     # Type checkers know this default without the package, so a bare `Message` has data of any type.
     import typing_extensions
@@ -109,8 +111,8 @@ def _decoder(kind: Any) -> Callable[[bytes], Any]:
                 raise
     from pydantic import TypeAdapter  # noqa: PLC0415 - there if the program has it
 
-    validate: Callable[[bytes], Any] = TypeAdapter(kind).validate_json
-    return validate
+    adapter: TypeAdapter[Any] = TypeAdapter(kind)
+    return warning_of_aliases(adapter.core_schema, adapter.validate_json, to_json)
 
 
 def _from_json(kind: type[Any], value: Any) -> Any:
@@ -125,7 +127,12 @@ def _from_json(kind: type[Any], value: Any) -> Any:
         return kind(value)
     if not hasattr(kind, "model_validate_json"):
         raise TypeError(f"{kind.__name__} cannot be made from JSON")
-    return kind.model_validate_json(msgspec.json.encode(value))
+    return _model_decoder(kind)(msgspec.json.encode(value))
+
+
+@lru_cache
+def _model_decoder(kind: Any) -> Callable[[bytes], Any]:
+    return warning_of_aliases(getattr(kind, "__pydantic_core_schema__", None), kind.model_validate_json, to_json)
 
 
 def _plain_or_nothing(value: Any) -> Any:

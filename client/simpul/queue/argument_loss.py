@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-import dataclasses
 from collections.abc import Iterator, Mapping
 from enum import Enum
 from typing import Any
 
-import msgspec
+from simpul.common.value_changes import fields_of, first_change
+
+__all__ = ["first_change", "is_plain", "losses"]
 
 _SCALARS = (str, int, float, type(None))
 
@@ -38,7 +39,7 @@ def losses(given: Any, arrived: Any, path: str) -> Iterator[str]:
         for (key, part), copy in zip(given.items(), arrived.values(), strict=False):
             yield from losses(part, copy, f"{path}.{key}")
     else:
-        for name in _fields_of(arrived):
+        for name in fields_of(arrived):
             if not hasattr(given, name):
                 continue
             part, copy = getattr(given, name), getattr(arrived, name)
@@ -48,53 +49,6 @@ def losses(given: Any, arrived: Any, path: str) -> Iterator[str]:
                     "writes. Give the field one alias for both"
                 )
             yield from losses(part, copy, f"{path}.{name}")
-
-
-def first_change(given: Any, arrived: Any, path: str) -> str | None:
-    """Describes the first difference between a value and its copy. It names types, because values may be secret."""
-    pending = [(given, arrived, path)]
-    while pending:
-        given, arrived, path = pending.pop()
-        if _is_equal(given, arrived):
-            continue
-        if isinstance(given, Mapping) and isinstance(arrived, Mapping):
-            for key in given:
-                if key not in arrived:
-                    return f"{path} has a key of type {type(key).__name__} that would arrive changed"
-            parts = [(given[key], arrived[key], f"{path}[{key!r}]") for key in given]
-        elif type(given) is not type(arrived):
-            return f"{path} would arrive as {type(arrived).__name__} instead of {type(given).__name__}"
-        elif isinstance(given, (list, tuple)) and len(given) == len(arrived):
-            parts = [(item, arrived[index], f"{path}[{index}]") for index, item in enumerate(given)]
-        elif _is_record(given):
-            parts = [
-                (getattr(given, name), getattr(arrived, name, None), f"{path}.{name}") for name in _fields_of(given)
-            ]
-        else:
-            return f"{path} would arrive with another value"
-        pending += reversed(parts)
-    return None
-
-
-def _is_equal(given: Any, arrived: Any) -> bool:
-    try:
-        return bool(given == arrived)
-    except Exception:
-        return False  # a class may expect only its own instances in `__eq__`
-
-
-def _is_record(value: Any) -> bool:
-    """Records are also compared by their fields, because they need not define equality."""
-    return hasattr(value, "model_fields_set") or dataclasses.is_dataclass(value) or isinstance(value, msgspec.Struct)
-
-
-def _fields_of(record: Any) -> list[str]:
-    """Without those that a model leaves out on purpose."""
-    if hasattr(record, "model_fields_set"):
-        return [name for name, field in type(record).model_fields.items() if not field.exclude]
-    if dataclasses.is_dataclass(record):
-        return [field.name for field in dataclasses.fields(record) if hasattr(record, field.name)]
-    return list(record.__struct_fields__) if isinstance(record, msgspec.Struct) else []
 
 
 def _was_not_read(given: Any, arrived: Any, name: str) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Awaitable, Callable, Coroutine, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from functools import partial
 from typing import Any, Self, get_args, get_origin
 
@@ -15,6 +15,7 @@ from simpul.api_types import DELAY_S_MAX, STEP_BYTES_MAX, STEPS_MAX, Step, StepR
 from simpul.common.clock import steady_s
 from simpul.common.payload import decode, encode
 from simpul.common.seconds import to_ms
+from simpul.common.value_changes import warn_of_change
 from simpul.error import SimpulError
 from simpul.errors import FieldInvalid, JournalFull
 from simpul.queue.failure import Reject
@@ -32,6 +33,7 @@ _KIND_OF_STATE = {
     **dict.fromkeys(("sleeping", "slept"), "sleep"),
     **dict.fromkeys(("waiting", "received", "timed_out"), "wait"),
 }
+_changed_results: set[tuple[str | None, str]] = set()
 
 
 class Journal:
@@ -71,9 +73,10 @@ class Journal:
             self._run.end(step)
             raise
 
-    def store(self, step: Activity, result: Any) -> Flow[Step]:
+    def store(self, step: Activity, function: Callable[..., Any], result: Any) -> Flow[Step]:
         """Raises Reject for a result that cannot be stored: the work is done, and a retry would only repeat it."""
         stored: Step = yield Shielded(self._store(step.name, result), partial(self._run.end, step))
+        _warn_of_change(function, result, stored)
         return stored
 
     def pause(self, pause: Activity, seconds: float | None) -> Flow[Any]:
@@ -127,7 +130,7 @@ class Journal:
         request = SuspendRequest(
             name=name, kind=kind, duration_ms=duration_ms, request_id=new_request_id(), **self._delivery
         )
-        body = yield from self._write(call(request), f"{kind} {name} cannot be stored")
+        body = yield from self._write(call(request).with_reused_id(), f"{kind} {name} cannot be stored")
         response = msgspec.json.decode(body, type=api_types.Suspension)
         if response.suspended:
             raise self._run.suspend()
@@ -169,6 +172,15 @@ def result_of(step: Step, function: Callable[..., Any]) -> Any:
         return decode(b"null" if step.result is msgspec.UNSET else step.result, _return_type(function))
     except (TypeError, ValueError) as error:
         raise Reject(f"stored result of step {step.name} does not fit its function's return type: {error}") from None
+
+
+def _warn_of_change(function: Callable[..., Any], result: Any, step: Step) -> None:
+    """Once for each function, because the names of steps may contain ids."""
+    name = getattr(function, "__qualname__", type(function).__qualname__)
+    if (key := (getattr(function, "__module__", None), name)) not in _changed_results:
+        with suppress(TypeError, ValueError):  # `result_of` reports a return type that is not usable
+            if step.result is not msgspec.UNSET and warn_of_change(name, result, step.result, _return_type(function)):
+                _changed_results.add(key)
 
 
 def _return_type(function: Callable[..., Any]) -> Any:

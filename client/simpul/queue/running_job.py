@@ -95,7 +95,7 @@ class RunningJob:
         if (stored := self._run.driver.run(self._journal.begin(step))) is None:
             with self._journal.running(step):
                 result = finished(function, function(*args, **kwargs))
-            stored = self._run.driver.run(self._journal.store(step, result))
+            stored = self._run.driver.run(self._journal.store(step, function, result))
         return cast(Result, result_of(stored, function))
 
     def sleep(self, name: str, seconds: float) -> None:
@@ -127,7 +127,7 @@ class RunningJob:
             with self._journal.running(step):
                 called: Any = function(*args, **kwargs)
                 result = await called if inspect.isawaitable(called) else called
-            stored = await self._run_async(self._journal.store(step, result))
+            stored = await self._run_async(self._journal.store(step, function, result))
         return cast(Result, result_of(stored, function))
 
     async def asleep(self, name: str, seconds: float) -> None:

@@ -1,0 +1,117 @@
+"""Finds how a value changes in its round trip through JSON, so that the program can be warned."""
+
+from __future__ import annotations
+
+import dataclasses
+import logging
+import re
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from datetime import datetime, time
+from typing import Any
+
+import msgspec
+
+from simpul.common.payload import decode, to_json
+
+_SCALARS = (str, int, float, type(None))
+_CLOCK_TIME = re.compile(rb"\d:\d\d:\d")
+_log = logging.getLogger("simpul")
+
+
+def warn_of_change(function: str, value: Any, raw: bytes | msgspec.Raw, kind: Any) -> bool:
+    """Logs and returns whether the stored result of a function differs from `value` as a value of its return type."""
+    change = None
+    with suppress(Exception):  # a result that does not fit its type raises an error where it is read
+        if kind not in (None, Any):
+            change = first_change(value, decode(raw, kind), "the result")
+    if change:
+        _log.warning(
+            "%s(): %s. It is stored as JSON and converted to the function's return type. This is logged once.",
+            *(function, change),
+        )
+    return bool(change)
+
+
+def first_change(given: Any, arrived: Any, path: str) -> str | None:
+    """Describes the first difference between a value and its copy. It names types, because values may be secret."""
+    return _first_difference(given, arrived, path) or _first_lost_zone(given, arrived, path)
+
+
+def _first_difference(given: Any, arrived: Any, path: str) -> str | None:
+    pending = [(given, arrived, path)]
+    while pending:
+        given, arrived, path = pending.pop()
+        if _is_equal(given, arrived):
+            continue
+        if isinstance(given, Mapping) and isinstance(arrived, Mapping):
+            for key in given:
+                if key not in arrived:
+                    return f"{path} has a key of type {type(key).__name__} that would arrive changed"
+            parts = [(given[key], arrived[key], f"{path}[{key!r}]") for key in given]
+        elif type(given) is not type(arrived):
+            return f"{path} would arrive as {type(arrived).__name__} instead of {type(given).__name__}"
+        elif isinstance(given, (list, tuple)) and len(given) == len(arrived):
+            parts = [(item, arrived[index], f"{path}[{index}]") for index, item in enumerate(given)]
+        elif _is_record(given):
+            parts = [
+                (getattr(given, name), getattr(arrived, name, None), f"{path}.{name}") for name in fields_of(given)
+            ]
+        else:
+            return f"{path} would arrive with another value"
+        pending += reversed(parts)
+    return None
+
+
+def _first_lost_zone(given: Any, arrived: Any, path: str) -> str | None:
+    """A moment is equal to its copy with a fixed offset, but adding a day to each may give different moments."""
+    if isinstance(given, _SCALARS):
+        return None
+    with suppress(TypeError, ValueError):
+        if not _CLOCK_TIME.search(to_json(given)):
+            return None
+    kept = {place for place, _ in _zoned_times(arrived, path)}
+    for place, moment in _zoned_times(given, path):
+        if place not in kept:
+            return (
+                f"{place} would arrive without its time zone {moment.tzinfo}, so arithmetic on it would ignore "
+                "daylight saving time. Use UTC, or pass the zone's name too"
+            )
+    return None
+
+
+def _zoned_times(value: Any, path: str) -> Iterator[tuple[str, datetime | time]]:
+    if isinstance(value, (datetime, time)):
+        if value.tzinfo is not None and value.tzinfo.utcoffset(None) is None:
+            yield path, value
+    elif isinstance(value, Mapping):
+        for key, part in value.items():
+            yield from _zoned_times(key, f"a key of {path}")
+            yield from _zoned_times(part, f"{path}[{key!r}]")
+    elif isinstance(value, (list, tuple, set, frozenset)):
+        for index, part in enumerate(value):
+            yield from _zoned_times(part, f"{path}[{index}]")
+    elif _is_record(value):
+        for name in fields_of(value):
+            yield from _zoned_times(getattr(value, name, None), f"{path}.{name}")
+
+
+def _is_equal(given: Any, arrived: Any) -> bool:
+    try:
+        return bool(given == arrived)
+    except Exception:
+        return False  # a class may expect only its own instances in `__eq__`
+
+
+def _is_record(value: Any) -> bool:
+    """Records are also compared by their fields, because they need not define equality."""
+    return hasattr(value, "model_fields_set") or dataclasses.is_dataclass(value) or isinstance(value, msgspec.Struct)
+
+
+def fields_of(record: Any) -> list[str]:
+    """Without those that a model leaves out on purpose."""
+    if hasattr(record, "model_fields_set"):
+        return [name for name, field in type(record).model_fields.items() if not field.exclude]
+    if dataclasses.is_dataclass(record):
+        return [field.name for field in dataclasses.fields(record) if hasattr(record, field.name)]
+    return list(record.__struct_fields__) if isinstance(record, msgspec.Struct) else []
