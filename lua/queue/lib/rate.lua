@@ -1,11 +1,9 @@
 -- Limits on how fast a queue delivers. Their state is in the hash `flow`.
 --
 -- `rate_per_s` is a token bucket: the field `rate_used` has the time up to which it is used up.
--- `rate` and `key_rate` are sliding windows of `per_ms`. A log of the recent deliveries is in the field `rate_log`, or in
--- key_log_field .. ordering key. It is a packed list of time and count, oldest first. Deliveries within one of `slots` parts of
--- the window share an entry with the time of the last. So a log stays short, and a window never has too many deliveries.
---- @use limits, queue/lib/due, queue/lib/record
-local slots = 50
+-- `rate` and `key_rate` are sliding windows of `per_ms` (see lib/sliding_window). The log of the recent deliveries is in the field
+-- `rate_log`, or in key_log_field .. ordering key.
+--- @use lib/sliding_window, limits, queue/lib/due, queue/lib/record
 
 -- Fields of an ordering key: its log, and when the message that was held back last returns. Under the name of the first, the set
 -- `seen` has the time at which both are removed.
@@ -22,45 +20,15 @@ local function bucket_used(queue)
   return math.max(used, queue.now_ms - math.max(1000, each_ms)), each_ms
 end
 
--- The entries of a log that are still in the window, and the sum of their counts. Times are cut to whole milliseconds, so an
--- entry stays for one more.
 local function recent_deliveries(queue, field)
-  local packed, since = redis.call("HGET", queue.flow, field), queue.now_ms - (queue.config.per_ms or per_ms_default)
-  local stored, log, sum = packed and cmsgpack.unpack(packed) or {}, {}, 0
-  for at = 1, #stored, 2 do
-    if stored[at] >= since then
-      log[#log + 1], log[#log + 2], sum = stored[at], stored[at + 1], sum + stored[at + 1]
-    end
-  end
-  return log, sum
-end
-
--- How many deliveries a window permits now, and when it permits the next one.
-local function window_room(queue, field, limit)
-  local log, sum = recent_deliveries(queue, field)
-  local room, next_at, at = math.max(limit - sum, 0), queue.now_ms, 1
-  while sum >= limit do
-    next_at, sum, at = log[at] + (queue.config.per_ms or per_ms_default) + 1, sum - log[at + 1], at + 2
-  end
-  return room, next_at
-end
-
-local function log_deliveries(queue, field, count)
-  local log, now_ms = recent_deliveries(queue, field), queue.now_ms
-  local slot_ms, last = (queue.config.per_ms or per_ms_default) / slots, #log - 1
-  if last > 0 and math.floor(log[last] / slot_ms) >= math.floor(now_ms / slot_ms) then
-    log[last], log[last + 1] = math.max(log[last], now_ms), log[last + 1] + count
-  else
-    log[last + 2], log[last + 3] = now_ms, count
-  end
-  redis.call("HSET", queue.flow, field, cmsgpack.pack(log))
+  return open_window(redis.call("HGET", queue.flow, field), queue.now_ms, queue.config.per_ms or per_ms_default)
 end
 
 -- How many deliveries the rates of the whole queue permit now, and when they permit the next one.
 local function rate_room(queue)
   local room, next_at = math.huge, queue.now_ms
   if queue.config.rate then
-    room, next_at = window_room(queue, "rate_log", queue.config.rate)
+    room, next_at = window_room(recent_deliveries(queue, "rate_log"), queue.config.rate, 1)
   end
   if queue.config.rate_per_s then
     local used, each_ms = bucket_used(queue)
@@ -72,7 +40,7 @@ end
 
 local function use_rate(queue, count)
   if queue.config.rate then
-    log_deliveries(queue, "rate_log", count)
+    redis.call("HSET", queue.flow, "rate_log", (admit_to_window(recent_deliveries(queue, "rate_log"), count)))
   end
   if queue.config.rate_per_s then
     local used, each_ms = bucket_used(queue)
@@ -94,13 +62,14 @@ end
 -- Holds a message back if the rate of its ordering key permits no delivery now. Otherwise counts its delivery.
 local function is_held_back(queue, id, key)
   local field = key_log_field .. key
-  local room, next_at = window_room(queue, field, queue.config.key_rate)
+  local window = recent_deliveries(queue, field)
+  local room, next_at = window_room(window, queue.config.key_rate, 1)
   if room == 0 then
     hold_back(queue, id, key, next_at)
     return true
   end
-  log_deliveries(queue, field, 1)
-  local expires_at = queue.now_ms + (queue.config.per_ms or per_ms_default) + 1
+  local log, expires_at = admit_to_window(window, 1)
+  redis.call("HSET", queue.flow, field, log)
   redis.call("ZADD", queue.seen, expires_at, field)
   wake_owner_by(queue, expires_at)
   return false

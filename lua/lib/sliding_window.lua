@@ -1,0 +1,38 @@
+-- A sliding window of `per_ms`, in which a limited count is admitted. Its memory does not depend on the limit.
+--
+-- Its log is a list of time and count, oldest first, and is stored packed. Admissions within one of `slots` parts of the window
+-- share an entry with the time of the last. So a log stays short, and a window never has too many admissions.
+local slots = 50
+
+-- The entries of a packed log, if there is one, that are still in the window, and the sum of their counts. Times are cut to whole
+-- milliseconds, so an entry stays for one more.
+local function open_window(packed, now_ms, per_ms)
+  local stored, log, sum = packed and cmsgpack.unpack(packed) or {}, {}, 0
+  for at = 1, #stored, 2 do
+    if stored[at] >= now_ms - per_ms then
+      log[#log + 1], log[#log + 2], sum = stored[at], stored[at + 1], sum + stored[at + 1]
+    end
+  end
+  return { log = log, sum = sum, now_ms = now_ms, per_ms = per_ms }
+end
+
+-- How much a window admits now, and when it admits `count`, which is at most `limit`.
+local function window_room(window, limit, count)
+  local log, sum, next_at, at = window.log, window.sum, window.now_ms, 1
+  while sum + count > limit do
+    next_at, sum, at = log[at] + window.per_ms + 1, sum - log[at + 1], at + 2
+  end
+  return math.max(limit - window.sum, 0), next_at
+end
+
+-- Adds an admission. Returns the packed log, and the time from which none of it counts.
+local function admit_to_window(window, count)
+  local log, now_ms, slot_ms = window.log, window.now_ms, window.per_ms / slots
+  local last = #log - 1
+  if last > 0 and math.floor(log[last] / slot_ms) >= math.floor(now_ms / slot_ms) then
+    log[last], log[last + 1] = math.max(log[last], now_ms), log[last + 1] + count
+  else
+    log[last + 2], log[last + 3] = now_ms, count
+  end
+  return cmsgpack.pack(log), log[#log - 1] + window.per_ms + 1
+end
