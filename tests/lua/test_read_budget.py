@@ -27,18 +27,20 @@ IDS = [f"m{number:02}" for number in range(40)]
 """Together, so many messages of the largest size exceed the limit."""
 
 _METER = """
-local bytes_read, server = 0, redis
-local function count(value)
-  if type(value) == "table" then
-    for _, item in ipairs(value) do count(item) end
-  elseif type(value) == "string" then
-    bytes_read = bytes_read + #value
-  end
-  return value
+local bytes_read, bytes_written, server = 0, 0, redis
+local function size_of(value)
+  local size = type(value) == "string" and #value or 0
+  for _, item in ipairs(type(value) == "table" and value or {}) do size = size + size_of(item) end
+  return size
 end
-local redis = setmetatable({ call = function(...) return count(server.call(...)) end }, { __index = server })
+local function call(command, ...)
+  local reply = server.call(command, ...)
+  bytes_read, bytes_written = bytes_read + size_of(reply), bytes_written + (command == "HSET" and size_of({ ... }) or 0)
+  return reply
+end
+local redis = setmetatable({ call = call }, { __index = server })
 local reply = (function() %s end)()
-return { bytes_read, reply }
+return { bytes_read, bytes_written, reply }
 """
 
 pytestmark = [pytest.mark.slow, pytest.mark.parametrize("any_server", [DEFAULT_FLAVOUR], indirect=True)]
@@ -47,6 +49,9 @@ pytestmark = [pytest.mark.slow, pytest.mark.parametrize("any_server", [DEFAULT_F
 class MeteredRunner(Runner):
     """Fails the test when a call reads more than READ_BYTES_MAX."""
 
+    bytes_read = bytes_written = 0
+    """What the last call has read, and has written to hashes."""
+
     def evalsha(self, script: LuaScript, keys: list[bytes], argv: list[Any]) -> list[Any]:
         source = _METER % script.source
         self._script_name = script.name
@@ -54,8 +59,8 @@ class MeteredRunner(Runner):
         return super().evalsha(replace(script, source=source, sha=sha), keys, argv)
 
     def _as_caller(self, keys: list[bytes], *command: Any) -> Any:
-        bytes_read, reply = super()._as_caller(keys, *command)
-        assert bytes_read <= READ_BYTES_MAX, f"{self._script_name} read {bytes_read // MIB} MiB"
+        self.bytes_read, self.bytes_written, reply = super()._as_caller(keys, *command)
+        assert self.bytes_read <= READ_BYTES_MAX, f"{self._script_name} read {self.bytes_read // MIB} MiB"
         return reply
 
 
@@ -242,8 +247,24 @@ def time_out_with_large_journals(run: Runner) -> None:
     assert_large_are_ready(run)
 
 
+def remove_journals_with_many_pages(run: Runner) -> None:
+    """Deleting a page reads nothing, so the meter does not show it."""
+    run.configure(keep_finished_ms=50_000)
+    names, pages = IDS[:12], b"".join(b"\0s%d\1done 1 0 %b" % (number, b"1" * 500) for number in range(900))
+    for remove in (lambda: run.purge("finished"), lambda: (run.pass_time(52_000), run.process_due())):
+        run.publish(*names)
+        for delivery in run.consume(len(names), 600_000):
+            run.redis.hset(run.key("messages", "topic"), b"\x0b" + delivery.id.encode(), pages)
+            run.call("queue.step", "topic", name="s", result="1", **delivery_named(delivery.receipt))
+            run.ack(delivery.receipt)
+        remove()
+        assert "messages" in run.kinds()
+        remove(), remove()
+        assert "messages" not in run.kinds()
+
+
 SCENARIOS = [
-    time_out_with_large_journals,
+    *(time_out_with_large_journals, remove_journals_with_many_pages),
     *(redrive, kick_delayed_by_id, move_dead_letters_by_id, end_delays, expire, consume_behind_expired),
     *(consume_behind_held_back, consume_large_behind_small, ack_before_large, ack_last_members_of_batches),
     *(group_of_acks_before_large, last_deliveries_lapse_before_large, undeliver_cancelled_before_large),

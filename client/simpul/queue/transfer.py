@@ -6,9 +6,9 @@
     schedule        as GET /schedules shows it
     end             the number of messages; without this line the file is cut off
 
-Format 2 adds the `journal` of durable jobs and the `coalesce` of schedules. An export is a stream, so it may begin in
-format 1, and a second line with `simpul_export` raises the format before the first such job. A file without them stays
-readable for earlier releases.
+Format 2 adds the `journal` of durable jobs and the `coalesce` of schedules. Format 3 adds waits for one of several
+signals. An export is a stream, so it may begin in format 1, and another line with `simpul_export` raises the format
+before the first job that needs it. A file without them stays readable for earlier releases.
 
 A payload with line breaks has spaces in their place, and `exact` has the whole line as it would be with them.
 """
@@ -34,7 +34,8 @@ from simpul.transport.call import Steps, call
 from simpul.transport.request_id import new_request_id
 
 FORMAT = 1
-LATEST_FORMAT = 2
+_FORMAT_WITH_JOURNALS = 2
+LATEST_FORMAT = 3
 _JOURNAL_WEIGHT = 8
 """A request may have only so many names and texts, and a journal has many for its size."""
 _MESSAGES_MAX = 100
@@ -95,7 +96,8 @@ class Exported:
     was_paused: bool = True
     """Whether publishing and all deliveries were paused. If not, messages that moved meanwhile may be missing."""
     format: int = FORMAT
-    """2 with durable jobs or coalescing schedules, which releases before 0.5.0 cannot import. Otherwise 1."""
+    """2 with durable jobs or coalescing schedules, which releases before 0.5.0 cannot import. 3 if a job has a wait for
+    one of several signals, which needs 0.6.0. Otherwise 1."""
 
 
 @dataclass
@@ -146,7 +148,7 @@ def exporting(topic: Source, file: IO[bytes], progress: Progress | None) -> Step
     summary = Exported(subscriptions=len(topic_state["subscriptions"]), schedules=len(planned))
     summary.was_paused = topic_state["settings"]["paused_in"]
     if any(schedule.coalesce for schedule in planned):
-        summary.format = LATEST_FORMAT
+        summary.format = _FORMAT_WITH_JOURNALS
     file.write(_line(simpul_export=summary.format, topic=topic.name))
     for subscription in (None, *topic_state["subscriptions"]):
         place = _QueueName(topic.name, subscription)
@@ -177,8 +179,8 @@ def _export_queue(
             if not cursor:
                 file.write(_line(queue=_Queue(place.subscription, settings, page.idle_ms)))
             for message in page.messages:
-                if message.journal is not None and summary.format < LATEST_FORMAT:
-                    summary.format = LATEST_FORMAT
+                if summary.format < (needed := _format_of(message)):
+                    summary.format = needed
                     file.write(_line(simpul_export=summary.format))
                 is_new = message.state == "delayed" and message.delivered_ms is None
                 (waiting if message.state == "waiting" else delayed if is_new else file).write(_line(message=message))
@@ -193,6 +195,12 @@ def _export_queue(
         for later in (waiting, delayed):
             later.seek(0)
             file.writelines(later)
+
+
+def _format_of(message: api_types.ExportedMessage) -> int:
+    if message.journal is None:
+        return FORMAT
+    return LATEST_FORMAT if any(step.signals for step in message.journal.steps) else _FORMAT_WITH_JOURNALS
 
 
 def _chunks(file: IO[bytes]) -> Iterator[bytes]:
@@ -224,7 +232,7 @@ def _check_format(number: int, text: str) -> None:
         raise ValueError(
             f"line {number} is not the beginning of an export. To publish lines of data, use `simpul queue publish`"
         ) from None
-    if version not in (FORMAT, LATEST_FORMAT):
+    if version not in range(FORMAT, LATEST_FORMAT + 1):
         raise ValueError(
             f"line {number}: the file has format {version}, and this release reads up to {LATEST_FORMAT}. "
             "Use a newer one"

@@ -14,7 +14,7 @@
 -- Complexity: O(n log m) with n messages in a page, at most 100, and m messages of the queue; O(m / 100) to find a place in
 --   the list. Reads up to 1 MiB and one more message
 -- Retry: read-only
---- @use queue/lib/job, queue/lib/record
+--- @use queue/lib/job, queue/lib/journal, queue/lib/record
 local part, last, place = ARGV.part, ARGV.member, ARGV.place
 local page_max, scan_max, bytes_max = 100, 1000, 1048576
 local sets = {
@@ -91,12 +91,13 @@ for at = 1, #found, 2 do
   end
   reply[3], reply[4] = member, score
   local id = part == "waiting" and ordering_member_id(member) or member
-  local record, delivered, reason, job, result, progress, traceback, journal = unpack(redis.call(
+  local record, delivered, reason, job, result, progress, traceback = unpack(redis.call(
     "HMGET", KEYS.messages, id, delivery_field .. id, reason_field .. id, job_field .. id, result_field .. id,
-    progress_field .. id, traceback_field .. id, journal_field .. id
+    progress_field .. id, traceback_field .. id
   ))
   if record and not is_elsewhere(id) then
     local _, expires_at = attributes_of(record)
+    local journal = read_journal(KEYS.messages, id)
     local follows_batch = part == "waiting" and string.sub(ordering_member_key(member), 1, 1) == batch_field
     record = record .. (KEYS.shared and (redis.call("HGET", KEYS.shared, id) or "null") or "")
     bytes = bytes + #record + #(result or "") + #(progress or "") + #(traceback or "") + #(journal or "")

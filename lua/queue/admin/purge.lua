@@ -81,8 +81,10 @@ end
 
 local function purge_finished()
   for _, id in ipairs(first_finished(queue, finished_band - 1, math.max(batch_max - removed, 1))) do
-    end_message(queue, id, "removed", "")
-    removed = removed + 1
+    if has_read_budget(queue) then
+      end_message(queue, id, "removed", "")
+      removed = removed + 1
+    end
   end
   return #first_finished(queue, finished_band - 1, 1) > 0
 end

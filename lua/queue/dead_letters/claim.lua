@@ -16,8 +16,8 @@
 --     reason = redrive for a message that was ready
 -- Complexity: O(n log m) with n = 1000 messages examined, or the ids, and m in the topic; see also queue/lib/read_budget
 -- Retry: safe with the same request id; a retry claims what is left of the same messages
---- @use lib/idempotency, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/read_budget
---- @use queue/lib/record
+--- @use lib/idempotency, queue/lib/due, queue/lib/job, queue/lib/journal, queue/lib/message, queue/lib/queue
+--- @use queue/lib/read_budget, queue/lib/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -49,7 +49,7 @@ local function examine(id, is_ready)
   if is_selected then
     record = record .. count_read(queue, queue.shared and (redis.call("HGET", queue.shared, id) or "null"))
     reason = is_ready and "redrive" or without_claim(reason)
-    local journal = count_read(queue, queue.config.has_jobs and redis.call("HGET", messages, journal_field .. id))
+    local journal = count_read(queue, queue.config.has_jobs and read_journal(messages, id))
     found[#found + 1] = {
       id = id, delivered = delivered or "", record = record, reason = reason, is_ready = is_ready, journal = journal,
     }

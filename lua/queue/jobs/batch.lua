@@ -1,7 +1,8 @@
 --- queue.batch: open a batch, publish members of it, and close it with the message that follows them.
 -- Promises: the call is atomic. The message that follows is stored at once and waits. It becomes ready once,
 --   when every member has ended. A message whose id is taken is not stored, and is not a member. An open batch expires
---   open_ms after its last call.
+--   open_ms after its last call. Calls with a stem can be repeated: each position is handled once, and a closed batch stays
+--   as it is. A member counts only in the batch with its stem.
 -- KEYS: fence outcome queue
 -- ARGV:
 --   name: id of the batch
@@ -11,34 +12,46 @@
 --   options?: as in queue.publish
 --   closes?: 1 = the last message is the one that follows, and has headers; empty = the batch stays open
 --   reserves?: as in queue.publish
+--   stem?: for a batch with a chosen id, a random text that distinguishes it from earlier batches of that id
+--   digest?: with a stem, any text that the call which opens the batch leaves for queue.find_batch
+--   offset=0: with a stem, the number of positions before the first message
 -- Replies:
---   OK name:text total stored[]: id of the batch; its members so far; for each new member 1, or 0 when its id is taken
---   BATCH_UNKNOWN: there is no such batch
+--   OK name:text total stored[]: id of the batch; its members so far; for each new member 1, 0 when its id is taken, or -1
+--     when its position was handled before
+--   BATCH_UNKNOWN: there is no such batch, or it has another stem, or lacks positions before the offset
 --   BATCH_CLOSED: the batch is closed
 --   FIELD_INVALID field:text: topic: it has subscriptions; then.id: the id of the message that follows is taken
 -- Complexity: O(n log m) with n messages, at most 1001, and m messages of the topic
 --- @use lib/idempotency, queue/lib/due, queue/lib/job, queue/lib/options, queue/lib/queue, queue/lib/record, queue/lib/store
 --- @use queue/lib/waiting_consumers
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
-early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
+local name, field, stem = ARGV.name, batch_field .. ARGV.name, ARGV.stem ~= "" and ARGV.stem or nil
+local batch = read_packed(queue.messages, field)
+-- This comes before the outcome, because the caller has made the ids of its response from the stem.
+local has_other_stem = stem and batch.total and batch.stem ~= stem
+early_reply = early_reply or has_other_stem and { BATCH_UNKNOWN } or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
   return early_reply
 end
-local name, messages, now_ms = ARGV.name, cmsgpack.unpack(ARGV.batch), queue.now_ms
-local field, count = batch_field .. name, #messages / 3
+local messages, now_ms = cmsgpack.unpack(ARGV.batch), queue.now_ms
 local then_id = ARGV.closes == "1" and messages[#messages - 2] or nil
-local batch = read_packed(queue.messages, field)
+local count, members = #messages / 3, #messages / 3 - (then_id and 1 or 0)
 if queue.config.subscriptions then
   return { FIELD_INVALID, "topic" }
 end
-if not batch.total and ARGV.is_new ~= "1" then
+local repeated = stem and (batch.then_id and members or math.min((batch.positions or 0) - ARGV.offset, members)) or 0
+if not batch.total and ARGV.is_new ~= "1" or repeated < 0 then
   return { BATCH_UNKNOWN }
 end
+local reply = { OK, name, batch.total or 0 }
+for number = 1, repeated do
+  reply[number + 3] = -1
+end
 if batch.then_id then
-  return { BATCH_CLOSED }
+  return stem and reply or { BATCH_CLOSED }
 end
 local function id_of(number)
-  return messages[3 * number - 2]
+  return messages[3 * (repeated + number) - 2]
 end
 local function last_id()
   return then_id
@@ -47,7 +60,7 @@ if then_id and count_new(queue, 1, last_id, {}) == 0 then
   return { FIELD_INVALID, "then.id" }
 end
 local present = {}
-local refusal, excess = admit(queue, count, id_of, present)
+local refusal, excess = admit(queue, count - repeated, id_of, present)
 if refusal then
   return refusal
 end
@@ -57,11 +70,15 @@ list_queue(queue)
 mark_jobs(queue)
 drop_oldest(queue, excess)
 -- Members may have been dropped.
-batch = batch.total and read_packed(queue.messages, field) or { total = 0, pending = 0, failed = 0 }
-local reply, options = { OK, name, 0 }, unpack_options(ARGV.options)
-for number = 1, then_id and count - 1 or count do
-  local id, own = id_of(number), named_options(options[number])
-  own.batch = name
+batch = batch.total and read_packed(queue.messages, field)
+  or { total = 0, pending = 0, failed = 0, stem = stem, digest = stem and ARGV.digest, positions = stem and 0 }
+if stem then
+  batch.positions = batch.positions + members - repeated
+end
+local options = unpack_options(ARGV.options)
+for number = repeated + 1, members do
+  local id, own = messages[3 * number - 2], named_options(options[number])
+  own.batch, own.stem = name, batch.stem
   local is_stored = not present[id] and store(queue, id, messages[3 * number - 1], messages[3 * number], own, number) == 1
   if is_stored then
     batch.total, batch.pending = batch.total + 1, batch.pending + 1

@@ -12,7 +12,7 @@
 --   MESSAGE_UNKNOWN: there is no such message
 -- Complexity: O(log m) with m messages; searches the first 1000 of the list of ready ones
 -- Retry: read-only
---- @use lib/clock, queue/lib/job, queue/lib/queue, queue/lib/record
+--- @use lib/clock, queue/lib/job, queue/lib/journal, queue/lib/queue, queue/lib/record
 local id, scan_max = ARGV.id, 1000
 local record, delivered, reason, place =
   unpack(redis.call("HMGET", KEYS.messages, id, delivery_field .. id, reason_field .. id, place_field .. id))
@@ -68,5 +68,5 @@ local keep_ms = job and cmsgpack.unpack(job).keep_ms or config.keep_finished_ms 
 return {
   OK, redis_now_ms(), state, ahead, at_ms, delivered or "", record, without_claim(reason),
   traceback or "", job or "", result or "", progress or "", keep_ms > 0 and 1 or 0,
-  redis.call("HGET", KEYS.messages, journal_field .. id) or "",
+  read_journal(KEYS.messages, id) or "",
 }

@@ -1,5 +1,5 @@
 -- How a message ends: it leaves the queue, or becomes a dead letter.
---- @use limits, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/read_budget, queue/lib/record
+--- @use limits, queue/lib/due, queue/lib/job, queue/lib/journal, queue/lib/message, queue/lib/read_budget, queue/lib/record
 
 -- Removes one subscription's use of a shared payload. A topic with subscriptions stores each payload once: in the hash
 -- `shared`, under the id. Under "\1" and the id it stores how many subscriptions still have the message. The records of these
@@ -33,6 +33,10 @@ local function end_message(queue, id, how, key, result, expires_at, is_deleted)
     end
     if has_jobs then
       redis.call("HDEL", messages, job_field .. id, result_field .. id, progress_field .. id, journal_field .. id)
+      local full = redis.call("HGET", messages, pages_field .. id)
+      if full then -- rare
+        delete_pages(queue, id, full)
+      end
     end
   end
   if how == "expired" then

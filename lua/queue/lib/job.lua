@@ -68,7 +68,7 @@ local function end_job(queue, id, how, result)
   if job.batch and not job.is_counted then -- rare
     job.is_counted = true
     local batch = read_packed(messages, batch_field .. job.batch)
-    if batch.pending then
+    if batch.pending and batch.stem == job.stem then
       batch.pending, batch.failed = batch.pending - 1, batch.failed + (how == "done" and 0 or 1)
       save_batch(queue, job.batch, batch)
     end

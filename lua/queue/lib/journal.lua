@@ -1,17 +1,15 @@
--- The journal of a durable job: its steps, the signals that it received, and the errors of its last attempts. It is one field
--- (see queue/lib/record), so it is moved, exported and deleted in one piece. Only queues with `has_jobs` have journals.
+-- The journal of a durable job: its steps, the signals that it received, and the errors of its last attempts. Only queues with
+-- `has_jobs` have journals. This module has their text, in which they are read, moved and imported; queue/lib/journal_pages
+-- writes them.
 --
 -- An entry is <nul>, its section, its name, "\1", then `state at_ms until_ms value`. Names have no control characters and values
 -- no <nul>, so a plain search finds an entry. simpul_server/queue/steps/journal.py reads and writes the same format.
 --   section  name         state                          until_ms                   value
 --   s        of the step  done                           0                          its result
 --                         sleeping, slept                the end of the sleep
---                         waiting, received, timed_out   the timeout, 0 for none
+--                         waiting, received, timed_out   the timeout, 0 for none    its signals, between "\2"; see `awaits`
 --   g        of a signal  sent                           0                          its data
 --   e        the attempt  failed                         0                          the error
--- A wait has the name of its signal.
--- Replies:
---   JOURNAL_FULL unit:text limit: refused: the job would have more than this many steps, signals or bytes
 --- @use limits, queue/lib/read_budget, queue/lib/record
 
 local step_section, signal_section, error_section = "\0s", "\0g", "\0e"
@@ -20,52 +18,87 @@ local function journal_entry(section, name, state, at_ms, until_ms, value)
   return section .. name .. string.format("\1%s %.0f %.0f ", state, at_ms, until_ms) .. value
 end
 
--- Returns the entry with this name, its state and its until_ms; nothing if there is none.
-local function find_entry(journal, section, name)
-  local from, to = string.find(journal, section .. name .. "\1", 1, true)
+-- Returns the name, state and until_ms of an entry, and where its value begins.
+local function parse_entry(entry)
+  local name, state, until_ms, value_at = string.match(entry, "^..([^\1]+)\1(%S+) %d+ (%d+) ()")
+  return name, state, tonumber(until_ms), value_at
+end
+
+-- Returns the first entry from position `from` on that begins with `beginning`, and where it ends; nothing if there is none.
+local function next_entry(text, beginning, from)
+  from = string.find(text, beginning, from, true)
   if from then
-    local state, until_ms = string.match(journal, "^(%S+) %d+ (%d+)", to + 1)
-    return string.sub(journal, from, (string.find(journal, "\0", to, true) or 0) - 1), state, tonumber(until_ms)
+    local to = (string.find(text, "\0", from + 1, true) or #text + 1) - 1
+    return string.sub(text, from, to), to
   end
 end
 
-local function count_entries(journal, section)
-  local count, at = 0, string.find(journal, section, 1, true)
-  while at do
-    count, at = count + 1, string.find(journal, section, at + 1, true)
-  end
-  return count
+local function find_entry(text, section, name)
+  return (next_entry(text, section .. name .. "\1", 1))
 end
 
--- Changes the state of a step that exists.
-local function with_step_state(journal, name, state)
-  local _, to = string.find(journal, step_section .. name .. "\1", 1, true)
-  return string.sub(journal, 1, to) .. state .. string.sub(journal, (string.find(journal, " ", to, true)))
+-- The entries of a section, oldest first. The section "\0" has all.
+local function entries_in(text, section)
+  local entries, entry, to = {}, next_entry(text, section, 1)
+  while entry do
+    entries[#entries + 1] = entry
+    entry, to = next_entry(text, section, to + 1)
+  end
+  return entries
 end
 
--- A refusal if a new step or signal does not fit.
-local function refuse_entry(journal, section, entry)
-  local is_step = section == step_section
-  local count_max = is_step and steps_max or signals_max
-  if count_entries(journal, section) >= count_max then
-    return { JOURNAL_FULL, is_step and "steps" or "signals", count_max }
+-- Whether this signal ends a wait. A wait without a list of signals has the name of its signal.
+local function awaits(wait, signal_name)
+  local name, _, _, value_at = parse_entry(wait)
+  return value_at > #wait and name == signal_name or string.find(wait, "\2" .. signal_name .. "\2", value_at, true)
+end
+
+-- The signal that a wait receives: the oldest of those that it awaits. Signals never change, so neither does the winner.
+local function signal_of(text, wait)
+  for _, signal in ipairs(entries_in(text, signal_section)) do
+    if awaits(wait, (parse_entry(signal))) then
+      return signal
+    end
   end
-  if #journal + #entry > journal_bytes_max then
-    return { JOURNAL_FULL, "bytes", journal_bytes_max }
+end
+
+-- Returns the text of a job's journal, or false if it has none, and its full pages.
+local function read_journal(messages, id)
+  local last, packed = unpack(redis.call("HMGET", messages, journal_field .. id, pages_field .. id))
+  local pages = {}
+  if not packed then
+    return last, pages
   end
+  for number = 1, cmsgpack.unpack(packed).pages do
+    pages[number] = redis.call("HGET", messages, page_field(id, number))
+  end
+  return table.concat(pages) .. last .. (redis.call("HGET", messages, page_field(id, errors_page)) or ""), pages
+end
+
+-- Deletes all but the last page of a journal. `full`: the value of its pages_field. A page takes about as long as reading a KiB,
+-- and counts so for the read budget.
+local function delete_pages(queue, id, full)
+  local count = cmsgpack.unpack(full).pages
+  for number = -index_pages, count do
+    redis.call("HDEL", queue.messages, page_field(id, number))
+  end
+  redis.call("HDEL", queue.messages, pages_field .. id)
+  queue.bytes_read = (queue.bytes_read or 0) + 1024 * count
 end
 
 -- Adds the error of an attempt to the journal of a job, if it has one. The oldest error makes room. Errors are optional: if this
 -- is the script's first write and Redis is out of memory, the error is dropped.
-local function journal_error(queue, id, attempt, text)
-  local journal = redis.call("HGET", queue.messages, journal_field .. id)
-  if not journal then
+local function journal_error(queue, id, attempt, message)
+  local has_pages = redis.call("HEXISTS", queue.messages, pages_field .. id) == 1
+  local field = has_pages and page_field(id, errors_page) or journal_field .. id
+  local text = redis.call("HGET", queue.messages, field) or has_pages and ""
+  if not text then
     return
   end
-  if count_entries(count_read(queue, journal), error_section) >= journal_errors_max then
-    local from = string.find(journal, error_section, 1, true)
-    journal = string.sub(journal, 1, from - 1) .. string.sub(journal, (string.find(journal, "\0", from + 1, true)))
+  if #entries_in(count_read(queue, text), error_section) >= journal_errors_max then
+    local oldest, to = next_entry(text, error_section, 1)
+    text = string.sub(text, 1, to - #oldest) .. string.sub(text, to + 1)
   end
-  local entry = journal_entry(error_section, attempt, "failed", queue.now_ms, 0, string.sub(text, 1, journal_error_bytes_max))
-  redis.pcall("HSET", queue.messages, journal_field .. id, journal .. entry)
+  local entry = journal_entry(error_section, attempt, "failed", queue.now_ms, 0, string.sub(message, 1, journal_error_bytes_max))
+  redis.pcall("HSET", queue.messages, field, text .. entry)
 end

@@ -1,6 +1,6 @@
 -- The options of a published message. Nodes send them as a list (PublishOptions in simpul_server/queue/publishing/outgoing.py).
 
--- Names the values of that list. `list` is nil for a message without options. Scripts may add `batch`, the id of its batch.
+-- Names the values of that list. `list` is nil for a message without options. queue.batch adds `batch` and `stem`.
 local function named_options(list)
   if not list then
     return { priority = 0, ttl_ms = 0, key = "", headers = "" }

@@ -102,21 +102,26 @@ local function end_expired(queue)
       discard(queue, id, "expired")
     end
   end
-  local dead_too_long = due_members(queue.dead, now_ms - (queue.config.dead_retention_ms or dead_retention_ms_default))
-  for _, id in ipairs(dead_too_long) do
-    redis.call("ZREM", queue.dead, id)
-    end_message(queue, id, "removed", "")
+  local removed = 0
+  for _, id in ipairs(due_members(queue.dead, now_ms - (queue.config.dead_retention_ms or dead_retention_ms_default))) do
+    if has_read_budget(queue) then
+      redis.call("ZREM", queue.dead, id)
+      end_message(queue, id, "removed", "")
+      removed = removed + 1
+    end
   end
-  local kept_too_long = queue.config.has_jobs and first_finished(queue, now_ms, batch_max) or {}
-  for _, id in ipairs(kept_too_long) do
-    end_message(queue, id, "removed", "")
+  for _, id in ipairs(queue.config.has_jobs and first_finished(queue, now_ms, batch_max) or {}) do
+    if has_read_budget(queue) then
+      end_message(queue, id, "removed", "")
+      removed = removed + 1
+    end
   end
   local forgotten = due_members(queue.seen, now_ms)
   if #forgotten > 0 then
     redis.call("ZREM", queue.seen, unpack(forgotten))
     delete_key_logs(queue, forgotten)
   end
-  return #ended + #dead_too_long + #kept_too_long + #forgotten
+  return #ended + removed + #forgotten
 end
 
 local function first_of(set, plus_ms)

@@ -17,21 +17,29 @@
 --   reserve_field .. id   blanks that reserve memory for its end (see queue/lib/reserve)
 --
 -- In a queue with `has_jobs` it can have more (see queue/lib/job):
---   job_field .. id       packed, by name: keep_ms; batch, and is_counted once the batch knows of its end; is_cancelled; and
---                         for a finished message state and finished_ms
+--   job_field .. id       packed, by name: keep_ms; batch, its stem, and is_counted once the batch knows of its end;
+--                         is_cancelled; and for a finished message state and finished_ms
 --   result_field .. id    its result, empty if there is none. A message has this field exactly when it is finished
 --   progress_field .. id  what its consumer reported last
---   journal_field .. id   its steps and signals (see queue/lib/journal)
+--   journal_field .. id   the last page of its journal, which has its steps and signals (see queue/lib/journal_pages)
+--   pages_field .. id     if the journal has full pages, what they hold; packed, by name: pages, steps, signals, bytes
+--   page_field(id, n)     those pages, from 1; the journal's errors, as errors_page; its index, from -1 to -index_pages
 --   coalesce_field .. group  the newest message that was published with `coalesce` for a task and key, until it ends or is
 --                         buried; packed, by name: id, first_ms, priority. Its job_field has the `group`
---   batch_field .. batch  a batch, packed, by name: total, pending, failed, and then_id once it is closed
+--   batch_field .. batch  a batch, packed, by name: total, pending, failed, and then_id once it is closed. If its id was chosen,
+--                         also stem, digest and positions (see queue.batch)
 --
 -- Functions return single values and not a table, because a table costs Redis as much as a command.
 
 local delivery_field, reason_field, place_field, reserve_field = "\1", "\2", "\3", "\9"
 local job_field, result_field, progress_field, traceback_field, batch_field = "\4", "\5", "\6", "\7", "\8"
-local journal_field = "\11"
+local journal_field, pages_field = "\11", "\12"
 local coalesce_field = "\14"
+local errors_page, index_pages = 0, 16
+
+local function page_field(id, number)
+  return pages_field .. id .. "\0" .. number
+end
 
 -- The table in a packed field; an empty one if there is no such field.
 local function read_packed(messages, field)

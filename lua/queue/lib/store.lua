@@ -173,7 +173,8 @@ local function store(queue, id, delay_ms, data, options, at, is_held)
   end
   if options.keep_ms or options.batch then
     mark_jobs(queue)
-    redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack({ keep_ms = options.keep_ms, batch = options.batch }))
+    local job = { keep_ms = options.keep_ms, batch = options.batch, stem = options.stem }
+    redis.call("HSET", queue.messages, job_field .. id, cmsgpack.pack(job))
   end
   local is_delayed = not is_held and delay_ms ~= "0" and delay(queue, id, delay_ms, at)
   local length = not (is_held or is_delayed) and acquire_key_slot(queue, id, options.key)

@@ -11,7 +11,8 @@
 --     being moved to another topic)
 --   MESSAGE_UNKNOWN: there is no such message
 -- Complexity: O(b + log m) with b bytes in the journal, about 1 MiB at most, and m delayed messages
---- @use lib/idempotency, queue/lib/due, queue/lib/job, queue/lib/journal, queue/lib/message, queue/lib/queue, queue/lib/record
+--- @use lib/idempotency, lib/memory, queue/lib/due, queue/lib/job, queue/lib/journal, queue/lib/journal_pages
+--- @use queue/lib/message, queue/lib/queue, queue/lib/record
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
@@ -21,27 +22,40 @@ local id, name, messages, now_ms = ARGV.id, ARGV.name, queue.messages, queue.now
 if redis.call("HEXISTS", messages, id) == 0 then
   return { MESSAGE_UNKNOWN }
 end
-local journal, reason = unpack(redis.call("HMGET", messages, journal_field .. id, reason_field .. id))
+local reason = redis.call("HGET", messages, reason_field .. id)
 if is_finished(messages, id) or without_claim(reason) ~= "" and is_being_moved(queue, reason) then
   return { OK, "ended" }
 end
-journal = journal or ""
-if find_entry(journal, signal_section, name) then
+local journal = open_journal(queue, id)
+if find_entry(text_of(journal), signal_section, name) then
   return { OK, "duplicate" }
 end
-local _, state, until_ms = find_entry(journal, step_section, name)
-if state == "timed_out" or state == "waiting" and until_ms > 0 and until_ms <= now_ms then
+-- After the timeout of a wait with a list of signals, a later wait may still ask for this one.
+local open_waits, is_late = {}, false
+for _, step in ipairs(entries_in(text_of(journal), step_section)) do
+  local step_name, state, until_ms, value_at = parse_entry(step)
+  if (state == "waiting" or state == "timed_out") and awaits(step, name) then
+    if state == "waiting" and (until_ms == 0 or until_ms > now_ms) then
+      open_waits[#open_waits + 1] = step_name
+    else
+      is_late = is_late or value_at > #step
+    end
+  end
+end
+if is_late and not open_waits[1] then
   return { OK, "late" }
 end
-local entry = journal_entry(signal_section, name, "sent", now_ms, 0, ARGV.data)
-local refusal = refuse_entry(journal, signal_section, entry)
+local refusal = add_entry(journal, signal_section, journal_entry(signal_section, name, "sent", now_ms, 0, ARGV.data))
 if refusal then
   return refusal
 end
-mark_jobs(queue)
-redis.call("HSET", messages, journal_field .. id, (state == "waiting" and with_step_state(journal, name, "received") or journal) .. entry)
+ignore_maxmemory(queue.messages)
+for _, step_name in ipairs(open_waits) do
+  set_step_state(journal, step_name, "received")
+end
+save_journal(journal)
 -- A delayed message with a reason is held back by a rate, and returns by itself.
-if state == "waiting" and not reason and redis.call("ZADD", queue.delayed, "XX", "CH", now_ms, id) == 1 then
+if open_waits[1] and not reason and redis.call("ZADD", queue.delayed, "XX", "CH", now_ms, id) == 1 then
   wake_owner_by(queue, now_ms)
 end
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, { OK, "stored" })

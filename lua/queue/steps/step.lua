@@ -9,9 +9,9 @@
 --   result: JSON
 -- Replies:
 --   OK entry:bytes: the step as it is stored (see queue/lib/journal), which may be an earlier one of this name
--- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
+-- Complexity: O(b) with b bytes in the result. A repeat reads the journal, about 1 MiB at most
 -- Retry: always safe
---- @use queue/lib/journal, queue/lib/queue, queue/lib/receipt, queue/lib/record
+--- @use lib/memory, queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/receipt
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -20,17 +20,16 @@ local code = look_up_receipt(queue, ARGV.id, ARGV.delivery, ARGV.generation, gen
 if code ~= OK then
   return { code }
 end
-local field = journal_field .. ARGV.id
-local journal = redis.call("HGET", queue.messages, field) or ""
-local entry = find_entry(journal, step_section, ARGV.name)
+local journal = open_journal(queue, ARGV.id)
+local entry = find_step(journal, ARGV.name)
 if entry then
   return { OK, entry }
 end
 entry = journal_entry(step_section, ARGV.name, "done", queue.now_ms, 0, ARGV.result)
-refusal = refuse_entry(journal, step_section, entry)
+refusal = add_entry(journal, step_section, entry)
 if refusal then
   return refusal
 end
-mark_jobs(queue)
-redis.call("HSET", queue.messages, field, journal .. entry)
+ignore_maxmemory(queue.messages)
+save_journal(journal)
 return { OK, entry }

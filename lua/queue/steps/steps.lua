@@ -9,7 +9,7 @@
 --   OK journal:bytes: see queue/lib/journal
 -- Complexity: O(b) with b bytes in the journal, about 1 MiB at most
 -- Retry: always safe
---- @use lib/memory, queue/lib/queue, queue/lib/receipt, queue/lib/record
+--- @use lib/memory, queue/lib/journal, queue/lib/queue, queue/lib/receipt, queue/lib/record
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
@@ -18,7 +18,7 @@ local code = look_up_receipt(queue, ARGV.id, ARGV.delivery, ARGV.generation, gen
 if code ~= OK then
   return { code }
 end
-local journal = redis.call("HGET", queue.messages, journal_field .. ARGV.id)
+local journal = read_journal(queue.messages, ARGV.id)
 if not journal then
   ignore_maxmemory(queue.messages)
   mark_jobs(queue)

@@ -1,21 +1,24 @@
 --- queue.suspend: let a delivered job sleep or wait for a signal, or find that this step is over.
--- Promises: the first call with a name sets the end of the sleep or the timeout. If the step is not over, the delivery ends in the
---   same call, so no signal is missed. It does not count as an attempt, and the job is delayed and keeps its slot of the ordering
---   key. A job that has expired, or whose cancellation was requested, ends instead. A step that is over keeps its outcome.
+-- Promises: the first call with a name sets the end of the sleep, or the timeout and the signals. If the step is not over, the
+--   delivery ends in the same call, so no signal is missed. It does not count as an attempt, and the job is delayed and keeps its
+--   slot of the ordering key. A job that has expired, or whose cancellation was requested, ends instead. A step that is over keeps
+--   its outcome.
 -- KEYS: fence outcome queue
 -- ARGV:
 --   id: of the message
 --   delivery: attempt and time of its delivery
 --   generation: generation of its delivery
---   name: of the step, and of the signal
+--   name: of the step
 --   state: sleeping or waiting
 --   duration_ms?: of the sleep or until the timeout, ms; empty = no timeout
+--   signals?: the signals of which the oldest ends the wait, as in queue/lib/journal; empty = the one with the name of the step
 -- Replies:
 --   OK is_suspended entry:bytes signal:bytes: is_suspended = 1 if the delivery has ended; the step and the signal that it has
 --     received, if any (see queue/lib/journal). The step may be an earlier one of this name and of another kind
 -- Complexity: O(b + log m) with b bytes in the journal, about 1 MiB at most, and m delayed messages
---- @use lib/idempotency, lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/journal, queue/lib/queue
---- @use queue/lib/receipt, queue/lib/record, queue/lib/subscription, queue/lib/waiting_consumers
+--- @use lib/idempotency, lib/memory, limits, queue/lib/due, queue/lib/ending, queue/lib/job, queue/lib/journal
+--- @use queue/lib/journal_pages, queue/lib/queue, queue/lib/receipt, queue/lib/record, queue/lib/subscription
+--- @use queue/lib/waiting_consumers
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
@@ -28,33 +31,34 @@ if code ~= OK then
 elseif not delivered then
   return { RECEIPT_SUPERSEDED } -- Redis has lost the record of the delivery
 end
-local journal = redis.call("HGET", queue.messages, journal_field .. id) or ""
-local entry, state, until_ms = find_entry(journal, step_section, name)
-local signal = find_entry(journal, signal_section, name)
-if entry and state ~= ARGV.state then
-  return { OK, 0, entry, state == "received" and signal or "" }
-end
-local has_signal = not entry and ARGV.state == "waiting" and signal
-if not entry then
-  until_ms = ARGV.duration_ms ~= "" and now_ms + ARGV.duration_ms or 0
-  entry = journal_entry(step_section, name, ARGV.state, now_ms, until_ms, "")
-  local refusal = refuse_entry(journal, step_section, entry)
+local journal = open_journal(queue, id)
+local entry, signal = find_entry(text_of(journal), step_section, name), nil
+local is_new = not entry
+if is_new then
+  local ends_at = ARGV.duration_ms ~= "" and now_ms + ARGV.duration_ms or 0
+  entry = journal_entry(step_section, name, ARGV.state, now_ms, ends_at, ARGV.signals)
+  local refusal = add_entry(journal, step_section, entry)
   if refusal then
     return refusal
   end
-  journal = journal .. entry
+end
+local _, state, until_ms = parse_entry(entry)
+-- A signal that comes during the wait ends it in queue.signal.
+if state == "received" or is_new and state == "waiting" then
+  signal = signal_of(text_of(journal), entry)
+end
+if state ~= ARGV.state then
+  return { OK, 0, entry, signal or "" }
 end
 
--- A signal that comes during the wait ends it in queue.signal.
-local is_over = has_signal or until_ms > 0 and until_ms <= now_ms
-if is_over then
-  journal = with_step_state(journal, name, has_signal and "received" or ARGV.state == "waiting" and "timed_out" or "slept")
-end
 ignore_maxmemory(queue.messages)
-mark_jobs(queue)
-redis.call("HSET", queue.messages, journal_field .. id, journal)
-if is_over then
-  return { OK, 0, (find_entry(journal, step_section, name)), has_signal or "" }
+if signal or until_ms > 0 and until_ms <= now_ms then
+  state = signal and "received" or state == "waiting" and "timed_out" or "slept"
+  set_step_state(journal, name, state)
+  save_journal(journal)
+  return { OK, 0, with_step_state(entry, name, state), signal or "" }
+elseif is_new then
+  save_journal(journal)
 end
 
 local _, expires_at, key = attributes_of_delivery(delivered)

@@ -143,12 +143,25 @@ def test_a_file_that_windows_saved_is_read_and_skipped_messages_are_told(sp: Sim
     assert [one.data for one in topic.peek()] == ["mine", "Köln"]
 
 
+def test_wait_for_several_signals_raises_the_format_and_arrives(
+    sp: Simpul, name: Name, nodes: list[NodeProcess]
+) -> None:
+    old, new, file = sp.topic(name()), sp.topic(name()), io.BytesIO()
+    old.publish(1, id="j")
+    receipt = old.consume()[0].receipt
+    nodes[0].ok("/queue/suspend", topic=old.name, receipt=receipt, name="any", kind="wait", signals=["a", "b"])
+    assert old.export_to(file).format == 3
+    new.import_from(io.BytesIO(file.getvalue()))
+    nodes[0].ok("/queue/signal", topic=new.name, id="j", name="b")
+    assert nodes[0].ok("/queue/find", topic=new.name, id="j")["journal"]["steps"][0]["signal"] == "b"
+
+
 def test_bad_input_is_refused_with_its_line(sp: Simpul, name: Name) -> None:
     topic = sp.topic(name())
     for text, said in {
         "": "is empty",
         '{"to":"ada"}\n': "line 1 is not the beginning of an export",
-        '{"simpul_export":3}\n': "format 3, and this release reads up to 2",
+        '{"simpul_export":4}\n': "format 4, and this release reads up to 3",
         '{"simpul_export":1}\n' + line(): "line 2: a line with `queue` must come before",
         HEAD + line()[:30]: "line 4 is not a valid export line",
         HEAD + "{}\n": "line 4 must have exactly one",

@@ -28,6 +28,7 @@ from simpul_server.queue.publishing.outgoing import HEADERS_OF_DEAD_LETTERS
 from simpul_server.queue.records import RESULT_DROPPED
 from simpul_server.queue.steps.journal import ImportedJournal, encode_journal
 from simpul_server.queue.steps.steps import STEPS
+from simpul_server.queue.steps.suspend import SUSPEND
 from simpul_server.runtime.clock import wall_s
 from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.connection.congestion import Rank
@@ -97,6 +98,8 @@ async def import_messages(queues: QueueContext, request: ImportRequest, caller: 
         messages.append(_as_stored(f"messages[{position}].", message))
         if isinstance(message.journal, ImportedJournal):  # older scripts would drop it
             queues.scripts.require(STEPS, f"messages[{position}].journal")
+            if any(step.signals for step in message.journal.steps):  # they would not wake the job
+                queues.scripts.require_argument(SUSPEND, "signals")
         # Whoever redrives such a letter publishes it there.
         if message.headers and "dead-topic" in message.headers:
             caller.access.require("queue:publish", message.headers["dead-topic"])

@@ -1,9 +1,10 @@
 """Publish a batch of jobs, and the message that follows when all have ended."""
 
-from typing import Annotated
+from hashlib import blake2b
+from typing import Annotated, Any
 
 import msgspec
-from msgspec import Meta
+from msgspec import UNSET, Meta, UnsetType
 
 from simpul_server.api.memory_classes import NEW_WORK
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
@@ -23,9 +24,10 @@ from simpul_server.error_registry import (
     TopicPaused,
 )
 from simpul_server.errors import SimpulError
-from simpul_server.limits import BATCH_OPEN_MS_DEFAULT, BATCH_OPEN_MS_MAX, PUBLISH_BATCH_MAX
+from simpul_server.limits import BATCH_OPEN_MS_DEFAULT, BATCH_OPEN_MS_MAX, PUBLISH_BATCH_MAX, TOPIC_LENGTH_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
+from simpul_server.queue.jobs.find_batch import FIND_BATCH
 from simpul_server.queue.publishing import outgoing
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.publishing.publish import check_ids
@@ -38,6 +40,8 @@ from simpul_server.store.scripts.script_reply import Reply
 BATCH = Script("queue.batch", needs_memory=True, rank=Rank.BEGINNING)
 _COUNTS = ("batch-total", "batch-failed")
 """Headers that a script adds when the last member has ended."""
+_STORED, _TAKEN, _REPEATED = 1, 0, -1
+"""Results of the script for a message."""
 _WHY_INVALID = {
     "topic": "has subscriptions, in each of which the members would end; publish the batch to a topic without any",
     "then.id": "is the id of a message that the topic has or remembers; choose another one, or none",
@@ -59,6 +63,12 @@ class BatchRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Milliseconds after which the batch expires unless another request adds to it or closes it. Its members stay,
     as ordinary messages."""
     request_id: RequestId | None = None
+    id: Name | UnsetType | None = UNSET
+    """An id that you choose for the batch, instead of `batch`. Give it in each request. The requests can then be
+    repeated, with the same messages in the same order, until an hour after the last member has ended: they return the
+    same batch, or complete it if it is still open."""
+    offset: Annotated[int, Meta(ge=0, le=TOPIC_LENGTH_MAX)] | UnsetType = UNSET
+    """With `id`: how many `messages` the requests before this one had together. Without it: 0."""
 
 
 class BatchPublished(msgspec.Struct):
@@ -74,6 +84,11 @@ class BatchPublished(msgspec.Struct):
     """Number of members so far."""
     then_id: str | None
     """Id of the message that follows; null while the batch is open."""
+    repeated: int | UnsetType = UNSET
+    """With `id`: how many of the first `messages` were skipped, because an earlier request had these positions."""
+    differs: bool | UnsetType = UNSET
+    """True if earlier requests with this `id` had other messages, or another number of them. Those stay, so `ids` may
+    name messages that do not exist. Given only then."""
 
 
 @operation(
@@ -95,30 +110,75 @@ async def batch(queues: QueueContext, request: BatchRequest) -> BatchPublished:
 
     The request is atomic.
     """
-    topic = queues.topics.get(request.topic)
+    if request.id and request.batch:
+        raise FieldInvalid(field="id", reason="cannot be combined with batch; give the id in each request")
+    if request.offset and not request.id:
+        raise FieldInvalid(field="offset", reason="needs id")
+    check_ids(request.messages)
+    if request.id:
+        try:
+            return await _publish_with_id(queues, request, request.id)
+        except BatchUnknown:  # another request may have opened the batch since it was looked up, or it has expired
+            return await _publish_with_id(queues, request, request.id)
     # Never derived from the request id: members may outlive their batch, and must not count in a later one.
     name = request.batch or f"b-{system_calls.random_bytes(10).hex()}"
     encode_name("batch", name)
-    check_ids(request.messages)
     messages = [*request.messages, *_following(request, name)]
     ids = queues.ids_of(messages, request.request_id)
+    return await _publish(queues, request, messages, ids, name=name, is_new=b"" if request.batch else 1)
+
+
+async def _publish_with_id(queues: QueueContext, request: BatchRequest, name: str) -> BatchPublished:
+    """Messages without an id are named after the batch's stem and their position, so a repeat names them alike."""
+    encoded_name, messages = encode_name("id", name), [*request.messages, *_following(request, name)]
+    found = await queues.scripts.call(FIND_BATCH, queues.topics.get(request.topic), name=encoded_name)
+    if found.is_ok and not found.stem:
+        raise FieldInvalid(field="id", reason="names a batch that was opened without an id; give it as batch")
+    stem, offset = found.stem if found.is_ok else system_calls.random_bytes(10).hex(), request.offset or 0
+    ids = [message.id or f"{stem}-{position}" for position, message in enumerate(request.messages, offset + 1)]
+    if request.then:
+        ids.append(request.then.id or f"{stem}-then")
+    digest, is_new = "" if offset else _digest(request.messages), b"" if found.is_ok or offset else 1
+    published = await _publish(
+        queues, request, messages, ids, name=name, is_new=is_new, stem=stem, digest=digest, offset=offset
+    )
+    if found.is_ok:
+        published.then_id = found.then_id or published.then_id
+        end = offset + len(request.messages)
+        has_other_length = (found.then_id and end > found.positions) or (request.then and end < found.positions)
+        if has_other_length or (not offset and digest != found.digest):
+            published.differs = True
+    return published
+
+
+def _digest(members: list[OutgoingMessage]) -> str:
+    """Recognizes the members of a batch's first request. Headers are left out, because those of a trace change."""
+    return blake2b(msgspec.json.encode([member.id or [member.data] for member in members]), digest_size=8).hexdigest()
+
+
+async def _publish(
+    queues: QueueContext, request: BatchRequest, messages: list[OutgoingMessage], ids: list[str], **arguments: Any
+) -> BatchPublished:
+    """`messages` and `ids` end with the message that follows, if there is one."""
+    topic = queues.topics.get(request.topic)
     reply = await queues.topics.call_with_all(
         BATCH,
         topic,
         identity_of(BATCH.name, request, request.request_id),
-        name=name,
-        is_new=b"" if request.batch else 1,
         open_ms=request.open_ms,
         closes=1 if request.then else b"",
         reserves=queues.memory.reserves(topic.partition, len(ids)),
+        **arguments,
         **await outgoing.batch_arguments(messages, ids),
     )
     if not reply.is_ok:
         raise _refusal(reply, request)
     then_id = ids.pop() if request.then else None
-    duplicates = [message_id for message_id, stored in zip(ids, reply.stored, strict=True) if not stored]
-    queues.rates.published(topic, len(messages) - len(duplicates))
-    return BatchPublished(reply.name, ids, duplicates, reply.total, then_id)
+    duplicates = [message_id for message_id, stored in zip(ids, reply.stored, strict=True) if stored == _TAKEN]
+    repeated = reply.stored.count(_REPEATED)
+    is_repeat = 0 < repeated == len(ids)
+    queues.rates.published(topic, reply.stored.count(_STORED) + bool(then_id and not is_repeat))
+    return BatchPublished(reply.name, ids, duplicates, reply.total, then_id, repeated if request.id else UNSET)
 
 
 def _following(request: BatchRequest, name: str) -> list[OutgoingMessage]:
@@ -144,5 +204,5 @@ def _refusal(reply: Reply, request: BatchRequest) -> SimpulError:
     if reply.code == "field_invalid":
         return FieldInvalid(field=reply.field, reason=_WHY_INVALID[reply.field])
     if reply.code in ("batch_unknown", "batch_closed"):
-        return BY_CODE[reply.code](topic=request.topic, batch=request.batch)
+        return BY_CODE[reply.code](topic=request.topic, batch=request.batch or request.id)
     return refusal(reply, request.topic, request_id=request.request_id)

@@ -1,18 +1,21 @@
 """The journal of a durable job, as the API shows it and as scripts store it (lua/queue/lib/journal.lua)."""
 
+from collections.abc import Sequence
 from typing import Annotated, Literal, cast
 
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
 
-from simpul_server.api.names import Name, encode_name
+from simpul_server.api.names import Name, encode_name, encode_names
 from simpul_server.api.payload import check_payload
 from simpul_server.error_registry import FieldInvalid, PayloadTooLarge
 from simpul_server.limits import JOURNAL_BYTES_MAX, JOURNAL_ERROR_BYTES_MAX, JOURNAL_ERRORS_MAX, SIGNALS_MAX, STEPS_MAX
 
 StepState = Literal["done", "sleeping", "slept", "waiting", "received", "timed_out"]
 _TimeMs = Annotated[int, Meta(ge=1, le=10**14)]
+SignalNames = Annotated[list[Name], Meta(min_length=1, max_length=SIGNALS_MAX)]
 _STEP, _SIGNAL, _ERROR = b"s", b"g", b"e"
+_BETWEEN_SIGNALS = b"\2"
 _IMPORTED_BYTES_MAX = JOURNAL_BYTES_MAX + 2 * STEPS_MAX
 """The state of a step may get longer after the step was admitted."""
 
@@ -21,7 +24,7 @@ class Step(msgspec.Struct, omit_defaults=True):
     """A stored result, a sleep, or a wait for a signal."""
 
     name: Name
-    """Name of the step, unique in its job. A wait has the name of its signal."""
+    """Name of the step, unique in its job. A wait without `signals` has the name of its signal."""
     state: StepState
     """`done` for a result; `sleeping`, then `slept`; `waiting`, then `received` or `timed_out`."""
     at_ms: _TimeMs
@@ -30,6 +33,10 @@ class Step(msgspec.Struct, omit_defaults=True):
     """When the sleep ends or the wait times out, in milliseconds since 1970."""
     result: msgspec.Raw | UnsetType = UNSET
     """Result of a `done` step, byte for byte."""
+    signals: SignalNames | UnsetType = UNSET
+    """For a wait for one of several signals: their names."""
+    signal: Name | UnsetType = UNSET
+    """The one of `signals` that the wait has received: the first that was sent to the job."""
 
 
 class Signal(msgspec.Struct):
@@ -95,14 +102,33 @@ def decode_journal(stored: bytes) -> Journal:
         name, _, rest = entry[1:].partition(b"\1")
         state, at_ms, until_ms, value = rest.split(b" ", 3)
         if entry.startswith(_STEP):
-            result = msgspec.Raw(value) if value else UNSET
-            step = Step(name.decode(), cast(StepState, state.decode()), int(at_ms), int(until_ms) or None, result)
+            step = Step(name.decode(), cast(StepState, state.decode()), int(at_ms), int(until_ms) or None)
+            if step.state == "done":
+                step.result = msgspec.Raw(value)
+            elif value:
+                step.signals = [awaited.decode() for awaited in value.split(_BETWEEN_SIGNALS)[1:-1]]
             journal.steps.append(step)
         elif entry.startswith(_SIGNAL):
             journal.signals.append(Signal(name.decode(), int(at_ms), msgspec.Raw(value)))
         else:  # the script may have cut the last character in two
             journal.errors.append(FailedAttempt(int(name), int(at_ms), value.decode(errors="ignore")))
+    for step in journal.steps:
+        if step.signals and step.state == "received" and (winner := _first_awaited(step, journal.signals)):
+            step.signal = winner.name
     return journal
+
+
+def encode_signal_names(field: str, names: list[str] | UnsetType) -> bytes:
+    """The value of a wait's entry. Raises FieldInvalid."""
+    if names is UNSET:
+        return b""
+    return _BETWEEN_SIGNALS.join([b"", *dict.fromkeys(encode_names(field, names)), b""])
+
+
+def _first_awaited(wait: Step, signals: Sequence[Signal]) -> Signal | None:
+    """The signal that a wait receives, unless it has timed out before."""
+    awaited = set(wait.signals or (wait.name,))
+    return next((signal for signal in signals if signal.name in awaited), None)
 
 
 def encode_journal(field: str, journal: ImportedJournal) -> bytes:
@@ -110,9 +136,9 @@ def encode_journal(field: str, journal: ImportedJournal) -> bytes:
     for part, names in (("steps", [s.name for s in journal.steps]), ("signals", [s.name for s in journal.signals])):
         if len(set(names)) < len(names):
             raise FieldInvalid(field=f"{field}.{part}", reason="has a name twice")
-    signal_names, entries = {signal.name for signal in journal.signals}, []
+    entries = []
     for position, step in enumerate(journal.steps):
-        entries.append(_encode_step(f"{field}.steps[{position}]", step, has_signal=step.name in signal_names))
+        entries.append(_encode_step(f"{field}.steps[{position}]", step, journal.signals))
     for position, signal in enumerate(journal.signals):
         path = f"{field}.signals[{position}]"
         name, data = encode_name(f"{path}.name", signal.name), check_payload(f"{path}.data", signal.data)
@@ -125,16 +151,26 @@ def encode_journal(field: str, journal: ImportedJournal) -> bytes:
     return b"".join(entries)
 
 
-def _encode_step(path: str, step: Step, *, has_signal: bool) -> bytes:
+def _encode_step(path: str, step: Step, signals: Sequence[Signal]) -> bytes:
     if (step.state == "done") != isinstance(step.result, msgspec.Raw):
         raise FieldInvalid(field=f"{path}.result", reason="must be given exactly if the state is done")
     if step.state == "sleeping" and step.until_ms is None:
         raise FieldInvalid(field=f"{path}.until_ms", reason="is needed for a sleep")
-    if step.state in ("waiting", "received") and has_signal != (step.state == "received"):
+    if step.signals and step.state in ("done", "sleeping", "slept"):
+        raise FieldInvalid(field=f"{path}.signals", reason="is possible only for a wait")
+    winner = _first_awaited(step, signals) if step.state in ("waiting", "received") else None
+    if winner and step.state == "waiting" and step.until_ms and winner.at_ms >= step.until_ms:
+        winner = None  # the wait has timed out, and the job has not run since
+    if (winner is not None) != (step.state == "received"):
         raise FieldInvalid(field=f"{path}.state", reason="must be received exactly if the job has this signal")
-    result = check_payload(f"{path}.result", step.result) if isinstance(step.result, msgspec.Raw) else b""
+    if step.signal is not UNSET and not (winner and step.signal == winner.name):
+        raise FieldInvalid(field=f"{path}.signal", reason="must be the first of the job's signals that the wait names")
+    if isinstance(step.result, msgspec.Raw):
+        value = check_payload(f"{path}.result", step.result)
+    else:
+        value = encode_signal_names(f"{path}.signals", step.signals)
     name = encode_name(f"{path}.name", step.name)
-    return _entry(_STEP, name, step.state, step.at_ms, result, until_ms=step.until_ms or 0)
+    return _entry(_STEP, name, step.state, step.at_ms, value, until_ms=step.until_ms or 0)
 
 
 def _entry(section: bytes, name: bytes, state: str, at_ms: int, value: bytes, *, until_ms: int = 0) -> bytes:

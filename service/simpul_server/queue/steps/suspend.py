@@ -10,11 +10,11 @@ from simpul_server.api.names import Name, RequestId, encode_name
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
-from simpul_server.error_registry import FieldMissing, JournalFull
+from simpul_server.error_registry import FieldInvalid, FieldMissing, JournalFull
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
-from simpul_server.queue.steps.journal import Step, decode_journal
+from simpul_server.queue.steps.journal import SignalNames, Step, decode_journal, encode_signal_names
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 
@@ -29,7 +29,7 @@ class SuspendRequest(msgspec.Struct, forbid_unknown_fields=True):
 
     receipt: Receipt
     name: Name
-    """Name of the step, unique in its job. A wait ends with the signal of this name."""
+    """Name of the step, unique in its job. A wait without `signals` ends with the signal of this name."""
     kind: SuspensionKind
     """Whether the job sleeps, or waits for a signal."""
     duration_ms: DelayMs | None = None
@@ -38,6 +38,9 @@ class SuspendRequest(msgspec.Struct, forbid_unknown_fields=True):
     topic: Name = TOPIC_DEFAULT
     subscription: Name | None = None
     request_id: RequestId | None = None
+    signals: SignalNames | UnsetType = UNSET
+    """The wait ends with the first of these signals that is sent to the job, before or during the wait. The others
+    are stored, too, for later waits. The first request with this name decides the list."""
 
 
 class Suspension(msgspec.Struct):
@@ -71,12 +74,15 @@ async def suspend(queues: QueueContext, request: SuspendRequest) -> Suspension:
     """
     if request.kind == "sleep" and request.duration_ms is None:
         raise FieldMissing(field="duration_ms")
+    if request.kind == "sleep" and request.signals:
+        raise FieldInvalid(field="signals", reason="is possible only for a wait")
     reply = await queues.call_on_delivery(
         SUSPEND,
         request,
         name=encode_name("name", request.name),
         state="sleeping" if request.kind == "sleep" else "waiting",
         duration_ms=b"" if request.duration_ms is None else request.duration_ms,
+        signals=encode_signal_names("signals", request.signals),
     )
     stored = decode_journal(reply.entry + reply.signal)
     return Suspension(bool(reply.is_suspended), stored.steps[0], stored.signals[0].data if stored.signals else UNSET)

@@ -20,7 +20,7 @@ def test_members_that_expire_count_as_failed_and_the_batch_is_forgotten_later(ru
     batch(run, "a", "b", "then", closes=True, ttl_ms=60_000)
     run.pass_time(60_002)
     run.process_due()
-    assert run.call("queue.find_batch", "topic", name="b") == ("ok", [2, 0, 2, b"then"])
+    assert run.call("queue.find_batch", "topic", name="b").fields[:4] == [2, 0, 2, b"then"]
     assert run.ack(run.receipt()) == ["ok"]
     run.pass_time(BATCH_KNOWN_MS)
     run.process_due()

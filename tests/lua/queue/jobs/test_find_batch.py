@@ -8,4 +8,4 @@ def test_members_that_are_dropped_for_others_of_their_batch_have_failed(run: Run
     run.configure(max_length=2, overflow="drop_oldest")
     batch(run, "a", "b")
     batch(run, "c", is_new="")
-    assert run.call("queue.find_batch", "topic", name="b") == ("ok", [3, 2, 1, b""])
+    assert run.call("queue.find_batch", "topic", name="b").fields[:4] == [3, 2, 1, b""]

@@ -1,8 +1,12 @@
 """queue.step stores a result only under a valid receipt."""
 
-from simpul_server.queue.steps.journal import decode_journal
+import pytest
+
+from simpul_server.queue.steps.journal import Journal, decode_journal
+from tests.harness.support import RedisServer
 from tests.lua.queue.steps.test_steps import deliver
-from tests.lua.runner import Runner
+from tests.lua.runner import Runner, delivery_named
+from tests.lua.test_read_budget import MeteredRunner
 
 
 def test_timed_out_delivery_stores_no_step(run: Runner) -> None:
@@ -27,3 +31,45 @@ def test_journal_of_layout_5_is_read_by_scripts_and_nodes(run: Runner) -> None:
         "no stock",
         b"7",
     )
+
+
+def journal_of(run: Runner) -> Journal:
+    return decode_journal(run.call("queue.find", "topic", id="j").fields[-1])
+
+
+@pytest.mark.parametrize("result_bytes", [1, 1_000])
+def test_step_reads_and_writes_its_own_size_however_long_the_journal_is(
+    any_server: RedisServer, result_bytes: int
+) -> None:
+    run = MeteredRunner(any_server)
+    run.publish("j")
+    delivery, names = dict(delivery_named(run.receipt())), [f"step {number}" for number in range(200)]
+    costs = []
+    for name in names:
+        run.call("queue.step", "topic", name=name, result="1" * result_bytes, **delivery)
+        costs.append(run.bytes_read + run.bytes_written)
+    assert sum(costs[-50:]) < 2 * sum(costs[:50])
+    assert [step.name for step in journal_of(run).steps] == names
+
+
+def test_long_journal_of_layout_5_continues_in_pages_and_leaves_with_its_job(run: Runner) -> None:
+    steps = b"".join(b"\0s%d\1done 1790000000000 0 %d" % (number, number) for number in range(100))
+    stored = b"\0sgo\1waiting 1790000000000 0 \0e1\1failed 1790000000001 0 no stock" + steps
+    run.publish("j")
+    run.redis.hset(run.key("messages", "topic"), b"\x0bj", stored)
+    receipt, expected = run.receipt(), decode_journal(stored)
+    run.call("queue.step", "topic", name="new", result="1", **delivery_named(receipt))
+    for name in ("0", "57", "99"):
+        (entry,) = run.call("queue.step", "topic", name=name, result="-1", **delivery_named(receipt)).fields
+        assert entry.endswith(b" " + name.encode())
+    run.call("queue.signal", "topic", id="j", name="go", data="7")
+    run.hand_back(receipt, error="again")
+    journal = journal_of(run)
+    assert (journal.steps[0].state, journal.steps[1:-1], journal.steps[-1].name) == (
+        "received",
+        expected.steps[1:],
+        "new",
+    )
+    assert [failed.error for failed in journal.errors] == ["no stock", "again"]
+    run.call("queue.cancel", "topic", id="j")
+    assert "messages" not in run.kinds()

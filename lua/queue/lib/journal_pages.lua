@@ -1,0 +1,119 @@
+-- Writes the journal of a job, so that a write costs its own size and not that of the journal.
+--
+-- New entries are appended to the last page. When that is longer than `page_bytes`, its entries move to full pages, which are
+-- written again only when a sleep or a wait in them ends. The last page may have any length: a journal of layout 5, and one that
+-- was moved or imported, is all in it until the next write. queue/lib/record has the fields.
+--
+-- A small index has a hash of each step's name in the full pages, so that a new step is stored without reading them.
+-- Replies:
+--   JOURNAL_FULL unit:text limit: refused: the job would have more than this many steps, signals or bytes
+--- @use limits, queue/lib/journal, queue/lib/queue, queue/lib/record
+
+local page_bytes = 512
+
+-- The journal of a job, for the functions below. `full` counts what is in its full pages.
+local function open_journal(queue, id)
+  local last, packed = unpack(redis.call("HMGET", queue.messages, journal_field .. id, pages_field .. id))
+  local full = packed and cmsgpack.unpack(packed) or { pages = 0, steps = 0, signals = 0, bytes = 0 }
+  return { queue = queue, id = id, last = last or "", full = full }
+end
+
+-- The whole text, as it is stored.
+local function text_of(journal)
+  if not journal.text then
+    local text, pages = read_journal(journal.queue.messages, journal.id)
+    journal.text, journal.pages = text or "", pages
+  end
+  return journal.text
+end
+
+-- Returns the part of the index to which a step belongs, the field of that part, and the step's mark in it.
+local function index_of(journal, name)
+  local hash = redis.sha1hex(name)
+  local field = page_field(journal.id, -1 - tonumber(string.sub(hash, 1, 1), 16) % index_pages)
+  return redis.call("HGET", journal.queue.messages, field) or "", field, string.sub(hash, 2, 6) .. " "
+end
+
+local function find_step(journal, name)
+  local entry = find_entry(journal.last, step_section, name)
+  if entry or journal.full.pages == 0 then
+    return entry
+  end
+  local index, _, mark = index_of(journal, name)
+  return string.find(index, mark, 1, true) and find_entry(text_of(journal), step_section, name)
+end
+
+-- Adds a step or a signal, or returns a refusal if it does not fit. save_journal writes it.
+local function add_entry(journal, section, entry)
+  local unit, count_max = "steps", steps_max
+  if section == signal_section then
+    unit, count_max = "signals", signals_max
+  end
+  if journal.full[unit] + #entries_in(journal.last, section) >= count_max then
+    return { JOURNAL_FULL, unit, count_max }
+  end
+  if journal.full.bytes + #journal.last + #entry > journal_bytes_max then
+    return { JOURNAL_FULL, "bytes", journal_bytes_max }
+  end
+  journal.last = journal.last .. entry
+end
+
+-- A text in which a step has another state; nothing if the step is not in the text.
+local function with_step_state(text, name, state)
+  local _, to = string.find(text, step_section .. name .. "\1", 1, true)
+  return to and string.sub(text, 1, to) .. state .. string.sub(text, (string.find(text, " ", to, true)))
+end
+
+-- Ends a sleep or a wait that was added, or found in text_of. Call save_journal afterwards.
+local function set_step_state(journal, name, state)
+  local last = with_step_state(journal.last, name, state)
+  journal.last = last or journal.last
+  for number, page in ipairs(last and {} or journal.pages) do
+    page = with_step_state(page, name, state)
+    if page then
+      journal.pages[number] = page
+      redis.call("HSET", journal.queue.messages, page_field(journal.id, number), page)
+      return
+    end
+  end
+end
+
+-- Moves the entries of the last page to full pages. A large entry gets a page of its own.
+local function fill_pages(journal)
+  local messages, id, full, pages, errors = journal.queue.messages, journal.id, journal.full, {}, ""
+  for _, entry in ipairs(entries_in(journal.last, "\0")) do
+    local section = string.sub(entry, 1, 2)
+    if section == error_section then
+      errors = errors .. entry
+    elseif pages[1] and #pages[#pages] + #entry <= page_bytes then
+      pages[#pages] = pages[#pages] .. entry
+    else
+      pages[#pages + 1] = entry
+    end
+    if section == step_section then
+      local index, field, mark = index_of(journal, (parse_entry(entry)))
+      redis.call("HSET", messages, field, index .. mark)
+      full.steps = full.steps + 1
+    elseif section == signal_section then
+      full.signals = full.signals + 1
+    end
+  end
+  for _, page in ipairs(pages) do
+    full.pages, full.bytes = full.pages + 1, full.bytes + #page
+    redis.call("HSET", messages, page_field(id, full.pages), page)
+  end
+  -- Only a journal without full pages has errors in its last page, so this replaces none.
+  if errors ~= "" then
+    redis.call("HSET", messages, page_field(id, errors_page), errors)
+  end
+  redis.call("HSET", messages, pages_field .. id, cmsgpack.pack(full))
+  journal.last = ""
+end
+
+local function save_journal(journal)
+  mark_jobs(journal.queue)
+  if #journal.last > page_bytes then -- rare
+    fill_pages(journal)
+  end
+  redis.call("HSET", journal.queue.messages, journal_field .. journal.id, journal.last)
+end
