@@ -31,7 +31,7 @@ _OPENS_TAG = ord("{")
 class Partition:
     """One part of the keyspace: the keys that all its names share, and the prefixes of the keys for single names."""
 
-    def __init__(self, cluster: str, number: int) -> None:
+    def __init__(self, cluster: str, number: int) -> None:  # noqa: PLR0915 - one statement for each key
         prefix = f"simpul:{cluster}:{{p{number:02d}}}:".encode()
         self.number = number
         self.partition = self
@@ -77,11 +77,13 @@ class Partition:
         self.dead = prefix + b"dead:"
         self.flow = prefix + b"flow:"
         self.shared = prefix + b"shared:"
+        self.admitted = prefix + b"admitted:"
         self.cache = prefix + b"cache:"
         self.names = prefix + b"names"
         self.evictable = prefix + b"evictable"
         self.evictable_tags = prefix + b"evictable_tags"
         self.tag = prefix + b"tag:"
+        self.rate_window = prefix + b"rate_window:"
 
 
 class Place(msgspec.Struct, frozen=True):

@@ -49,6 +49,13 @@ _TRAVEL = """
 -- grant, those who wait are told of times, too, and a cache entry may have times before its value. The scores of
 -- waiters are places in a line, those of tags are versions, and names have none.
 local ms = tonumber(ARGV[1])
+local function earlier_log(packed)
+  local log = cmsgpack.unpack(packed)
+  for at = 1, #log, 2 do
+    log[at] = log[at] - ms
+  end
+  return cmsgpack.pack(log)
+end
 for _, key in ipairs(redis.call("KEYS", "*")) do
   local kind = redis.call("TYPE", key).ok
   local has_places = string.find(key, "}:waiters:") or string.find(key, "}:urgent:") or string.find(key, "}:line:")
@@ -69,14 +76,13 @@ for _, key in ipairs(redis.call("KEYS", "*")) do
   end
   for _, field in ipairs(string.find(key, "}:flow:") and redis.call("HKEYS", key) or {}) do
     if field == "rate_log" or string.byte(field) == 1 then
-      local log = cmsgpack.unpack(redis.call("HGET", key, field))
-      for at = 1, #log, 2 do
-        log[at] = log[at] - ms
-      end
-      redis.call("HSET", key, field, cmsgpack.pack(log))
+      redis.call("HSET", key, field, earlier_log(redis.call("HGET", key, field)))
     elseif string.byte(field) == 2 then
       redis.call("HSET", key, field, redis.call("HGET", key, field) - ms)
     end
+  end
+  if string.find(key, "}:rate_window:") then
+    redis.call("SET", key, earlier_log(redis.call("GET", key)), "KEEPTTL")
   end
   if string.find(key, "}:messages:") then
     -- The end of a life and that of a claim are written in the messages, too.

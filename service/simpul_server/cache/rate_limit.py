@@ -1,0 +1,82 @@
+"""Limit how often something may happen."""
+
+from typing import Annotated
+
+import msgspec
+from msgspec import Meta
+
+from simpul_server.api.memory_classes import BEGUN, NEW_WORK
+from simpul_server.api.names import Name, RequestId, encode_name, identity_of
+from simpul_server.api.operation import Example, operation
+from simpul_server.api.response_guarantees import ADMITTED
+from simpul_server.api.scope import Need
+from simpul_server.cache.context import CacheContext
+from simpul_server.error_registry import FieldInvalid, RequestIdReused, StoreNearlyFull
+from simpul_server.keys import Place
+from simpul_server.limits import LEASE_MS_SHORT, PER_MS_MAX, RATE_MAX
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+
+RATE_LIMIT = Script("cache.rate_limit", rank=Rank.BEGINNING)
+_ADMISSION_BYTES = 400
+"""About how much memory an admission needs at most, with a new log and the outcome of a request id."""
+
+
+class RateLimitRequest(msgspec.Struct, forbid_unknown_fields=True):
+    """What to count, and how much of it is allowed."""
+
+    key: Name
+    """What is limited, such as a customer. It has one count for each `per_ms`, apart from the value of this key."""
+    limit: Annotated[int, Meta(ge=1, le=RATE_MAX)]
+    """How much is allowed in any window. Another limit applies at once, to the same count."""
+    per_ms: Annotated[int, Meta(ge=1, le=PER_MS_MAX)]
+    """Length of the window in milliseconds."""
+    cost: Annotated[int, Meta(ge=0, le=RATE_MAX)] = 1
+    """How much this request counts, at most `limit`. With 0, it only reads `remaining`."""
+    request_id: RequestId | None = None
+
+
+class RateVerdict(msgspec.Struct):
+    """Whether the request is within the limit."""
+
+    allowed: bool
+    """Whether the cost was counted. If not, nothing was."""
+    remaining: int
+    """How much the window allows after this request."""
+    retry_after_ms: int
+    """Milliseconds until this cost is allowed, unless others use the room first; 0 if it was allowed."""
+
+
+@operation(
+    ADMITTED,
+    name="rateLimit",
+    memory=NEW_WORK.unless("for a count that exists, or with `per_ms` of up to a minute", BEGUN),
+    needs=(Need("cache:write", "key"),),
+    errors=(StoreNearlyFull,),
+    examples=(Example({"key": "api:ada", "limit": 100, "per_ms": 60_000}, RateVerdict(True, 99, 0)),),
+)
+async def rate_limit(caches: CacheContext, request: RateLimitRequest) -> RateVerdict:
+    """Count a request against a limit for a sliding window, or say when there is room for it."""
+    if request.cost > request.limit:
+        raise FieldInvalid(field="cost", reason=f"is above the limit of {request.limit}, so it would never be allowed")
+    name = encode_name("key", request.key)
+    place = Place(caches.keys.partition_of(name), b"%d:%b" % (request.per_ms, name))
+    memory = caches.scripts.memory_limit(place.partition)
+    # A short window frees its memory soon, as a short lease does.
+    memory_refusal = memory.refusal if request.per_ms > LEASE_MS_SHORT else None
+    reply = await caches.scripts.call(
+        RATE_LIMIT,
+        place,
+        identity_of(RATE_LIMIT.name, request, request.request_id),
+        limit=request.limit,
+        per_ms=request.per_ms,
+        cost=request.cost,
+        is_short_of_memory=1 if memory_refusal else b"",
+    )
+    if reply.code == "request_id_reused":
+        raise RequestIdReused(request_id=request.request_id)
+    if memory_refusal and not reply.is_ok:
+        raise memory_refusal
+    if reply.is_allowed and memory.points_above is not None:
+        memory.count(_ADMISSION_BYTES)
+    return RateVerdict(bool(reply.is_allowed), reply.remaining, reply.retry_after_ms)

@@ -1,0 +1,54 @@
+"""cache.rate_limit: no window admits more than the limit, with little memory."""
+
+from random import Random
+
+from tests.lua.runner import Reply, Runner, out_of_memory
+
+HOUR_MS = 3_600_000
+
+
+def ask(run: Runner, limit: int = 3, cost: int = 1, **more: object) -> Reply:
+    return run.call("cache.rate_limit", "a", limit=limit, per_ms=HOUR_MS, cost=cost, **more)
+
+
+def test_refusal_counts_nothing_and_says_when_the_cost_fits(run: Runner) -> None:
+    assert ask(run).fields == [1, 2, 0]
+    run.pass_time(HOUR_MS // 2)
+    assert ask(run).fields == [1, 1, 0]
+    before = run.snapshot()
+    (*two, two_after_ms), (*three, three_after_ms) = ask(run, cost=2).fields, ask(run, cost=3).fields
+    assert (two, three, ask(run, cost=0).fields, run.snapshot()) == ([0, 1], [0, 1], [1, 1, 0], before)
+    assert 0 < two_after_ms <= HOUR_MS // 2 + 1 < three_after_ms <= HOUR_MS + 1
+    run.pass_time(two_after_ms)
+    assert ask(run, cost=2).fields == [1, 0, 0]
+
+
+def test_changed_limit_applies_to_the_same_count(run: Runner) -> None:
+    ask(run, cost=3)
+    assert ask(run, limit=4).fields == [1, 0, 0]
+    assert ask(run, limit=2).fields[:2] == [0, 0]
+    assert ask(run, limit=2, cost=0).fields == [1, 0, 0]
+
+
+def test_no_window_admits_more_than_the_limit_and_the_log_stays_short(run: Runner) -> None:
+    random, now_ms, limit = Random(1), 0, 1_000_000_000
+    admitted: list[tuple[int, int]] = []
+    for _ in range(300):
+        cost, passed_ms = random.randrange(limit // 30), random.randrange(HOUR_MS // 50)
+        if ask(run, limit, cost).fields[0]:
+            admitted.append((now_ms, cost))
+            # The real clock adds to the time that the test passes, by less than the deadline of a hang.
+            assert sum(cost for at_ms, cost in admitted if at_ms >= now_ms - HOUR_MS + 60_000) <= limit
+            assert run.redis.strlen(run.key("rate_window", "a")) < 800
+        run.pass_time(passed_ms)
+        now_ms += passed_ms
+    assert 2 * limit < sum(cost for _, cost in admitted)
+    assert len(admitted) < 300
+    run.pass_time(HOUR_MS + 2_000)
+    assert run.kinds() == set()
+
+
+def test_short_memory_refuses_only_a_new_count(run: Runner) -> None:
+    assert ask(run, is_short_of_memory=1).code == "store_nearly_full"
+    with out_of_memory(run):
+        assert [ask(run).fields, ask(run, is_short_of_memory=1).fields] == [[1, 2, 0], [1, 1, 0]]
