@@ -7125,6 +7125,124 @@ paths:
           type: string
           pattern: ^\*$
       tags: *id004
+  /cache/rate-limit:
+    post:
+      operationId: rateLimit
+      summary: Count a request against a limit for a sliding window, or say when there is room for it.
+      description: 'With this request, the costs that were allowed for the key in the last `per_ms`, by the clock of Redis
+        and through all nodes, are at most `limit`. This holds while Redis keeps its data.
+
+
+        Needs the scope `cache:write` for `key`.'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              $ref: '#/components/schemas/RateLimitRequest'
+            examples:
+              '1':
+                value:
+                  key: api:ada
+                  limit: 100
+                  per_ms: 60000
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/RateVerdict'
+              examples:
+                '1':
+                  value:
+                    allowed: true
+                    remaining: 99
+                    retry_after_ms: 0
+        '400':
+          description: 'Refused: `request_malformed`, `body_not_json`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '413':
+          description: 'Refused: `body_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '415':
+          description: 'Refused: `encoding_unsupported`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '422':
+          description: 'Refused: `field_invalid`, `field_missing`, `field_unknown`, `request_id_reused`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '500':
+          description: 'Refused: `internal_error`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `store_nearly_full`, `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`,
+            `store_busy`, `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`,
+            `store_unsettled`, `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`,
+            `script_absent`, `fence_missing`, `fence_stale`, `generation_delayed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '504':
+          description: 'Refused: `outcome_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      parameters:
+      - *id001
+      tags: *id004
   /cache/touch:
     post:
       operationId: touchValue
@@ -11599,6 +11717,22 @@ components:
           maxLength: 512
           minLength: 1
           description: Makes it safe to repeat the request. A repeat with the same id gets the result of the first request.
+        id:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type:
+          - string
+          - 'null'
+          maxLength: 512
+          minLength: 1
+          description: 'An id that you choose for the batch, instead of `batch`. Give it in each request. The requests can
+            then be repeated, with the same messages in the same order, until an hour after the last member has ended: they
+            return the same batch, or complete it if it is still open.'
+        offset:
+          type: integer
+          minimum: 0
+          maximum: 100000000
+          format: int64
+          description: 'With `id`: how many `messages` the requests before this one had together. Without it: 0.'
       additionalProperties: false
     OutgoingMessage:
       type: object
@@ -12277,7 +12411,7 @@ components:
           type: string
           maxLength: 512
           minLength: 1
-          description: Name of the step, unique in its job. A wait has the name of its signal.
+          description: Name of the step, unique in its job. A wait without `signals` has the name of its signal.
         state:
           type: string
           enum:
@@ -12302,6 +12436,22 @@ components:
           description: When the sleep ends or the wait times out, in milliseconds since 1970.
         result:
           description: Result of a `done` step, byte for byte. At most 1048576 bytes.
+        signals:
+          type: array
+          items:
+            pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+            type: string
+            maxLength: 512
+            minLength: 1
+          maxItems: 100
+          minItems: 1
+          description: 'For a wait for one of several signals: their names.'
+        signal:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'The one of `signals` that the wait has received: the first that was sent to the job.'
       required:
       - name
       - state
@@ -13169,7 +13319,7 @@ components:
           type: string
           maxLength: 512
           minLength: 1
-          description: Name of the step, unique in its job. A wait ends with the signal of this name.
+          description: Name of the step, unique in its job. A wait without `signals` ends with the signal of this name.
         kind:
           $ref: '#/components/schemas/SuspensionKind'
           description: Whether the job sleeps, or waits for a signal.
@@ -13198,6 +13348,17 @@ components:
           maxLength: 512
           minLength: 1
           description: Makes it safe to repeat the request. A repeat with the same id gets the result of the first request.
+        signals:
+          type: array
+          items:
+            pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+            type: string
+            maxLength: 512
+            minLength: 1
+          maxItems: 100
+          minItems: 1
+          description: The wait ends with the first of these signals that is sent to the job, before or during the wait. The
+            others are stored, too, for later waits. The first request with this name decides the list.
       required:
       - receipt
       - name
@@ -13600,6 +13761,46 @@ components:
             a lifetime.'
       required:
       - key
+      additionalProperties: false
+    RateLimitRequest:
+      type: object
+      description: What to count, and how much of it is allowed.
+      properties:
+        key:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: What is limited, such as a customer. It has one count for each `per_ms`, apart from the value of this
+            key.
+        limit:
+          type: integer
+          minimum: 1
+          maximum: 1000000000
+          format: int64
+          description: How much is allowed in any window. Another limit applies at once, to the same count.
+        per_ms:
+          type: integer
+          minimum: 1
+          maximum: 2678400000
+          format: int64
+          description: Length of the window in milliseconds.
+        cost:
+          type: integer
+          minimum: 0
+          maximum: 1000000000
+          format: int64
+          description: 'How much this request counts, at most `limit`. With 0, it only reads `remaining`. Default: `1`.'
+        request_id:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Makes it safe to repeat the request. A repeat with the same id gets the result of the first request.
+      required:
+      - key
+      - limit
+      - per_ms
       additionalProperties: false
     TouchRequest:
       type: object
@@ -14770,6 +14971,14 @@ components:
           - string
           - 'null'
           description: Id of the message that follows; null while the batch is open.
+        repeated:
+          type: integer
+          format: int64
+          description: 'With `id`: how many of the first `messages` were skipped, because an earlier request had these positions.'
+        differs:
+          type: boolean
+          description: True if earlier requests with this `id` had other messages, or another number of them. Those stay,
+            so `ids` may name messages that do not exist. Given only then.
       required:
       - batch
       - ids
@@ -15090,7 +15299,7 @@ components:
           type: string
           maxLength: 512
           minLength: 1
-          description: Name of the step, unique in its job. A wait has the name of its signal.
+          description: Name of the step, unique in its job. A wait without `signals` has the name of its signal.
         state:
           type: string
           enum:
@@ -15117,6 +15326,22 @@ components:
           description: When the sleep ends or the wait times out, in milliseconds since 1970.
         result:
           description: Result of a `done` step, byte for byte.
+        signals:
+          type: array
+          items:
+            pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+            type: string
+            maxLength: 512
+            minLength: 1
+          maxItems: 100
+          minItems: 1
+          description: 'For a wait for one of several signals: their names.'
+        signal:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'The one of `signals` that the wait has received: the first that was sent to the job.'
       required:
       - name
       - state
@@ -16060,6 +16285,25 @@ components:
       required:
       - ok
       - version
+    RateVerdict:
+      type: object
+      description: Whether the request is within the limit.
+      properties:
+        allowed:
+          type: boolean
+          description: Whether the cost was counted. If not, nothing was.
+        remaining:
+          type: integer
+          format: int64
+          description: How much the window allows after this request.
+        retry_after_ms:
+          type: integer
+          format: int64
+          description: Milliseconds until this cost is allowed, unless others use the room first; 0 if it was allowed.
+      required:
+      - allowed
+      - remaining
+      - retry_after_ms
     Touched:
       type: object
       description: The value stays.
@@ -16094,7 +16338,7 @@ components:
       properties:
         key:
           type: string
-          description: Removes the value of this key.
+          description: ''
         value:
           description: The latest value, byte for byte as it was stored; null if there is none.
         version:

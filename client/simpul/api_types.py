@@ -303,6 +303,8 @@ class BatchRequest(Request):
     then: OutgoingMessage | None = None
     open_ms: int | None = None
     request_id: str | None = None
+    id: str | None = None
+    offset: int | None = None
 
 
 class BatchPublished(Struct, kw_only=True):
@@ -311,6 +313,8 @@ class BatchPublished(Struct, kw_only=True):
     duplicates: list[str]
     total: int
     then_id: str | None
+    repeated: int | None = None
+    differs: bool | None = None
 
 
 class BuryRequest(Request):
@@ -403,6 +407,8 @@ class Step(Struct, kw_only=True):
     at_ms: int
     until_ms: int | None = None
     result: Raw | UnsetType = UNSET
+    signals: list[str] | None = None
+    signal: str | None = None
 
 
 class Signal(Struct, kw_only=True):
@@ -562,6 +568,8 @@ class ImportedStep(Struct, kw_only=True, omit_defaults=True):
     at_ms: int
     until_ms: int | None = None
     result: Raw | UnsetType = UNSET
+    signals: list[str] | None = None
+    signal: str | None = None
 
 
 class ImportedSignal(Struct, kw_only=True, omit_defaults=True):
@@ -924,6 +932,7 @@ class SuspendRequest(Request):
     topic: str | None = None
     subscription: str | None = None
     request_id: str | None = None
+    signals: list[str] | None = None
 
 
 class Suspension(Struct, kw_only=True):
@@ -1104,6 +1113,21 @@ class PutDone(Struct, kw_only=True):
     ok: bool | None = None
     version: int
     skipped: bool | None = None
+
+
+class RateLimitRequest(Request):
+    path = "/cache/rate-limit"
+    key: str
+    limit: int
+    per_ms: int
+    cost: int | None = None
+    request_id: str | None = None
+
+
+class RateVerdict(Struct, kw_only=True):
+    allowed: bool
+    remaining: int
+    retry_after_ms: int
 
 
 class TouchRequest(Request):

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Sequence
+from contextvars import ContextVar
 from hashlib import blake2b
 from typing import Annotated
 
@@ -69,6 +70,8 @@ class RequestIdentity:
 
 NOT_REPEATED = RequestIdentity()
 """For requests without a request id."""
+REQUEST_ID_TTL_MS = ContextVar("request_id_ttl_ms", default=0)
+"""How long the outcomes of the present request are kept, if its client has stated that; 0: the usual time."""
 
 
 _GENERATED_ID_PREFIX = b"\x01"
@@ -97,6 +100,5 @@ def identity_of(operation: str, request: msgspec.Struct, request_id: str | None)
     if request_id is None:
         return NOT_REPEATED
     contents = operation.encode() + b"\n" + msgspec.json.encode(request)
-    return RequestIdentity(
-        encode_name("request_id", request_id), blake2b(contents, digest_size=12).hexdigest().encode()
-    )
+    fingerprint = blake2b(contents, digest_size=12).hexdigest().encode()
+    return RequestIdentity(encode_name("request_id", request_id), fingerprint, REQUEST_ID_TTL_MS.get())

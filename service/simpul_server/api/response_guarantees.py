@@ -56,6 +56,12 @@ READ = Guarantee(
     "`SIMPUL_NEAR_STALE_MS` (1 s) before the read began.",
     "the conditions in [Near cache](../internals.md#the-near-cache) are met",
 )
+ADMITTED = Guarantee(
+    "allowed",
+    "With this request, the costs that were allowed for the key in the last `per_ms`, by the clock of Redis and "
+    "through all nodes, are at most `limit`.",
+    REDIS_KEEPS_DATA,
+)
 CHANGED = Guarantee("changed", "The change is applied. The response says what was changed.", REDIS_KEEPS_DATA)
 GROUP = Guarantee(
     "a group is done",
@@ -82,8 +88,21 @@ REFUSED = Guarantee(
 UNKNOWN = Guarantee(
     "refused with `retry` = `same-id`, or no response",
     "The request may or may not have taken effect. Send it again with the same `request_id` to find out.",
-    "Redis keeps its data, for `SIMPUL_OUTCOME_KEEP_MS` (10 minutes)",
+    "Redis keeps its data, for `SIMPUL_OUTCOME_KEEP_MS` (10 minutes) or the shorter time in `Simpul-Request-Id-Ttl-Ms`",
 )
 
-SUCCESSES = (LEASE, RELEASED, PUBLISHED, DELIVERED, ACKNOWLEDGED, STORED, READ, CHANGED, GROUP, DECIDED, SHOWN)
+SUCCESSES = (
+    LEASE,
+    RELEASED,
+    PUBLISHED,
+    DELIVERED,
+    ACKNOWLEDGED,
+    STORED,
+    READ,
+    ADMITTED,
+    CHANGED,
+    GROUP,
+    DECIDED,
+    SHOWN,
+)
 ALL = (*SUCCESSES, REFUSED, UNKNOWN)

@@ -39,6 +39,10 @@ class Head(msgspec.Struct):
     takes_gzip: bool = False
     has_fields: bool = False
     """Whether a header stands for a field of the request."""
+    is_in_step: bool = False
+    """Whether the request comes from a step of a durable job."""
+    request_id_ttl_ms: bytes | None = None
+    """The header with the time for which the client needs its request id."""
     expects_continue: bool = False
     """Whether the client waits for a `100 Continue` before it sends the body."""
     scope: dict[str, Any] | None = None
@@ -57,6 +61,8 @@ class Head(msgspec.Struct):
             key_in(headers) if b"authorization" in names else None,
             b"accept-encoding" in names and takes_gzip(headers),
             not _FOR_FIELDS.isdisjoint(names),
+            names.get(b"simpul-in-step", b"").strip() == b"1",
+            names.get(b"simpul-request-id-ttl-ms"),
         )
 
     @property
@@ -83,6 +89,10 @@ class Exchange:
         self.head = head
         self.body = body
         self.keep_alive = head.keep_alive
+
+    @property
+    def is_in_step(self) -> bool:
+        return self.head.is_in_step
 
     def decode(self) -> Any:
         return self.head.endpoint.decode(self)  # type: ignore[union-attr]  # only an endpoint hands it to `invoke`

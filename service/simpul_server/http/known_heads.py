@@ -28,6 +28,8 @@ _CONSTANT_HEADERS = frozenset(
         b"content-length",
         b"content-type",
         b"host",
+        b"simpul-in-step",
+        b"simpul-request-id-ttl-ms",
         b"user-agent",
     )
 )

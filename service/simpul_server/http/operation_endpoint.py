@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 import msgspec
 
 from simpul_server.api.invoke import internal_error, invoke
+from simpul_server.api.names import REQUEST_ID_TTL_MS
 from simpul_server.api.operation import Operation, Services, Variant
 from simpul_server.api.remote_caller import CallerGone, RemoteCaller
 from simpul_server.error_registry import BodyNotJson, BodyTooLarge, FieldInvalid
@@ -31,10 +32,15 @@ from simpul_server.http.field_hints import FieldHints
 from simpul_server.http.loose_bodies import LooseFields, decoders_of_whole_numbers, in_utf8
 from simpul_server.http.problem import Headers, HttpResponse, headers_of, problem
 from simpul_server.http.text_count import TextCount
+from simpul_server.limits import INTEGER_MAX
+from simpul_server.settings.config import Config
 
 LONG_BYTES = 256 * 1024
 """A longer body may take too long to decode in one event-loop iteration. A longer response is encoded in one iteration
 and sent in the next."""
+_KEEP_THE_USUAL_TIME = ("simpul_server.lock", "simpul_server.atomic")
+"""Packages whose outcomes a client cannot shorten, because a late copy of a request must not grant or end a hold."""
+_REQUEST_ID_TTL_MS_MIN = 1_000
 
 
 class _OtherForm:
@@ -79,6 +85,8 @@ class OperationEndpoint(Endpoint):
         self._encode = msgspec.json.Encoder().encode
         self._variant = _OtherForm(declared.variant) if declared.variant else None
         self._texts, self._loose, self._hints, self._may_be_long = checks_of(declared.requests, declared.replies)
+        takes_ttl = self.operation.takes_request_id and declared.package not in _KEEP_THE_USUAL_TIME
+        self._request_id_ttl_ms_max: int = services[Config].outcome_keep_ms if takes_ttl else 0
 
     async def handle(self, exchange: Exchange, caller: RemoteCaller) -> HttpResponse:
         takes_gzip = exchange.head.takes_gzip  # a request that waits forgets its head
@@ -107,7 +115,19 @@ class OperationEndpoint(Endpoint):
             request = await self._read_loosely(head.headers, body)
         if head.has_fields:
             self._read_headers(head.headers, request)
+        # The task of a request may have inherited the value of the request before it.
+        if head.request_id_ttl_ms is not None or REQUEST_ID_TTL_MS.get():
+            REQUEST_ID_TTL_MS.set(self._request_id_ttl_ms(head.request_id_ttl_ms))
         return request
+
+    def _request_id_ttl_ms(self, header: bytes | None) -> int:
+        """How long the outcome is kept; 0 for the usual time. Raises FieldInvalid."""
+        if header is None or not self._request_id_ttl_ms_max:
+            return 0
+        digits = header.strip()
+        if not digits.isdigit() or len(digits) > len(str(INTEGER_MAX)):
+            raise FieldInvalid(field="Simpul-Request-Id-Ttl-Ms", reason="is not a whole number of milliseconds")
+        return min(max(int(digits), _REQUEST_ID_TTL_MS_MIN), self._request_id_ttl_ms_max)
 
     def _read_headers(self, headers: Headers, request: Any) -> None:
         """Adds the headers that stand for fields to the request. Raises FieldInvalid."""

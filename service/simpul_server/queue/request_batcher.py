@@ -37,7 +37,7 @@ class _Call:
         self.keys: list[bytes] = []
         self.fingerprints: list[bytes] = []
         self.keep_ms = 0
-        """How long the outcomes are kept; 0: the usual time."""
+        """How long the outcomes are kept: the longest time that one of the requests needs."""
         self.has_grown = True
 
     def fail(self, error: Exception) -> None:
@@ -63,6 +63,8 @@ class RequestBatcher:
 
         `item` has the repeated arguments of the script, and `common` the others. Raises store errors.
         """
+        if self._script.needs_memory and self._scripts.is_nearly_full(topic.partition):
+            return None  # each request has its own memory class
         open_calls = self._open
         batch_key = (topic, *common.values()) if common else topic
         if batch_key not in open_calls:
@@ -78,7 +80,7 @@ class RequestBatcher:
         call.items += item
         call.has_grown = True
         if identity.fingerprint:
-            call.keep_ms = identity.keep_ms
+            call.keep_ms = max(call.keep_ms, identity.keep_ms or self._scripts.outcome_keep_ms)
             call.keys.append(topic.partition.outcome + identity.key_suffix)
             call.fingerprints.append(b"%d:%b" % (len(call.responses), identity.fingerprint))
         if len(call.responses) == REQUESTS_MAX:

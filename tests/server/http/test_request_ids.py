@@ -4,9 +4,12 @@ from collections.abc import Callable
 from typing import Any
 
 import pytest
+import redis
 
 from simpul_server.catalog import OPERATIONS
-from tests.harness.support import NodeProcess
+from tests.harness.support import DEADLINE_S, NodeProcess
+from tests.server.http.loop_node import LoopNode
+from tests.server.http.wire import Wire, post
 
 Bodies = tuple[dict[str, Any], dict[str, Any]]
 _EXPORTED = {"id": "a", "state": "ready", "published_ms": 1, "data": 1}
@@ -40,6 +43,7 @@ ON_KEYS: dict[str, Bodies] = {
     "increment": ({"by": 1}, {"by": 2}),
     "invalidate": ({}, {"if_version": 1}),
     "put": ({"value": 1}, {"value": 2}),
+    "rate-limit": ({"limit": 9, "per_ms": 60_000}, {"limit": 9, "per_ms": 60_000, "cost": 2}),
     "touch": ({"ttl_ms": 60_000}, {"ttl_ms": 90_000}),
 }
 ON_LOCKS: dict[str, Bodies] = {
@@ -115,3 +119,26 @@ def test_who_stops_waiting_for_a_lock_learns_whether_it_was_granted(node: NodePr
         again = node.post("/lock/acquire", {**asked, "timeout": 0}).json
         assert [again.get("token"), again.get("tokens")] == [granted.get("token"), granted.get("tokens")]
         assert node.post("/lock/release", {**locks, "owner": "a"}).status == 200
+
+
+def test_header_shortens_the_life_of_an_outcome_except_for_locks(
+    loop_node: LoopNode, wire: Wire, name: Callable[[], str]
+) -> None:
+    """The requests are pipelined, so that one which has no header would show a time that it has inherited."""
+    put, acquire = ("/cache/put", {"key": name(), "value": 1}), ("/lock/acquire", {"resource": name(), "owner": "a"})
+    cases = [(*put, b"90000", 90), (*put, None, 600), (*put, b"9999999999", 600), (*acquire, b"90000", 600)]
+    ids = [name() for _ in cases]
+    for request_id, (path, body, ttl_ms, _) in zip(ids, cases, strict=True):
+        headers = [b"Simpul-Request-Id-Ttl-Ms: " + ttl_ms] if ttl_ms else []
+        wire.send(post(path, body | {"request_id": request_id}, *headers))
+    assert [wire.answer().status for _ in cases] == [200] * len(cases)
+    with redis.Redis.from_url(loop_node.env["REDIS_URL"]) as client:
+        for request_id, (*_, expected_s) in zip(ids, cases, strict=True):
+            (key,) = client.keys(f"*:outcome:{request_id}")
+            assert expected_s - DEADLINE_S < client.ttl(key) <= expected_s
+
+
+@pytest.mark.parametrize("ttl_ms", ["", "1.5", "-1", "90 s", "9" * 17])
+def test_header_that_is_no_number_is_refused(node: NodeProcess, key: str, ttl_ms: str) -> None:
+    refusal = node.post("/cache/put", {"key": key, "value": 1}, Simpul_Request_Id_Ttl_Ms=ttl_ms).json
+    assert (refusal["code"], refusal["field"]) == ("field_invalid", "Simpul-Request-Id-Ttl-Ms")

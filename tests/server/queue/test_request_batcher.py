@@ -8,6 +8,7 @@ from typing import Any
 import hiredis
 import pytest
 
+from simpul_server.api.names import REQUEST_ID_TTL_MS
 from simpul_server.error_registry import OutcomeUnknown
 from simpul_server.queue.request_batcher import PAYLOAD_BYTES_MAX, REQUESTS_MAX
 from simpul_server.store.lua_build.bundle import shipped
@@ -41,6 +42,20 @@ async def test_each_gets_its_own_answer_also_when_it_is_repeated(node: DirectNod
     assert await together(node, "ack", *acks) == [{"ack": True}] * count
     assert await together(node, "publish", *messages(count)) == published
     assert await node.ask("/queue/consume", topic="t") == {"message": None}
+
+
+@pytest.mark.parametrize(("ttls_ms", "expected_ms"), [((2_000, 9_000, 3_000), 9_000), ((2_000, 0, 3_000), 60_000)])
+async def test_shared_call_keeps_outcomes_for_the_longest_time_of_its_requests(
+    node: DirectNode, ttls_ms: tuple[int, ...], expected_ms: int
+) -> None:
+    async def publish(message: dict[str, Any], ttl_ms: int) -> None:
+        REQUEST_ID_TTL_MS.set(ttl_ms)
+        await node.ask("/queue/publish", topic="t", **message)
+
+    node.queues.topics.get("t").is_busy = True
+    await asyncio.gather(*map(publish, messages(3), ttls_ms))
+    assert node.scripts.calls == ["queue.publish_each"]
+    assert b"\r\n%d\r\n" % expected_ms in node.link.sent
 
 
 async def test_a_request_that_comes_alone_has_the_usual_call(node: DirectNode) -> None:
