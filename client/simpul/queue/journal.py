@@ -2,22 +2,32 @@
 
 from __future__ import annotations
 
+import hashlib
 import re
-from collections.abc import Awaitable, Callable, Coroutine, Iterator
+from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from functools import partial
-from typing import Any, Self, get_args, get_origin
+from typing import Any, NamedTuple, Self, get_args, get_origin
 
 import msgspec
 
 from simpul import api_types
-from simpul.api_types import DELAY_S_MAX, STEP_BYTES_MAX, STEPS_MAX, Step, StepRequest, StepsRequest, SuspendRequest
+from simpul.api_types import (
+    DELAY_S_MAX,
+    STEP_BYTES_MAX,
+    STEPS_MAX,
+    Step,
+    StepRequest,
+    StepsRequest,
+    SuspendRequest,
+)
 from simpul.common.clock import steady_s
 from simpul.common.payload import decode, encode
+from simpul.common.require_list import require_list
 from simpul.common.seconds import to_ms
 from simpul.common.value_changes import warn_of_change
 from simpul.error import SimpulError
-from simpul.errors import FieldInvalid, JournalFull
+from simpul.errors import FieldInvalid, FieldUnknown, JournalFull, ScriptAbsent
 from simpul.queue.failure import Reject
 from simpul.queue.flow import Flow, Shielded, Wait
 from simpul.queue.run import Activity, Run
@@ -25,8 +35,10 @@ from simpul.queue.tasks import TaskFunction
 from simpul.transport.call import Call, call
 from simpul.transport.request_id import new_request_id
 
+WAIT_FOR_ANY = "wait for one of several signals"
 _RETRY_PAUSE_S = 0.5
 _NAME_BYTES_MAX = 512
+_SIGNALS_MAX = 100
 _CONTROL = re.compile(r"[\x00-\x1f\x7f-\x9f]")
 _KIND_OF_STATE = {
     "done": "step",
@@ -34,6 +46,13 @@ _KIND_OF_STATE = {
     **dict.fromkeys(("waiting", "received", "timed_out"), "wait"),
 }
 _changed_results: set[tuple[str | None, str]] = set()
+
+
+class Signal(NamedTuple):
+    """The signal that has ended `RunningJob.wait_for_any`."""
+
+    name: str
+    data: Any
 
 
 class Journal:
@@ -79,15 +98,18 @@ class Journal:
         _warn_of_change(function, result, stored)
         return stored
 
-    def pause(self, pause: Activity, seconds: float | None) -> Flow[Any]:
-        """Returns the data of the signal, if any. Raises Suspended until the step is over, and TimeoutError."""
-        duration_ms = None if seconds is None and pause.kind == "wait" else _duration_ms(seconds)
+    def pause(self, pause: Activity, seconds: float | None, signals: list[str] | None = None) -> Flow[Signal | None]:
+        """Returns the signal that has ended a wait. Raises Suspended until the step is over, and TimeoutError."""
+        duration_ms = None if seconds is None and pause.kind != "sleep" else _duration_ms(seconds)
         step = yield from self._reserve(pause)
         if step is None or step.state in ("sleeping", "waiting"):
-            step = yield from self._run.pause(pause, self._suspend(pause, duration_ms))
+            step = yield from self._run.pause(pause, self._suspend(pause, duration_ms, signals))
         if step.state == "timed_out":
-            raise TimeoutError(f"The job received no signal {pause.name!r} before its timeout.")
-        return decode(self._signals[pause.name]) if step.state == "received" else None
+            names = " or ".join(map(repr, signals or [pause.name]))
+            raise TimeoutError(f"The job received no signal {names} before its timeout.")
+        if step.state != "received":
+            return None
+        return Signal(winner := step.signal or step.name, decode(self._signals[winner]))
 
     def _reserve(self, activity: Activity) -> Flow[Step | None]:
         """Reserves a name for this run, and returns its stored step."""
@@ -102,10 +124,13 @@ class Journal:
                 raise Reject(
                     f"step {name} did not run: a job can have {STEPS_MAX} steps. Continue the work in a new job"
                 )
-            if step is not None and (stored_kind := _KIND_OF_STATE[step.state]) != kind:
+            if step is not None and (stored_kind := _kind_of(step)) != kind:
                 raise ValueError(f"{name!r} is stored as a {stored_kind} of this job. Give the {kind} another name.")
         if self._used_names.setdefault(name, claim := object()) is not claim:
-            raise ValueError(f"The step {name!r} is used twice in this job. In a loop, add the item's id to the name.")
+            advice = (
+                "Give each wait its own name=." if kind == WAIT_FOR_ANY else "In a loop, add the item's id to the name."
+            )
+            raise ValueError(f"The step {name!r} is used twice in this job. {advice}")
         return step
 
     def _load(self) -> Flow[None]:
@@ -125,18 +150,27 @@ class Journal:
         step = self._steps[name] = msgspec.json.decode(body, type=Step)
         return step
 
-    def _suspend(self, pause: Activity, duration_ms: int | None) -> Flow[Step]:
-        name, kind = pause.name, pause.kind
+    def _suspend(self, pause: Activity, duration_ms: int | None, signals: list[str] | None) -> Flow[Step]:
         request = SuspendRequest(
-            name=name, kind=kind, duration_ms=duration_ms, request_id=new_request_id(), **self._delivery
+            name=pause.name,
+            kind="sleep" if pause.kind == "sleep" else "wait",
+            signals=signals,
+            duration_ms=duration_ms,
+            request_id=new_request_id(),
+            **self._delivery,
         )
-        body = yield from self._write(call(request).with_reused_id(), f"{kind} {name} cannot be stored")
+        try:
+            body = yield from self._write(call(request).with_reused_id(), f"{pause.kind} {pause.name} cannot be stored")
+        except (FieldUnknown, ScriptAbsent) as error:
+            if signals is not None:
+                error.add_note("A wait for one of several signals needs release 0.6.0 on all nodes. Upgrade them.")
+            raise
         response = msgspec.json.decode(body, type=api_types.Suspension)
         if response.suspended:
             raise self._run.suspend()
         if response.data is not msgspec.UNSET:
-            self._signals[name] = response.data
-        self._steps[name] = response.step
+            self._signals[response.step.signal or pause.name] = response.data
+        self._steps[pause.name] = response.step
         return response.step
 
     def _write(self, request: Call, problem: str) -> Flow[bytes]:
@@ -154,6 +188,31 @@ class Journal:
             else:
                 return body
             yield Wait(lambda: False, _RETRY_PAUSE_S)
+
+
+def _kind_of(step: Step) -> str:
+    return WAIT_FOR_ANY if step.signals else _KIND_OF_STATE[step.state]
+
+
+def signal_names(names: Iterable[str]) -> list[str]:
+    """The distinct names of `wait_for_any`, sorted."""
+    given = require_list("names", names)
+    for name in given:
+        if not isinstance(name, str):
+            raise TypeError(
+                f"names: {name!r} is not the name of a signal. Pass strings, as in ['approved', 'rejected']"
+            )
+        _require_name(name)
+    if not 0 < len(set(given)) <= _SIGNALS_MAX:
+        raise ValueError(f"names: a job can wait for 1 to {_SIGNALS_MAX} signals, not for {len(set(given))}")
+    return sorted(set(given))
+
+
+def name_of_wait(signals: list[str]) -> str:
+    """The default name of the step. All clients derive it in this way."""
+    listed = msgspec.json.encode(signals)
+    is_short = len(b"any:" + listed) <= _NAME_BYTES_MAX
+    return f"any:{listed.decode() if is_short else hashlib.sha256(listed).hexdigest()}"
 
 
 def _encoded(result: Any, problem: str) -> msgspec.Raw:

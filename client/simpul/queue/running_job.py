@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import inspect
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterable
 from contextvars import ContextVar
 from typing import Any, NamedTuple, ParamSpec, TypeVar, cast
 
@@ -13,7 +13,7 @@ from simpul.common.function_checks import finished
 from simpul.common.payload import encode
 from simpul.error import JobCancelled
 from simpul.queue.flow import Flow
-from simpul.queue.journal import Journal, result_of
+from simpul.queue.journal import WAIT_FOR_ANY, Journal, Signal, name_of_wait, result_of, signal_names
 from simpul.queue.message import Delivered, cancelled, task_name_of
 from simpul.queue.run import Activity, Run, RunEnded
 
@@ -111,7 +111,16 @@ class RunningJob:
 
         Raises TimeoutError after `timeout` seconds, and then on every later run, too.
         """
-        return self._run.driver.run(self._journal.pause(self._start(name, "wait"), timeout))
+        return cast(Signal, self._run.driver.run(self._journal.pause(self._start(name, "wait"), timeout))).data
+
+    def wait_for_any(self, names: Iterable[str], timeout: float | None = None, *, name: str | None = None) -> Signal:
+        """Like `wait_for`, for the first of several signals. Returns its `name` and `data`, in every later run too.
+
+        The other signals stay for later waits. To wait for the same signals twice, give each wait a `name`.
+        """
+        signals = signal_names(names)
+        wait = self._start(name_of_wait(signals) if name is None else name, WAIT_FOR_ANY)
+        return cast(Signal, self._run.driver.run(self._journal.pause(wait, timeout, signals)))
 
     async def astep(
         self,
@@ -136,12 +145,26 @@ class RunningJob:
 
     async def await_signal(self, name: str, timeout: float | None = None) -> Any:  # noqa: ASYNC109 - the node keeps it
         """`wait_for` for async code."""
-        return await self._run_async(self._journal.pause(self._start_async(name, "wait"), timeout))
+        return cast(Signal, await self._run_async(self._journal.pause(self._start_async(name, "wait"), timeout))).data
+
+    async def await_any_signal(
+        self,
+        names: Iterable[str],
+        timeout: float | None = None,  # noqa: ASYNC109 - the node keeps it
+        *,
+        name: str | None = None,
+    ) -> Signal:
+        """`wait_for_any` for async code."""
+        signals = signal_names(names)
+        wait = self._start_async(name_of_wait(signals) if name is None else name, WAIT_FOR_ANY)
+        return cast(Signal, await self._run_async(self._journal.pause(wait, timeout, signals)))
 
     def _start(self, name: str, kind: str) -> Activity:
         self.check()
         if self._run.driver.has_async_client:
-            raise TypeError("This is an async job: await job.astep(), job.asleep() or job.await_signal().")
+            raise TypeError(
+                "This is an async job: await job.astep(), job.asleep(), job.await_signal() or job.await_any_signal()."
+            )
         return self._run.start(name, kind, None)
 
     def _start_async(self, name: str, kind: str) -> Activity:

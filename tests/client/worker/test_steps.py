@@ -3,7 +3,7 @@
 import asyncio
 import io
 from collections.abc import Awaitable, Callable, Coroutine, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from typing import Any, Self, cast
 
@@ -78,6 +78,10 @@ def test_stored_steps_are_skipped_after_a_retry_a_wait_and_an_import(
         (lambda job: job.step("a", object), "result of step a cannot be stored"),
         (lambda job: job.step("a", lambda: "x" * STEP_BYTES_MAX), f"the limit is {STEP_BYTES_MAX}"),
         (lambda job: job.wait_for("a", 0), "TimeoutError: The job received no signal 'a'"),
+        (lambda job: job.wait_for_any({"b", "a"}, 0), "TimeoutError: The job received no signal 'a' or 'b'"),
+        (lambda job: job.wait_for_any(["a" * 500, "b" * 500], 0), "TimeoutError"),
+        (lambda job: job.wait_for_any("approved"), "TypeError: names"),
+        (lambda job: job.wait_for_any([]), "1 to 100 signals"),
     ],
 )
 def test_misused_step_fails_its_job_with_a_clear_error(
@@ -114,6 +118,33 @@ async def test_async_job_is_suspended_inside_a_task_group(
     job.signal("approved", "yes")
     sp.drain()
     assert (job.result(0), calls, job.status().attempts) == ([7, "yes"], [1], 1)
+
+
+@pytest.mark.parametrize("is_early", [False, True])
+@pytest.mark.parametrize("is_async", [False, True])
+def test_first_of_several_signals_wins_in_every_run(
+    sp: SimpulFixture, name: Callable[[], str], is_early: bool, is_async: bool
+) -> None:
+    winners = list[Any]()
+
+    @sp.task(name(), keep=60)
+    def review() -> Any:
+        job, names = current_job(), ["approved", "rejected"]
+        with suppress(TimeoutError):
+            job.wait_for_any(["never", "ever"], 0, name="impatient")
+        winners.append(asyncio.run(job.await_any_signal(names)) if is_async else job.wait_for_any(names, 60))
+        job.wait_for("continue")
+        return [job.wait_for("approved"), job.wait_for_any(names, name="again").name]
+
+    job = review.enqueue()
+    if not is_early:
+        sp.drain()
+        assert job.status().steps == {"impatient": "timed_out", 'any:["approved","rejected"]': "waiting"}
+    assert [job.signal("rejected", {"by": "ops"}), job.signal("approved", "late")] == [True, True]
+    sp.drain()
+    job.signal("continue")
+    sp.drain()
+    assert (winners, job.result(0)) == ([("rejected", {"by": "ops"})] * 2, ["late", "rejected"])
 
 
 def test_run_that_could_not_store_a_step_begins_no_other(sp: SimpulFixture, name: Callable[[], str]) -> None:
