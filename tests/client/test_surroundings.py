@@ -91,8 +91,7 @@ else:
 """
 
 AS_ON_WINDOWS = """
-import asyncio, os, select, signal, sys, time
-import aiohttp
+import asyncio, os, select, signal, ssl, sys, time
 
 for module, names in ((select, "poll epoll"), (os, "fork register_at_fork getuid"), (signal, "pthread_sigmask")):
     for name in names.split():

@@ -5,11 +5,11 @@ from __future__ import annotations
 import ssl
 from collections import defaultdict, deque
 from collections.abc import Mapping
-from http.client import HTTPException, RemoteDisconnected
+from http.client import HTTPException
 from weakref import finalize
 
 from simpul.blocking.silent_nodes import SilentNodes
-from simpul.blocking.wire import Connection, read
+from simpul.blocking.wire import Connection
 from simpul.transport.call import Call
 from simpul.transport.nodes import Headers
 from simpul.transport.response_errors import ConnectionFailed
@@ -49,20 +49,20 @@ class Connections:
         is_reused = connection is not None
         try:
             connection = connection or Connection(url, self._headers.of(url), self._tls, connect_timeout_s)
-        except (OSError, HTTPException) as error:
+        except (OSError, HTTPException, UnicodeError) as error:
             _close_all(idle)
             raise ConnectionFailed(error, was_reused=False, was_sent=False) from error
         try:
             connection.write(call, headers, response_timeout_s)
             if is_watched(call):
                 with self._silent_nodes.watch(url, connection.sock):
-                    response = read(connection.sock)
+                    response = connection.read()
             else:
-                response = read(connection.sock)
-        except (OSError, HTTPException) as error:
+                response = connection.read()
+        except OSError as error:
             connection.close()
             _close_all(idle)
-            was_reused = is_reused and isinstance(error, (RemoteDisconnected, ConnectionResetError, BrokenPipeError))
+            was_reused = is_reused and isinstance(error, ConnectionError)
             raise ConnectionFailed(error, was_reused=was_reused, was_sent=True) from error
         except BaseException:
             # The response to an aborted request must not be read as the response to the next one.

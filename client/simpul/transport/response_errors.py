@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import ssl
-from http.client import BadStatusLine
 from typing import Any
 
 import msgspec
@@ -52,10 +51,8 @@ def error_of(status: int, body: bytes, node: str) -> SimpulError:
     return error
 
 
-def why_failed(reason: object, node: str) -> str:
+def why_failed(cause: object, node: str) -> str:
     """Why a connection to `node` failed, in the words of the operating system."""
-    # The async client wraps the error of the operating system in its own.
-    cause = getattr(reason, "certificate_error", None) or getattr(reason, "os_error", None) or reason
     if isinstance(cause, TimeoutError):
         return TIMED_OUT
     if isinstance(cause, _CLOSED) and not isinstance(cause, ConnectionRefusedError):
@@ -63,8 +60,6 @@ def why_failed(reason: object, node: str) -> str:
         return f"it closed the connection{about_tls}"
     if isinstance(cause, ssl.SSLError):
         return _why_no_tls(cause)
-    if isinstance(cause, BadStatusLine) or hasattr(cause, "request_info"):  # aiohttp has an error of its own
-        return "the server there does not speak HTTP"
     if isinstance(cause, OSError) and cause.errno:
         # Errors of name resolution have separate numbers, below 0.
         return os.strerror(cause.errno) if cause.errno > 0 else str(cause.strerror)

@@ -18,6 +18,7 @@ from typing import Any
 import pytest
 import uvloop
 from simpul import AsyncSimpul, NoAnswer, SimpulError
+from simpul.common import clock
 from simpul.transport.call import Call, read
 
 from tests.client.transport.scripted_server import STORED, ProactorLoop, Request, ScriptedServer, response
@@ -119,6 +120,34 @@ async def test_call_in_flight_survives_close(serve: Serve) -> None:
     may_respond.set()
     assert await put == 7
     await until(lambda: server.closed)
+
+
+async def test_connection_that_was_idle_for_long_is_not_used(serve: Serve, monkeypatch) -> None:
+    server = serve()
+    async with client(server.url) as sp:
+        await sp.put("a", 1)
+        monkeypatch.setattr(clock, "moved_s", clock.moved_s + 15)
+        await sp.put("a", 1)
+    assert len(server.opened) == 2
+
+
+async def test_idle_connection_is_closed_without_another_call(serve: Serve, monkeypatch) -> None:
+    monkeypatch.setattr("simpul.aio.connections.IDLE_S", 0.01)
+    server = serve()
+    async with client(server.url) as sp:
+        await sp.put("a", 1)
+        await until(lambda: server.closed)
+
+
+async def test_bytes_on_an_idle_connection_are_not_taken_for_the_next_response(serve: Serve) -> None:
+    server = serve()
+    async with client(server.url) as sp:
+        await sp.put("a", 1)
+        (idle,) = next(iter(sp._loop_state().connections._pools.values()))._idle
+        server.requests[0].connection.sendall(response(b"{}", status="408 Request Timeout"))
+        await until(lambda: not idle.is_usable())
+        assert await sp.put("a", 1) == 7
+    assert len(server.opened) == 2
 
 
 # -- addresses

@@ -4,7 +4,7 @@ import asyncio
 from types import SimpleNamespace
 from typing import Any, cast
 
-import aiohttp.connector
+import aiohappyeyeballs
 from simpul import AsyncSimpul
 from simpul.common import clock, owner
 from simpul.lock import hold
@@ -23,10 +23,8 @@ def library(urls: list[str], local_cache: int = 0) -> AsyncSimpul:
     def steady_s(_: int = 0) -> float:
         return machine.clocks.steady_s
 
-    connector: Any = aiohttp.connector
     replace(clock, "time", SimpleNamespace(monotonic=steady_s, clock_gettime=steady_s))
-    replace(connector, "monotonic", steady_s)
-    replace(connector.aiohappyeyeballs, "start_connection", _start_connection)
+    replace(aiohappyeyeballs, "start_connection", _start_connection)
     for module in (retry_policy, hold, message, nodes):
         replace(module, "random", machine.rng)
     # The library derives these two values from the process, so they would differ between runs.
