@@ -17,6 +17,7 @@ from simpul.cli.main import cli
 from simpul.queue.failure import Reject, Retry, UnknownTask
 from simpul.queue.hooks import around_every_job
 from simpul.queue.jobs import BatchStatus, JobStatus
+from simpul.queue.journal import Signal
 from simpul.queue.publish_options import JobOptions, PublishOptions
 from simpul.queue.publishing import Published
 from simpul.queue.running_job import BatchEnd, RunningJob, current_job
@@ -52,6 +53,7 @@ _CLASSES: tuple[type[Any], ...] = (
     Batch,
     BatchStatus,
     BatchEnd,
+    Signal,
     Atomic,
     Cached,
     Entry,
