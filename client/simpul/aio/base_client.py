@@ -7,12 +7,17 @@ import ssl
 from collections.abc import AsyncGenerator, Coroutine, Mapping, Sequence
 from contextlib import suppress
 from contextvars import Context
+from functools import partial
 from types import TracebackType
 from typing import TYPE_CHECKING, Any
 from weakref import WeakSet, ref
 
+import msgspec
+
 from simpul.aio.connections import Connections
 from simpul.aio.publisher import Publisher
+from simpul.aio.shared_reads import SharedReads
+from simpul.cache.cache_calls import Read
 from simpul.cache.local_cache import LocalCache
 from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
@@ -47,17 +52,14 @@ class _LoopState:
         """By `fail_fast` and topic: a call that fails fast must not share a request with one that retries."""
         self.sending_settings = asyncio.Lock()
         self.tasks: set[asyncio.Task[None]] = set()
+        self.start = partial(_start, self.tasks)
+        self.reads = SharedReads(self.start)
         self.watching: asyncio.TimerHandle | None = None
         """Starts the next check of whether Redis was emptied. A task that slept until then would be reported as
         destroyed by a loop that is only closed."""
         # A loop signals its end only by closing the async generators that have started.
         self._closing = _close_at_end(self.connections)
         next(self._closing.asend(None).__await__(), None)
-
-    def start(self, work: Coroutine[Any, Any, None], name: str) -> None:
-        task = asyncio.create_task(work, name=name, context=Context())
-        self.tasks.add(task)
-        task.add_done_callback(self.tasks.discard)
 
     async def close(self) -> None:
         if self.watching is not None:
@@ -67,6 +69,13 @@ class _LoopState:
         if self.tasks:
             await asyncio.wait(self.tasks)
         await self._closing.aclose()
+
+
+def _start(tasks: set[asyncio.Task[None]], work: Coroutine[Any, Any, None], name: str) -> asyncio.Task[None]:
+    task = asyncio.create_task(work, name=name, context=Context())
+    tasks.add(task)
+    task.add_done_callback(tasks.discard)
+    return task
 
 
 async def _close_at_end(connections: Connections) -> AsyncGenerator[None, None]:
@@ -159,13 +168,23 @@ class AsyncBaseClient:
             async with self._loop_state().sending_settings:
                 await self._run(self._declared.send(source))
 
-    async def _run(self, steps: Steps[Result]) -> Result:
+    async def _read(self, key: str, *, strong: bool) -> Read:
+        """Read one value. Concurrent reads share a request."""
+        if not strong and self._local_cache.entries_max and (copy := self._local_cache.get(key)) is not None:
+            return copy
+        if type(key) is not str:  # it may be unhashable, or have no form in JSON
+            return await self._run(self._cache_reader.read(key, strong=strong))
+        return await self._loop_state().reads.read(self, key, strong=bool(strong))
+
+    async def _run(self, steps: Steps[Result], spent_s: float = 0.0) -> Result:
         """Send the requests of `steps`, and return its result. After an interruption they may send some more, to
-        release what was granted to them.
+        release what was granted to them. `spent_s` is subtracted from the timeout of the first request.
         """
         timeout_s = None
         try:
             call = next(steps)
+            if spent_s:
+                call = msgspec.structs.replace(call, spent_s=spent_s)
             while True:
                 try:
                     if timeout_s is None:

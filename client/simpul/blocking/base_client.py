@@ -15,6 +15,7 @@ from weakref import WeakSet, ref
 from simpul.blocking.connections import Connections
 from simpul.blocking.publisher import Publisher
 from simpul.blocking.threads import CallThreads, Timers
+from simpul.cache.cache_calls import Read
 from simpul.cache.local_cache import LocalCache
 from simpul.cache.reader import CacheReader
 from simpul.cache.writer import CacheWriter
@@ -172,6 +173,9 @@ class BaseClient:
         if (source.name, source.subscription) in self._declared.unsent:
             with self._state.sending_settings:
                 self._run(self._declared.send(source))
+
+    def _read(self, key: str, *, strong: bool) -> Read:
+        return self._run(self._cache_reader.read(key, strong=strong))
 
     def _run(self, steps: Steps[Result]) -> Result:
         """Send the requests of `steps`, and return its result. After an interruption they may send some more, to

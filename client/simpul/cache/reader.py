@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
+from functools import partial
 from typing import Any
 
 import msgspec
 
-from simpul.api_types import GET_MANY_MAX, GetManyRequest, GetRequest
+from simpul.api_types import GET_MANY_MAX, GetManyRequest, GetRequest, Request
 from simpul.cache import cache_calls
 from simpul.cache.cache_calls import Read
 from simpul.cache.local_cache import AGE_MS_MAX, LocalCache
@@ -16,7 +17,7 @@ from simpul.common.clock import steady_s
 from simpul.common.payload import decode
 from simpul.common.require_list import require_list
 from simpul.errors import FieldInvalid, FieldUnknown
-from simpul.transport.call import Reply, Steps, call
+from simpul.transport.call import Call, Reply, Steps, call
 
 
 class _ManyReads(msgspec.Struct):
@@ -49,7 +50,9 @@ class CacheReader:
         request = cache_calls.get_request(key, strong=strong, stale=stale, fill=fill, wait=wait)
         if uses_copies:
             began_at = steady_s()
-            reply = yield from self._send_for_copies(request, (key,), wait, is_optional=is_optional)
+            reply = yield from self._send_for_copies(
+                request, (key,), partial(call, waits_s=wait, is_optional=is_optional)
+            )
         else:
             reply = yield call(request, wait, is_optional=is_optional)
         read = _decode_read(reply.body)
@@ -64,27 +67,34 @@ class CacheReader:
         reads = {key: self._local.get(key) if uses_copies else None for key in require_list("keys", keys)}
         left, batch_size = [key for key, copy in reads.items() if copy is None], GET_MANY_MAX
         while left:
-            batch, began_at = left[:batch_size], steady_s()
-            request = GetManyRequest(keys=batch, consistency="strong" if strong else None)
+            batch = left[:batch_size]
             try:
-                if uses_copies:
-                    reply = yield from self._send_for_copies(request, batch)
-                else:
-                    reply = yield call(request)
+                reads.update(zip(batch, (yield from self.read_batch(batch, strong=strong)), strict=True))
             except FieldInvalid as error:
                 if error.fields.get("field") != "keys" or len(batch) == 1:
                     raise
                 batch_size = len(batch) // 2  # their values are too large for one response
                 continue
             del left[:batch_size]
-            for key, read in zip(batch, _decode_many(reply.body).entries, strict=True):
-                reads[key] = read
-                if read.fresh_ms:
-                    self._local.keep(key, read, began_at)
         return {key: decode(read.value, kind) for key, read in reads.items() if read is not None and read.found}
 
+    def read_batch(
+        self, keys: list[str], *, strong: bool, is_optional: bool = False, linked_to: tuple[str, ...] = ()
+    ) -> Steps[list[Read]]:
+        """Reads the keys with one request, even those that have a local copy. Its span is `linked_to` these trace
+        contexts."""
+        request = GetManyRequest(keys=keys, consistency="strong" if strong else None)
+        to_call = partial(call, is_optional=is_optional, published_in=linked_to)
+        if strong or not self._local.entries_max:
+            return _decode_many((yield to_call(request)).body).entries
+        began_at = steady_s()
+        reads = _decode_many((yield from self._send_for_copies(request, keys, to_call)).body).entries
+        for key, read in zip(keys, reads, strict=True):
+            self._local.keep(key, read, began_at)
+        return reads
+
     def _send_for_copies(
-        self, request: GetRequest | GetManyRequest, keys: Sequence[str], wait_s: float = 0, *, is_optional: bool = False
+        self, request: GetRequest | GetManyRequest, keys: Sequence[str], to_call: Callable[[Request], Call]
     ) -> Steps[Reply]:
         """Nodes of release 0.4.0 or earlier do not know `max_age_ms`. They allow no copies, and only a strong read
         is certain to see this client's writes."""
@@ -92,11 +102,11 @@ class CacheReader:
         if steady_s() >= self._fallback_until:
             with_age = msgspec.structs.replace(request, max_age_ms=max_age_ms)
             try:
-                return (yield call(with_age, wait_s, is_optional=is_optional))
+                return (yield to_call(with_age))
             except FieldUnknown as error:
                 if error.fields.get("field") != "max_age_ms":
                     raise
                 self._fallback_until = steady_s() + FALLBACK_S
         if max_age_ms < AGE_MS_MAX:
             request = msgspec.structs.replace(request, consistency="strong")
-        return (yield call(request, wait_s, is_optional=is_optional))
+        return (yield to_call(request))

@@ -31,7 +31,8 @@ class Call(msgspec.Struct, frozen=True):
     is_optional: bool = False
     """Whether to try each node only once and without a pause, because the caller can continue without a response."""
     published_in: tuple[str, ...] = ()
-    """The trace contexts in which the request's messages were published."""
+    """The trace contexts to which its span is linked: those in which its messages were published, or those of the
+    reads that share it."""
     with_wait: Callable[[float], Call] | None = None
     """Builds the same request with a different wait, if nodes treat that as a retry."""
     is_background: bool = False
@@ -40,6 +41,8 @@ class Call(msgspec.Struct, frozen=True):
     """Whether it has a request id that no later call sends again. Nodes may then forget the outcome sooner."""
     is_in_step: bool = False
     """Whether it was made inside a step of a job."""
+    spent_s: float = 0.0
+    """How many seconds of the timeout an earlier request for the same call has used."""
 
     @property
     def method(self) -> str:

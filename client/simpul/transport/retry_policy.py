@@ -100,7 +100,7 @@ class Exchange:
         if self._node:
             self._prepare_retry(now)
         else:
-            self._began_at, self._ends_at = now, now + self.call.waits_s + self._timeout_s
+            self._began_at, self._ends_at = now, now + self.call.waits_s + self._timeout_s - self.call.spent_s
         self._node = self._nodes.choose()
         timeout_s = max(min(RESPONSE_TIMEOUT_S + self.call.waits_s, self._ends_at - now), 0.001)
         return self._node, min(_CONNECT_S, timeout_s * _CONNECT_SHARE), timeout_s
