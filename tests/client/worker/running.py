@@ -5,6 +5,7 @@ from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
 from typing import Any
 
+import pytest
 from simpul import AsyncSimpul, Job, Simpul
 from simpul.aio.crew import Crew, run_crews
 from simpul.aio.handler_pool import Tasks, Threads
@@ -28,6 +29,10 @@ async def workers_of(client: Simpul | AsyncSimpul) -> AsyncIterator[None]:
 
 async def result_of(job: Job[Any]) -> Any:
     return await asyncio.to_thread(job.result, DEADLINE_S)
+
+
+def warnings_of(job: Job[Any], caplog: pytest.LogCaptureFixture) -> list[str]:
+    return [message for message in caplog.messages if f"(id {job.id}, topic {job.topic})" in message]
 
 
 async def until(condition: Callable[[], object], what: str) -> None:

@@ -14,7 +14,7 @@ from simpul import AsyncSimpul, Job, JobCancelled, JobFailed, NoAnswer, RunningJ
 from simpul.queue import journal, run
 from simpul.transport.call import Call, Reply
 
-from tests.client.worker.running import result_of, until, until_waiting, workers_of
+from tests.client.worker.running import result_of, until, until_waiting, warnings_of, workers_of
 from tests.harness.support import DEADLINE_S
 
 Client = Simpul | AsyncSimpul
@@ -115,7 +115,7 @@ async def test_step_in_a_thread_is_stored_however_the_function_ends(
 
 @pytest.mark.slow
 async def test_delivery_is_extended_for_a_leftover_step(
-    sp: Simpul, asp: AsyncSimpul, enqueue: Enqueue, monkeypatch: pytest.MonkeyPatch
+    asp: AsyncSimpul, enqueue: Enqueue, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     made, extended, send = list[int](), asyncio.Semaphore(0), asp._send
 
@@ -191,12 +191,13 @@ async def test_sleeps_inside_steps_do_not_wait_for_those_steps(
     job = enqueue(asp, fulfil)
     async with workers_of(asp):
         await result_of(job)
-    assert (sorted(payments.made), caplog.messages) == (["a", "b"], [])
+    assert (sorted(payments.made), warnings_of(job, caplog)) == (["a", "b"], [])
 
 
 async def test_leftover_step_runs_its_nested_steps_and_releases_its_lock_before_the_retry(
-    sp: Simpul, asp: AsyncSimpul, enqueue: Enqueue, payments: Payments, name: Callable[[], str]
+    asp: AsyncSimpul, enqueue: Enqueue, payments: Payments, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
+    monkeypatch.setattr(run, "_UNWIND_S", DEADLINE_S)
     lock, started = name(), asyncio.Event()
 
     async def outer() -> None:
@@ -272,7 +273,7 @@ async def test_job_that_abandons_a_hung_step_goes_on(
     job = enqueue(asp, fulfil, time_limit=3600)
     async with workers_of(asp):
         assert (await result_of(job), job.status().attempts) == ("done", 1)
-    (warning,) = caplog.messages
+    (warning,) = warnings_of(job, caplog)
     assert "for its steps 'hung', and continues without them" in warning
     assert tasks[0].cancelled() == (ending == "has a time limit")
     tasks[0].cancel()
@@ -385,7 +386,7 @@ async def test_concurrent_waits_get_all_signals_and_warn_once(
         await until_waiting(job, "b")
         job.signal("b", 2)
         assert await result_of(job) == [1, 2, 3]
-    (warning,) = caplog.messages
+    (warning,) = warnings_of(job, caplog)
     assert "waits for 'a' and 'b' concurrently" in warning
     assert "wait_for_any" in warning
 

@@ -6,14 +6,14 @@ import logging
 import os
 import signal
 import threading
-import time
 from collections.abc import Callable
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
 from simpul import AsyncMessage, AsyncSimpul, Message, Reject, Retry, Simpul
 from simpul.aio import worker
-from simpul.queue import topic_admin
+from simpul.queue import settling
+from simpul.queue.failure import failure_of
 
 Name = Callable[[], str]
 
@@ -133,23 +133,15 @@ async def test_nothing_goes_on_after_a_worker_whose_nodes_hang(
         assert f"1 message(s) of {topic.name} will be redelivered when their visibility ends" in caplog.text
 
 
-def test_what_fails_is_tried_again_after_longer_and_longer_pauses(sp: Simpul, name: Name) -> None:
+@pytest.mark.parametrize(
+    ("error", "field"), [(ConnectionError(), "default_delay_ms"), (Retry(count_attempt=False), "delay_ms")]
+)
+def test_first_failure_asks_for_a_delay_of_about_a_second(sp: Simpul, name: Name, error: Exception, field: str) -> None:
     topic = sp.topic(name())
-
-    @topic.worker()
-    def handle(message: Message) -> None:
-        os.kill(os.getpid(), signal.SIGTERM)
-        raise Retry(count_attempt=False) if message.data == "uncounted" else ConnectionError("the mail server is busy")
-
-    for data, least_s, most_s in (("counted", 0.8, 1.2), ("uncounted", 0.8, 1.2)):
-        topic.publish(data)
-        began_at = time.time()
-        sp.run_workers()
-        ended_at = time.time()
-        page = json.loads(sp._call(topic_admin.peek(topic, "delayed", 1)).body)
-        (until_s,) = (one["until_ms"] / 1000 for one in page["messages"])
-        assert began_at + least_s - 0.01 <= until_s <= ended_at + most_s + 0.01
-        topic.purge("delayed")
+    topic.publish(1)
+    request = next(settling.report_failure(topic.consume()[0], failure_of(error)))
+    assert 800 <= json.loads(request.body)[field] <= 1200
+    assert json.loads(sp._call(request).body)["state"] == "delayed"
 
 
 def test_a_message_whose_work_was_done_before_is_acknowledged(

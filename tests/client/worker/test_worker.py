@@ -151,16 +151,14 @@ async def test_a_worker_is_told_when_a_subscription_takes_its_messages(
 ) -> None:
     monkeypatch.setattr("simpul.aio.worker.WAIT_S", 0.1)
     async with AsyncSimpul(urls) as sp:
-        topic, handled = sp.topic(name()), asyncio.Queue[int]()
+        topic = sp.topic(name())
 
         @topic.worker
         async def handle(message: AsyncMessage) -> None:
-            handled.put_nowait(message.data)
+            await topic.subscribe("audit")
 
         async with working(sp):
             await topic.publish(1)
-            await topic.subscribe("audit")
-            await handled.get()
             await eventually(lambda: "it has subscriptions: audit." in caplog.text, "a warning")
 
 
