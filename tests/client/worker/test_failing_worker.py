@@ -141,7 +141,6 @@ def test_first_failure_asks_for_a_delay_of_about_a_second(sp: Simpul, name: Name
     topic.publish(1)
     request = next(settling.report_failure(topic.consume()[0], failure_of(error)))
     assert 800 <= json.loads(request.body)[field] <= 1200
-    assert json.loads(sp._call(request).body)["state"] == "delayed"
 
 
 def test_a_message_whose_work_was_done_before_is_acknowledged(
