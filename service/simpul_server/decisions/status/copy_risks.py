@@ -39,10 +39,10 @@ def risks_of(
     risks = offers.risks
     if durability == "fsync" and offers.can_fsync and offers.appendfsync == "no":
         cause, effect = "SIMPUL_DURABILITY=fsync with appendfsync no", "Redis never fsyncs, so writes are refused"
-        risks.insert(0, Risk("fsync_disabled", cause, effect, "Set appendfsync always or everysec", ()))
+        risks.insert(0, Risk("fsync_disabled", cause, effect, "Set appendfsync always", ()))
     if durability == "fsync" and offers.can_fsync:
         risks = [risk for risk in risks if risk.name not in ("crash_loses", "crash_unknown")]
-    elif durability == "fsync":
+    if durability == "fsync":
         risks += offers.fsync_off
     if replication is None or any(risk.name == "failover_loses" for risk in risks):
         return risks

@@ -26,7 +26,7 @@ GUARDS = (
     *("evicts_any_key", "evicts_expiring_keys", "eviction_unknown"),
     *("identity_incomplete", "memory_unknown", "fsync_absent"),
 )
-"""The names of the risks that `Offers.guards_off` and `Offers.fsync_off` can have."""
+"""The names of the risks that are metrics. The others depend on settings that a link reads only when it connects."""
 FAILOVER_LOSES = "a failover loses what the replica had not received yet"
 
 
@@ -107,10 +107,25 @@ class Offers:
 
     @property
     def fsync_off(self) -> list[Risk]:
-        """The further risk for a node that is set to wait for the disk, if it cannot."""
+        """The further risk for a node that is set to wait for the disk, if it cannot, or cannot trust the reply."""
+        kept = (Promise.MESSAGES_KEPT,)
+        if self.can_fsync and self._may_confirm_fsync_early:
+            cause = f"SIMPUL_DURABILITY=fsync with appendfsync {self.appendfsync}"
+            effect = (
+                "with everysec, Valkey and Redis 7 may confirm a write before it is on the disk, so a crash of the "
+                "machine can lose the last second of acknowledged writes"
+            )
+            return [Risk("fsync_early", cause, effect, "Set appendfsync always", kept)]
         cause, effect = "SIMPUL_DURABILITY=fsync is not supported here", "responses do not wait for the disk"
         action = "Use Redis 7.2 or later with appendonly yes, and allow WAITAOF"
-        return [] if self.can_fsync else [Risk("fsync_absent", cause, effect, action, (Promise.MESSAGES_KEPT,))]
+        return [] if self.can_fsync else [Risk("fsync_absent", cause, effect, action, kept)]
+
+    @property
+    def _may_confirm_fsync_early(self) -> bool:
+        """Whether WAITAOF may have the defect that https://github.com/redis/redis/pull/13793 corrects. Valkey reports
+        the version 7.2.4, and has the defect in 9.1."""
+        major = self.info.get("redis_version", "").partition(".")[0]
+        return self.appendfsync in ("everysec", UNKNOWN) and not (major.isdecimal() and int(major) >= 8)
 
     @property
     def risks(self) -> list[Risk]:

@@ -6,6 +6,7 @@ from simpul_server.decisions.replicated import commands
 from simpul_server.decisions.replicated.commands import ChangeSetting, Request
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.status import inspection
+from simpul_server.decisions.status.copy_risks import risks_of
 from simpul_server.store.connection.offers import GUARDS, Offers
 
 SAFE = {"run_id": "a", "master_replid": "b", "maxmemory": "0", "used_memory": "1", "maxmemory_policy": "noeviction"}
@@ -37,6 +38,25 @@ def test_each_setting_that_may_lose_data_is_one_risk(settings, words, allows_two
     assert str(risk).startswith(words)
     assert risk.allows_two_holders == ("one holder of a lock is not promised" in str(risk)) == allows_two_holders
     assert all(one.name in GUARDS for one in offers(**settings).guards_off)
+
+
+@pytest.mark.parametrize(
+    ("version", "appendfsync", "is_warned"),
+    [
+        ("7.2.4", b"everysec", True),  # which is what Valkey 9 reports
+        ("7.4.1", b"", True),
+        ("", b"everysec", True),
+        ("7.2.4", b"always", False),
+        ("8.0.0", b"everysec", False),
+        ("10.0.0", b"everysec", False),
+    ],
+)
+def test_fsync_is_warned_of_where_waitaof_may_confirm_too_early(version, appendfsync, is_warned):
+    server = Offers({**SAFE, "redis_version": version}, {"CONFIG": [b"appendfsync", appendfsync], "WAITAOF": [1, 0]})
+    found = risks_of(server, None, None, "fsync", {})
+    assert [(risk.name, risk.action) for risk in found] == [("fsync_early", "Set appendfsync always")] * is_warned
+    assert server.fsync_off == found, "the log has the same warning"
+    assert "fsync_early" not in [risk.name for risk in risks_of(server, None, None, "replicas", {})]
 
 
 def test_locks_are_not_called_safe_where_they_are_evicted():
