@@ -1,11 +1,13 @@
 """Error messages of commands, and options that several commands share."""
 
+import logging
 import os
 from collections.abc import Callable
 from pathlib import Path
 from typing import IO, Any, TypeVar
 
 import click
+from simpul.common.journal_priority import stderr_is_journal, with_priority
 from simpul.common.saved_text import NotUnicode, value_in
 from simpul.common.spelling import misspelt_variables
 
@@ -28,7 +30,8 @@ class Failure(click.ClickException):
     exit_code = 1
 
     def show(self, file: IO[Any] | None = None) -> None:
-        note(self.message)
+        text = f"simpul: {self.message}"
+        click.echo(with_priority(text, logging.ERROR) if stderr_is_journal() else text, err=True)
 
 
 class Misuse(Failure):

@@ -9,6 +9,8 @@ import sys
 from collections.abc import Mapping
 from typing import TextIO
 
+from simpul.common.journal_priority import stderr_handler
+
 from simpul_server.settings.config import Config
 
 _RESET = "\x1b[0m"
@@ -61,7 +63,7 @@ def configure(config: Config) -> None:
 
 def setup(speaker: str, *, level: str, colour: bool) -> None:
     """Like `configure`, for a process that is not a node."""
-    handler = logging.StreamHandler(sys.stderr)
+    handler = stderr_handler()
     handler.setFormatter(LineFormatter(speaker, colour=colour))
     root = logging.getLogger()
     for old in root.handlers[:]:

@@ -2,8 +2,12 @@
 
 import io
 import logging
+import os
+import re
+import sys
 import warnings
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
@@ -73,6 +77,23 @@ def test_a_traceback_follows_its_event_indented(output: Output) -> None:
     assert first.endswith("request failed")
     assert following[-1] == "    ValueError: broken"
     assert all(line.startswith("    ") for line in following)
+
+
+@pytest.mark.parametrize("is_journal", [True, False])
+def test_every_line_has_its_priority_only_in_the_journal(
+    output: Output, tmp_path: Path, monkeypatch: pytest.MonkeyPatch, *, is_journal: bool
+) -> None:
+    with (tmp_path / "log").open("w") as file, monkeypatch.context() as patch:
+        stream = os.fstat(file.fileno())
+        patch.setattr(sys, "stderr", file)
+        patch.setenv("JOURNAL_STREAM", f"{stream.st_dev}:{stream.st_ino + (not is_journal)}")
+        configured()
+        log = logging.getLogger("simpul.store")
+        log.info("up")
+        log.warning("slow")
+        log.error("down", exc_info=ValueError("broken"))
+    priorities = re.findall(r"^<(\d)>", (tmp_path / "log").read_text(), re.MULTILINE)
+    assert priorities == (["6", "4", "3", "3"] if is_journal else [])
 
 
 def test_the_level_chooses_our_lines_and_libraries_are_heard_from_warning_upwards(output: Output) -> None:
