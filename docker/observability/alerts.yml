@@ -9,6 +9,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} does not respond"
           page: docs/operate/runbook.md#simpulnodedown
+      - alert: SimpulVoterUnreachable
+        expr: max by (peer) (simpul_voter_unreachable) > 0
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "The voter {{ $labels.peer }} is unreachable from the leader"
+          page: docs/operate/runbook.md#simpulvoterunreachable
       - alert: SimpulRedisAway
         expr: simpul_store_up == 0
         for: 30s
@@ -135,3 +142,29 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} served stale cached values beyond the staleness bound"
           page: docs/operate/runbook.md#simpulnearcachestale
+      - alert: SimpulCertificateExpiring
+        expr: min by (certificate) (simpul_certificate_left_seconds) < 30 * 86400
+        labels: { severity: ticket }
+        annotations:
+          summary: "A {{ $labels.certificate }} certificate expires in {{ $value | humanizeDuration }}"
+          page: docs/operate/runbook.md#simpulcertificateexpiring
+      - alert: SimpulCertificateExpiryImminent
+        expr: min by (certificate) (simpul_certificate_left_seconds) < 3 * 86400
+        labels: { severity: page }
+        annotations:
+          summary: "A {{ $labels.certificate }} certificate expires in {{ $value | humanizeDuration }}: new connections will fail"
+          page: docs/operate/runbook.md#simpulcertificateexpiryimminent
+      - alert: SimpulLeaseFileUnwritable
+        expr: simpul_node_warning{kind="lease_file"} > 0
+        for: 1m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} cannot write its lease file: a restart will count as a crash"
+          page: docs/operate/runbook.md#simpulleasefileunwritable
+      - alert: SimpulBackupFailed
+        expr: simpul_node_warning{kind="backup"} > 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The last backup of {{ $labels.instance }} failed, or is more than 26 hours old"
+          page: docs/operate/runbook.md#simpulbackupfailed

@@ -12,6 +12,10 @@ spec:
       app: simpul
   podMetricsEndpoints:
     - port: metrics
+      # The operator gives each target a label `endpoint`, which would displace that of Simpul's metrics.
+      relabelings:
+        - action: labeldrop
+          regex: endpoint
       authorization:
         credentials:
           name: simpul-prometheus

@@ -28,6 +28,7 @@ from simpul_server.cache.near.audit import Auditor
 from simpul_server.cache.near.near_cache import NearCache
 from simpul_server.cluster.data_losses import loss_metrics
 from simpul_server.cluster.early_warnings import EarlyWarnings
+from simpul_server.cluster.host_checks import HostChecks
 from simpul_server.decisions.authority import Authority
 from simpul_server.decisions.member import Member, OpenDisk
 from simpul_server.decisions.node.fence import Fence
@@ -87,6 +88,7 @@ class NodeContext:
     authority: Authority
     health: ProbedHealth
     early_warnings: EarlyWarnings
+    host_checks: HostChecks
     duties: DutyScheduler
     primaries: Primaries
     subscriber: Subscriber
@@ -195,12 +197,13 @@ def assemble(config: Config, open_disk: OpenDisk = Writer.open) -> NodeContext:
         b"due": ProcessDueQueues(scripts, queues.topics, queues.moves),
         b"timetable": FireSchedules(scripts, queues.topics, queues.fan_out, queues.rates),
     }
-    event_streams = EventStreams(watchers_max)
+    event_streams, host_checks = EventStreams(watchers_max), HostChecks(authority, core.certificates)
     context = NodeContext(
         config=config,
         authority=authority,
         health=ProbedHealth(primaries, authority),
-        early_warnings=EarlyWarnings(primaries, member, queues, topic_listing),
+        early_warnings=EarlyWarnings(primaries, member, queues, topic_listing, host_checks),
+        host_checks=host_checks,
         duties=_duties(core, on_due),
         primaries=primaries,
         subscriber=subscriber,
@@ -240,6 +243,7 @@ def _metrics_of(context: NodeContext) -> Iterator[Metric]:
     yield from context.access.quotas.metrics()
     yield from store_metrics(context.scripts, context.primaries, context.subscriber)
     yield from context.early_warnings.collect()
+    yield from context.host_checks.collect()
     yield from decision_metrics(context.authority)
     yield from loss_metrics(context.authority.member.machine.state)
     yield from lock_metrics(context.waiting, context.deadlocks, context.watching, context.event_streams)

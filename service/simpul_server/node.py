@@ -21,6 +21,7 @@ from simpul_server.api.invoke import Guards
 from simpul_server.api.quotas.refusal_pace import RefusalPace
 from simpul_server.assembly import NodeContext, assemble
 from simpul_server.catalog import OPERATIONS, READS, SECTIONS
+from simpul_server.cluster import host_checks
 from simpul_server.http.api_document.openapi import ApiDocument
 from simpul_server.http.app import Application
 from simpul_server.http.operation_endpoint import OperationEndpoint
@@ -57,6 +58,7 @@ def application(context: NodeContext, for_peers: socket.socket | None = None) ->
             **context.authority.answers(),
             **context.deadlocks.answers(),
             cluster_audit.PATH: context.access.cluster_audit.answer,
+            host_checks.PATH: context.host_checks.handle,
         },
         context.member.transport.counts,
     )
@@ -70,9 +72,11 @@ def application(context: NodeContext, for_peers: socket.socket | None = None) ->
         lag = background.start(_measure_lag(context), "event loop lag")
         certificates = context.certificates
         renewing = background.start(certificates.keep_new(), "new certificates") if certificates else None
+        checking = background.start(context.host_checks.run(), "host checks")
         try:
             yield
         finally:
+            await background.stop(checking)
             await background.stop(lag)
             await background.stop(renewing)
             context.access.audit_log.close()

@@ -41,6 +41,24 @@ def test_the_manifests_set_only_what_exists() -> None:
         assert {one["name"] for one in node["env"]} - {"NAMESPACE", "POD_IP"} <= known
 
 
+def test_every_pod_meets_the_restricted_pod_security_level() -> None:
+    for manifest in _manifests():
+        if pod := manifest.get("spec", {}).get("template", {}).get("spec"):
+            assert not {"hostNetwork", "hostPID", "hostIPC"} & set(pod)
+            assert all(set(volume) == {"name", "emptyDir"} for volume in pod.get("volumes", ()))
+            for container in pod["containers"]:
+                context = {**pod["securityContext"], **container["securityContext"]}
+                assert (context["runAsNonRoot"], context["allowPrivilegeEscalation"]) == (True, False)
+                assert context["seccompProfile"] == {"type": "RuntimeDefault"}
+                assert context["capabilities"] == {"drop": ["ALL"]}
+
+
+def test_prometheus_rule_has_the_alerts() -> None:
+    folder = ROOT / "docker/observability"
+    rule, alerts = (yaml.safe_load((folder / name).read_text()) for name in ("prometheus-rule.yaml", "alerts.yml"))
+    assert (rule["kind"], rule["spec"]) == ("PrometheusRule", alerts)
+
+
 def test_voters_and_learners_run_alike() -> None:
     learner, voter = _nodes()
     assert {**voter, "env": []} == {**learner, "env": []}

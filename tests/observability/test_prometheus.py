@@ -35,6 +35,7 @@ RULES = yaml.safe_load((FOLDER / "alerts.yml").read_text())
 ALERTS = [rule for group in RULES["groups"] for rule in group["rules"]]
 PANELS = json.loads((FOLDER / "dashboard.json").read_text())["panels"]
 QUERIES = [target["expr"] for panel in PANELS for target in panel.get("targets", ())]
+(POD_MONITOR,) = yaml.safe_load((FOLDER / "pod-monitor.yaml").read_text())["spec"]["podMetricsEndpoints"]
 SOON_S = 60.0
 IMPATIENT_NODE = (
     *(sys.executable, "-P", "-W", "error", "-c"),
@@ -84,10 +85,13 @@ def watched(request: pytest.FixtureRequest, tmp_path: Path, server: RedisServer)
         node.command = getattr(request, "param", node.command)
     with running(nodes):
         targets = [f"127.0.0.1:{one}" for one in ports]
+        # As the Prometheus Operator configures it: its own label, then the rules of the PodMonitor.
+        relabelings = [{"target_label": "endpoint", "replacement": "metrics"}, *POD_MONITOR["relabelings"]]
+        job = {"job_name": "simpul", "static_configs": [{"targets": targets}], "relabel_configs": relabelings}
         settings = {
             "global": {"scrape_interval": "1s", "scrape_timeout": "1s", "evaluation_interval": "500ms"},
             "rule_files": ["alerts.yml"],
-            "scrape_configs": [{"job_name": "simpul", "static_configs": [{"targets": targets}]}],
+            "scrape_configs": [job],
         }
         (tmp_path / "prometheus.yml").write_text(yaml.safe_dump(settings))
         (tmp_path / "alerts.yml").write_text(impatient((FOLDER / "alerts.yml").read_text()))
@@ -135,7 +139,8 @@ def test_every_query_of_the_dashboard_finds_something_and_a_healthy_cluster_rais
         return [query for query in QUERIES if not watched.prometheus.finds(query)]
 
     wait_until(lambda: not unanswered(), f"an answer to each of {unanswered()}", SOON_S)
-    assert watched.prometheus.firing <= {"SimpulTopicStuck"}, "nobody consumes what this test publishes"
+    # Nobody consumes what this test publishes, and the rules do not wait for a slow start to end.
+    wait_until(lambda: watched.prometheus.firing <= {"SimpulTopicStuck"}, "no other alert", SOON_S)
 
 
 @pytest.mark.slow
@@ -162,7 +167,8 @@ def test_alerts_are_raised_when_a_cluster_is_harmed_and_not_before(watched: Watc
     raised("SimpulRequestsFail")
     third.signal(signal.SIGKILL)
     server.start()
-    raised("SimpulLocksHeldBack", "SimpulDataLost", "SimpulNodeDown")
+    raised("SimpulLocksHeldBack", "SimpulDataLost", "SimpulNodeDown", "SimpulVoterUnreachable")
+    wait_until(partial(prometheus.finds, 'ALERTS{alertname="SimpulVoterUnreachable",peer="n3"}'), "its name", SOON_S)
     second.signal(signal.SIGKILL)
     raised("SimpulNoLeader")
 
@@ -288,6 +294,9 @@ def test_a_restart_that_may_have_lost_nothing_has_an_alert_of_its_own(
         ("SimpulNoFailover", 'simpul_store_warning{kind="no_failover"}', {}),
         ("SimpulReplicaSlow", 'simpul_store_warning{kind="slow_replica"}', {}),
         ("SimpulTopicWithoutWorker", 'simpul_topic_without_worker{topic="orders"}', {"topic": "orders"}),
+        ("SimpulVoterUnreachable", 'simpul_voter_unreachable{peer="n3"}', {"peer": "n3"}),
+        ("SimpulLeaseFileUnwritable", 'simpul_node_warning{kind="lease_file"}', {"kind": "lease_file"}),
+        ("SimpulBackupFailed", 'simpul_node_warning{kind="backup"}', {"kind": "backup"}),
     ],
 )
 def test_early_warning_alerts_only_when_it_lasts(
@@ -295,6 +304,13 @@ def test_early_warning_alerts_only_when_it_lasts(
 ) -> None:
     assert not difference(tmp_path, alert, {series: "0x38 1 1"}, "10m", [])
     assert not difference(tmp_path, alert, {series: "0x8 1x32"}, "10m", [labels])
+
+
+@pytest.mark.parametrize(("alert", "days"), [("SimpulCertificateExpiring", 30), ("SimpulCertificateExpiryImminent", 3)])
+def test_certificate_alert_fires_its_days_ahead(tmp_path: Path, alert: str, days: int) -> None:
+    series = {'simpul_certificate_left_seconds{certificate="ca"}': f"{days * 86_400 + 60}-15x40"}
+    assert not difference(tmp_path, alert, series, "0m", [])
+    assert not difference(tmp_path, alert, series, "5m", [{"certificate": "ca"}])
 
 
 def test_every_alert_leads_to_its_chapter() -> None:

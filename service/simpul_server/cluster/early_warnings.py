@@ -10,6 +10,7 @@ import msgspec
 from prometheus_client.core import Metric
 
 from simpul_server.cluster.guidance import RUNBOOK
+from simpul_server.cluster.host_checks import HostChecks
 from simpul_server.decisions.member import Member
 from simpul_server.decisions.status.failover_risks import failover_risks
 from simpul_server.errors import SimpulError
@@ -29,7 +30,7 @@ TOPICS_CACHED_S = 10.0
 TOPICS_TIMEOUT_S = 1.0
 TOPICS_SHOWN = 5
 
-WarningKind = Literal["memory", "no_failover", "slow_replica", "no_worker"]
+WarningKind = Literal["memory", "no_failover", "slow_replica", "no_worker", "certificate", "lease_file", "backup"]
 """What an early warning is about."""
 _STORE_KINDS: tuple[WarningKind, ...] = ("memory", "no_failover", "slow_replica")
 _GUIDANCE: dict[WarningKind, tuple[str, str]] = {
@@ -40,6 +41,9 @@ _GUIDANCE: dict[WarningKind, tuple[str, str]] = {
         "Start a worker, or pause its deliveries if the messages are meant to wait.",
         "simpultopicwithoutworker",
     ),
+    "certificate": ("Renew it.", "simpulcertificateexpiring"),
+    "lease_file": ("Free or repair the disk, and check the permissions of SIMPUL_DATA.", "simpulleasefileunwritable"),
+    "backup": ("Read `journalctl -u simpul-backup` there, then run `simpul host backup`.", "simpulbackupfailed"),
 }
 """The action and the heading in the runbook."""
 
@@ -60,7 +64,10 @@ class EarlyWarning(msgspec.Struct):
 class EarlyWarnings:
     """Checks on demand, so that an idle cluster stays idle."""
 
-    def __init__(self, primaries: Primaries, member: Member, queues: QueueContext, listing: TopicListing) -> None:
+    def __init__(
+        self, primaries: Primaries, member: Member, queues: QueueContext, listing: TopicListing, hosts: HostChecks
+    ) -> None:
+        self._hosts = hosts
         self._primaries = primaries
         self._member = member
         self._queues = queues
@@ -73,11 +80,17 @@ class EarlyWarnings:
 
     async def current(self, *, is_store_usable: bool) -> list[EarlyWarning]:
         """All warnings. Topics are left out while Redis refuses requests."""
+        _, of_topics, findings = await asyncio.gather(
+            self.refresh(), self._current_of_topics(is_store_usable), self._hosts.of_all_nodes()
+        )
+        of_hosts = (_warning(kind, found.detail) for kind in _GUIDANCE for found in findings if found.kind == kind)
+        return [*self._of_store, *of_topics, *of_hosts]
+
+    async def _current_of_topics(self, is_store_usable: bool) -> list[EarlyWarning]:
         if not is_store_usable:
-            await self.refresh()
-            return self._of_store
-        await asyncio.gather(self.refresh(), self._topic_check.result())
-        return [*self._of_store, *self._of_topics]
+            return []
+        await self._topic_check.result()
+        return self._of_topics
 
     async def refresh(self) -> None:
         """Check Redis before the metrics are rendered. The metrics of topics come from their owners."""

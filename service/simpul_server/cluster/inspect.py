@@ -87,7 +87,7 @@ class ClusterState(msgspec.Struct):
     warnings: list[str]
     """Settings that may lead to a loss of data or locks."""
     early_warnings: list[EarlyWarning] = []
-    """Conditions that may lead to an outage: memory, no failover, a slow replica, or a backlog without a worker."""
+    """Conditions that may lead to an outage, such as too little memory or a certificate that expires soon."""
 
 
 _ID = "6f1c2a9b0d4e4a52b7f3c1d2e3f40516"

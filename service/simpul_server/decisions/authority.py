@@ -65,12 +65,13 @@ class Authority:
         self.delegation = Delegation(announcement, self.leases, usual_ms=config.lease_cover_ms)
         folder, name = Path(config.data_dir), f"{config.cluster_name}-{config.node_id}"
         self._token_file = TokenFile(folder / f"tokens-{name}.json", machine, fence.tokens)
+        self.lease_path = folder / f"leases-{name}.json"
         self._earlier_leases = EarlierLeases(
             machine,
             decisions,
             announcement,
             self.leases,
-            path=folder / f"leases-{name}.json",
+            path=self.lease_path,
             is_disk_new=member.is_first_life,
         )
         self.script_sources = ScriptSources(shipped, machine, decisions, member.network)

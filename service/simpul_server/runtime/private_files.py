@@ -6,7 +6,7 @@ from pathlib import Path
 
 _OURS = re.compile(
     r"(raft|leases|tokens|audit)-.*|nodes-\d+-from-\d+|redis|valkey|up\.lock|(redis|node)-url|redis-password"
-    r"|simpul-format(-\d+)?"
+    r"|simpul-format(-\d+)?|backup-status\.json"
 )
 """Files that nodes and `simpul up` create in their data folder."""
 
@@ -16,9 +16,13 @@ def keep_new_files_private() -> None:
     os.umask(0o077)
 
 
+def scratch_file_of(path: Path) -> Path:
+    return path.with_suffix(".new")
+
+
 def write_atomically(path: Path, data: bytes) -> None:
     """Replace a file. After a crash it has either its old contents or all of `data`. Raises OSError."""
-    scratch = path.with_suffix(".new")
+    scratch = scratch_file_of(path)
     with scratch.open("wb") as file:
         file.write(data)
         file.flush()

@@ -33,6 +33,10 @@ class Certificates:
         self.for_peers: ssl.SSLContext | None = None
         """For the port for other nodes, and for connections to their ports."""
         self.to_peers: ssl.SSLContext | None = None
+        self.expiry_times: dict[str, float] = {}
+        """When the certificates in use expire, in seconds since 1970: `node`, and `ca` with `nodes_ca`."""
+        self.load_count = 0
+        """How often the files were loaded."""
         self._own = [self.for_clients]
         if nodes_ca:
             self.for_peers, self.to_peers = _of_nodes(nodes_ca)
@@ -59,10 +63,14 @@ class Certificates:
             raise CertificateError(f"{certificate} and {key} are not a matching certificate and key: {error}") from None
         except OSError as error:
             raise CertificateError(f"this user cannot read {certificate} or {key}: {error.strerror}") from None
+        for context in self._own[1:]:
+            _trust(context, self.nodes_ca)
         for context in self._own:
             context.load_cert_chain(certificate, key)
-        for context in self._own[1:]:
-            context.load_verify_locations(self.nodes_ca)
+        from simpul_server.tls.expiry import expiry_times  # noqa: PLC0415 - only nodes with TLS need `cryptography`
+
+        self.expiry_times = expiry_times(certificate, self.nodes_ca)
+        self.load_count += 1
 
     async def keep_new(self) -> None:
         """Read the files again whenever they have changed."""
@@ -87,8 +95,12 @@ def _of_nodes(nodes_ca: str) -> tuple[ssl.SSLContext, ssl.SSLContext]:
         # The cluster secret proves the identity of a node, so its host name is not checked: see raft/peers/channel.py.
         context.check_hostname = False
         context.verify_mode = ssl.CERT_REQUIRED
-        try:
-            context.load_verify_locations(nodes_ca)
-        except (OSError, ssl.SSLError) as error:
-            raise CertificateError(f"{nodes_ca} holds no CA certificate: {error}") from None
+        _trust(context, nodes_ca)
     return contexts
+
+
+def _trust(context: ssl.SSLContext, nodes_ca: str) -> None:
+    try:
+        context.load_verify_locations(nodes_ca)
+    except OSError as error:
+        raise CertificateError(f"{nodes_ca} holds no CA certificate: {error}") from None

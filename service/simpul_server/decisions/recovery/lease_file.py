@@ -6,8 +6,11 @@ the record are counted from the start of the machine, so changes of the wall clo
 only their differences have a meaning.
 """
 
+import errno
 import logging
 import os
+import tempfile
+from contextlib import suppress
 from pathlib import Path
 from typing import Self
 
@@ -15,9 +18,11 @@ import msgspec
 
 from simpul_server.decisions.recovery.leases import KnownHold, Leases
 from simpul_server.runtime.clock import COUNTS_FROM_BOOT, boot_id, steady_s
-from simpul_server.runtime.private_files import write_atomically
+from simpul_server.runtime.private_files import scratch_file_of, write_atomically
 
 log = logging.getLogger("simpul.decisions")
+
+_PROBE_BYTES = 64 << 10
 
 
 class LogPosition(msgspec.Struct, frozen=True):
@@ -96,6 +101,16 @@ def write(path: Path, record: LeaseRecord) -> None:
         write_atomically(path, msgspec.json.encode(record))
     except OSError as error:
         log.warning("%s cannot be written (%s): the next start will recover as after a crash", path, error)
+
+
+def check_writable(path: Path) -> None:
+    """Raises the OSError that `write` would meet now, as far as it can be foreseen. Leaves no file."""
+    with tempfile.TemporaryFile(dir=path.parent) as probe:
+        probe.write(bytes(_PROBE_BYTES))
+    if path.is_dir():
+        raise IsADirectoryError(errno.EISDIR, os.strerror(errno.EISDIR))
+    with suppress(FileNotFoundError):
+        scratch_file_of(path).open("r+b").close()
 
 
 def _flush_folder(folder: Path) -> None:

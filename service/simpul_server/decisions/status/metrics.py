@@ -9,7 +9,7 @@ from prometheus_client.core import GaugeMetricFamily, Metric
 from simpul_server.decisions.authority import Authority
 from simpul_server.decisions.member import Member
 from simpul_server.raft.ready import Role
-from simpul_server.runtime.prometheus_helpers import counter, counters, gauges, histograms
+from simpul_server.runtime.prometheus_helpers import counter, counters, gauge, gauges, histograms
 
 # These are numbers, so that a graph shows the roles in order of power.
 _ROLE_NUMBERS = {Role.FOLLOWER: 0, Role.PRE_CANDIDATE: 1, Role.CANDIDATE: 2, Role.LEADER: 3}
@@ -35,6 +35,7 @@ def decision_metrics(authority: Authority) -> Iterator[Metric]:
         ),
     )
     member = authority.member
+    yield _unreachable_voters(authority)
     yield from _gauges(member)
     yield from _counters(member)
     yield histograms(
@@ -43,6 +44,18 @@ def decision_metrics(authority: Authority) -> Iterator[Metric]:
         "disk",
         {"log": member.writer.flush_times},
     )
+
+
+def _unreachable_voters(authority: Authority) -> Metric:
+    """This shows a voter that Prometheus no longer has as a target, such as a pod that is not scheduled."""
+    member = authority.member
+    live = authority.reconciler.node_statuses.live(member.machine.state)
+    voters = member.members.voters if member.runner.leads() else ()
+    # Two voters can have one name, and a series must not appear twice.
+    unreachable = {member.name_of(voter) for voter in voters if voter not in live}
+    values = (((name,), name in unreachable) for name in sorted({*map(member.name_of, voters)}))
+    about = "1 while the leader gets no reports from this voter. Only the leader reports this."
+    return gauge("simpul_voter_unreachable", about, ("peer",), values)
 
 
 def _gauges(member: Member) -> Iterator[Metric]:

@@ -9,7 +9,7 @@ import asyncio
 import logging
 import ssl
 from collections.abc import Callable, Iterable, Sequence
-from functools import cache
+from functools import lru_cache
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
@@ -134,7 +134,7 @@ class Network:
         return there or next((info for info in elsewhere if info and info.own_url == url), None)
 
     async def _ask(self, url: str) -> _PeerInfo | None:
-        return await _ask(url, self.tls.nodes_ca if self.tls else "")
+        return await _ask(url, self.tls)
 
     async def is_at(self, node: NodeId, url: str) -> bool:
         """Whether the node at `url` is the one that this node reaches as `node`."""
@@ -153,10 +153,11 @@ class Network:
             self._places[node].is_certain = is_there
 
 
-async def _ask(url: str, nodes_ca: str) -> _PeerInfo | None:
+async def _ask(url: str, own: Certificates | None) -> _PeerInfo | None:
     """Asks a node at which address it listens; None if it does not say."""
     parts = urlsplit(url)
-    tls = await asyncio.to_thread(_tls, nodes_ca) if parts.scheme == "https" else None
+    trusted = (own.nodes_ca, own.load_count) if own else ("", 0)
+    tls = await asyncio.to_thread(_tls, *trusted) if parts.scheme == "https" else None
     # With HTTP/1.0, the response ends with the connection, and no proxy divides it into chunks.
     head = f"GET {parts.path}/raft/state HTTP/1.0\r\nhost: {parts.netloc}\r\n\r\n"
     try:
@@ -179,8 +180,9 @@ async def _ask(url: str, nodes_ca: str) -> _PeerInfo | None:
         return None
 
 
-@cache
-def _tls(nodes_ca: str) -> ssl.SSLContext:
+@lru_cache(maxsize=8)
+def _tls(nodes_ca: str, _load_count: int) -> ssl.SSLContext:
+    """The count is part of the cache key, so that an authority which is added to the file is trusted too."""
     # Reading the certificates takes 60 ms, so this is not done on the event loop.
     context = ssl.create_default_context()
     if nodes_ca:

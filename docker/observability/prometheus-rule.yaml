@@ -1,0 +1,175 @@
+# Made from alerts.yml by `make generate`. It needs the Prometheus Operator: docs/operate/install.md#kubernetes
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: simpul
+spec:
+  groups:
+    - name: simpul
+      rules:
+        - alert: SimpulNodeDown
+          expr: up{job="simpul"} == 0
+          for: 1m
+          labels: { severity: page }
+          annotations:
+            summary: "{{ $labels.instance }} does not respond"
+            page: docs/operate/runbook.md#simpulnodedown
+        - alert: SimpulVoterUnreachable
+          expr: max by (peer) (simpul_voter_unreachable) > 0
+          for: 5m
+          labels: { severity: page }
+          annotations:
+            summary: "The voter {{ $labels.peer }} is unreachable from the leader"
+            page: docs/operate/runbook.md#simpulvoterunreachable
+        - alert: SimpulRedisAway
+          expr: simpul_store_up == 0
+          for: 30s
+          labels: { severity: page }
+          annotations:
+            summary: "{{ $labels.instance }} has no usable Redis"
+            page: docs/operate/runbook.md#simpulredisaway
+        - alert: SimpulRedisEvictsLocks
+          expr: max(simpul_store_risk{risk="evicts_any_key"}) > 0
+          labels: { severity: page }
+          annotations:
+            summary: "Redis may evict any key (maxmemory-policy allkeys-*): mutual exclusion is not guaranteed"
+            page: docs/operate/runbook.md#simpulredisevictslocks
+        - alert: SimpulRedisMemoryHigh
+          expr: max(simpul_store_warning{kind="memory"}) > 0
+          for: 1m
+          labels: { severity: page }
+          annotations:
+            summary: "Data that cannot be evicted nearly fills Redis: publishes will be refused"
+            page: docs/operate/runbook.md#simpulredismemoryhigh
+        - alert: SimpulNoFailover
+          expr: max(simpul_store_warning{kind="no_failover"}) > 0
+          for: 5m
+          labels: { severity: page }
+          annotations:
+            summary: "Redis lacks the sentinels or replicas to survive the loss of its primary"
+            page: docs/operate/runbook.md#simpulnofailover
+        - alert: SimpulReplicaSlow
+          expr: max(avg_over_time(simpul_store_warning{kind="slow_replica"}[5m])) > 0.5
+          for: 2m
+          labels: { severity: ticket }
+          annotations:
+            summary: "A Redis replica does not keep up: a failover to it may lose writes"
+            page: docs/operate/runbook.md#simpulreplicaslow
+        - alert: SimpulNoLeader
+          expr: simpul_raft_has_leader == 0
+          for: 15s
+          labels: { severity: page }
+          annotations:
+            summary: "{{ $labels.instance }} has no leader and grants no locks"
+            page: docs/operate/runbook.md#simpulnoleader
+        - alert: SimpulLocksHeldBack
+          expr: simpul_quarantine_left_seconds > 0
+          for: 90s
+          labels: { severity: page }
+          annotations:
+            summary: "No new lock is granted for another {{ $value | humanizeDuration }}"
+            page: docs/operate/runbook.md#simpullocksheldback
+        - alert: SimpulDataLost
+          expr: max(simpul_recent_data_losses) > 0
+          labels: { severity: page }
+          annotations:
+            summary: "Redis was emptied or rolled back within the last hour: messages are gone"
+            page: docs/operate/runbook.md#simpuldatalost
+        - alert: SimpulRedisRestarted
+          expr: max(simpul_recent_generations) - max(simpul_recent_data_losses) > 0
+          labels: { severity: page }
+          annotations:
+            summary: "Redis was restarted or replaced within the last hour: its latest writes may be gone"
+            page: docs/operate/runbook.md#simpulredisrestarted
+        - alert: SimpulRequestsFail
+          expr: sum by (instance) (rate(simpul_answers_total{status=~"5.."}[2m])) > 0.01 * sum by (instance) (rate(simpul_answers_total[2m]))
+          for: 2m
+          labels: { severity: page }
+          annotations:
+            summary: "{{ $labels.instance }} fails more than 1% of requests"
+            page: docs/operate/runbook.md#simpulrequestsfail
+        - alert: SimpulTopicStuck
+          expr: max by (topic, subscription) (simpul_topic_oldest_age_seconds) > 300
+          for: 5m
+          labels: { severity: page }
+          annotations:
+            summary: "The next message of {{ $labels.topic }} was published {{ $value | humanizeDuration }} ago"
+            page: docs/operate/runbook.md#simpultopicstuck
+        - alert: SimpulTopicWithoutWorker
+          expr: max by (topic, subscription) (simpul_topic_without_worker) > 0
+          for: 1m
+          labels: { severity: ticket }
+          annotations:
+            summary: "{{ $labels.topic }} has a backlog and no worker"
+            page: docs/operate/runbook.md#simpultopicwithoutworker
+        - alert: SimpulTopicFull
+          expr: sum(rate(simpul_answers_total{endpoint=~"/queue/publish|/atomic",status="429"}[2m])) > 0
+          for: 5m
+          labels: { severity: page }
+          annotations:
+            summary: "Messages are refused, because a topic is full or a tenant exceeds its quota"
+            page: docs/operate/runbook.md#simpultopicfull
+        # Adjust the threshold to your jobs. See the runbook for topics whose jobs take longer.
+        - alert: SimpulDeliveryLasts
+          expr: max by (topic, subscription) (max_over_time(simpul_topic_longest_delivery_seconds[5m])) > 1800
+          labels: { severity: page }
+          annotations:
+            summary: "A consumer of {{ $labels.topic }} has had a message for {{ $value | humanizeDuration }}"
+            page: docs/operate/runbook.md#simpuldeliverylasts
+        - alert: SimpulDeadLetters
+          expr: max by (topic, subscription) (simpul_topic_dead_letters) > 0
+          labels: { severity: ticket }
+          annotations:
+            summary: "{{ $labels.topic }} has {{ $value }} dead letters"
+            page: docs/operate/runbook.md#simpuldeadletters
+        # Leave out locks that are meant to be held for long, such as that of an elected leader: {lock!~"leader|.*-leader"}
+        - alert: SimpulLockBlocked
+          expr: max by (lock) (max_over_time(simpul_lock_blocked_seconds[5m])) > 300
+          labels: { severity: page }
+          annotations:
+            summary: "{{ $labels.lock }} has been held for {{ $value | humanizeDuration }}, and others wait for it"
+            page: docs/operate/runbook.md#simpullockblocked
+        - alert: SimpulDeadlocks
+          expr: sum(increase(simpul_deadlocks_total[10m])) > 0
+          labels: { severity: ticket }
+          annotations:
+            summary: "Clients take locks in different orders"
+            page: docs/operate/runbook.md#simpuldeadlocks
+        - alert: SimpulGenerationsRise
+          expr: max(simpul_recent_generations) > 2
+          labels: { severity: page }
+          annotations:
+            summary: "Redis was restarted or lost data {{ $value }} times within an hour"
+            page: docs/operate/runbook.md#simpulgenerationsrise
+        - alert: SimpulNearCacheStale
+          expr: increase(simpul_near_cache_audit_broken_total[10m]) > 0
+          labels: { severity: ticket }
+          annotations:
+            summary: "{{ $labels.instance }} served stale cached values beyond the staleness bound"
+            page: docs/operate/runbook.md#simpulnearcachestale
+        - alert: SimpulCertificateExpiring
+          expr: min by (certificate) (simpul_certificate_left_seconds) < 30 * 86400
+          labels: { severity: ticket }
+          annotations:
+            summary: "A {{ $labels.certificate }} certificate expires in {{ $value | humanizeDuration }}"
+            page: docs/operate/runbook.md#simpulcertificateexpiring
+        - alert: SimpulCertificateExpiryImminent
+          expr: min by (certificate) (simpul_certificate_left_seconds) < 3 * 86400
+          labels: { severity: page }
+          annotations:
+            summary: "A {{ $labels.certificate }} certificate expires in {{ $value | humanizeDuration }}: new connections will fail"
+            page: docs/operate/runbook.md#simpulcertificateexpiryimminent
+        - alert: SimpulLeaseFileUnwritable
+          expr: simpul_node_warning{kind="lease_file"} > 0
+          for: 1m
+          labels: { severity: ticket }
+          annotations:
+            summary: "{{ $labels.instance }} cannot write its lease file: a restart will count as a crash"
+            page: docs/operate/runbook.md#simpulleasefileunwritable
+        - alert: SimpulBackupFailed
+          expr: simpul_node_warning{kind="backup"} > 0
+          for: 5m
+          labels: { severity: ticket }
+          annotations:
+            summary: "The last backup of {{ $labels.instance }} failed, or is more than 26 hours old"
+            page: docs/operate/runbook.md#simpulbackupfailed
