@@ -154,9 +154,7 @@ def _write_cluster(cluster: Cluster, out: Path) -> None:
     for host in cluster.hosts:
         folder = out / host.node_id
         folder.mkdir(mode=0o700)
-        private_authority.make_for([host.node_id, host.address, *cluster.names], folder, authority, key)
-        (folder / f"{host.node_id}.pem").rename(folder / "node.pem")
-        (folder / f"{host.node_id}-key.pem").rename(folder / "node-key.pem")
+        private_authority.make_for([host.node_id, host.address, *cluster.names], folder, authority, key, "node")
         shutil.copy(out / "ca.pem", folder)
         for name, text in {**host_files(cluster, host), "install.sh": install_script(cluster, host)}.items():
             _write_private(folder / name, text)
