@@ -3,7 +3,8 @@
 from simpul_server.cli.host_files import Cluster, Host
 
 _NODE_PACKAGES = """\
-fail() { echo "install.sh: $*" >&2; exit 1; }
+warn() { echo "install.sh: $*" >&2; }
+fail() { warn "$@"; exit 1; }
 [ $# -gt 0 ] || fail "name what pip should install: sh $0 simpul-*.whl"
 [ "$(id -u)" = 0 ] || fail "run this as root"
 [ ! -e /etc/simpul/node.env ] || fail "this host has a node already: /etc/simpul/node.env exists. Nothing was changed"
@@ -21,7 +22,7 @@ ln -sf /opt/simpul/bin/simpul /usr/local/bin/simpul
 
 # Leases rely on clocks that run evenly.
 echo 'maxslewrate 10000' > /etc/chrony/conf.d/simpul.conf
-systemctl restart chrony
+systemctl restart chrony || warn "chrony does not start here. Keep the clock synchronized in another way"
 
 id simpul > /dev/null 2>&1 || useradd --system --home-dir /var/lib/simpul --shell /usr/sbin/nologin simpul
 install -d -m 700 -o simpul -g simpul /var/lib/simpul
@@ -36,8 +37,12 @@ if ! command -v redis-server > /dev/null; then
     systemctl disable --now redis-server # the package's own instance
 fi
 # Redis forks to save its data.
+mkdir -p /etc/sysctl.d
 echo 'vm.overcommit_memory = 1' > /etc/sysctl.d/60-simpul-redis.conf
-sysctl -p /etc/sysctl.d/60-simpul-redis.conf
+sysctl -p /etc/sysctl.d/60-simpul-redis.conf || true # its exit code does not show every failure
+[ "$(cat /proc/sys/vm/overcommit_memory)" = 1 ] ||
+    warn "vm.overcommit_memory cannot be set here, as in a container. Set it to 1 on the machine that runs this one," \\
+        "or Redis may fail to save its data when memory is short"
 install -d -m 700 -o redis -g redis /var/lib/simpul-redis /var/lib/simpul-sentinel
 install -m 600 -o redis "$here/node-key.pem" /etc/simpul/redis-key.pem
 install -m 600 -o redis "$here/redis.conf" /var/lib/simpul-redis
@@ -50,6 +55,7 @@ install -m 644 "$here"/*.service /etc/systemd/system
 install -m 600 "$here/node.env" /etc/simpul
 systemctl daemon-reload
 systemctl enable --now $units
+/opt/simpul/bin/simpul host schedule-backups || warn "this host makes no backups"
 """
 
 _WAIT = """\

@@ -1,6 +1,7 @@
-"""`simpul init` writes private files, and refuses bad input. tests/docs/test_three_hosts.py starts the files."""
+"""`simpul init` writes private files, and refuses bad input. tests/hosts installs them."""
 
 import subprocess
+from importlib import import_module
 from pathlib import Path
 
 import pytest
@@ -8,6 +9,7 @@ from click.testing import CliRunner, Result
 from simpul.cli.main import cli
 
 from simpul_server.settings.redis_url import parse
+from tests.hosts.site import INSTALL_STEPS, blocks
 
 HOSTS = ("127.0.0.1", "127.0.0.2", "127.0.0.3")
 REMOTE_HOSTS = ("10.0.0.1", "10.0.0.2", "10.0.0.3")
@@ -19,6 +21,15 @@ def _init(out: Path, *arguments: str) -> Result:
 
 def _contents(folder: Path) -> dict[Path, bytes]:
     return {path: path.read_bytes() for path in folder.rglob("*") if path.is_file()}
+
+
+def test_first_job_of_the_guide_takes_at_most_15_commands() -> None:
+    assert sum(len(block.splitlines()) for step in INSTALL_STEPS for block in blocks("install.md", step)) <= 15
+
+
+def test_manual_has_the_examples_that_the_hosts_test_runs() -> None:
+    """CI cannot run those tests. Their module reads its examples when it is imported."""
+    import_module("tests.hosts.scenarios")
 
 
 def test_init_makes_secrets_readable_by_their_owner_only(tmp_path: Path) -> None:

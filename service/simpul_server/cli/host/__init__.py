@@ -1,0 +1,1 @@
+"""`simpul host`: routine jobs that run as root on a host of `simpul init`."""

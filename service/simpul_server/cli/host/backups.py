@@ -1,0 +1,174 @@
+"""Backs up this host's Redis and the cluster's keys, tenants and settings, and installs the timer for that."""
+
+import fcntl
+import json
+import os
+import re
+import shutil
+import sys
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from datetime import UTC, datetime
+from pathlib import Path
+
+import click
+
+from simpul_server.cli.cluster import ExportUnsupported, fetch_export
+from simpul_server.cli.common import Failure, note
+from simpul_server.cli.host.machine import BACKUP_FOLDER, REDIS_FOLDER, Machine, redis, redis_info, run, wait_for
+from simpul_server.cli.node_requests import Node
+from simpul_server.runtime import backup_status
+from simpul_server.runtime.backup_status import BackupStatus
+
+SYNC_WAIT_S = 60.0
+SAVE_WAIT_S = 3_600.0
+_NAME = re.compile(r"\d{4}-\d\d-\d\dT\d{6}\.\d{3}Z")
+_UNITS = Path("/etc/systemd/system")
+_CRON_JOB = Path("/etc/cron.daily/simpul")
+"""The manual of 0.5.0 had operators write this."""
+
+_SERVICE = """\
+[Unit]
+Description=Backup of Simpul
+After=simpul.service simpul-redis.service
+
+[Service]
+Type=oneshot
+ExecStart={program} host backup
+Nice=10
+"""
+_TIMER = """\
+[Unit]
+Description=Daily backup of Simpul
+
+[Timer]
+OnCalendar=03:00 UTC
+RandomizedDelaySec=1h
+Persistent=true
+
+[Install]
+WantedBy=timers.target
+"""
+
+
+def schedule(machine: Machine, *, keep_disabled: bool = False) -> None:
+    """Installs the timer. With `keep_disabled`, one that the operator has disabled stays so."""
+    timer = _UNITS / "simpul-backup.timer"
+    is_new = not os.path.lexists(timer)
+    # The path of this release, because a rollback can point /opt/simpul to one without this command.
+    program = Path(sys.prefix).resolve() / "bin/simpul"
+    try:
+        (_UNITS / "simpul-backup.service").write_text(_SERVICE.format(program=program), encoding="utf-8")
+        timer.write_text(_TIMER, encoding="utf-8")
+        run("systemctl", "daemon-reload")
+        if keep_disabled and not is_new:
+            return
+        if backup_status.read(_data_folder(machine)) is None:
+            backup_status.write(_data_folder(machine), BackupStatus(time.time()))
+    except OSError as error:
+        raise Failure(f"the backup timer cannot be installed: {error}") from None
+    run("systemctl", "enable", "--now", timer.name)
+    click.echo(f"{timer.name} writes a backup to {BACKUP_FOLDER} every night. Copy the backups to another place.")
+    if _CRON_JOB.exists():
+        note(f"the timer replaces {_CRON_JOB}: delete that file")
+
+
+def back_up(machine: Machine, folder: Path, keep: int) -> None:
+    """Makes one backup, and records the result for the node's monitoring."""
+    data_folder = _data_folder(machine)
+    try:
+        with _exclusive(folder):
+            made = _write_backup(machine, folder)
+            older = sorted(path for path in folder.iterdir() if _NAME.fullmatch(path.name) and path != made)
+            for path in older[: max(0, len(older) + 1 - keep)]:
+                shutil.rmtree(path)
+        backup_status.write(data_folder, BackupStatus(time.time()))
+    except (Failure, OSError) as error:
+        before = backup_status.read(data_folder)
+        try:
+            backup_status.write(data_folder, BackupStatus(before.succeeded_at_s if before else 0, str(error)))
+        except OSError as second:
+            note(f"the node cannot be notified of the failure: {second}")
+        raise Failure(f"the backup failed, and the earlier ones are kept: {error}") from None
+    click.echo(made)
+
+
+def _data_folder(machine: Machine) -> Path:
+    return Path(machine.settings.data_dir)
+
+
+@contextmanager
+def _exclusive(folder: Path) -> Iterator[None]:
+    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+    descriptor = os.open(folder, os.O_RDONLY)
+    try:
+        fcntl.flock(descriptor, fcntl.LOCK_EX)
+        yield
+    finally:
+        os.close(descriptor)
+
+
+def _write_backup(machine: Machine, folder: Path) -> Path:
+    scratch = folder / ".incomplete"
+    shutil.rmtree(scratch, ignore_errors=True)
+    scratch.mkdir(mode=0o700)
+    try:
+        try:
+            export = fetch_export(Node(*dict.fromkeys(machine.settings.known_urls)))
+            (scratch / "cluster.json").write_text(json.dumps(export, indent=2) + "\n", encoding="utf-8")
+        except ExportUnsupported as error:
+            if not machine.has_redis:
+                raise
+            note(f"this backup has only Redis, because {error.message}")
+        if machine.has_redis:
+            _copy_snapshot(scratch / "redis.rdb")
+        for path in (*scratch.iterdir(), scratch):
+            _flush(path)
+        now = datetime.now(UTC)
+        made = scratch.rename(folder / f"{now:%Y-%m-%dT%H%M%S}.{now.microsecond // 1000:03}Z")
+    finally:
+        shutil.rmtree(scratch, ignore_errors=True)
+    link = folder / ".latest"
+    link.unlink(missing_ok=True)
+    link.symlink_to(made.name)
+    link.replace(folder / "latest")
+    _flush(folder)
+    return made
+
+
+def _copy_snapshot(target: Path) -> None:
+    """Redis saves to its own folder. `redis-cli --rdb` would connect as a replica, which Sentinel then remembers."""
+    if obstacle := wait_for(_start_saving, SYNC_WAIT_S) or wait_for(_saving_obstacle, SAVE_WAIT_S):
+        raise Failure(obstacle)
+    if redis_info()["rdb_last_bgsave_status"] != "ok":
+        raise Failure("Redis could not save a snapshot: see journalctl -u simpul-redis")
+    snapshot = REDIS_FOLDER / "dump.rdb"
+    # The disk may be that of Redis and of the Raft log, which must keep room for their next files.
+    needed, free = 3 * snapshot.stat().st_size, shutil.disk_usage(target.parent).free
+    if free < needed:
+        raise Failure(f"{target.parent.parent} has {free >> 20} MiB free, and needs {(needed >> 20) + 1} MiB")
+    shutil.copyfile(snapshot, target)
+    run("redis-check-rdb", target)
+
+
+def _start_saving() -> str:
+    """Redis refuses BGSAVE while it saves or rewrites its append-only file, so this is repeated."""
+    info = redis_info()
+    is_current = info.get("master_link_status") == "up" if info["role"] == "slave" else info["connected_slaves"] != "0"
+    if not is_current:
+        return "the Redis of this host is cut off from the others, so its data may be old"
+    redis("BGSAVE")
+    return ""
+
+
+def _saving_obstacle() -> str:
+    return "Redis has not finished its snapshot" if redis_info()["rdb_bgsave_in_progress"] == "1" else ""
+
+
+def _flush(path: Path) -> None:
+    descriptor = os.open(path, os.O_RDONLY)
+    try:
+        os.fsync(descriptor)
+    finally:
+        os.close(descriptor)

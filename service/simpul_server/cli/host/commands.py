@@ -1,0 +1,102 @@
+"""The commands of `simpul host`. They import their work when they run, because `simpul --help` must work anywhere."""
+
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+import click
+from simpul.cli.options import Seconds
+
+from simpul_server.cli.common import OperatorGroup
+from simpul_server.cli.host.machine import BACKUP_FOLDER, Machine
+
+
+def _wait_option(about: str) -> Callable[[Callable[..., Any]], Callable[..., Any]]:
+    return click.option("--wait", "wait_s", type=Seconds(0), default=120, show_default=True, help=about)
+
+
+_force_option = click.option(
+    "--force", is_flag=True, help="Restart the node even if another voter is down. The cluster may lose its majority."
+)
+
+
+@click.group(cls=OperatorGroup)
+def host() -> None:
+    """Routine jobs on a host that `simpul init` has set up. Run them there, as root."""
+
+
+@host.command()
+@_wait_option("Seconds to wait for each step.")
+def stop(wait_s: float) -> None:
+    """Prepare this host for a reboot or a repair: move the Redis primary and the Raft leader away, stop the node, Redis
+    and the sentinel, and wait until the other hosts do all the work.
+
+    It refuses while another voter or Redis is down.
+    """
+    from simpul_server.cli.host import downtime  # noqa: PLC0415
+
+    downtime.stop(Machine.load(), wait_s)
+
+
+@host.command()
+@_wait_option("Seconds to wait until the host is back.")
+def start(wait_s: float) -> None:
+    """Start what does not run yet, and wait until the node is ready and its Redis is in sync. Then another host may be
+    stopped."""
+    from simpul_server.cli.host import downtime  # noqa: PLC0415
+
+    downtime.start(Machine.load(), wait_s)
+
+
+@host.command()
+@_wait_option("Seconds to wait until the node is ready.")
+@_force_option
+def upgrade(*, wait_s: float, force: bool) -> None:
+    """Switch the node to the release that upgrade.sh has just installed, and back if it does not become ready.
+
+    upgrade.sh calls this. It refuses while another voter is down, and never activates scripts.
+    """
+    from simpul_server.cli.host import releases  # noqa: PLC0415
+
+    releases.upgrade(Machine.load(), wait_s, force=force)
+
+
+@host.command()
+@_wait_option("Seconds to wait until the node is ready.")
+@_force_option
+def rollback(*, wait_s: float, force: bool) -> None:
+    """Switch the node to the release that it had before, and back if it does not become ready.
+
+    If you have activated the new scripts, run `simpul scripts rollback` first.
+    """
+    from simpul_server.cli.host import releases  # noqa: PLC0415
+
+    releases.rollback(Machine.load(), wait_s, force=force)
+
+
+@host.command()
+@click.option(
+    "--to",
+    "folder",
+    type=click.Path(file_okay=False, path_type=Path),
+    default=BACKUP_FOLDER,
+    show_default=True,
+    help="Folder for the backups.",
+)
+@click.option("--keep", type=click.IntRange(1), default=7, show_default=True, help="Number of backups to keep.")
+def backup(folder: Path, keep: int) -> None:
+    """Save a checked snapshot of Redis, and the keys, tenants and cluster settings, in a new folder. Print its path.
+
+    A failure leaves the earlier backups as they are, and the node reports it in the status and the metrics.
+    """
+    from simpul_server.cli.host import backups  # noqa: PLC0415
+
+    backups.back_up(Machine.load(), folder, keep)
+
+
+@host.command("schedule-backups")
+def schedule_backups() -> None:
+    """Install and start the systemd timer for a daily backup. install.sh and upgrade.sh do this."""
+    from simpul_server.cli.host import backups  # noqa: PLC0415
+
+    backups.schedule(Machine.load())

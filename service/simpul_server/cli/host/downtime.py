@@ -1,0 +1,106 @@
+"""Takes this host out of the cluster without a failed request, and brings it back."""
+
+from collections.abc import Callable
+from typing import Any
+
+import click
+
+from simpul_server.cli.common import Failure
+from simpul_server.cli.host import safety
+from simpul_server.cli.host.machine import Machine, redis, redis_info, run, wait_for
+from simpul_server.cli.host.safety import query
+
+_SERVICE = "simpul"
+"""The name in `sentinel monitor`."""
+_REPLICAS_SETTLE_S = 10.0
+
+
+def stop(machine: Machine, wait_s: float) -> None:
+    def step(obstacle: Callable[[], str]) -> None:
+        if found := wait_for(obstacle, wait_s):
+            raise Failure(f"{found}. It is not safe to take this host down: `simpul host start` undoes what was done")
+
+    with safety.permission_to_stop(machine) as others:
+        if machine.has_redis:
+            if obstacle := wait_for(lambda: _replicas_obstacle(machine, others[0]), _REPLICAS_SETTLE_S):
+                raise Failure(f"{machine.name} must not stop now: {obstacle}. Nothing was changed")
+            if _primary(others[0])[0] == machine.redis_address:
+                click.echo("Moving the Redis primary to another host")
+                step(lambda: _fail_over(machine, others))
+            click.echo("Stopping Redis and its sentinel")
+            run("systemctl", "stop", "simpul-sentinel", "simpul-redis")
+            step(lambda: _in_sync_obstacle(machine, others))
+        click.echo("Stopping the node, which hands over the Raft leadership if it has it")
+        run("systemctl", "stop", "simpul")
+        step(lambda: _leader_obstacle(machine, others))
+    click.echo(f"{machine.name} can be taken down. A reboot starts it again, and so does `simpul host start`.")
+
+
+def start(machine: Machine, wait_s: float) -> None:
+    run("systemctl", "start", *(("simpul-redis", "simpul-sentinel") if machine.has_redis else ()), "simpul")
+    if obstacle := wait_for(lambda: safety.node_obstacle(machine) or _own_redis_obstacle(machine), wait_s):
+        raise Failure(f"{machine.name} is started, but not back yet: {obstacle}. See journalctl -u 'simpul*'")
+    click.echo(f"{machine.name} is back in the cluster.")
+
+
+def _primary(url: str) -> tuple[str, dict[str, Any]]:
+    """The address and the state of the Redis primary that this node uses. Raises Failure if it has none."""
+    for address, view in query(url, "/cluster")["redis"].items():
+        if view and view["is_blessed"]:
+            return address, view
+    raise Failure(f"{url} has no usable Redis")
+
+
+def _replicas_obstacle(machine: Machine, url: str) -> str:
+    """Writes need a primary and a replica on other hosts."""
+    address, view = _primary(url)
+    if len({address, *view["in_sync"]} - {machine.redis_address}) < 2:
+        return "Redis would be left without a replica that is in sync, and would refuse writes"
+    if address == machine.redis_address:
+        return str(view["risks"].get("replica_joining") or view["risks"].get("failover_loses", ""))
+    return ""
+
+
+def _sentinel_view() -> tuple[str, bool]:
+    """The address of the primary according to this host's sentinel, and whether a failover is in progress."""
+    lines = redis("-p", "26379", "SENTINEL", "MASTER", _SERVICE).splitlines()
+    fields = dict(zip(lines[::2], lines[1::2], strict=False))
+    return f"{fields['ip']}:{fields['port']}", "failover_in_progress" in fields["flags"]
+
+
+def _fail_over(machine: Machine, others: list[str]) -> str:
+    """Requests a failover unless one has begun, and returns what is not done yet. Sentinel refuses the request while it
+    has no fresh information about a replica."""
+    primary, is_in_progress = _sentinel_view()
+    if primary == machine.redis_address and not is_in_progress:
+        redis("-p", "26379", "SENTINEL", "FAILOVER", _SERVICE)
+    # Sentinel demotes the old primary only after all sentinels have had time to learn of the new one.
+    if primary == machine.redis_address or is_in_progress or redis_info()["role"] == "master":
+        return "the failover has not ended"
+    for url in others:
+        if _primary(url)[0] == machine.redis_address:
+            return f"{url} still uses the Redis of this host"
+    return _replicas_obstacle(machine, others[0])
+
+
+def _in_sync_obstacle(machine: Machine, others: list[str]) -> str:
+    is_awaited = any(machine.redis_address in _primary(url)[1]["in_sync"] for url in others)
+    return "writes still wait for the Redis of this host" if is_awaited else ""
+
+
+def _leader_obstacle(machine: Machine, others: list[str]) -> str:
+    for url in others:
+        if query(url, "/cluster")["leader"] in (None, machine.url):
+            return f"{url} knows no new leader"
+        query(url, "/readyz?part=locks")
+    return ""
+
+
+def _own_redis_obstacle(machine: Machine) -> str:
+    if not machine.has_redis:
+        return ""
+    redis("-p", "26379", "PING")
+    address, view = _primary(machine.url)
+    if machine.redis_address not in (address, *view["in_sync"]):
+        return "its Redis is not in sync with the primary"
+    return str(view["risks"].get("replica_joining", ""))

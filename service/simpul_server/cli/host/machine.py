@@ -1,0 +1,98 @@
+"""This host as `install.sh` of any release has set it up: its settings, its units and its Redis."""
+
+import os
+import subprocess
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Self
+
+from simpul.common.saved_text import unquoted
+
+from simpul_server.cli.common import Failure
+from simpul_server.settings import config
+from simpul_server.settings.config import Config
+from simpul_server.settings.definitions import SETTINGS
+
+NODE_ENV = Path("/etc/simpul/node.env")
+REDIS_CLI = Path("/usr/local/bin/simpul-redis-cli")
+REDIS_FOLDER = Path("/var/lib/simpul-redis")
+BACKUP_FOLDER = "/var/backups/simpul"
+POLL_EVERY_S = 0.5
+_REDIS_TIMEOUT_S = 10.0
+
+
+@dataclass(frozen=True, slots=True)
+class Machine:
+    settings: Config
+    has_redis: bool
+    """False if the cluster was made with `--redis-url`."""
+
+    @classmethod
+    def load(cls) -> Self:
+        """Reads the node's settings, and makes them the environment of this process, from which requests take the root
+        key and the certificate authority. Raises Failure or ConfigError."""
+        try:
+            lines = NODE_ENV.read_text(encoding="utf-8").splitlines()
+        except FileNotFoundError:
+            raise Failure(f"{NODE_ENV} does not exist: run this on a host that `simpul init` has set up") from None
+        except OSError as error:
+            raise Failure(f"{NODE_ENV} cannot be read ({error.strerror}): run this as root") from None
+        for name in ("SIMPUL_KEY", "SIMPUL_KEY_FILE", *(setting.env for setting in SETTINGS)):
+            os.environ.pop(name, None)
+        for line in lines:
+            name, equals, value = line.partition("=")
+            if equals and name.strip().isidentifier():
+                os.environ[name.strip()] = unquoted(value.strip())
+        return cls(config.load(), REDIS_CLI.exists())
+
+    @property
+    def name(self) -> str:
+        return self.settings.node_id
+
+    @property
+    def url(self) -> str:
+        return self.settings.self_url
+
+    @property
+    def redis_address(self) -> str:
+        return f"{self.settings.peer_address.host}:6379"
+
+
+def run(*command: str | Path, timeout_s: float | None = None) -> str:
+    """Runs a program, and returns its output. Raises Failure."""
+    shown = " ".join(map(str, command))
+    try:
+        done = subprocess.run(
+            command, stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=timeout_s, check=False
+        )
+    except subprocess.TimeoutExpired:
+        raise Failure(f"`{shown}` did not end within {timeout_s:g} s") from None
+    except OSError as error:
+        raise Failure(f"`{shown}` cannot be run: {error.strerror}") from None
+    if done.returncode:
+        raise Failure(f"`{shown}` failed: {' '.join((done.stderr or done.stdout).split())[-500:]}")
+    return done.stdout.strip()
+
+
+def redis(*words: str) -> str:
+    """Sends a command to this host's Redis. With `-p 26379`, to its sentinel. Raises Failure."""
+    return run(REDIS_CLI, "-e", *words, timeout_s=_REDIS_TIMEOUT_S)
+
+
+def redis_info() -> dict[str, str]:
+    return dict(line.partition(":")[::2] for line in redis("INFO").splitlines())
+
+
+def wait_for(obstacle: Callable[[], str], timeout_s: float) -> str:
+    """Polls until `obstacle` returns no text and raises no Failure. After the timeout, returns what is still wrong."""
+    ends_at = time.monotonic() + timeout_s
+    while True:
+        try:
+            found = obstacle()
+        except Failure as failure:
+            found = failure.message
+        if not found or time.monotonic() >= ends_at:
+            return found.rstrip(".")
+        time.sleep(POLL_EVERY_S)

@@ -1,0 +1,255 @@
+"""The operator's guide on three hosts with systemd: `make hosts-test`.
+
+The tests of a class share one cluster and run in order. The hosts' journals are saved in build/hosts/journals.
+"""
+
+import json
+import re
+import shutil
+import zipfile
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from simpul_server.tls import private_authority
+from tests.harness.support import wait_until
+from tests.hosts import image
+from tests.hosts.containers import Container
+from tests.hosts.site import Site, bare_site, blocks, copy_work_tree
+from tests.upgrade.releases import Release
+
+pytestmark = pytest.mark.timeout(3600)
+
+RELEASE_0_5_0 = "3c2a413c"
+BUILD, UPGRADE, ACTIVATE = blocks("change.md", "Upgrade three hosts")
+RENEW, INSTALL_CERTIFICATES = blocks("secure.md", "Renew certificates")
+STOP, START = blocks("change.md", "Take a host down")
+(BACK_UP,) = blocks("change.md", "Back up three hosts")
+COPY_SNAPSHOT, REPLACE_DATA, START_REDIS = blocks("change.md", "Restore Redis")
+
+
+@pytest.fixture(scope="module")
+def old(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return Release(RELEASE_0_5_0, tmp_path_factory.mktemp("old")).tree
+
+
+@pytest.fixture(scope="module")
+def new(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    return copy_work_tree(tmp_path_factory.mktemp("new"))
+
+
+@pytest.fixture(scope="class")
+def site(
+    request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory, old: Path, new: Path
+) -> Iterator[Site]:
+    image.prepare([old, new])
+    folder = tmp_path_factory.mktemp("hosts")
+    with bare_site(folder, image.FOLDER / "journals" / request.cls.__name__) as started:
+        yield started
+    shutil.rmtree(folder)
+
+
+def on(host: Container, block: str) -> str:
+    """An example for the first host, for this one."""
+    return block.replace("10.0.0.1", host.address)
+
+
+def node_process(host: Container) -> str:
+    return host.run("systemctl show --value --property=MainPID simpul; readlink -f /opt/simpul")
+
+
+def issue_certificates(site: Site, days: float) -> None:
+    """Makes the hosts' certificates as old as if they had this many days left, on their disks and in simpul-cluster."""
+    cluster = site.folder / "simpul-cluster"
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(private_authority, "_NODE_DAYS", days)
+        for number, host in enumerate(site.hosts, 1):
+            names = [f"n{number}", host.address, "simpul.example.org"]
+            private_authority.make_for(names, cluster / names[0], *private_authority.authority_in(cluster), "node")
+            for source, target in (("node", "node"), ("node-key", "node-key"), ("node-key", "redis-key")):
+                text = (cluster / names[0] / f"{source}.pem").read_text()
+                (host.root / f"etc/simpul/{target}.pem").write_text(text)
+
+
+def expire_certificates_and_renew(site: Site) -> None:
+    site.as_client("simpul queue publish expiry 1")
+    issue_certificates(site, -0.01)
+    for host in site.hosts:  # which ends the connections that were made before the expiry
+        host.run("systemctl restart simpul simpul-sentinel simpul-redis")
+    wait_until(lambda: "expired" in site.operate("! simpul status"), "the nodes to present expired certificates")
+    site.operate(RENEW + INSTALL_CERTIFICATES)
+    site.wait_until_healthy()
+    assert site.as_client("simpul queue consume expiry") == "1\n"
+    for host in site.hosts:
+        assert host.run("find /root /etc/simpul -name 'ca-key*'") == ""
+
+
+class TestInstalled:
+    def test_guide_makes_a_cluster_with_tls_and_keys(self, site: Site, new: Path) -> None:
+        output = site.install(new)
+        assert "The cluster is ready." in output
+        assert output.count("vm.overcommit_memory cannot be set here") in (0, 3)  # 0 where this machine has it set
+        assert output.endswith('{"order":1}\n')
+        metrics_key = site.operate("simpul keys create metrics --allow cluster:read 2> /dev/null").strip()
+        curl = "curl -s -o /dev/null -w '%{http_code} ' --cacert /etc/simpul/ca.pem"
+        address = site.hosts[1].address
+        statuses = site.hosts[0].run(
+            f"{curl} --resolve simpul.example.org:8001:{address} https://simpul.example.org:8001/queues\n"
+            f"{curl} -H 'Authorization: Bearer {metrics_key}' https://{address}:9001/metrics"
+        )
+        assert statuses == "401 200 "
+        assert "has a node already" in site.type("! ssh root@10.0.0.2 sh n2/install.sh simpul-*.whl")
+
+    def test_constraints_name_every_installed_package(self, site: Site, new: Path) -> None:
+        installed = site.hosts[0].run("/opt/simpul/bin/pip freeze --exclude simpul").lower().replace("_", "-").split()
+        assert set(installed) <= set((new / "constraints.txt").read_text().split())
+
+    def test_cluster_survives_power_loss_of_the_primary_host(self, site: Site) -> None:
+        site.as_client("simpul queue publish power 1")
+        lost = site.primary()
+        other = next(host for host in site.hosts if host is not lost)
+        lost.cut_power()
+        site.as_client("for _ in $(seq 60); do simpul queue publish power 2 --id second && exit; done; exit 1")
+        assert site.as_client("simpul queue consume power --max 5").split() == ["1", "2"]
+        wait_until(lambda: '"is_heard":false' in site.get("/nodes", other), "the leader to miss the host")
+        assert "is down or unreachable" in site.type(f"! {on(other, STOP)}")
+        lost.power_on()
+        lost.wait_until_booted()
+        site.wait_until_healthy()
+
+    def test_each_host_is_rebooted_without_a_failed_request(self, site: Site, new: Path) -> None:
+        generation, first = site.status()["generation"], site.primary()
+        with site.load(new / "client"):
+            for host in sorted(site.hosts, key=lambda host: host is not first):
+                output = site.type(on(host, STOP))
+                assert host is not first or "Moving the Redis primary" in output
+                host.reboot()
+                assert "is back in the cluster" in site.type(on(host, START))
+        assert [loss for loss in site.status()["data_losses"] if loss["generation"] > generation] == []
+
+    def test_only_one_of_three_concurrent_stops_proceeds(self, site: Site) -> None:
+        site.wait_until_healthy()
+        output = site.type("".join(f"{on(host, STOP).strip()} &\n" for host in site.hosts) + "wait")
+        assert (output.count("can be taken down"), output.count("must not stop now")) == (1, 2), output
+        for host in sorted(site.hosts, key=lambda host: host.attempt("systemctl is-active simpul").returncode == 0):
+            site.type(on(host, START))
+
+    def test_expiring_certificates_are_reported_and_renewed_under_load(self, site: Site, new: Path) -> None:
+        issue_certificates(site, 29)
+        wait_until(lambda: len(site.warnings("certificate")) == 3, "a warning of each node")
+        assert "The certificate of n1 expires on" in site.hosts[0].run("journalctl -u simpul -p warning")
+        assert "listens on" not in site.hosts[0].run("journalctl -u simpul -p warning")
+        with site.load(new / "client"):
+            site.operate(RENEW + INSTALL_CERTIFICATES)
+        wait_until(lambda: not site.warnings("certificate"), "the warnings to end")
+        assert "not for this host" in site.type("! ssh root@10.0.0.2 sh < simpul-cluster/n1/install-certs.sh")
+
+    def test_ca_is_replaced_without_a_failed_request(self, site: Site, new: Path) -> None:
+        old_authority = (site.folder / "simpul-cluster/ca.pem").read_text()
+        for step in ("--new-ca", "--renew", "--drop-old-ca"):
+            with site.load(new / "client"):  # a client that has the ca.pem of the step before
+                site.operate(f"simpul certs {step}\n{INSTALL_CERTIFICATES}")
+        for host in site.hosts:
+            assert old_authority not in (host.root / "etc/simpul/ca.pem").read_text()
+        site.type(STOP + START)
+        site.wait_until_healthy()
+
+    def test_failed_backup_is_reported_and_keeps_the_earlier_ones(self, site: Site) -> None:
+        host = site.hosts[0]
+        assert "simpul-backup.timer" in host.run("systemctl list-timers")
+        host.run("systemctl start simpul-backup; simpul host backup --keep 2; simpul host backup --keep 2")
+        listing = "cd /var/backups/simpul; ls -A; sha256sum */*"
+        before = host.run(listing)
+        assert len(re.findall(r"Z/redis\.rdb", before)) == 2
+        host.run("ln -s /bin/false /usr/local/bin/redis-check-rdb; ! systemctl start simpul-backup")
+        assert host.run(listing) == before
+        assert "the backup failed" in host.run("journalctl --sync; journalctl -u simpul-backup -p err")
+        (warning,) = wait_until(lambda: site.warnings("backup"), "the warning at another node")
+        assert warning.startswith("The last backup of n1 failed: `redis-check-rdb")
+        assert 'simpul_node_warning{kind="backup"} 1.0' in site.get("/metrics", host)
+        host.run("rm /usr/local/bin/redis-check-rdb; systemctl start simpul-backup")
+        wait_until(lambda: not site.warnings("backup"), "the warning to end")
+
+    def test_restore_returns_to_the_backup(self, site: Site) -> None:
+        site.as_client("simpul queue publish restored 1")
+        site.type(BACK_UP)
+        site.wait_until_healthy()  # which also shows that no sentinel has a third replica
+        site.as_client("simpul queue publish restored 2")
+        site.type(COPY_SNAPSHOT)
+        for block in (REPLACE_DATA, START_REDIS):
+            for host in site.hosts:
+                host.run(block)
+        site.wait_until_healthy()
+        assert site.as_client("simpul queue consume restored --max 5") == "1\n"
+
+    def test_keys_of_the_backup_work_after_a_lost_majority(self, site: Site) -> None:
+        site.as_client("simpul queue publish adopted 1")
+        old_id = json.loads((site.folder / "backup/cluster.json").read_text())["cluster_id"]
+        for script in ("systemctl stop simpul; rm -r /var/lib/simpul/*", "systemctl start simpul"):
+            for host in site.hosts:
+                host.run(script)
+        wait_until(lambda: all("cluster_foreign" in site.get("/readyz", host) for host in site.hosts), "a new cluster")
+        site.operate(f"simpul adopt {old_id} --quarantine-ms 0\nsimpul cluster import backup/cluster.json")
+        site.wait_until_healthy()
+        assert site.as_client("simpul queue consume adopted") == "1\n"
+
+
+class TestUpgradedFrom050:
+    def test_hosts_of_0_5_0_are_installed(self, site: Site, old: Path) -> None:
+        for host in site.hosts:  # its install.sh aborts where sysctl is read-only
+            host.run("ln -s /bin/true /usr/local/sbin/sysctl")
+        assert "The cluster is ready." in site.install(old)
+
+    def test_expired_certificates_are_renewed_before_the_upgrade(self, site: Site, new: Path) -> None:
+        site.check_out(new)
+        site.type(BUILD)
+        expire_certificates_and_renew(site)
+
+    def test_upgrade_is_refused_while_another_voter_is_down(self, site: Site) -> None:
+        first, second, _ = site.hosts
+        before = node_process(first)
+        second.run("systemctl stop simpul")
+        assert "n1 must not stop now: the voter n2" in site.type(UPGRADE)
+        assert node_process(first) == before
+        assert first.run("ls /opt/simpul-releases") == ""
+        second.run("systemctl start simpul")
+        site.wait_until_healthy()
+
+    def test_release_that_does_not_start_is_switched_back(self, site: Site, old: Path) -> None:
+        (wheel,) = site.folder.glob("simpul-*.whl")
+        (folder := site.hosts[0].root / "root/broken").mkdir()
+        with zipfile.ZipFile(wheel) as good, zipfile.ZipFile(folder / wheel.name, "w") as broken:
+            for name in good.namelist():
+                broken.writestr(name, b"raise SystemExit(3)" if name == "simpul_server/node.py" else good.read(name))
+        with site.load(old / "client"):
+            output = site.hosts[0].run("! sh upgrade.sh -c constraints.txt broken/*.whl")
+        assert "the node exited. The former release runs again" in output
+        assert site.hosts[0].run("ls /opt/simpul-releases; simpul version").startswith("first\nsimpul 0.5.0,")
+
+    def test_upgrade_under_load_fails_no_request(self, site: Site, old: Path) -> None:
+        scripts = site.status()["script_set"]
+        with site.load(old / "client"):
+            output = site.type(UPGRADE)
+            assert output.count(".post1, script set") == 3, output
+            assert site.status()["script_set"] == scripts
+            has_new_scripts = f"script set {scripts}" not in output
+            assert output.count("simpul scripts activate") == has_new_scripts
+            assert output.endswith("simpul scripts activate\n") == has_new_scripts
+
+            first = site.hosts[0]
+            assert "is ready with simpul 0.5.0," in first.run("simpul host rollback")
+            first.run("systemctl start simpul-backup")
+            assert ".post1, script set" in site.type(UPGRADE.replace(" 10.0.0.2 10.0.0.3", ""))
+            assert len(first.run("ls /opt/simpul-releases").split()) == 3  # the former, the current, and `previous`
+            site.type(f". .venv/bin/activate\n{ACTIVATE}")
+        assert (site.status()["script_set"] != scripts) == has_new_scripts
+
+    def test_upgraded_hosts_reboot_and_make_backups(self, site: Site, old: Path) -> None:
+        host = site.primary()
+        with site.load(old / "client"):
+            site.type(on(host, STOP))
+            host.reboot()
+            site.type(on(host, START) + BACK_UP)
+        assert "simpul-backup.timer" in host.run("systemctl list-timers")
+        assert {path.name for path in (site.folder / "backup").iterdir()} == {"cluster.json", "redis.rdb"}
