@@ -10473,6 +10473,91 @@ paths:
       parameters:
       - *id001
       tags: *id007
+  /access/export:
+    get:
+      operationId: exportAccess
+      summary: Export the keys as digests, the tenants and the cluster settings. They come from this node's copy of the log,
+        so the last node of a cluster that has lost its majority still responds to the root key.
+      description: 'The state was current at some moment between your request and the response. It may have changed since.
+
+
+        Needs the scope `cluster:operate`.'
+      responses:
+        '200':
+          description: Done.
+          content:
+            application/json:
+              schema:
+                $ref: '#/components/schemas/ClusterExport'
+              examples:
+                '1':
+                  value:
+                    format: 1
+                    cluster_id: 6f1c2a9b0d4e4a52b7f3c1d2e3f40516
+                    tenants:
+                    - tenant: shop
+                      prefix: shop/
+                      requests_per_s: 500
+                      parked_max: 0
+                    keys:
+                    - name: billing
+                      digest: 9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08
+                      allow:
+                      - queue:publish:shop/
+                      tenant: shop
+                      expires_at_ms: 0
+                    are_keys_enforced: false
+                    settings:
+                      lock_history: 1
+        '400':
+          description: 'Refused: `request_malformed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '401':
+          description: 'Refused: `key_missing`, `key_unknown`, `key_expired`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '403':
+          description: 'Refused: `origin_foreign`, `scope_missing`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '408':
+          description: 'Refused: `request_timeout`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '421':
+          description: 'Refused: `host_unknown`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '429':
+          description: 'Refused: `quota_exceeded`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '431':
+          description: 'Refused: `head_too_large`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+        '503':
+          description: 'Refused: `connections_full`, `buffers_full`, `keys_unconfirmed`.'
+          content:
+            application/problem+json:
+              schema:
+                $ref: '#/components/schemas/Problem'
+      tags: *id007
   /access/keys:
     get:
       operationId: listKeys
@@ -17648,8 +17733,7 @@ components:
           type: array
           items:
             $ref: '#/components/schemas/EarlyWarning'
-          description: 'Conditions that may lead to an outage: memory, no failover, a slow replica, or a backlog without a
-            worker.'
+          description: Conditions that may lead to an outage, such as too little memory or a certificate that expires soon.
       required:
       - wrong
       - data_losses
@@ -18262,6 +18346,96 @@ components:
       - about
       - repeats
       - default
+    ClusterExport:
+      type: object
+      description: The keys, tenants and settings of a cluster. `simpul cluster import` reads this.
+      properties:
+        format:
+          type: integer
+          format: int64
+          description: Version of this document.
+        cluster_id:
+          type: string
+          description: Id of the cluster.
+        tenants:
+          type: array
+          items:
+            $ref: '#/components/schemas/ExportedTenant'
+          description: All tenants, by name.
+        keys:
+          type: array
+          items:
+            $ref: '#/components/schemas/ExportedKey'
+          description: All keys, oldest first.
+        are_keys_enforced:
+          type: boolean
+          description: Whether `POST /access/enforce-keys` has made keys mandatory on every node.
+        settings:
+          type: object
+          additionalProperties:
+            type: integer
+            format: int64
+          description: The cluster settings that were changed.
+      required:
+      - format
+      - cluster_id
+      - tenants
+      - keys
+      - are_keys_enforced
+      - settings
+    ExportedTenant:
+      type: object
+      description: A tenant, as a request of `POST /access/set-tenant`.
+      properties:
+        tenant:
+          type: string
+          description: Name of the tenant.
+        prefix:
+          type: string
+          description: Prefix of the names that belong to the tenant.
+        requests_per_s:
+          type: integer
+          format: int64
+          description: Requests per second that its keys may send to each node; 0 for no limit.
+        parked_max:
+          type: integer
+          format: int64
+          description: Number of requests of its keys that may wait on each node at a time; 0 for no limit.
+      required:
+      - tenant
+      - prefix
+      - requests_per_s
+      - parked_max
+    ExportedKey:
+      type: object
+      description: A key, as a request of `POST /access/create-key`.
+      properties:
+        name:
+          type: string
+          description: Name of the client.
+        digest:
+          type: string
+          description: SHA-256 of the secret, in hexadecimal.
+        allow:
+          type: array
+          items:
+            type: string
+          description: Scopes of the key.
+        tenant:
+          type:
+          - string
+          - 'null'
+          description: Tenant whose quotas the key uses.
+        expires_at_ms:
+          type: integer
+          format: int64
+          description: Time when the key expires, in milliseconds since 1970; 0 for never.
+      required:
+      - name
+      - digest
+      - allow
+      - tenant
+      - expires_at_ms
     KeyList:
       type: object
       description: Keys of the cluster.
@@ -18617,6 +18791,9 @@ components:
     WarningKind:
       type: string
       enum:
+      - backup
+      - certificate
+      - lease_file
       - memory
       - no_failover
       - no_worker
