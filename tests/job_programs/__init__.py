@@ -1,0 +1,18 @@
+"""A property test of durable jobs: generated programs run on real workers under faults, and a model checks them.
+
+    python -m tests.job_programs --seeds 100            # a batch
+    python -m tests.job_programs --seed 17 --show       # one scenario, with its history
+    python -m tests.job_programs --release 3c2a413c     # on the Python workers of a release
+
+    scenario.py   makes the jobs, the workers and the faults of a seed. A program is JSON
+    workers/      the interpreters of programs, for each kind of worker
+    proxy.py      stands between the workers and the node. It records their requests, and triggers the faults
+    driver.py     acts as the user: enqueues, signals, redrives, and reads the results
+    trial.py      runs one scenario, and injects its faults
+    model.py      checks the history
+
+A seed decides the scenario, and events of the run trigger its faults. The order of concurrent events may still differ
+between two runs, so replay a rare failure with `--repeat`.
+
+To add an operation, teach it to the generator, the three interpreters, and `model.allowed_values`.
+"""

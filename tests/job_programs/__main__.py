@@ -1,0 +1,62 @@
+"""Runs generated job programs on real workers, under faults, and checks them against a model."""
+
+import argparse
+import json
+import shutil
+import sys
+import tempfile
+import time
+from collections import Counter
+from pathlib import Path
+
+from tests.harness.support import ROOT
+from tests.job_programs import trial
+from tests.job_programs.scenario import RELEASE, Scenario, generate, replay_command
+
+
+def describe(scenario: Scenario) -> str:
+    jobs = [json.dumps({name: value for name, value in vars(job).items() if value}) for job in scenario.jobs]
+    return "\n".join(map(str, (*scenario.workers, *scenario.faults, *jobs)))
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="python -m tests.job_programs", description=__doc__)
+    parser.add_argument("--seed", type=int, default=1, help="the first seed")
+    parser.add_argument("--seeds", type=int, default=1, help="how many seeds")
+    parser.add_argument("--repeat", type=int, default=1, help="how often to run each")
+    parser.add_argument("--release", metavar="COMMIT", help="run only Python workers of this release, 0.5.0 or later")
+    parser.add_argument("--show", action="store_true", help="print each scenario and its history")
+    parser.add_argument(
+        "--output", type=Path, default=ROOT / "build" / "job_programs", help="for the files of failures"
+    )
+    options = parser.parse_args()
+    seeds = [seed for seed in range(options.seed, options.seed + options.seeds) for _ in range(options.repeat)]
+    failures, faults = 0, Counter[str]()
+    with (
+        tempfile.TemporaryDirectory(prefix="simpul-job-programs-") as temporary,
+        trial.servers(Path(temporary), options.release or RELEASE) as servers,
+    ):
+        for number, seed in enumerate(seeds):
+            scenario, folder = generate(seed, on_release=bool(options.release)), Path(temporary) / str(number)
+            began_at = time.monotonic()
+            violations, history = trial.run(scenario, servers, folder)
+            struck = [fault.name for fault in history.find("fault")]
+            faults.update(struck)
+            workers = "+".join(f"{'old ' * worker.is_old}{worker.kind}" for worker in scenario.workers)
+            print(f"seed {seed}: {time.monotonic() - began_at:.1f} s, {workers}:", *struck or ["no fault"], flush=True)
+            story = f"{describe(scenario)}\n{history.timeline()}\n"
+            if options.show:
+                print(story)
+            if violations:
+                failures += 1
+                (folder / "story.txt").write_text(story)
+                shutil.rmtree(kept := options.output / str(seed), ignore_errors=True)
+                shutil.copytree(folder, kept)
+                print(*(f"  {rule}: {text}" for rule, text in violations[:10]), sep="\n")
+                print(f"  history and logs: {kept}\n  replay: {replay_command(seed, options.release)}", flush=True)
+    print(f"{failures} of {len(seeds)} runs failed. Faults: {dict(faults.most_common())}")
+    return bool(failures)
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,111 @@
+"""Acts as the user of the jobs: enqueues them, sends their signals, redrives dead letters, and reads the results."""
+
+import sqlite3
+from contextlib import closing, suppress
+from pathlib import Path
+from typing import Any
+
+from simpul import AsyncSimpul, MessageUnknown
+from simpul.errors import StoreNearlyFull, StoreOutOfMemory
+
+from tests.job_programs.history import History
+from tests.job_programs.scenario import Job, Scenario, walk
+
+TASK = "tests.job_programs.workers.with_django.interpret"
+"""Django finds a task by its path, so all workers use this name."""
+
+
+class Driver:
+    def __init__(self, scenario: Scenario, history: History, sp: AsyncSimpul, topic: str, database: Path) -> None:
+        self.topic = sp.topic(topic)
+        self._scenario, self._history, self._sp, self._database = scenario, history, sp, database
+        self.unpublished = [job for job in scenario.jobs if not job.outbox]
+        self.pending: dict[str, Job] = {}
+        """The jobs that have not ended, by id."""
+        self._ended: dict[str, Job] = {}
+        self._sent_signals: set[tuple[str, str]] = set()
+
+    async def configure(self) -> None:
+        await self.topic.configure(max_deliveries=1000, backoff=0.01, backoff_max=0.1)
+
+    def adopt_outbox_jobs(self) -> None:
+        jobs = {job.name: job for job in self._scenario.jobs}
+        self.pending |= {event.id: jobs[event.job] for event in self._history.find("enqueued", outbox=True)}
+
+    async def on_flush(self) -> None:
+        """All jobs are lost, and must run again."""
+        self.pending |= self._ended
+        self._ended.clear()
+        self._sent_signals.clear()
+        await self.configure()
+
+    async def advance(self) -> None:
+        """Does what is due."""
+        for job_id, job in list(self.pending.items()):
+            await self._check(job_id, job)
+        for job in list(self.unpublished):
+            # The job that it follows never begins if it was replaced.
+            if job.after is None or self._history.find("run", job=job.after) or not self.pending:
+                with suppress(StoreNearlyFull, StoreOutOfMemory):
+                    await self._enqueue(job)
+        if (await self.topic.status()).dead:
+            for dead in await self.topic.peek("dead"):
+                self._history.add("dead", id=dead.id, reason=dead.reason)
+                await self.topic.redrive(ids=[dead.id])
+
+    async def is_drained(self) -> bool:
+        if self.pending or self.unpublished or self._outbox_rows():
+            return False
+        status = await self.topic.status()
+        return not (status.ready or status.delayed or status.inflight or status.waiting or status.dead)
+
+    async def _enqueue(self, job: Job, job_id: str | None = None) -> None:
+        options: dict[str, Any] = {"coalesce": True} if job.coalesce else {"id": job_id or job.name}
+        enqueued = await self._sp.enqueue(self.topic, TASK, [job.argument], key=job.key, keep=3600, **options)
+        self._history.add("enqueued", id=enqueued.id, job=job.name)
+        if job in self.unpublished:
+            self.unpublished.remove(job)
+        self.pending[enqueued.id] = job
+        await self._send_signals(enqueued.id, job, "ready")
+
+    async def _check(self, job_id: str, job: Job) -> None:
+        has_row = job.outbox and job_id in self._outbox_rows()  # first: a row is deleted after its job was published
+        try:
+            status = await self._sp.job(self.topic, job_id).status()
+        except MessageUnknown:
+            if not has_row:
+                with suppress(StoreNearlyFull, StoreOutOfMemory):
+                    await self._replace_lost(job_id, job)
+            return
+        if status.state in ("done", "cancelled"):
+            self._history.add("ended", id=job_id, job=job.name, state=status.state, result=status.result)
+            self._ended[job_id] = self.pending.pop(job_id)
+        else:
+            await self._send_signals(job_id, job, status.state)
+
+    async def _replace_lost(self, job_id: str, job: Job) -> None:
+        self._history.add("lost", id=job_id, job=job.name, outbox=job.outbox)
+        await self._enqueue(job, job_id)
+        if job.coalesce:  # it has a new id
+            del self.pending[job_id]
+
+    async def _send_signals(self, job_id: str, job: Job, state: str) -> None:
+        for wait in walk(job.program):
+            for name, when in wait.get("signals", {}).items():
+                if (job_id, name) not in self._sent_signals and self._is_due(wait["name"], when, state):
+                    is_stored = await self._sp.job(self.topic, job_id).signal(name, f"data of {name}")
+                    self._history.add("signalled", id=job_id, name=name, is_stored=is_stored)
+                    self._sent_signals.add((job_id, name))
+
+    def _is_due(self, wait: str, when: str, state: str) -> bool:
+        return when == "early" or (
+            bool(self._history.find("wait", name=wait)) and (when, state) != ("late", "inflight")
+        )
+
+    def _outbox_rows(self) -> list[str]:
+        """Their ids. It also makes all rows due, which saves the relay's first wait."""
+        if not self._database.exists():
+            return []
+        with closing(sqlite3.connect(self._database, timeout=60)) as database, database:
+            database.execute("UPDATE simpul_outbox_outboxtask SET check_at = 0 WHERE check_at > 0")
+            return [job_id for (job_id,) in database.execute("SELECT id FROM simpul_outbox_outboxtask")]

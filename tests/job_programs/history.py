@@ -1,0 +1,76 @@
+"""The events of a trial, in one file to which all its processes append. So their order respects cause and effect.
+
+from the interpreters, with the `receipt` of the delivery:
+    run          job, id, key, pid, worker, pool
+    step         name: its effect begins
+    step_end     name, outcome: done, fail, reject or interrupted
+    wait, woke   name; and the value that the wait has returned
+    locked       resource, token; `lock_lost` follows if the client reports that
+    returned     the function has returned
+    out_of_time  a step has ended after the time limit
+    abandoned    the worker has logged that it no longer waits for a step
+from the proxy:
+    stored       receipt, name: the node has accepted the result of a step
+    settled      receipt, how, error: the node has accepted the worker's end of the delivery
+    extending    receipt
+    refused      receipt, path, code
+    releasing    resource, token
+from the driver and the faults:
+    enqueued, signalled, dead, lost, ended    id, and details
+    fault        name, and details. `room` follows `full`
+    crash, hang  the trial ends early
+"""
+
+import json
+import time
+from pathlib import Path
+from types import SimpleNamespace
+
+Event = SimpleNamespace
+"""It has `kind`, `index`, and the fields of its kind."""
+
+
+class History:
+    def __init__(self, path: Path) -> None:
+        self.path = path
+        path.touch()
+        self._events: list[Event] = []
+        self._read_bytes = 0
+
+    def add(self, kind: str, **fields: object) -> None:
+        with self.path.open("ab", buffering=0) as file:
+            file.write(json.dumps({"kind": kind, **fields, "at": time.time()}).encode() + b"\n")
+
+    def events(self) -> list[Event]:
+        if self.path.stat().st_size > self._read_bytes:
+            with self.path.open("rb") as file:
+                file.seek(self._read_bytes)
+                for line in file:
+                    if not line.endswith(b"\n"):
+                        break
+                    self._read_bytes += len(line)
+                    self._events.append(Event(**json.loads(line), index=len(self._events)))
+        return self._events
+
+    def find(self, kind: str, **fields: object) -> list[Event]:
+        return [event for event in self.events() if event.kind == kind and fields.items() <= vars(event).items()]
+
+    def epoch(self, event: Event) -> int:
+        """How often Redis was emptied before this event."""
+        return sum(flush.index < event.index for flush in self.find("fault", name="flush"))
+
+    def label(self, event: Event) -> str:
+        """The job's name and the number of the run to which an event belongs, as in `job3#2`."""
+        for run in self.find("run", receipt=vars(event).get("receipt")):
+            return f"{run.job}#{self.find('run', job=run.job).index(run) + 1}"
+        return ""
+
+    def timeline(self) -> str:
+        lines = []
+        for event in self.events():
+            hidden = ("kind", "index", "at", "receipt")
+            details = [f"{name}={value}" for name, value in vars(event).items() if value and name not in hidden]
+            lines.append(
+                f"{event.at - self._events[0].at:7.3f} {self.label(event):12} {event.kind:9} {' '.join(details)}"
+            )
+        return "\n".join(lines)

@@ -1,0 +1,253 @@
+"""Checks a history. No rule reads a clock: a fault excuses a run only if the history shows that the run was hit."""
+
+import itertools
+from collections import defaultdict
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from tests.job_programs.history import Event, History
+from tests.job_programs.scenario import Operation, Program, Scenario, children_of, walk
+
+_CANNOT_BE_STOPPED = ("threads", "django", "typescript")
+
+
+class Violation(NamedTuple):
+    rule: str
+    text: str
+
+
+@dataclass
+class Run:
+    """One delivery of a job, with the events that have its receipt."""
+
+    begin: Event
+    label: str
+    epoch: int
+    events: list[Event] = field(default_factory=list)
+
+    def find(self, *kinds: str, **fields: object) -> list[Event]:
+        return [event for event in self.events if event.kind in kinds and fields.items() <= vars(event).items()]
+
+    @property
+    def is_lost(self) -> bool:
+        """The node has accepted no end of the delivery: it expired, its worker died, or Redis lost it."""
+        return not self.find("settled")
+
+    @property
+    def is_out_of_time(self) -> bool:
+        return bool(self.find("out_of_time")) or any(map(_is_time_limit, self.find("settled")))
+
+    @property
+    def may_linger(self) -> bool:
+        """Whether the worker has given up a thread or a promise, which it cannot stop."""
+        return bool(self.find("abandoned")) or (self.is_out_of_time and self.begin.pool in _CANNOT_BE_STOPPED)
+
+    @property
+    def has_planned_failure(self) -> bool:
+        return any(end.outcome in ("fail", "reject") for end in self.find("step_end"))
+
+    @property
+    def work(self) -> list[Event]:
+        return self.find("run", "step", "step_end", "returned")
+
+
+def _is_time_limit(settled: Event) -> bool:
+    return "for more than" in (settled.error or "")
+
+
+def check(scenario: Scenario, history: History) -> list[Violation]:
+    model = _Model(scenario, history)
+    rules = (
+        model.steps_run_once,
+        model.runs_outlast_their_steps,
+        model.steps_are_abandoned_only_at_the_time_limit,
+        model.runs_of_a_key_do_not_overlap,
+        model.locks_end_with_their_run,
+        model.attempts_fail_for_a_reason,
+        model.waits_have_one_outcome,
+        model.batches_end_in_order,
+        model.jobs_are_not_lost,
+        model.jobs_have_their_results,
+        model.trial_ends,
+    )
+    return [Violation(rule.__name__, text) for rule in rules for text in rule()]
+
+
+def unreleased_locks(history: History) -> list[Event]:
+    """Locks that a living process has taken, and has neither released nor reported as lost."""
+    out_of_time = {settled.receipt for settled in history.find("settled") if _is_time_limit(settled)}
+    killed_children = {run.pid for run in history.find("run") if run.receipt in out_of_time and "processes" in run.pool}
+    unreleased = []
+    for lock in history.find("locked"):
+        (run,) = history.find("run", receipt=lock.receipt)
+        if not (
+            history.find("releasing", resource=lock.resource, token=lock.token)
+            or history.find("lock_lost", receipt=lock.receipt)
+            or history.find("fault", name="kill", worker=run.worker)
+            or history.find("fault", name="kill_child", pid=run.pid)
+            or run.pid in killed_children
+        ):
+            unreleased.append(lock)
+    return unreleased
+
+
+def _in_result(program: Program) -> Iterator[Operation]:
+    """The operations whose values a job returns."""
+    raced = {branch[0]["name"] for group in walk(program) if group.get("how") == "race" for branch in group["branches"]}
+    return (found for found in walk(program) if found["op"] in ("step", "wait") and found["name"] not in raced)
+
+
+class _Model:
+    def __init__(self, scenario: Scenario, history: History) -> None:
+        self._scenario, self._history = scenario, history
+        self._operations = {operation["name"]: operation for operation in scenario.operations()}
+        runs = {begin.receipt: Run(begin, history.label(begin), history.epoch(begin)) for begin in history.find("run")}
+        for event in history.events():
+            if run := runs.get(vars(event).get("receipt")):
+                run.events.append(event)
+        self._runs = list(runs.values())
+
+    def _faults(self, name: str, **fields: object) -> list[Event]:
+        return self._history.find("fault", name=name, **fields)
+
+    def _is_hit(self, run: Run) -> bool:
+        """Whether a fault may have interrupted its steps."""
+        if run.is_lost or run.is_out_of_time or run.find("lock_lost", "abandoned"):
+            return True
+        faults = self._faults("cancel", id=run.begin.id) + self._faults("kill_child", pid=run.begin.pid)
+        return any(fault.index < run.find("settled")[0].index for fault in faults)
+
+    def steps_run_once(self) -> Iterator[str]:
+        """Until Redis is emptied, all executions of a step but one have failed, or were interrupted by a fault."""
+        excused = self._of_imported_batches()
+        executions = defaultdict(list)
+        for run in self._runs:
+            for step in run.find("step"):
+                if step.name not in excused and (run.find("stored", name=step.name) or not self._may_repeat(run, step)):
+                    executions[step.name, run.epoch].append(run.label)
+        for (name, _), labels in executions.items():
+            if len(labels) > 1:
+                yield f"{name} had its effect in {' and '.join(labels)}, and no fault explains that"
+
+    def _may_repeat(self, run: Run, step: Event) -> bool:
+        outcome = next((end.outcome for end in run.find("step_end", name=step.name)), None)
+        if outcome == "interrupted" and run.has_planned_failure and self._is_in_task_group(step.name):
+            return True  # the program's own cancellation
+        return outcome in ("fail", "reject") or self._is_hit(run)
+
+    def _is_in_task_group(self, name: str) -> bool:
+        groups = [group for group in self._operations.values() if group.get("how") == "task_group"]
+        return any(operation["name"] == name for operation in walk(groups))
+
+    def _of_imported_batches(self) -> set[str]:
+        """The steps of members and of `then`. An import ends their batch, so a repeat creates another."""
+        children = [child for operation in self._operations.values() for child in children_of(operation)]
+        return {child["program"][0]["name"] for child in children} if self._faults("export_import") else set()
+
+    def runs_outlast_their_steps(self) -> Iterator[str]:
+        for run in self._runs:
+            for settled, late in itertools.product(run.find("settled")[:1], run.find("step", "step_end")):
+                if late.index > settled.index and not run.may_linger:
+                    yield f"{late.name} of {run.label} was running after the {settled.how} of its delivery"
+
+    def steps_are_abandoned_only_at_the_time_limit(self) -> Iterator[str]:
+        """No other step hangs, so the worker itself has blocked it."""
+        for run in self._runs:
+            if run.find("abandoned") and self._scenario.time_limit_s is None:
+                yield f"{run.label} has waited for a step in vain"
+
+    def runs_of_a_key_do_not_overlap(self) -> Iterator[str]:
+        for first, second in itertools.combinations([run for run in self._runs if not run.is_lost], 2):
+            is_same_key = (first.begin.key or first.begin.id) == (second.begin.key or second.begin.id)
+            if is_same_key and second.begin.index < first.work[-1].index and not first.may_linger:
+                yield f"{second.label} began before {first.label} had ended"
+
+    def locks_end_with_their_run(self) -> Iterator[str]:
+        """A release may follow the end of the delivery, so a trial waits for it."""
+        for lock in unreleased_locks(self._history) if self._history.find("hang") else ():
+            yield f"{self._history.label(lock)} never released {lock.resource}"
+
+    def attempts_fail_for_a_reason(self) -> Iterator[str]:
+        """Otherwise retries would hide errors of the worker, and attempts that a full Redis has used."""
+        for run in self._runs:
+            # After a flush, a `then` job may find that its parent is not enqueued again yet.
+            is_orphan = run.epoch > 0 and run.begin.job.startswith("then")
+            if not (run.has_planned_failure or self._is_hit(run) or is_orphan):
+                for settled in run.find("settled", how="nack") + run.find("settled", how="bury"):
+                    yield f"{run.label} failed with {settled.error}"
+
+    def waits_have_one_outcome(self) -> Iterator[str]:
+        values = defaultdict(set)
+        for run in self._runs:
+            for woke in run.find("woke"):
+                values[woke.name, run.epoch].add(woke.value)
+        for (name, epoch), seen in values.items():
+            allowed = self.allowed_values(self._operations[name], epoch)
+            if len(seen) > 1 or not seen <= allowed:
+                yield f"{name} returned {sorted(seen)} instead of one of {sorted(allowed)}"
+
+    def allowed_values(self, operation: Operation, epoch: int) -> set[str]:
+        name = operation["name"]
+        if operation["op"] == "step":
+            return {f"result of {name}"}
+        if not operation["signals"]:  # if it has no timeout, the `then` of a batch sends its signal
+            return {"timeout" if "ms" in operation else f"{name}: data of {name}"}
+        stored = [
+            signal
+            for signal in self._history.find("signalled", is_stored=True)
+            if signal.name in operation["signals"] and self._history.epoch(signal) == epoch
+        ]
+        values = {f"{signal.name}: data of {signal.name}" for signal in stored[:1]}
+        # A wait for any signal also stores those that come after its timeout.
+        may_be_late = "any" in operation and stored and self._history.find("wait", name=name)[0].index < stored[0].index
+        return values | {"timeout"} if "ms" in operation and (not stored or may_be_late) else values
+
+    def batches_end_in_order(self) -> Iterator[str]:
+        if self._faults("export_import"):
+            return
+        for *members, then in filter(None, map(children_of, self._operations.values())):
+            for run, member in itertools.product(self._runs_of(then["name"]), members):
+                ends = [
+                    end
+                    for other in self._runs_of(member["name"])
+                    for end in other.find("settled", "returned") + other.find("step_end", outcome="reject")
+                    if other.epoch == run.epoch and vars(end).get("how") in (None, "bury")
+                ]
+                if not run.is_lost and not any(end.index < run.begin.index for end in ends):
+                    yield f"{run.label} began before {member['name']} had ended"
+
+    def _runs_of(self, job: str) -> list[Run]:
+        return [run for run in self._runs if run.begin.job == job]
+
+    def jobs_are_not_lost(self) -> Iterator[str]:
+        """Only an emptied Redis loses a job, and one of the outbox only after its end."""
+        for lost in self._history.find("lost"):
+            ends = self._faults("cancel", id=lost.id) + [
+                settled
+                for run in self._runs_of(lost.job)
+                for settled in run.find("settled")
+                if settled.how in ("ack", "bury") and settled.index < lost.index
+            ]
+            if self._history.epoch(lost) == 0:
+                yield f"{lost.job} has vanished"
+            elif lost.outbox and not ends:
+                yield f"{lost.job} has neither a job nor a row in the outbox, and has not ended"
+
+    def jobs_have_their_results(self) -> Iterator[str]:
+        """A job that was coalesced has that of the last call which returned its id."""
+        programs = {job.name: job.program for job in self._scenario.jobs}
+        for end in self._history.find("ended"):
+            if end.state == "cancelled":
+                if not self._faults("cancel", id=end.id):
+                    yield f"{end.job} is cancelled, but nobody has cancelled it"
+            elif end.result is not None or not self._faults("full"):  # a nearly full Redis drops results
+                epoch, result = self._history.epoch(end), end.result or {}
+                allowed = {found["name"]: self.allowed_values(found, epoch) for found in _in_result(programs[end.job])}
+                allowed["job"] = {end.job}
+                if result.keys() != allowed.keys() or any(result[name] not in allowed[name] for name in allowed):
+                    yield f"{end.job} has the result {end.result} instead of {allowed}"
+
+    def trial_ends(self) -> Iterator[str]:
+        yield from (f"the {crash.worker} worker has exited by itself" for crash in self._history.find("crash"))
+        yield from (f"no more progress, with the jobs {hang.pending}" for hang in self._history.find("hang"))

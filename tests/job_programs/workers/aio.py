@@ -1,0 +1,85 @@
+"""The interpreter for async Python."""
+
+import asyncio
+from contextlib import closing
+from typing import Any
+from urllib.parse import urlencode, urlsplit
+
+from simpul import AsyncSimpul
+
+from tests.job_programs.workers.reporting import SETTINGS, Run, Values, merged, seconds_of, step_result
+
+sp = AsyncSimpul(SETTINGS["url"], timeout=SETTINGS["timeout_s"])
+topic = sp.topic(SETTINGS["topic"], visibility=SETTINGS["lease_s"])
+
+
+@sp.task(topic, name=SETTINGS["task"], keep=3600, time_limit=SETTINGS["time_limit_s"], concurrency=3)
+async def interpret(argument: dict[str, Any]) -> Values:
+    run = Run(argument)
+    return run.returned(await sequence(run, argument["program"]))
+
+
+async def sequence(run: Run, program: list[dict[str, Any]]) -> Values:
+    return merged([await OPERATIONS[operation["op"]](run, operation) for operation in program])
+
+
+async def step(run: Run, operation: dict[str, Any]) -> Values:
+    async def work() -> dict[str, Any]:
+        values = await sequence(run, operation.get("body", []))
+        if "batch" in operation:
+            await sp.batch(**run.batch_arguments(interpret, operation))
+        if signal := operation.get("signal"):
+            await sp.job(topic, run.argument["parent"]).signal(signal, f"data of {signal}")
+        with run.effect(operation["name"]) as outcomes:
+            outcomes.append(await _get(f"/step?{urlencode(run.step_query(operation['name']))}"))
+        return step_result(operation, values)
+
+    return (await run.job.astep(operation["name"], work))["values"]
+
+
+async def _get(path: str) -> str:
+    """Importing an HTTP library would double the time that a worker needs to start."""
+    reader, writer = await asyncio.open_connection("127.0.0.1", urlsplit(SETTINGS["url"]).port)
+    with closing(writer):
+        writer.write(f"GET {path} HTTP/1.0\r\n\r\n".encode())
+        return (await reader.read()).decode().partition("\r\n\r\n")[2]
+
+
+async def sleep(run: Run, operation: dict[str, Any]) -> Values:
+    await run.job.asleep(operation["name"], seconds_of(operation))
+    return {}
+
+
+async def wait_for(run: Run, operation: dict[str, Any]) -> Values:
+    name = operation["name"]
+    run.report("wait", name=name)
+    try:
+        if "any" in operation:
+            winner, data = await run.job.await_any_signal(operation["any"], seconds_of(operation))
+        else:
+            winner, data = name, await run.job.await_signal(name, seconds_of(operation))
+    except TimeoutError:
+        return run.woke(name, "timeout")
+    return run.woke(name, f"{winner}: {data}")
+
+
+async def lock(run: Run, operation: dict[str, Any]) -> Values:
+    with run.reporting_lost_lock():
+        async with sp.lock(**run.lock_options(operation)) as held:
+            with run.holding(held):
+                return await sequence(run, operation["body"])
+
+
+async def group(run: Run, operation: dict[str, Any]) -> Values:
+    branches = [sequence(run, branch) for branch in operation["branches"]]
+    if operation["how"] == "gather":
+        return merged(await asyncio.gather(*branches))
+    if operation["how"] == "race":
+        await next(asyncio.as_completed(branches))
+        return {}
+    async with asyncio.TaskGroup() as tasks:
+        started = [tasks.create_task(branch) for branch in branches]
+    return merged([task.result() for task in started])
+
+
+OPERATIONS = {"step": step, "sleep": sleep, "wait": wait_for, "lock": lock, "group": group}

@@ -1,0 +1,75 @@
+"""The interpreter for blocking Python. Branches run in threads of their own."""
+
+from concurrent.futures import FIRST_COMPLETED, ThreadPoolExecutor, as_completed, wait
+from contextvars import copy_context
+from typing import Any
+from urllib.parse import urlencode
+from urllib.request import urlopen
+
+from simpul import Simpul
+
+from tests.job_programs.workers.reporting import SETTINGS, Run, Values, merged, seconds_of, step_result
+
+sp = Simpul(SETTINGS["url"], timeout=SETTINGS["timeout_s"])
+topic = sp.topic(SETTINGS["topic"], visibility=SETTINGS["lease_s"])
+
+
+@sp.task(topic, name=SETTINGS["task"], keep=3600, time_limit=SETTINGS["time_limit_s"], concurrency=3)
+def interpret(argument: dict[str, Any]) -> Values:
+    run = Run(argument)
+    return run.returned(sequence(run, argument["program"]))
+
+
+def sequence(run: Run, program: list[dict[str, Any]]) -> Values:
+    return merged([OPERATIONS[operation["op"]](run, operation) for operation in program])
+
+
+def step(run: Run, operation: dict[str, Any]) -> Values:
+    def work() -> dict[str, Any]:
+        values = sequence(run, operation.get("body", []))
+        if "batch" in operation:
+            sp.batch(**run.batch_arguments(interpret, operation))
+        if signal := operation.get("signal"):
+            sp.job(topic, run.argument["parent"]).signal(signal, f"data of {signal}")
+        url = f"{SETTINGS['url']}/step?{urlencode(run.step_query(operation['name']))}"
+        with run.effect(operation["name"]) as outcomes, urlopen(url) as response:  # noqa: S310
+            outcomes.append(response.read().decode())
+        return step_result(operation, values)
+
+    return run.job.step(operation["name"], work)["values"]
+
+
+def sleep(run: Run, operation: dict[str, Any]) -> Values:
+    run.job.sleep(operation["name"], seconds_of(operation))
+    return {}
+
+
+def wait_for(run: Run, operation: dict[str, Any]) -> Values:
+    name = operation["name"]
+    run.report("wait", name=name)
+    try:
+        if "any" in operation:
+            winner, data = run.job.wait_for_any(operation["any"], seconds_of(operation))
+        else:
+            winner, data = name, run.job.wait_for(name, seconds_of(operation))
+    except TimeoutError:
+        return run.woke(name, "timeout")
+    return run.woke(name, f"{winner}: {data}")
+
+
+def lock(run: Run, operation: dict[str, Any]) -> Values:
+    with run.reporting_lost_lock(), sp.lock(**run.lock_options(operation)) as held, run.holding(held):
+        return sequence(run, operation["body"])
+
+
+def group(run: Run, operation: dict[str, Any]) -> Values:
+    pool = ThreadPoolExecutor(len(operation["branches"]))
+    futures = [pool.submit(copy_context().run, sequence, run, branch) for branch in operation["branches"]]
+    pool.shutdown(wait=operation["how"] == "task_group")
+    if operation["how"] == "race":
+        wait(futures, return_when=FIRST_COMPLETED).done.pop().result()
+        return {}
+    return merged([future.result() for future in as_completed(futures)])
+
+
+OPERATIONS = {"step": step, "sleep": sleep, "wait": wait_for, "lock": lock, "group": group}

@@ -1,0 +1,111 @@
+/** The interpreter for the TypeScript client. See reporting.py and aio.py for its twin. */
+
+import { appendFileSync } from "node:fs";
+
+import { currentJob, Reject, Simpul } from "../../../client/js/dist/index.mjs";
+
+const settings = JSON.parse(process.env.JOB_PROGRAMS);
+const { topic, task, url, worker } = settings;
+const leaseMs = settings.lease_s * 1000;
+const sp = new Simpul({ urls: url, timeoutMs: settings.timeout_s * 1000, log: { warn } });
+
+function warn(text) {
+  console.warn(text);
+  if (text.includes("continues without them")) report({ job: currentJob() }, "abandoned");
+}
+
+function report({ job }, kind, fields) {
+  const event = { kind, receipt: job.receipt, ...fields, at: Date.now() / 1000 };
+  appendFileSync(settings.history, `${JSON.stringify(event)}\n`);
+}
+
+async function interpret(argument) {
+  const job = currentJob();
+  const run = { job, argument };
+  const place = { pid: process.pid, worker, pool: settings.kind };
+  report(run, "run", { job: argument.name, id: job.id, key: job.key ?? null, ...place });
+  const values = await sequence(run, argument.program);
+  report(run, "returned");
+  return { ...values, job: argument.name };
+}
+
+async function sequence(run, program) {
+  const values = {};
+  for (const operation of program) Object.assign(values, await operations[operation.op](run, operation));
+  return values;
+}
+
+async function effect(run, name) {
+  let outcome = "interrupted";
+  report(run, "step", { name });
+  try {
+    const query = new URLSearchParams({ receipt: run.job.receipt, name });
+    outcome = await (await fetch(`${url}/step?${query}`, { signal: run.job.signal })).text();
+  } finally {
+    report(run, "step_end", { name, outcome });
+    if (run.job.signal.reason?.code === "time_limit_exceeded") report(run, "out_of_time");
+  }
+  if (outcome !== "done") throw new (outcome === "reject" ? Reject : Error)(`${name} fails as planned`);
+}
+
+function createBatch(run, id, { members, then, has_ids }) {
+  const message = (child) => ({
+    data: { task, args: [{ ...child, parent: run.job.id }] },
+    id: has_ids ? child.name : undefined,
+    keep_finished_ms: 3_600_000,
+  });
+  return sp.call("/queue/batch", { topic, id, messages: members.map(message), then: message(then) });
+}
+
+const operations = {
+  async step(run, { name, body = [], batch, signal, padding = 0 }) {
+    const stored = await run.job.step(name, async () => {
+      const values = await sequence(run, body);
+      if (batch) await createBatch(run, name, batch);
+      if (signal) await sp.job(topic, run.argument.parent).signal(signal, `data of ${signal}`);
+      await effect(run, name);
+      return { values: { ...values, [name]: `result of ${name}` }, padding: "x".repeat(padding) };
+    });
+    return stored.values;
+  },
+
+  sleep: (run, { name, ms }) => run.job.sleep(name, ms),
+
+  async wait(run, { name, any, ms }) {
+    report(run, "wait", { name });
+    let value = "timeout";
+    try {
+      const options = { timeoutMs: ms };
+      const winner = any ? await run.job.waitForAny(any, options) : { name, data: await run.job.waitFor(name, options) };
+      value = `${winner.name}: ${winner.data}`;
+    } catch (error) {
+      if (error.code !== "signal_timeout") throw error;
+    }
+    report(run, "woke", { name, value });
+    return { [name]: value };
+  },
+
+  async lock(run, { resource, body }) {
+    const reportIfLost = (error) => error?.code === "lock_lost" && report(run, "lock_lost");
+    try {
+      return await sp.withLock(`${topic}:${resource}`, { ttlMs: leaseMs, waitMs: Infinity }, (held) => {
+        report(run, "locked", { resource: held.name, token: held.token });
+        held.signal.addEventListener("abort", () => reportIfLost(held.signal.reason));
+        return sequence(run, body);
+      });
+    } catch (error) {
+      reportIfLost(error);
+      throw error;
+    }
+  },
+
+  async group(run, { how, branches }) {
+    const started = branches.map((branch) => sequence(run, branch));
+    if (how === "race") return void (await Promise.race(started));
+    return Object.assign({}, ...(await Promise.all(started)));
+  },
+};
+
+const timeLimitMs = settings.time_limit_s ? settings.time_limit_s * 1000 : undefined;
+sp.tasks(topic).worker({ [task]: interpret }, { concurrency: 3, visibilityMs: leaseMs, timeLimitMs });
+await sp.runWorkers();

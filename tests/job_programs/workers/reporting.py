@@ -1,0 +1,117 @@
+"""What the Python interpreters share: the settings of the trial, and the events of a run."""
+
+import json
+import logging
+import os
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import Any
+
+from simpul import JobCancelled, LockLost, Reject, TimeLimitExceeded, current_job
+
+from tests.job_programs.history import History
+
+Values = dict[str, Any]
+"""The value of each step and wait, by its name."""
+
+SETTINGS = json.loads(os.environ["JOB_PROGRAMS"])
+history = History(Path(SETTINGS["history"]))
+
+
+class PlannedFailure(Exception):
+    pass
+
+
+def _report_abandoned_steps(record: logging.LogRecord) -> bool:
+    if "continues without them" in record.getMessage():
+        history.add("abandoned", receipt=current_job().message.receipt)
+    return True
+
+
+logging.getLogger("simpul").addFilter(_report_abandoned_steps)
+
+
+class Run:
+    """One delivery of a job."""
+
+    def __init__(self, argument: dict[str, Any]) -> None:
+        self.job, self.argument = current_job(), argument
+        place = {"pid": os.getpid(), "worker": SETTINGS["worker"], "pool": SETTINGS["kind"]}
+        self.report("run", job=argument["name"], id=self.job.id, key=self.job.key, **place)
+
+    def report(self, kind: str, **fields: object) -> None:
+        history.add(kind, receipt=self.job.message.receipt, **fields)
+
+    def step_query(self, name: str) -> dict[str, str]:
+        return {"receipt": self.job.message.receipt, "name": name}
+
+    @contextmanager
+    def effect(self, name: str) -> Iterator[list[str]]:
+        """The block adds the outcome that the proxy has chosen. A failure is raised at its end."""
+        outcomes = ["interrupted"]
+        self.report("step", name=name)
+        try:
+            yield outcomes
+        finally:
+            self.report("step_end", name=name, outcome=outcomes[-1])
+            try:
+                self.job.check()
+            except TimeLimitExceeded:
+                self.report("out_of_time")
+            except JobCancelled:
+                pass  # the step ignores it
+        if outcomes[-1] != "done":
+            raise (Reject if outcomes[-1] == "reject" else PlannedFailure)(f"{name} fails as planned")
+
+    def lock_options(self, operation: dict[str, Any]) -> dict[str, Any]:
+        name = f"{SETTINGS['topic']}:{operation['resource']}"
+        return {"name": name, "ttl": SETTINGS["lease_s"], "wait": None}
+
+    @contextmanager
+    def reporting_lost_lock(self) -> Iterator[None]:
+        """Around the lock's block: for a loss that only the release finds."""
+        try:
+            yield
+        except LockLost:
+            self.report("lock_lost")
+            raise
+
+    @contextmanager
+    def holding(self, held: Any) -> Iterator[None]:
+        """Inside the lock's block: for a loss that another error would hide."""
+        self.report("locked", resource=held.names[0], token=held.token)
+        try:
+            yield
+        finally:
+            with suppress(LockLost), self.reporting_lost_lock():
+                held.check()
+
+    def batch_arguments(self, task: Any, operation: dict[str, Any]) -> dict[str, Any]:
+        def call(child: dict[str, Any]) -> Any:
+            options = {"id": child["name"]} if batch["has_ids"] else {}
+            return task.options(**options).call(child | {"parent": self.job.id})
+
+        batch = operation["batch"]
+        return {"calls": [*map(call, batch["members"])], "then": call(batch["then"]), "id": operation["name"]}
+
+    def woke(self, name: str, value: str) -> Values:
+        self.report("woke", name=name, value=value)
+        return {name: value}
+
+    def returned(self, values: Values) -> Values:
+        self.report("returned")
+        return values | {"job": self.argument["name"]}
+
+
+def step_result(operation: dict[str, Any], values: Values) -> dict[str, Any]:
+    name = operation["name"]
+    return {"values": values | {name: f"result of {name}"}, "padding": "x" * operation.get("padding", 0)}
+
+
+def seconds_of(operation: dict[str, Any]) -> Any:
+    return operation["ms"] / 1000 if "ms" in operation else None
+
+
+def merged(parts: list[Values]) -> Values:
+    return {name: value for part in parts for name, value in part.items()}
