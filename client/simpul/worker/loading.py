@@ -10,6 +10,7 @@ from typing import Any
 
 import msgspec
 
+from simpul.common.journal_priority import stderr_handler
 from simpul.common.terminal_text import EscapingFormatter
 from simpul.queue.worker_options import RegisteredWorker, clients_with_workers
 
@@ -31,7 +32,7 @@ class Program(msgspec.Struct, frozen=True):
         """Imports the program. Raises NoWorkers, and whatever the import raises."""
         workers: list[RegisteredWorker] = [worker for client in self._clients() for worker in client._workers]
         if self.log_level is not None and not logging.getLogger("simpul").hasHandlers():
-            handler = logging.StreamHandler()
+            handler = stderr_handler()
             handler.setFormatter(EscapingFormatter("%(asctime)s %(levelname)s %(name)s: %(message)s"))
             logging.basicConfig(level=self.log_level, handlers=[handler])
         known = sorted({worker.topic.name for worker in workers})
