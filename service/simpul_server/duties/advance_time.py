@@ -7,6 +7,7 @@ from typing import Annotated
 import hiredis
 import msgspec
 
+from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.operation import operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
@@ -57,4 +58,6 @@ async def advance(
 
 
 if movable_time.IS_ON:  # every declared operation is served
-    operation(CHANGED, name="advanceTime", path="/test/advance", needs=(Need("cluster:operate"),))(advance)
+    operation(CHANGED, name="advanceTime", memory=BEGUN, path="/test/advance", needs=(Need("cluster:operate"),))(
+        advance
+    )
