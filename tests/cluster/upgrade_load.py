@@ -20,6 +20,7 @@ from tests.harness.support import DEADLINE_S, NodeProcess, wait_until
 
 _PAUSE_S = 0.02
 """Between two rounds of one client: the nodes share two cores with their clients."""
+_WITHOUT_REQUEST_ID = ("/cache/get", "/queue/step", "/queue/steps")
 Work = Callable[[dict[str, int]], None]
 
 
@@ -84,7 +85,7 @@ class Load:
 
     def ask(self, path: str, **fields: Any) -> dict[str, Any]:
         """The answer of some node, with status 200."""
-        body = json.dumps({**fields, **({"request_id": uuid.uuid4().hex} if path != "/cache/get" else {})})
+        body = json.dumps({**fields, **({} if path in _WITHOUT_REQUEST_ID else {"request_id": uuid.uuid4().hex})})
         ends_at = time.monotonic() + DEADLINE_S
         while True:
             ports = self._ports

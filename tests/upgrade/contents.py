@@ -7,6 +7,7 @@ import hashlib
 from typing import Any
 
 from tests.harness.support import HttpNode, call, wait_until
+from tests.upgrade import job_contents as jobs
 
 HOUR_MS = 3_600_000
 _SECRET = "5e" * 24
@@ -47,7 +48,7 @@ class _Asking:
 
 def fill(node: HttpNode) -> Answers:
     ask = _Asking(node)
-    for part in (_fill_log, _fill_locks, _fill_queues, _fill_durable_job, _fill_cache):
+    for part in (_fill_log, _fill_locks, _fill_queues, _fill_durable_job, jobs.fill, _fill_cache):
         part(ask)
     return ask.answers
 
@@ -174,7 +175,7 @@ def _fill_cache(ask: _Asking) -> None:
 
 def check(node: HttpNode, answers: Answers) -> None:
     """Everything is there and can be used. This changes the data."""
-    for part in (_check_repeats, _check_log, _check_locks, _check_queues, _check_durable_job, _check_cache):
+    for part in (_check_repeats, _check_log, _check_locks, _check_queues, _check_durable_job, jobs.check, _check_cache):
         part(node, answers)
 
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from tests.harness.support import ROOT, NodeProcess
 
-LATEST = "b116ad40"
+LATEST = "3c2a413c"
 """The release from which the checkout must be reached node by node."""
 
 

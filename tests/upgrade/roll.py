@@ -15,6 +15,7 @@ from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
 
+from simpul_server.limits import SIGNALS_MAX
 from simpul_server.store.lua_build.bundle import shipped
 from tests.cluster.releases import active, simpul
 from tests.cluster.upgrade_load import Load
@@ -34,6 +35,7 @@ class FullLoad(Load):
         self.work |= {f"rival {name}": partial(self._compete, name) for name in "ab"}
         self.work |= {f"worker {name}": partial(self._consume, name) for name in _SUBSCRIPTIONS}
         self.work |= {"modes": self._modes, "keeper": self._keep, "publisher": self._publish, "counter": self._count}
+        self.work |= {"durable job": self._run_durable_job, "batches": self._run_batch}
         self._holder = threading.Lock()
         self._last_token = 0
         self._sent: list[str] = []
@@ -96,6 +98,33 @@ class FullLoad(Load):
         counted = self.ask("/cache/increment", key="sum")
         assert counted["value"] == last["sum"], f"{counted} after {last['sum']} increments"
         assert self.ask("/cache/get", key="sum", min_version=counted["version"])["value"] == last["sum"]
+
+    def _run_durable_job(self, last: dict[str, int]) -> None:
+        """One attempt of a job that lasts through many steps of the roll: a step, and a wait that a signal ends."""
+        number, count = divmod(last.get("attempts", 0), SIGNALS_MAX)
+        job, last["attempts"] = {"topic": "durable", "id": f"job {number}"}, last.get("attempts", 0) + 1
+        if not count:
+            self.ask("/queue/publish", **job, data=number)
+        delivery = {"topic": "durable", "receipt": self.ask("/queue/consume", topic="durable")["receipt"]}
+        steps = self.ask("/queue/steps", **delivery)["steps"]
+        assert [step.get("result", step["state"]) for step in steps] == [
+            value for earlier in range(count) for value in (earlier, "received")
+        ]
+        self.ask("/queue/step", **delivery, name=f"step {count}", result=count)
+        assert self.ask("/queue/step", **delivery, name="step 0", result="again")["result"] == 0
+        if count == SIGNALS_MAX - 1:
+            self.ask("/queue/ack", **delivery)
+            return
+        assert self.ask("/queue/suspend", **delivery, name=f"wait {count}", kind="wait")["suspended"]
+        assert self.ask("/queue/signal", **job, name=f"wait {count}")["outcome"] == "stored"
+
+    def _run_batch(self, _: dict[str, int]) -> None:
+        batch = self.ask("/queue/batch", topic="batches", messages=[{"data": "first"}])["batch"]
+        self.ask("/queue/batch", topic="batches", batch=batch, messages=[{"data": "second"}], then={"data": "then"})
+        for expected in (["first", "second"], ["then"]):
+            taken = self.ask("/queue/consume", topic="batches", max=9)["messages"]
+            assert [delivery["message"]["data"] for delivery in taken] == expected
+            self.ask("/queue/ack", topic="batches", receipts=[delivery["receipt"] for delivery in taken])
 
     def judge(self) -> None:
         """Call this when the clients have stopped."""
