@@ -15688,6 +15688,11 @@ components:
           items:
             type: string
           description: Ids of messages that were not stored because other messages have these ids.
+        unreserved:
+          type: integer
+          format: int64
+          description: 'Number of messages that reserve no memory for their end, because Redis has no room for that: those
+            of this request, and earlier imported ones that have made room for them. Given only if there are any.'
       required:
       - stored
       - present

@@ -631,6 +631,7 @@ class ImportedPage(Struct, kw_only=True):
     present: int
     expired: int
     taken: list[str]
+    unreserved: int | None = None
 
 
 class KickRequest(Request):

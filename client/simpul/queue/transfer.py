@@ -15,6 +15,7 @@ A payload with line breaks has spaces in their place, and `exact` has the whole 
 
 from __future__ import annotations
 
+import logging
 import re
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
@@ -32,6 +33,8 @@ from simpul.queue import schedules, topic_admin, topic_settings, topic_status
 from simpul.queue.message import Source
 from simpul.transport.call import Steps, call
 from simpul.transport.request_id import new_request_id
+
+_log = logging.getLogger("simpul")
 
 FORMAT = 1
 _FORMAT_WITH_JOURNALS = 2
@@ -118,6 +121,8 @@ class Imported:
     schedules: int = 0
     is_paused: bool = False
     """Whether something is paused, because it was in the exported topic."""
+    unreserved: int = 0
+    """Imported messages that reserve no memory for their end, because Redis had no room for that."""
 
 
 def _line(**content: Any) -> bytes:
@@ -329,6 +334,7 @@ class _Import:
         summary.messages += page.stored
         summary.present += page.present
         summary.expired += page.expired
+        summary.unreserved += page.unreserved or 0
         summary.taken += len(page.taken)
         summary.taken_ids = [*summary.taken_ids, *page.taken][:_IDS_REPORTED]
         self._count += len(pending)
@@ -421,5 +427,11 @@ def importing(topic: Source, file: IO[bytes], progress: Progress | None) -> Step
         if is_file_error(error):  # the advice of the node is about one request, not about the file
             SimpulError.__init__(error, error.detail, (yield from run.abort()), error.fields)
         raise
+    if run.summary.unreserved:
+        _log.warning(
+            "Redis had no room to reserve memory for the end of %d imported messages. If they fail or are kept, they "
+            "may take Redis above maxmemory: raise it by about 450 bytes for each, or let them drain in parts.",
+            run.summary.unreserved,
+        )
     yield from run.finish()
     return run.summary

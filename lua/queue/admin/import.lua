@@ -6,12 +6,13 @@
 --   messages: packed, each by name: id, data, state (ready, delayed, dead or finished), published_ms, priority, expires_at,
 --     key, headers; at_ms: when it is due, when it died, or until when it is kept. If it has them: attempts, consumer,
 --     delivered_ms, error; reason, traceback, job, result, progress, journal as in queue/lib/record
+--   reserves?: as in queue.publish; queue.release_reserves can take them away again
 -- Replies:
 --   OK stored[]: for each message 1; 0 when it is there already; -1 when another message has its id; -2 when it has expired.
 --     At the read budget only the first ones have a value: call again for the others
 -- Complexity: O(n log m) with n messages, at most 100, and m messages of the queue
 --- @use lib/idempotency, limits, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/read_budget
---- @use queue/lib/record, queue/lib/waiting_consumers
+--- @use queue/lib/record, queue/lib/reserve, queue/lib/waiting_consumers
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
@@ -87,12 +88,16 @@ local function set_state(message)
   if ends_at > 0 then
     wake_owner_by(queue, ends_at)
   end
+  local length
   -- A delayed message holds a slot of its ordering key only if it was nacked.
   if state == "delayed" and (not message.delivered_ms or acquire_key_slot(queue, id, message.key)) then
     redis.call("ZADD", queue.delayed, message.at_ms, id)
     wake_owner_by(queue, math.ceil(message.at_ms))
   elseif state == "ready" and acquire_key_slot(queue, id, message.key) then
-    make_ready(queue, id, message.priority)
+    length = make_ready(queue, id, message.priority)
+  end
+  if ARGV.reserves == "1" and (state == "ready" or state == "delayed") and not (length and length <= backlog_min) then
+    reserve_memory(queue.messages, id, message.job and message.job.keep_ms or queue.config.keep_finished_ms, import_filler)
   end
 end
 

@@ -10,8 +10,17 @@ local backlog_min = 100
 
 -- A dead letter needs the record of its delivery, an entry in a sorted set, a reason and the start of an error. Each but the error
 -- has the id. A message that is kept as finished needs room for a short result, too.
-local function reserve_memory(messages, id, is_kept)
-  redis.call("HSET", messages, reserve_field .. id, string.rep(" ", (is_kept and 300 or 200) + 2 * #id))
+local function reserve_memory(messages, id, is_kept, filler)
+  redis.call("HSET", messages, reserve_field .. id, string.rep(filler or " ", (is_kept and 300 or 200) + 2 * #id))
+end
+
+-- The reserve of an imported message is filled with this, because it gives way to the rest of the import.
+local import_filler = "i"
+
+-- Returns 1 if the message had such a reserve, else 0.
+local function release_import_reserve(messages, id)
+  local reserve = redis.call("HGET", messages, reserve_field .. id)
+  return reserve and string.sub(reserve, 1, 1) == import_filler and redis.call("HDEL", messages, reserve_field .. id) or 0
 end
 
 -- A message that waits for its retry has used most of its reserve.

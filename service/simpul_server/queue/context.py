@@ -8,6 +8,7 @@ from typing import Any
 
 from simpul_server.api.names import RequestIdentity, identity_of
 from simpul_server.keys import Keys, Partition
+from simpul_server.queue.admin.import_reserves import ImportReserves
 from simpul_server.queue.dead_letters.dead_letter_moves import DeadLetterMoves
 from simpul_server.queue.delivery import receipt_format
 from simpul_server.queue.delivery.waiting_consumers import WaitingConsumers
@@ -45,6 +46,7 @@ class QueueContext:
         self.partitions = keys.partitions
         self.topics = Topics(scripts, keys)
         self.memory = QueueMemory(scripts)
+        self.import_reserves = ImportReserves(scripts, self.memory)
         self.fan_out = FanOut(scripts, self.topics)
         self.publishes = RequestBatcher(scripts, _PUBLISH_EACH)
         self.consumes = RequestBatcher(scripts, _CONSUME_EACH)

@@ -4,9 +4,11 @@ from collections.abc import Callable
 
 import pytest
 
+from tests.lua.queue.admin.test_import import imported
 from tests.lua.queue.jobs.test_batch import batch
 from tests.lua.runner import Message, Runner
 
+DEAD = {"state": "dead", "at_ms": 9_000_000_000_000, "reason": "bad"}
 FIRST = [f"first-{number}" for number in range(100)]
 
 
@@ -22,6 +24,7 @@ PUBLISHES: dict[str, Callable[..., object]] = {
     "with options": lambda run, **reserves: run.publish(Message("m", headers=b'{"a":"b"}'), **reserves),
     "delayed": lambda run, **reserves: run.publish(Message("m", delay_ms=60_000), **reserves),
     "several requests": lambda run, **reserves: run.publish_each("m", **reserves),
+    "import": lambda run, **reserves: imported(run, {"id": "m"}, {"id": "d", **DEAD}, **reserves),
     "member of a batch": lambda run, **reserves: batch(run, "m", **reserves),
 }
 

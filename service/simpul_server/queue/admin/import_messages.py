@@ -38,6 +38,8 @@ from simpul_server.store.scripts.script_call import Script
 IMPORT = Script("queue.import", needs_memory=True, rank=Rank.BEGINNING)
 
 MESSAGES_MAX = 100
+_OVERHEAD_BYTES = 200
+"""About how much more memory a message takes than its packed form."""
 _HEADERS_BYTES_MAX = 20 * HEADERS_BYTES_MAX
 """Dead letters of other topics have their error and traceback in their headers."""
 _STORED, _PRESENT, _TAKEN, _EXPIRED = 1, 0, -1, -2
@@ -73,6 +75,9 @@ class ImportedPage(msgspec.Struct):
     """Number of messages that were not stored because they have expired."""
     taken: list[str]
     """Ids of messages that were not stored because other messages have these ids."""
+    unreserved: int | UnsetType = UNSET
+    """Number of messages that reserve no memory for their end, because Redis has no room for that: those of this
+    request, and earlier imported ones that have made room for them. Given only if there are any."""
 
 
 @operation(
@@ -105,14 +110,26 @@ async def import_messages(queues: QueueContext, request: ImportRequest, caller: 
             caller.access.require("queue:publish", message.headers["dead-topic"])
         if turn.is_over:
             await turn.yield_to_loop()
-    stored = list((await queues.call(IMPORT, request, messages=msgspec.msgpack.encode(messages))).stored)
+    topic, packed = queues.topics.get(request.topic, request.subscription), msgspec.msgpack.encode(messages)
+    reserves, unreserved = b"", 0
+    if is_short := queues.import_reserves.is_short(topic):
+        unreserved = await queues.import_reserves.make_room(topic, len(packed) + len(messages) * _OVERHEAD_BYTES)
+    else:
+        reserves = queues.import_reserves.reserves(topic, len(messages))
+    stored = list((await queues.call(IMPORT, request, messages=packed, reserves=reserves)).stored)
     identities = CallIdentities(IMPORT.name, request, request.request_id)
     with Changes(are_made=True):
         while rest := messages[len(stored) :]:  # the script stopped at its read budget
-            reply = await queues.call(IMPORT, request, identities.next(), messages=msgspec.msgpack.encode(rest))
-            stored += reply.stored
-    taken = [message.id for message, outcome in zip(request.messages, stored, strict=True) if outcome == _TAKEN]
-    return ImportedPage(stored.count(_STORED), stored.count(_PRESENT), stored.count(_EXPIRED), taken)
+            packed = msgspec.msgpack.encode(rest)
+            stored += (await queues.call(IMPORT, request, identities.next(), messages=packed, reserves=reserves)).stored
+    outcomes = list(zip(messages, stored, strict=True))
+    taken = [message["id"] for message, outcome in outcomes if outcome == _TAKEN]
+    if is_short:
+        unreserved += sum(
+            outcome == _STORED and message["state"] in ("ready", "delayed") for message, outcome in outcomes
+        )
+    counts = (stored.count(_STORED), stored.count(_PRESENT), stored.count(_EXPIRED))
+    return ImportedPage(*counts, taken, unreserved or UNSET)
 
 
 def _as_stored(prefix: str, message: ImportedMessage) -> dict[str, Any]:

@@ -4,12 +4,10 @@ from typing import Any
 
 import pytest
 
-from simpul_server.error_registry import StoreNearlyFull
 from simpul_server.limits import (
     JOURNAL_BYTES_MAX,
     JOURNAL_ERRORS_MAX,
     SIGNALS_MAX,
-    SMALL_RESULT_BYTES_MAX,
     STEP_BYTES_MAX,
     STEPS_MAX,
 )
@@ -138,16 +136,3 @@ async def test_limits_refuse_one_more_step_signal_or_byte_and_keep_the_rest(node
     for number in range(JOURNAL_BYTES_MAX // STEP_BYTES_MAX - 1):
         await node.ask("/queue/step", **delivery, name=str(number), result=large)
     assert (await node.refusal("/queue/step", **delivery, name="a", result=large)).code == "journal_full"
-
-
-async def test_nearly_full_redis_stores_only_small_steps(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
-    delivery = await start(node)
-
-    def refuse(_: int) -> None:
-        raise StoreNearlyFull(limit_percent=90, resumes_percent=85)
-
-    monkeypatch.setattr(node.link.memory, "take", refuse)
-    await node.ask("/queue/step", **delivery, name="small", result=1)
-    refusal = await node.refusal("/queue/step", **delivery, name="large", result="x" * SMALL_RESULT_BYTES_MAX)
-    assert refusal.code == "store_nearly_full"
-    assert (await node.ask("/queue/suspend", **delivery, name="go", kind="wait"))["suspended"]

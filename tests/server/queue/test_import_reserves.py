@@ -1,0 +1,51 @@
+"""An import reserves memory while there is room, and its reserves never keep the rest of it out."""
+
+import io
+import json
+import re
+from pathlib import Path
+
+import pytest
+from simpul import Simpul
+
+from tests.harness.support import RedisServer, cluster, wait_until
+
+MESSAGES = 10_000
+RATIO = re.compile(rb"\nsimpul_store_memory_ratio\S* 0\.[1-9]")
+
+
+def export_of(count: int) -> io.BytesIO:
+    messages = [{"message": {"id": f"m{n}", "state": "ready", "published_ms": 1, "data": n}} for n in range(count)]
+    lines = [{"simpul_export": 1}, {"queue": {"subscription": None, "settings": {}}}, *messages, {"end": count}]
+    return io.BytesIO("\n".join(map(json.dumps, lines)).encode())
+
+
+@pytest.mark.slow
+def test_topics_that_fit_only_without_reserves_are_imported_with_a_warning(
+    tmp_path: Path, server: RedisServer, caplog: pytest.LogCaptureFixture
+) -> None:
+    redis = server.kept_client()
+
+    def used_bytes() -> int:
+        return int(redis.info("memory")["used_memory"])
+
+    def reserves_in(topic: str) -> int:
+        (key,) = redis.keys(f"*:messages:{topic}")
+        return redis.hlen(key) - MESSAGES
+
+    with cluster(tmp_path, server.url, nodes=1) as (node,), Simpul(node.url) as sp:
+        redis.setrange("filler", 20_000_000, "x")  # so that the margins below the limit are more than a few requests
+        before = used_bytes()
+        sp.topic("measured").import_from(export_of(MESSAGES))
+        topic_bytes = used_bytes() - before
+        # Each topic needs more than `topic_bytes` again for its reserves, so those of all six cannot fit.
+        redis.config_set("maxmemory", int((used_bytes() + 7 * topic_bytes) / 0.82))
+        wait_until(lambda: RATIO.search(node.get("/metrics").body), "the node to see maxmemory")
+        assert sp.topic("t0").import_from(export_of(MESSAGES)).unreserved == 0
+        assert (reserves_in("t0"), caplog.messages) == (MESSAGES - 100, [])
+        summaries = [sp.topic(f"t{number}").import_from(export_of(MESSAGES)) for number in range(1, 6)]
+    assert [summary.messages for summary in summaries] == [MESSAGES] * 5
+    unreserved = 6 * (MESSAGES - 100) - sum(reserves_in(f"t{number}") for number in range(6))
+    assert 0 < unreserved <= sum(summary.unreserved for summary in summaries) <= unreserved + 500
+    assert "no room to reserve memory" in caplog.messages[-1]
+    assert "no room for the reserves" in node.log.read_text()
