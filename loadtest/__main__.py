@@ -15,7 +15,7 @@ from loadtest.stage import BenchError, Missing, Stage
 from simpul_server import __version__
 from tests.harness.support import DEFAULT_FLAVOUR, ROOT
 
-NAMES = ("programs", "endpoints", "peers", "node", "jobs", "client", "replicas", "growth", "latency", "cost")
+NAMES = ("programs", "endpoints", "peers", "node", "jobs", "client", "replicas", "growth", "latency", "stalls", "cost")
 PAGE = ROOT / "docs" / "performance.md"
 
 

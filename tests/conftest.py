@@ -13,7 +13,7 @@ from hypothesis import HealthCheck, settings
 
 from simpul_server.decisions.node import fence_scripts
 from simpul_server.store.scripts import scripts
-from tests.harness import server_flavours
+from tests.harness import quick_suite, server_flavours
 from tests.harness.file_order import rank_of
 from tests.harness.script_replies import kept_commands_of
 from tests.harness.support import EXTREMES, FLAVOURS, RedisServer, redis_server, server_binaries
@@ -35,6 +35,10 @@ if _MEMORY.is_dir() and shutil.disk_usage(_MEMORY).free > 4 << 30 and not os.sta
     os.environ.setdefault("PYTEST_DEBUG_TEMPROOT", str(_MEMORY))
 
 
+def pytest_configure(config: pytest.Config) -> None:
+    config.pluginmanager.register(quick_suite)
+
+
 @pytest.hookimpl(wrapper=True)
 def pytest_collection() -> Generator[None, object, object]:
     """Keep the garbage collector away from modules and collected tests. They stay, and each search takes a second."""
@@ -49,10 +53,8 @@ def pytest_collection() -> Generator[None, object, object]:
 @pytest.hookimpl(wrapper=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Generator[None, None, None]:
     server_flavours.select(items)
+    quick_suite.mark_slow_tests(items)
     yield
-    for item in items:
-        if item.get_closest_marker("speed") and config.pluginmanager.hasplugin("rerunfailures"):
-            item.add_marker(pytest.mark.flaky(reruns=3, reruns_delay=3))
     if hasattr(config, "workerinput"):  # a worker of xdist
         items.sort(key=lambda item: rank_of(item.path))
 

@@ -8,8 +8,7 @@ import pytest
 from tests.chaos.checked_runs import passes
 
 
-@pytest.mark.parametrize(
-    "name", ["lagging_failover", "restart_with_aof", pytest.param("cache_is_full", marks=pytest.mark.slow)]
-)
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["lagging_failover", "restart_with_aof", "cache_is_full"])
 def test_the_promises_hold_while_parts_fail(name: str, tmp_path: Path) -> None:
     passes(name, tmp_path)

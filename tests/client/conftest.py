@@ -7,7 +7,7 @@ from collections.abc import AsyncIterator, Callable, Iterator
 import pytest
 from simpul import AsyncSimpul, Simpul
 
-from tests.harness.support import NodeProcess, RedisServer, cluster, redis_server
+from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, redis_server, shared_cluster
 
 
 @pytest.fixture(scope="session")
@@ -18,7 +18,7 @@ def redis(tmp_path_factory: pytest.TempPathFactory) -> Iterator[RedisServer]:
 
 @pytest.fixture(scope="session")
 def nodes(redis: RedisServer, tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[NodeProcess]]:
-    with cluster(tmp_path_factory.mktemp("client"), redis.url) as running:
+    with shared_cluster(tmp_path_factory.mktemp("client"), redis.url) as running:
         yield running
 
 
@@ -29,13 +29,13 @@ def urls(nodes: list[NodeProcess]) -> list[str]:
 
 @pytest.fixture
 def sp(urls: list[str]) -> Iterator[Simpul]:
-    with Simpul(urls) as client:
+    with Simpul(urls, timeout=DEADLINE_S) as client:
         yield client
 
 
 @pytest.fixture
 async def asp(urls: list[str]) -> AsyncIterator[AsyncSimpul]:
-    async with AsyncSimpul(urls) as client:
+    async with AsyncSimpul(urls, timeout=DEADLINE_S) as client:
         yield client
 
 

@@ -238,6 +238,7 @@ async def test_no_renewal_waits_for_another_one(program, front, monkeypatch) -> 
 
 
 @pytest.mark.parametrize("kind", [Simpul, AsyncSimpul])
+@pytest.mark.slow
 def test_no_extension_of_a_delivery_waits_for_another_one(front, kind, monkeypatch) -> None:
     receipts, extended, others_go_on = [f"1.1.1.{number}" for number in range(40)], Counter(), threading.Event()
     waiting = [{"id": one, "receipt": one, "attempt": 1, "message": {"data": 1, "ts": 1}} for one in receipts]

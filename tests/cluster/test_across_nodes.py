@@ -8,13 +8,13 @@ from typing import Any
 
 import pytest
 
-from tests.harness.support import NodeProcess, RedisServer, cluster, redis_server, wait_until
+from tests.harness.support import NodeProcess, RedisServer, cluster, redis_server, shared_cluster, wait_until
 
 
 @pytest.fixture(scope="module")
 def pair(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[RedisServer, NodeProcess, NodeProcess]]:
     folder = tmp_path_factory.mktemp("pair")
-    with redis_server(folder / "redis") as server, cluster(folder, server.url, nodes=3) as (one, two, _):
+    with redis_server(folder / "redis") as server, shared_cluster(folder, server.url, nodes=3) as (one, two, _):
         yield server, one, two
 
 
@@ -81,8 +81,14 @@ def test_workers_that_get_messages_twice_have_each_effect_once(pair: Pair) -> No
     assert refusals <= {"version_mismatch", "receipt_expired", "receipt_superseded", "already_acked"}
 
 
-def test_a_node_that_lost_its_subscription_reads_from_redis_until_it_is_back(pair: Pair) -> None:
-    server, one, two = pair
+@pytest.fixture
+def own_nodes(tmp_path: Any, server: RedisServer) -> Iterator[list[NodeProcess]]:
+    with cluster(tmp_path, server.url) as nodes:
+        yield nodes
+
+
+def test_a_node_that_lost_its_subscription_reads_from_redis_until_it_is_back(own_nodes, server: RedisServer) -> None:
+    one, two, _ = own_nodes
     one.post("/cache/put", {"key": "gap", "value": 1})
     wait_until(lambda: copy_on(two, "gap"), "a copy")
     with server.client() as client:

@@ -5,16 +5,18 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.harness.support import NodeProcess, cluster, redis_server, wait_until
+from tests.cluster.raft_cluster import joined
+from tests.harness.support import PATIENT, NodeProcess, cluster, keep_delegation, redis_server, wait_until
 
 
 @pytest.fixture(scope="module")
 def nodes(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[NodeProcess]]:
-    folder = tmp_path_factory.mktemp("wire")
+    folder, patient = tmp_path_factory.mktemp("wire"), PATIENT | {"SIMPUL_ELECTION_MS": "1000"}
     with (
         redis_server(folder / "redis") as server,
-        cluster(folder, server.url, nodes=3, QUORUM="2", CLUSTER_NAME="original") as nodes,
+        cluster(folder, server.url, nodes=3, QUORUM="2", CLUSTER_NAME="original", **patient) as nodes,
     ):
+        keep_delegation(joined(nodes), {})
         yield nodes
 
 
@@ -61,11 +63,13 @@ def test_health_names_the_node(nodes: list[NodeProcess]) -> None:
 
 
 def test_raft_state_has_role_term_and_leader_and_one_node_leads(nodes: list[NodeProcess]) -> None:
-    wait_until(lambda: all(node.get("/raft/state").json["leader"] for node in nodes), "a leader")
-    states = [node.get("/raft/state").json for node in nodes]
-    assert sorted(state["role"] for state in states) == ["follower", "follower", "leader"]
+    def agreed() -> list[dict] | None:
+        states = [node.get("/raft/state").json for node in nodes]
+        has_roles = sorted(state["role"] for state in states) == ["follower", "follower", "leader"]
+        return states if has_roles and len({state["leader"] for state in states}) == 1 else None
+
+    states = wait_until(agreed, "one leader that all nodes follow")
     assert {state["leader"] for state in states} == {state["leader_url"] for state in states}
-    assert len({state["leader"] for state in states}) == 1
     assert all(isinstance(state["term"], int) for state in states)
 
 

@@ -13,7 +13,7 @@ from playwright.sync_api import Browser, Page, expect, sync_playwright
 
 from simpul_server import console
 from simpul_server.access.credential import Credential
-from tests.harness.support import ROOT, NodeProcess, cluster, redis_server
+from tests.harness.support import ROOT, NodeProcess, cluster, redis_server, shared_cluster
 
 WINDOW: Any = {"width": 1200, "height": 800}
 ANSWER_MS_MAX = 10_000
@@ -37,7 +37,7 @@ def browser() -> Iterator[Browser]:
 def node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[NodeProcess]:
     """With a lock that alice holds and bob waits for, and a message that failed."""
     folder = tmp_path_factory.mktemp("console")
-    with redis_server(folder / "redis") as server, cluster(folder, server.url, nodes=1) as (one,):
+    with redis_server(folder / "redis") as server, shared_cluster(folder, server.url, nodes=1) as (one,):
         one.post("/lock/acquire", {"resource": "nightly report", "owner": "alice", "ttl_ms": 600_000})
         waiting = http.client.HTTPConnection(one.url.removeprefix("http://"))
         waiting.request("POST", "/lock/acquire", '{"resource":"nightly report","owner":"bob","timeout":300}')

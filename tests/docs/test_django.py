@@ -48,6 +48,7 @@ def test_the_tests_of_a_project_leave_its_cluster_alone(
 
 
 @pytest.mark.parametrize("module", ["simpul.celery", "simpul.django"])
+@pytest.mark.slow
 def test_programs_that_tests_start_are_guarded_before_any_client_is_used(module: str, tmp_path: Path) -> None:
     (tmp_path / "manage.py").write_text(f"import os, django, {module}\nprint(os.getenv('SIMPUL_ONLY_WITH_FIXTURE'))")
     assert [manage(tmp_path, command).strip() for command in ("test", "shell")] == ["django", "None"]
@@ -75,6 +76,7 @@ def test_a_project_without_an_integration_may_test_against_its_own_node(tmp_path
 @pytest.mark.parametrize(
     "setting", ["CACHES={'default': {'BACKEND': 'simpul.django.cache.SimpulCache'}}", "CELERY_BROKER_URL='simpul://'"]
 )
+@pytest.mark.slow
 def test_an_integration_that_only_the_settings_name_keeps_the_guard(
     tmp_path: Path, production: str, setting: str
 ) -> None:
@@ -97,10 +99,12 @@ except django.core.management.CommandError as error:
 """
 
 
+@pytest.mark.slow
 def test_celery_can_autodiscover_tasks_without_a_task_api(tmp_path: Path) -> None:
     assert "Install the package django-tasks" in run(tmp_path, sys.executable, "-c", WITHOUT_TASK_API)
 
 
+@pytest.mark.slow
 def test_django_environ_reads_a_cache_url(tmp_path: Path, url: str) -> None:
     program = f"""{ENVIRON}
 from django.conf import settings

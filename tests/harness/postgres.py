@@ -5,15 +5,18 @@ import shutil
 import subprocess
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
 import pytest
 
+from tests.harness.quick_suite import patient
 from tests.harness.support import free_port
 
 
 @contextmanager
+@patient
 def postgres_server() -> Iterator[int]:
     """Yields its port."""
     initdb = shutil.which("initdb") or next(Path("/usr/lib/postgresql").glob("*/bin/initdb"), None)
@@ -23,10 +26,11 @@ def postgres_server() -> Iterator[int]:
     with TemporaryDirectory() as folder:
         if user:
             shutil.chown(folder, user)
-        subprocess.run([initdb, "-N", "-A", "trust", "-U", "postgres", folder], user=user, cwd=folder, check=True)
+        run = partial(subprocess.run, user=user, cwd=folder, stdout=subprocess.DEVNULL, check=True)
+        run([initdb, "-N", "-A", "trust", "-U", "postgres", folder])
         pg_ctl = [Path(initdb).with_name("pg_ctl"), "-D", folder, "-o", f"-p {port} -k {folder}", "-m", "immediate"]
-        subprocess.run([*pg_ctl, "start"], user=user, cwd=folder, check=True)
+        run([*pg_ctl, "start"])
         try:
             yield port
         finally:
-            subprocess.run([*pg_ctl, "stop"], user=user, cwd=folder, check=True)
+            run([*pg_ctl, "stop"])

@@ -29,17 +29,24 @@ import pytest
 import redis
 from redis.driver_info import DriverInfo
 
+from simpul_server.access.credential import Credential
 from simpul_server.settings.config import peer_port_of
 from tests.harness import forked_nodes
 from tests.harness.forked_nodes import ForkedNode
+from tests.harness.quick_suite import patient, real_server, require_slow
 
 Value = TypeVar("Value")
 NewName = Callable[[], str]
 """A fixture that gives names which no other test uses."""
 
-DEADLINE_S = 15.0
-START_MOST_S = 45.0
-"""Six interpreters may be starting on two cores that others use as well."""
+DEADLINE_S = 60.0
+"""How long a test waits for an event. Only a hang takes this long."""
+START_MOST_S = 180.0
+"""The same for a start. Six interpreters may be starting on two cores that others use as well."""
+PATIENT = {f"SIMPUL_{limit}_MS": "60000" for limit in ("ELECTION", "STORE_TIMEOUT", "STORE_WAIT", "HEAD", "BODY")} | {
+    "SIMPUL_DISK_HUNG_MS": "600000"
+}
+"""The settings of a node that does not take a busy machine for a failure."""
 ROOT = Path(__file__).resolve().parents[2]
 SERVERS = ROOT / "build" / "servers"
 """Where `make servers` installs them."""
@@ -189,6 +196,7 @@ NODES_LIVE_HERE = False
 """Tests of one node start it in their own process where they can: for whoever changes its code, see tests/mutation."""
 
 
+@patient
 class RedisServer:
     """A Redis-compatible server process; `kill` and `start` again keep its port and its data folder."""
 
@@ -203,6 +211,7 @@ class RedisServer:
         self.process: subprocess.Popen[bytes] | None = None
 
     def start(self, *options: str, wait: bool = True) -> "RedisServer":
+        require_slow("starts a Redis")
         self.folder.mkdir(parents=True, exist_ok=True)
         self.process = subprocess.Popen(self.command(*options), stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         if not wait:
@@ -235,6 +244,7 @@ class RedisServer:
 
     def pause(self) -> None:
         """Hang: the process keeps its sockets and answers nothing."""
+        require_slow("pauses a Redis")
         assert self.process
         self.process.send_signal(signal.SIGSTOP)
 
@@ -326,6 +336,7 @@ class HttpNode:
         return answer.json
 
 
+@real_server
 class NodeProcess(HttpNode):
     """One real node."""
 
@@ -354,6 +365,7 @@ class NodeProcess(HttpNode):
 
     def spawn(self) -> None:
         """Start it without waiting for anything."""
+        require_slow("starts a node")
         if NODES_LIVE_HERE:
             pytest.skip("another process would not have the mutation")
         is_plain = self.command == forked_nodes.COMMAND and self.env["PYTHONPATH"] == python_path(ROOT)
@@ -384,11 +396,13 @@ class NodeProcess(HttpNode):
             return False
 
     def signal(self, number: int) -> None:
+        require_slow("sends a signal to a node")
         assert self.process
         self.process.send_signal(number)
 
     def stop(self) -> int:
         """SIGTERM, and its exit code; SIGKILL if that does not end it in time."""
+        require_slow("stops a node")
         assert self.process
         self.process.terminate()
         try:
@@ -446,3 +460,28 @@ def cluster(folder: Path, redis_url: str | Sequence[str], nodes: int = 3, **env:
         return
     with running(founders(folder, redis_url, nodes, **env)) as started:
         yield started
+
+
+@contextmanager
+@patient
+def shared_cluster(folder: Path, redis_url: str, nodes: int = 3, **env: str) -> Iterator[list[NodeProcess]]:
+    """A cluster that loses neither its leader nor the right to grant locks when the machine is busy.
+
+    Only n1 votes, so there is no election. The other nodes are learners, which serve the whole API.
+    """
+    env = {**PATIENT, **env}
+    with cluster(folder, redis_url, 1, **env) as (leader,):
+        keep_delegation(leader, env)
+        joining = {**env, "SIMPUL_JOIN": leader.url, "METRICS_PORT": "0"}
+        learners = [NodeProcess(folder, redis_url, NODE_ID=f"n{number}", **joining) for number in range(2, nodes + 1)]
+        with running(learners):
+            yield [leader, *learners]
+
+
+def keep_delegation(node: HttpNode, env: dict[str, str]) -> None:
+    """Let the nodes of this cluster be silent for minutes without losing their delegation or their partitions."""
+    secret = env.get("SIMPUL_CLUSTER_SECRET")
+    key = {"Authorization": f"Bearer {Credential.root(secret)}"} if secret else {}
+    for name in ("delegation_ms", "owner_silent_ms"):
+        setting = {"name": name, "value": 600_000}
+        wait_until(lambda: node.post("/cluster/settings", setting, **key).status == 200, name)  # noqa: B023

@@ -19,7 +19,15 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
 
 @pytest.mark.slow
 def test_each_measurement_prints_figures() -> None:
-    names = ["client", "replicas", "growth", "latency", "cost", *(["endpoints"] if shutil.which("wrk") else [])]
+    names = [
+        "client",
+        "replicas",
+        "growth",
+        "latency",
+        "stalls",
+        "cost",
+        *(["endpoints"] if shutil.which("wrk") else []),
+    ]
     ran = bench(*names)
     assert ran.returncode == 0, ran.stdout + ran.stderr
     sections = ran.stdout.split("\n## ")[1:]

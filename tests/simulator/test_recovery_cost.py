@@ -57,6 +57,7 @@ def _seconds_without_redis() -> float:
         valkey.stop()
 
 
+@pytest.mark.slow
 def test_a_node_far_from_redis_takes_few_round_trips_to_serve_again() -> None:
     assert in_fork(_seconds_without_redis) < 3
 

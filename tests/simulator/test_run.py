@@ -21,11 +21,13 @@ SEEDS = 10
 """Two workers take five seeds each, so two clusters are booted."""
 
 
+@pytest.mark.slow
 def test_many_seeds_begin_at_once() -> None:
     with closing(run_specs([Spec(seed) for seed in range(20_000)], jobs=1)) as runs:
         assert next(runs).requests
 
 
+@pytest.mark.slow
 def test_no_promise_is_broken() -> None:
     coverage, requests = Coverage(), 0
     for result in run_specs([Spec(seed) for seed in range(SEEDS)], jobs=2):

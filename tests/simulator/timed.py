@@ -33,7 +33,7 @@ from simpul_server.decisions.node import reporter
 from simpul_server.decisions.node.reporter import REPORTS_PER_DELEGATION
 from simpul_server.store.lua_build.bundle import ScriptSet
 from tests.harness import support
-from tests.harness.support import DEADLINE_S, Answer, HttpNode
+from tests.harness.support import Answer, HttpNode
 from tests.simulator.checkpoint import Checkpoint
 from tests.simulator.cluster import Cluster, simulated_cluster
 from tests.simulator.forks import ForkFailed, end_with_parent
@@ -52,6 +52,8 @@ _Parameters = ParamSpec("_Parameters")
 _Value = TypeVar("_Value")
 _fork = get_context("fork")
 POLL_S = 0.02
+WAIT_S = 15.0
+"""Virtual seconds within which an awaited event must happen."""
 
 
 class _ResettingListener:
@@ -106,7 +108,7 @@ class TimedNode(HttpNode):
     def stop(self) -> None:
         """Stop the node gracefully, and wait for the end of its process."""
         self.node.stop()
-        self._cluster.run_until(lambda: not self.node.is_running, f"{self.name} to stop", DEADLINE_S)
+        self._cluster.run_until(lambda: not self.node.is_running, f"{self.name} to stop", WAIT_S)
 
     @property
     def lease_file(self) -> Path:
@@ -178,7 +180,7 @@ class TimedNode(HttpNode):
         return self._cluster.clients.start(ask())
 
     def _answer(self, asked: asyncio.Task[Answer]) -> Answer:
-        self._cluster.run_until(asked.done, "an answer", 2 * DEADLINE_S)
+        self._cluster.run_until(asked.done, "an answer", 2 * WAIT_S)
         return asked.result()
 
 
@@ -252,7 +254,7 @@ class TimedCluster:
         world = self._cluster.world
         world.run_until(world.now_us + int(seconds * S))
 
-    def wait_until(self, condition: Callable[[], _Value], what: str, most_s: float = DEADLINE_S) -> _Value:
+    def wait_until(self, condition: Callable[[], _Value], what: str, most_s: float = WAIT_S) -> _Value:
         """Advance time until `condition` returns a truthy value, and return that value. It may send requests."""
         ends_s = self.now_s + most_s
         while not (value := condition()):
@@ -271,7 +273,7 @@ class TimedCluster:
 
     def result(self, asked: asyncio.Task[_Value]) -> _Value:
         """Wait for a task from `begin` or `begin_post` and return its result."""
-        self._cluster.run_until(asked.done, "an answer", 2 * DEADLINE_S)
+        self._cluster.run_until(asked.done, "an answer", 2 * WAIT_S)
         return asked.result()
 
     def stop_nodes(self) -> None:
@@ -307,7 +309,7 @@ class TimedCluster:
         trigger = Trigger("an answer is lost", 0.0, Random(0), frozenset({("answer", script)}), node.node.name)
 
         async def lose() -> None:
-            found = await self._cluster.network.injection_points.next(self._cluster.clients.loop, trigger, DEADLINE_S)
+            found = await self._cluster.network.injection_points.next(self._cluster.clients.loop, trigger, WAIT_S)
             assert found, f"{script} was not called"
             then()
             self._cluster.network.break_connections(node.node.name, self._cluster.redis.machine.name)

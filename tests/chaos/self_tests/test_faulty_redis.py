@@ -30,13 +30,12 @@ def redis_time_s(client: Any) -> float:
 
 @needs_faketime
 @pytest.mark.parametrize("server", ["x3.0"], indirect=True)
-@pytest.mark.speed
-def test_a_fast_clock_ends_a_lease_early(server: FaultyRedis) -> None:
+def test_a_fast_clock_runs_at_its_rate(server: FaultyRedis) -> None:
     with server.start().client() as client:
-        began = time.monotonic()
-        client.set("lease", 1, px=1500)
-        wait_until(lambda: not client.exists("lease"), "the end of the lease")
-        assert 0.4 < time.monotonic() - began < 1.4
+        outer_began, first, inner_began = time.monotonic(), redis_time_s(client), time.monotonic()
+        wait_until(lambda: redis_time_s(client) > first + 1, "a second of Redis")
+        inner_s, last, outer_s = time.monotonic() - inner_began, redis_time_s(client), time.monotonic() - outer_began
+    assert 2.9 * inner_s < last - first < 3.1 * outer_s
 
 
 @needs_faketime

@@ -472,6 +472,7 @@ async def test_one_caller_makes_a_missing_value_and_none_replaces_one(asp: Async
     assert await asp.get_or_put(other, make) == "first"
 
 
+@pytest.mark.slow
 def test_more_values_than_a_request_holds_are_put_at_once(sp: Simpul, name: Name) -> None:
     values = {name(): "x" * (PAYLOAD_BYTES_MAX - 2) for _ in range(5)} | {name(): 1 for _ in range(1001)}
     sp.put_many(values, ttl=60)

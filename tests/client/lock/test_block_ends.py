@@ -5,7 +5,6 @@ import concurrent.futures
 import json
 import os
 import sys
-import time
 from collections.abc import AsyncIterator, Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack, ExitStack
@@ -197,13 +196,11 @@ def test_a_thread_waits_for_a_lock_on_an_exit_stack_only_where_another_can_relea
 
 
 async def test_a_task_does_not_wait_for_a_lock_on_its_own_exit_stack(asp: AsyncSimpul, name: Name) -> None:
-    lock = asp.lock(name(), wait=DEADLINE_S)
-    async with AsyncExitStack() as stack:
+    lock = asp.lock(name(), wait=10 * DEADLINE_S)
+    async with asyncio.timeout(DEADLINE_S), AsyncExitStack() as stack:
         await stack.enter_async_context(lock)
-        began_s = time.monotonic()
         with pytest.raises(LockHeld, match="already held by this task"):
             await stack.enter_async_context(lock)
-        assert time.monotonic() - began_s < DEADLINE_S / 2
 
 
 def test_a_wait_is_refused_at_once_only_where_it_must_be_in_vain(sp: Simpul, name: Name) -> None:

@@ -23,6 +23,7 @@ from tests.harness.support import NodeProcess, wait_until
 Name = Callable[[], str]
 
 
+@pytest.mark.slow
 def test_a_lock_is_renewed_for_as_long_as_it_is_held(sp: Simpul, nodes: list[NodeProcess], name: Name) -> None:
     lock = name()
     with sp.lock(lock, ttl=2) as held:

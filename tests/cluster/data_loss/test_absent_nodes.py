@@ -37,6 +37,7 @@ def test_a_clean_reboot_of_node_and_redis_holds_back_only_the_held_lock(
     assert (renewal.status == 200) is keeps_data, "only Redis can tell that the lease outlasted the reboot"
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_lease_file_from_a_disk_snapshot_is_rejected_after_a_reboot(cluster: TimedCluster) -> None:
     victim, other, _ = cluster.nodes
@@ -82,6 +83,7 @@ def test_a_node_that_died_long_ago_causes_no_quarantine_under_a_new_leader(
     assert acquire(dead, "bob", resource="also free").get("granted"), "its crash is too long ago to matter"
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_node_that_returns_after_a_long_pause_counts_again(cluster: TimedCluster) -> None:
     leader, absent, other = cluster.leader_and_followers()
@@ -109,6 +111,7 @@ def test_no_node_is_suspended_while_a_member_has_release_0_4_0(cluster: TimedClu
     assert leader.node.context.member.machine.state.version <= 5
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_no_node_is_suspended_until_the_upgrade_is_completed(cluster: TimedCluster) -> None:
     """A node that is stopped to go back to its former release must still be able to read the log."""

@@ -55,6 +55,7 @@ def test_only_clusters_whose_data_redis_holds_are_adopted_and_their_leases_are_w
     assert held_back_ms(cluster) > 500_000, "its leases run, though the data was lost before it was taken over"
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_leases_of_a_former_cluster_are_waited_for_whatever_is_lost_meanwhile(cluster: TimedCluster) -> None:
     cluster.stop_nodes()

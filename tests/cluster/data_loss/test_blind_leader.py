@@ -1,5 +1,7 @@
 """A leader that cannot reach Redis keeps nobody from a Redis that was restarted: it makes way for one that can."""
 
+import pytest
+
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 
@@ -7,6 +9,7 @@ def serves(node: TimedNode) -> bool:
     return node.post("/cache/put", {"key": "k", "value": "kept"}).status == 200
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_leader_without_redis_gives_leadership_to_a_node_that_has_it(cluster: TimedCluster) -> None:
     blind, *others = cluster.leader_and_followers()

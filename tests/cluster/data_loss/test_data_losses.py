@@ -59,6 +59,7 @@ def ready_at(node: TimedNode) -> Answer | None:
         (restore, "has older data than before"),
     ],
 )
+@pytest.mark.slow
 @on_virtual_time
 def test_what_redis_lost_is_said_for_an_hour(
     cluster: TimedCluster, *, lose: Callable[[TimedCluster], None], said: str

@@ -30,6 +30,7 @@ def fence(node: HttpNode) -> bytes:
     return str(node.get("/scripts").json["fence"]).encode()
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_fence_of_scripts_that_nobody_decided_is_put_right_unseen(cluster: TimedCluster) -> None:
     node = cluster.replace_with_one_node()
@@ -84,6 +85,7 @@ def test_a_first_replica_is_no_loss(tmp_path: Path, server: RedisServer) -> None
         assert generation(node) == 1
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_node_with_a_wrong_redis_url_is_refused_and_takes_nobody_along(cluster: TimedCluster) -> None:
     astray, *rest = cluster.nodes

@@ -41,6 +41,7 @@ def its_disk(cluster: TimedCluster) -> None:
 
 
 @pytest.mark.parametrize("lose", [all_data, the_fences, the_counters, its_disk])
+@pytest.mark.slow
 @on_virtual_time
 def test_tokens_rise_across_a_loss_of_data(cluster: TimedCluster, lose: Callable[[TimedCluster], None]) -> None:
     before = [token(cluster, node) for node in cluster.nodes]
@@ -53,6 +54,7 @@ def test_tokens_rise_across_a_loss_of_data(cluster: TimedCluster, lose: Callable
     assert {generation(node) for node in cluster.nodes} == {2}, "three nodes that see one loss raise it once"
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_tokens_rise_when_all_nodes_and_an_empty_redis_start_again(cluster: TimedCluster) -> None:
     before = token(cluster, cluster.nodes[0])
@@ -62,6 +64,7 @@ def test_tokens_rise_when_all_nodes_and_an_empty_redis_start_again(cluster: Time
     assert token(cluster, cluster.nodes[0]) > before
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_the_tail_lost_by_a_restart_does_not_repeat_tokens(cluster: TimedCluster) -> None:
     node = cluster.nodes[0]

@@ -221,6 +221,7 @@ def test_a_hold_whose_lease_ended_before_the_loss_is_not_restored(cluster: Timed
     assert renew(two, ended)["code"] == "lock_lost"
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_hold_keeps_the_longest_length_that_any_node_gave(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
@@ -261,6 +262,7 @@ def test_releases_while_a_node_is_silent_do_not_end_a_hold_that_it_entered_again
 
 
 @pytest.mark.parametrize("is_restarted", [False, True])
+@pytest.mark.slow
 @on_virtual_time
 def test_a_hold_that_was_renewed_after_a_node_died_is_kept_during_the_quarantine(
     cluster: TimedCluster, *, is_restarted: bool
@@ -281,6 +283,7 @@ def test_a_hold_that_was_renewed_after_a_node_died_is_kept_during_the_quarantine
 
 
 @pytest.mark.parametrize("is_removed", [False, True])
+@pytest.mark.slow
 @on_virtual_time
 def test_a_lease_that_only_a_missing_node_knows_keeps_others_out(cluster: TimedCluster, *, is_removed: bool) -> None:
     leader, missing, other = cluster.leader_and_followers()
@@ -296,6 +299,7 @@ def test_a_lease_that_only_a_missing_node_knows_keeps_others_out(cluster: TimedC
     assert refused["left_ms"] <= (10_000 + 60_000) * 1.01 / 0.99 - 20_000, "delegation and the longest announced lease"
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_long_lease_that_was_released_through_another_node_is_announced_no_longer(cluster: TimedCluster) -> None:
     leader, one, two = cluster.leader_and_followers()
@@ -323,6 +327,7 @@ def test_without_quarantine_a_lock_of_a_silent_node_is_granted_at_once_and_the_s
 
 
 @pytest.mark.parametrize("is_asked", [True, False], ids=["stopped", "killed"])
+@pytest.mark.slow
 @on_virtual_time
 def test_nodes_that_stopped_as_asked_remember_their_holds(cluster: TimedCluster, *, is_asked: bool) -> None:
     one, two, _ = cluster.nodes

@@ -45,6 +45,7 @@ def test_a_node_that_stalls_during_its_start_is_not_ready_before_it_can_grant_lo
     assert acquire(restarted, "alice")["granted"]
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_restarted_node_with_a_slow_disk_is_not_ready_before_it_can_grant_locks(cluster: TimedCluster) -> None:
     _, restarted, _ = cluster.leader_and_followers()

@@ -53,6 +53,7 @@ def test_no_token_is_given_twice_if_the_data_goes_back_while_all_nodes_are_stopp
     assert cluster.wait_until(lambda: acquire(node, "r", "bob").get("token"), "a grant", 90) > before
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_nodes_that_were_stopped_find_no_loss_where_there_is_none(cluster: TimedCluster) -> None:
     node = cluster.nodes[0]
@@ -111,6 +112,7 @@ def renew_for_a_minute(node: TimedNode, hold: dict[str, Any]) -> None:
     assert node.post("/lock/renew", renewal).json["renewed"]
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_lease_whose_renewal_is_forgotten_is_waited_for(cluster: TimedCluster) -> None:
     """No token tells: none was given since the snapshot."""
@@ -126,6 +128,7 @@ def test_a_lease_whose_renewal_is_forgotten_is_waited_for(cluster: TimedCluster)
     assert acquire(two, "r", "bob", timeout=8)["code"] in ("lock_held", "lock_quarantine")
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_node_that_connects_again_grants_nothing_by_old_data(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
@@ -191,6 +194,7 @@ def test_a_lost_counter_does_not_make_the_status_slower_than_a_probe_allows(clus
     assert cluster.now_s - began_s < 1
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_the_loss_of_a_renewal_just_before_all_nodes_stopped_is_noticed(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes

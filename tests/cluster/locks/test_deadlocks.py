@@ -3,6 +3,8 @@
 import asyncio
 from typing import Any
 
+import pytest
+
 from tests.cluster.lock_requests import (
     Waiting,
     acquire,
@@ -23,6 +25,7 @@ def reported(cluster: TimedCluster) -> float:
     return sum(metric(one, "simpul_lock_waits_told") for one in cluster.nodes if one.node.is_running)
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_planted_circles_of_every_length_are_found_and_the_last_wait_is_ended(cluster: TimedCluster) -> None:
     addresses = [node.address for node in cluster.nodes]
@@ -30,6 +33,7 @@ def test_planted_circles_of_every_length_are_found_and_the_last_wait_is_ended(cl
         assert cluster.result(cluster.begin(planted_deadlocks.run(seed, addresses))).after_s < FOUND_WITHIN_S
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_random_schedules_give_no_false_alarm_and_nobody_waits_in_vain(cluster: TimedCluster) -> None:
     async def all_of_them() -> list[schedule.Outcome]:
@@ -173,6 +177,7 @@ def test_those_who_wait_for_themselves_under_one_name_are_left_alone(cluster: Ti
     assert waiting.result()["granted"]
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_waits_are_reported_once_and_cost_nothing_while_they_last(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
@@ -200,6 +205,7 @@ def test_waits_are_reported_once_and_cost_nothing_while_they_last(cluster: Timed
         release(one, granted["resource"], granted["owner"])
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_circle_that_forms_while_the_leader_dies_is_found_by_the_next(cluster: TimedCluster) -> None:
     leader, one, two = cluster.leader_and_followers()

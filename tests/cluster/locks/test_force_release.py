@@ -144,6 +144,7 @@ async def change_until_lost(node: TimedNode, hold: dict[str, Any]) -> None:
             hold["token"] = answer.json["token"]
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_hold_is_not_taken_up_again_after_many_other_force_releases_and_a_loss(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes

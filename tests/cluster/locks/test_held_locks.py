@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import re
 
+import pytest
+
 from simpul_server.limits import LOCK_WAITERS_SHOWN_MAX
 from tests.simulator.timed import TimedCluster, on_virtual_time
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_every_node_knows_since_when_a_lock_is_held_and_who_waits_for_it(cluster: TimedCluster) -> None:
     leader, follower, other = cluster.leader_and_followers()
@@ -27,6 +30,7 @@ def test_every_node_knows_since_when_a_lock_is_held_and_who_waits_for_it(cluster
     assert [bool(blocked.search(node.get("/metrics").body)) for node in (leader, follower)] == [True, False]
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_the_lock_that_is_blocked_longest_is_told_however_many_others_are_waited_for(cluster: TimedCluster) -> None:
     leader, follower, other = cluster.leader_and_followers()
@@ -44,6 +48,7 @@ def test_the_lock_that_is_blocked_longest_is_told_however_many_others_are_waited
     assert blocked == [b"old"], "nobody blocks herself, and the third is held for a second"
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_lock_whose_holder_redis_forgot_is_not_said_to_be_free(cluster: TimedCluster) -> None:
     node, silent, _ = cluster.leader_and_followers()

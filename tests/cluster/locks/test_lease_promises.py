@@ -148,6 +148,7 @@ def test_a_repeated_release_leaves_the_next_hold_of_the_owner(cluster: TimedClus
     assert node.post("/lock/renew", {**body, "token": held["token"]}).status == 200
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_lease_that_outlasts_the_quarantine_can_be_renewed_afterwards(cluster: TimedCluster) -> None:
     granting, other, missing = cluster.leader_and_followers()

@@ -197,6 +197,7 @@ def test_a_refusal_says_so_when_a_lock_could_not_be_given_back(
     cluster.wait_until(lambda: holder(three, low) is None, "the lock to be given back")
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_many_overlapping_requests_all_finish_and_exclude_each_other(cluster: TimedCluster) -> None:
     names = [*in_partitions("many", 3), "{many}:a", "{many}:b", "{many}:c"]

@@ -234,6 +234,7 @@ def test_a_node_that_stops_gives_up_its_places(cluster: TimedCluster) -> None:
     assert staying.result()["granted"]
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_waiter_joins_again_if_no_answer_says_that_its_session_had_ended(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes

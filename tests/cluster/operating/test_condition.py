@@ -105,6 +105,7 @@ def test_a_redis_that_answers_the_node_with_errors_is_told_as_such(node: NodePro
         ask(server, "ACL", "SETUSER", "app", "+@all")
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_node_that_hears_no_leader_says_so(cluster: TimedCluster) -> None:
     one, *others = cluster.nodes

@@ -53,6 +53,7 @@ def test_a_follower_with_a_slow_disk_applies_a_change_of_keys_before_it_is_answe
     check_that_changes_apply_at_once(made_at=slow if is_asked else leader, used_at=slow)
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_node_that_refuses_every_key_is_not_ready(cluster: TimedCluster) -> None:
     leader, node, _ = cluster.leader_and_followers()

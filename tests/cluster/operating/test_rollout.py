@@ -102,6 +102,7 @@ def test_nodes_of_different_releases_run_the_same_scripts_through_a_roll_out(
         assert step(*nodes) == 1
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_rollback_under_the_id_of_another_request_is_refused(cluster: TimedCluster) -> None:
     node, version = cluster.nodes[0], newer_scripts().version
@@ -121,6 +122,7 @@ def test_a_rollback_under_the_id_of_another_request_is_refused(cluster: TimedClu
     assert active(node) == version
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_what_the_active_set_lacks_is_refused_by_name_until_it_is_activated(
     cluster: TimedCluster, tmp_path: Path
@@ -140,6 +142,7 @@ def test_what_the_active_set_lacks_is_refused_by_name_until_it_is_activated(
     assert node.get("/queues").json["topics"] == []
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_no_set_is_activated_that_a_live_node_has_not_loaded(cluster: TimedCluster, tmp_path: Path) -> None:
     wanted = scripts_of(edited_scripts(tmp_path, STEP_OF_TWO))
@@ -176,6 +179,7 @@ def test_a_set_that_redis_cannot_compile_never_activates(tmp_path: Path, server:
         assert step(node) == 1
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_set_of_a_later_layout_is_not_activated_while_a_node_cannot_read_that(
     cluster: TimedCluster, tmp_path: Path

@@ -21,8 +21,6 @@ from tests.cluster.releases import simpul
 from tests.harness import forked_nodes
 from tests.harness.support import DEADLINE_S, ROOT, START_MOST_S, RedisServer, call, free_ports, wait_until
 
-STOP_S = 10.0
-
 
 class Up:
     """One running `simpul up`, its output and every process it started."""
@@ -74,7 +72,7 @@ class Up:
                 found[name] = number
         return found
 
-    def end(self, number: int = signal.SIGINT, within_s: float = STOP_S) -> int:
+    def end(self, number: int = signal.SIGINT, within_s: float = DEADLINE_S) -> int:
         self.process.send_signal(number)
         return self.process.wait(within_s)
 
@@ -167,10 +165,10 @@ def test_a_second_up_on_the_same_folder_is_refused(trio: Up, tmp_path: Path, ups
         lock.flush()
         fcntl.flock(lock, fcntl.LOCK_EX)
         ups.append(up := Up(folder, nodes=1))
-        assert up.process.wait(STOP_S) == 1
+        assert up.process.wait(DEADLINE_S) == 1
         assert f"{folder} is in use by another `simpul up` (process 4711)" in up.said
     ups.append(second := Up(trio.data, nodes=1))
-    assert second.process.wait(STOP_S) == 1
+    assert second.process.wait(DEADLINE_S) == 1
     assert f"(process {trio.process.pid})" in second.said
 
 
@@ -203,7 +201,7 @@ def test_a_killed_child_is_reported_by_name_and_exit_code_and_ends_the_rest(
     ups.append(up := Up(tmp_path / "data", nodes=1).ready())
     children = up.children()
     os.kill(children[victim], signal.SIGKILL)
-    assert up.process.wait(STOP_S * 2) == 1
+    assert up.process.wait(DEADLINE_S) == 1
     assert f"{victim} was killed by SIGKILL (exit code -9), so the others are stopped too. Its last lines:" in up.said
     assert all_gone(children)
 
@@ -214,7 +212,7 @@ def test_a_port_in_use_is_named_and_nothing_is_started(tmp_path: Path, ups: list
         other.bind(("127.0.0.1", taken))
         other.listen()
         ups.append(up := Up(tmp_path / "data", "--port", str(first)))
-        assert up.process.wait(STOP_S) == 1
+        assert up.process.wait(DEADLINE_S) == 1
     assert f"port {taken} is in use by another program: choose another --port or stop it" in up.said
     assert not (up.data / "redis").exists()
 
@@ -229,7 +227,7 @@ def test_a_port_in_use_is_named_and_nothing_is_started(tmp_path: Path, ups: list
 )
 def test_a_port_asked_for_twice_is_named(tmp_path: Path, ups: list[Up], words: str, overlap: str) -> None:
     ups.append(up := Up(tmp_path / "data", "--port", "18001", *words.split()))
-    assert up.process.wait(STOP_S) == 1
+    assert up.process.wait(DEADLINE_S) == 1
     assert f"is asked for twice: {overlap}" in up.said
 
 
@@ -253,7 +251,7 @@ def test_a_machine_without_a_server_is_told_what_to_install(tmp_path: Path, monk
 
 def test_the_port_of_another_server_is_refused_for_redis(tmp_path: Path, ups: list[Up], server: RedisServer) -> None:
     ups.append(up := Up(tmp_path / "data", "--redis-port", str(server.port)))
-    assert up.process.wait(STOP_S) == 1
+    assert up.process.wait(DEADLINE_S) == 1
     assert f"port {server.port} is in use by another program: choose another --redis-port or stop it" in up.said
 
 

@@ -25,7 +25,6 @@ async def put_some(port: int) -> list[int]:
 
 
 @pytest.mark.slow
-@pytest.mark.speed
 def test_twice_the_load_that_redis_can_take_slows_nobody_who_is_accepted(tmp_path: Path, server: RedisServer) -> None:
     slow = SlowRedis(server)
     try:

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 FLAG = {"key": "doc", "coalesce": True}
@@ -37,6 +39,7 @@ def test_batch_coalesces_by_task_and_key_and_its_retry_changes_nothing(cluster: 
     assert one.post("/queue/find", {"id": first["ids"][0]}).json["state"] == "done"
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_requests_postpone_the_start_up_to_max_delay(cluster: TimedCluster) -> None:
     node = cluster.nodes[0]

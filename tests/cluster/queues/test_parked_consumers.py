@@ -12,7 +12,15 @@ from typing import Any
 
 import pytest
 
-from tests.harness.support import DEADLINE_S, Answer, HttpNode, NodeProcess, cluster, redis_server, wait_until
+from tests.harness.support import (
+    DEADLINE_S,
+    Answer,
+    HttpNode,
+    NodeProcess,
+    redis_server,
+    shared_cluster,
+    wait_until,
+)
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 WAIT_MS = 30_000
@@ -22,7 +30,7 @@ WAIT_MS = 30_000
 @pytest.fixture(scope="module")
 def nodes(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[NodeProcess]]:
     folder = tmp_path_factory.mktemp("consumers")
-    with redis_server(folder / "redis") as server, cluster(folder, server.url) as started:
+    with redis_server(folder / "redis") as server, shared_cluster(folder, server.url) as started:
         yield started
 
 
@@ -248,6 +256,7 @@ def test_a_repeat_that_gets_the_first_answer_leaves_the_wait_queue(cluster: Time
 
 
 @pytest.mark.parametrize("repeats_after_s", [0.3, 0.6], ids=["before it is taken back", "afterwards"])
+@pytest.mark.slow
 @on_virtual_time
 def test_a_take_back_that_is_sent_twice_leaves_the_message_that_a_repeat_got(
     cluster: TimedCluster, repeats_after_s: float

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 TOPIC = "beats"
@@ -25,6 +27,7 @@ def ticks(node: TimedNode, count: int) -> list[int]:
     return found
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_no_tick_is_lost_or_doubled_when_the_owner_dies_or_sleeps(cluster: TimedCluster) -> None:
     beat = {"topic": TOPIC, "name": "beat", "every_ms": EVERY_MS, "missed": "all", "data": 1}

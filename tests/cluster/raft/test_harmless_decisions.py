@@ -43,6 +43,7 @@ def configure(node: TimedNode, **settings: int) -> None:
 )
 @on_virtual_time
 @real_report_rate()
+@pytest.mark.slow
 def test_a_running_node_keeps_its_disk_and_its_partitions_whatever_is_set(
     cluster: TimedCluster, delegation_ms: int, owner_silent_ms: int
 ) -> None:
@@ -64,6 +65,7 @@ def test_a_running_node_keeps_its_disk_and_its_partitions_whatever_is_set(
 
 
 @pytest.mark.parametrize("place", [0, 1], ids=["leader", "follower"])
+@pytest.mark.slow
 @on_virtual_time
 def test_the_disk_of_a_node_that_was_silent_for_a_moment_is_not_declared_lost(
     cluster: TimedCluster, place: int

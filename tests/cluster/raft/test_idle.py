@@ -8,7 +8,7 @@ import pytest
 import redis
 
 from tests.cluster.raft_cluster import delegation_left_s, joined
-from tests.harness.support import NodeProcess, RedisServer, cluster, wait_until
+from tests.harness.support import NodeProcess, RedisServer, shared_cluster, wait_until
 from tests.simulator.timed import TimedCluster, on_virtual_time, real_report_rate
 
 _REQUESTS = re.compile(rb"^simpul_raft_requests(?:_received)?_total\{.*\} ([0-9.]+)$", re.MULTILINE)
@@ -26,11 +26,10 @@ def scripts_called(client: redis.Redis) -> int:
 
 
 @pytest.mark.slow
-@pytest.mark.speed
 def test_an_idle_leader_sends_heartbeats_and_answers_reports_and_redis_is_asked_five_times_a_second_by_each_node(
     tmp_path: Path, server: RedisServer
 ) -> None:
-    with cluster(tmp_path, server.url) as nodes, server.client() as client:
+    with shared_cluster(tmp_path, server.url) as nodes, server.client() as client:
         leader = joined(nodes)
         wait_until(lambda: all(delegation_left_s(node) > 0 for node in nodes), "all nodes to be at work")
         called = -1
@@ -50,6 +49,7 @@ def test_an_idle_leader_sends_heartbeats_and_answers_reports_and_redis_is_asked_
 
 @on_virtual_time
 @real_report_rate()
+@pytest.mark.slow
 def test_reports_are_confirmed_in_time_where_heartbeats_are_slow(cluster: TimedCluster) -> None:
     node = cluster.replace_with_one_node(SIMPUL_HEARTBEAT_MS="2500", SIMPUL_ELECTION_MS="15000")
     left_s, extensions = delegation_left_s(node), 0

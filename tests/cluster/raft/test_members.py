@@ -80,6 +80,7 @@ def lock(node: HttpNode, name: str) -> Answer:
     return node.post("/lock/acquire", {"resource": name, "owner": "me", "ttl_ms": 500})
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_learner_serves_all_of_the_api(cluster: TimedCluster) -> None:
     first = cluster.replace_with_one_node()
@@ -108,6 +109,7 @@ def test_a_node_that_joined_comes_back_as_it_was(tmp_path: Path, redis: RedisSer
         assert lock(first, "b").status == 200
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_host_that_is_gone_is_replaced_at_its_address(cluster: TimedCluster) -> None:
     gone, second, _ = cluster.nodes
@@ -125,13 +127,14 @@ def test_a_host_that_is_gone_is_replaced_at_its_address(cluster: TimedCluster) -
     assert (refusal.status, refusal.json["code"]) == (409, "quorum_at_risk"), refusal.body
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_node_with_the_url_of_a_running_learner_does_not_join(cluster: TimedCluster) -> None:
     first = cluster.replace_with_one_node()
     second = cluster.add(first)
     third = cluster.new_node(SIMPUL_JOIN=first.url, SELF_URL=second.url)
     third.start(ready=False)
-    cluster.wait_until(lambda: third.logged("SELF_URL of its own"), "the refusal", START_MOST_S)
+    cluster.wait_until(lambda: third.logged("SELF_URL of its own"), "the refusal", 45)
     assert set(listed(first)) == {"n1", "n2"}
     assert lock(second, "a").status == 200
 
@@ -143,6 +146,7 @@ def test_a_node_with_the_name_of_another_logs_a_warning(cluster: TimedCluster) -
     cluster.wait_until(lambda: namesake.logged(f"the node at {first.url} is also named n1"), "the warning")
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_learner_with_an_empty_folder_replaces_itself(cluster: TimedCluster) -> None:
     first = cluster.replace_with_one_node()
@@ -164,6 +168,7 @@ def test_a_voter_that_loses_its_vote_is_a_member_all_the_time(cluster: TimedClus
     assert lock(third, "a").status == 200
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_only_a_voter_that_is_gone_is_replaced(cluster: TimedCluster) -> None:
     first = cluster.replace_with_one_node()
@@ -181,6 +186,7 @@ def test_only_a_voter_that_is_gone_is_replaced(cluster: TimedCluster) -> None:
         assert votes(first) == {"n1": True, "n2": False, "n3": False}
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_node_that_left_is_forgotten_once_its_leases_have_ended(cluster: TimedCluster) -> None:
     first = cluster.replace_with_one_node(SIMPUL_LEASE_COVER_MS="1000")
@@ -194,6 +200,7 @@ def test_a_node_that_left_is_forgotten_once_its_leases_have_ended(cluster: Timed
     cluster.wait_until(lambda: first.logged("forgotten"), "its leases to end")
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_lock_of_a_removed_node_is_not_called_lost(cluster: TimedCluster) -> None:
     first = cluster.replace_with_one_node()
@@ -209,6 +216,7 @@ def test_a_lock_of_a_removed_node_is_not_called_lost(cluster: TimedCluster) -> N
 
 
 @pytest.mark.parametrize("is_voter", [False, True])
+@pytest.mark.slow
 @on_virtual_time
 def test_a_removed_node_that_still_runs_says_so_and_serves_nothing(cluster: TimedCluster, *, is_voter: bool) -> None:
     first = cluster.replace_with_one_node()

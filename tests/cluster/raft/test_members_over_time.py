@@ -6,6 +6,7 @@ from simpul_server.decisions.leader.membership import LEARNER_SILENT_S
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_host_is_not_replaced_before_the_new_one_has_joined(cluster: TimedCluster) -> None:
     leader, gone, _ = cluster.leader_and_followers()
@@ -23,6 +24,7 @@ def test_a_host_is_not_replaced_before_the_new_one_has_joined(cluster: TimedClus
     assert gone.url not in voters, "its name is another one now"
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_lost_voter_is_shown_while_another_node_waits_at_its_address(cluster: TimedCluster) -> None:
     leader, lost, _ = cluster.leader_and_followers()

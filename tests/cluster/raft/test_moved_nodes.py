@@ -66,6 +66,7 @@ def test_a_voter_moves_and_keeps_its_vote_and_its_locks(tmp_path: Path, redis: R
         assert set(listed(second)) == {"n1", "n2", "n3"}
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_wrong_address_is_corrected_by_one_more_command(cluster: TimedCluster) -> None:
     first = cluster.replace_with_one_node()
@@ -90,6 +91,7 @@ def test_a_wrong_address_is_corrected_by_one_more_command(cluster: TimedCluster)
     _grants(cluster, moved)
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_the_only_voter_moves(cluster: TimedCluster) -> None:
     first = cluster.replace_with_one_node()
@@ -104,6 +106,7 @@ def test_the_only_voter_moves(cluster: TimedCluster) -> None:
     assert listed(learner)["n1"] == listed(moved)["n1"]
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_all_nodes_moved_while_none_ran(cluster: TimedCluster) -> None:
     for node in cluster.nodes:
@@ -147,6 +150,7 @@ def test_a_node_that_runs_gets_another_name_for_its_address(tmp_path: Path, redi
         _serves(second)
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_copy_of_a_node_takes_no_part(cluster: TimedCluster) -> None:
     first, second, third = cluster.nodes

@@ -2,6 +2,8 @@
 
 from collections.abc import Sequence
 
+import pytest
+
 from simpul_server import keys
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
@@ -27,6 +29,7 @@ def test_all_partitions_are_shared_out_and_every_node_shows_the_same_map(cluster
     assert shown[0] == shown[1] == shown[2]
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_silent_node_loses_its_partitions_and_nobody_elses_move(cluster: TimedCluster) -> None:
     leader, silent, other = cluster.leader_and_followers()
@@ -38,6 +41,7 @@ def test_a_silent_node_loses_its_partitions_and_nobody_elses_move(cluster: Timed
     cluster.wait_until(lambda: owners(silent) == owners(leader) == before, "all to be back where they were", MOVED_S)
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_node_that_lost_redis_loses_its_partitions_until_it_is_back(cluster: TimedCluster) -> None:
     leader, alone, other = cluster.leader_and_followers()

@@ -30,6 +30,7 @@ def test_a_stall_of_half_a_second_causes_no_election(cluster: TimedCluster, role
     assert {state(node)["leader"] for node in cluster.nodes} == {leader.url}
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_after_a_crash_of_the_leader_another_one_decides(cluster: TimedCluster) -> None:
     leader, *rest = cluster.leader_and_followers()
@@ -42,6 +43,7 @@ def test_after_a_crash_of_the_leader_another_one_decides(cluster: TimedCluster) 
     assert {state(node)["leader"] for node in cluster.nodes} in [{node.url} for node in rest]
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_majority_that_is_gone_is_said_to_be(cluster: TimedCluster) -> None:
     leader, follower, last = cluster.leader_and_followers()
@@ -89,6 +91,7 @@ def test_a_leader_whose_disk_hangs_steps_down_and_returns_when_it_answers(cluste
     assert not process.is_dead
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_node_with_another_secret_is_not_heard(cluster: TimedCluster) -> None:
     leader, stranger, _ = cluster.leader_and_followers()
@@ -99,3 +102,19 @@ def test_a_node_with_another_secret_is_not_heard(cluster: TimedCluster) -> None:
     assert decide(leader, 321).status == 200
     assert state(stranger)["leader"] is None
     assert not cluster.logged(leader.node.context.config.cluster_secret)
+
+
+@on_virtual_time
+def test_a_stopping_leader_hands_over_within_300_ms(cluster: TimedCluster) -> None:
+    old, follower, _ = cluster.leader_and_followers()
+    old.node.stop()
+    cluster.wait_until(lambda: state(follower)["leader"] not in (None, old.url), "the next leader", 0.3)
+    assert decide(follower, 777).status == 200
+
+
+@on_virtual_time
+def test_a_single_node_commits_without_waiting_for_an_election(cluster: TimedCluster) -> None:
+    began_s = cluster.now_s
+    node = cluster.replace_with_one_node()
+    assert decide(node, 99).status == 200
+    assert cluster.now_s - began_s < 0.5

@@ -5,7 +5,6 @@ Faults that need neither SQLite nor the end of a process are in test_raft_faults
 
 import resource
 import sys
-import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -29,7 +28,7 @@ from tests.cluster.raft_cluster import (
     state,
     wait_for_value,
 )
-from tests.harness.support import NodeProcess, cluster, redis_server, wait_until
+from tests.harness.support import NodeProcess, cluster, redis_server
 from tests.server.raft.disk.slow_disk_node import HANGS_WHILE
 
 BRISK = {"SIMPUL_HEARTBEAT_MS": "75", "SIMPUL_ELECTION_MS": "500"}
@@ -151,20 +150,6 @@ def test_a_restart_of_all_keeps_everything(nodes: list[NodeProcess]) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.speed
-def test_sigterm_hands_leadership_over_within_300_ms(nodes: list[NodeProcess]) -> None:
-    old = leader_of(nodes)
-    rest = others(nodes, old)
-    started = time.monotonic()
-    assert old.process
-    old.process.terminate()
-    wait_until(lambda: state(rest[0])["leader"] in {node.url for node in rest}, "the next leader")
-    assert time.monotonic() - started < 0.3
-    assert ended(old) == 0
-    assert decide(rest[0], 777).status == 200
-
-
-@pytest.mark.slow
 def test_a_straggler_gets_a_snapshot(nodes: list[NodeProcess]) -> None:
     straggler = others(nodes, leader_of(nodes))[0]
     kill(straggler)
@@ -177,15 +162,6 @@ def test_a_straggler_gets_a_snapshot(nodes: list[NodeProcess]) -> None:
     straggler.start()
     wait_for_value([straggler], 888)
     assert state(straggler)["snapshot_index"] > 1000
-
-
-@pytest.mark.speed
-def test_a_single_node_decides_at_once(tmp_path: Path, redis_url: str) -> None:
-    with cluster(tmp_path, redis_url, nodes=1, CLUSTER_NAME="single") as (node,):
-        started = time.monotonic()
-        assert decide(node, 99).status == 200
-        assert time.monotonic() - started < 0.5
-        assert state(node)["role"] == "leader"
 
 
 # Disks

@@ -46,6 +46,7 @@ def first_answer(cluster: TimedCluster, node: TimedNode) -> str:
         ("/cache/mget", {"keys": ["k"], "consistency": "strong"}),
     ],
 )
+@pytest.mark.slow
 @on_virtual_time
 def test_an_answer_waits_for_every_replica_in_the_set(cluster: TimedCluster, path: str, body: dict) -> None:
     node = cluster.nodes[0]
@@ -61,6 +62,7 @@ def test_an_answer_waits_for_every_replica_in_the_set(cluster: TimedCluster, pat
     assert cluster.result(asking).status == 200
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_lost_host_holds_no_lock_back_and_costs_no_holder_its_lock(cluster: TimedCluster) -> None:
     replica, _ = with_replicas(cluster)
@@ -74,6 +76,7 @@ def test_a_lost_host_holds_no_lock_back_and_costs_no_holder_its_lock(cluster: Ti
 
 
 @pytest.mark.parametrize("flaw", ["left the set", "was restarted", "has just joined", "has a clock that is ahead"])
+@pytest.mark.slow
 @on_virtual_time
 def test_a_failover_to_another_replica_counts_as_a_loss(cluster: TimedCluster, flaw: str) -> None:
     leader, lost, _ = cluster.leader_and_followers()
@@ -99,6 +102,7 @@ def test_a_failover_to_another_replica_counts_as_a_loss(cluster: TimedCluster, f
 
 
 @pytest.mark.parametrize(("is_dead", "within_s"), [(True, 1.5), (False, 3.5)])
+@pytest.mark.slow
 @on_virtual_time
 def test_a_replica_that_dies_or_hangs_leaves_the_set_and_joins_again(
     cluster: TimedCluster, *, is_dead: bool, within_s: float
@@ -113,6 +117,7 @@ def test_a_replica_that_dies_or_hangs_leaves_the_set_and_joins_again(
     cluster.wait_until(lambda: len(view(node)["in_sync"]) == 2, "the replica to join", 3)
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_the_old_primary_acknowledges_nothing_while_a_failover_is_under_way(cluster: TimedCluster) -> None:
     node = cluster.nodes[0]

@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import AsyncIterator, Callable
 from types import SimpleNamespace
-from typing import Any
 
 import pytest
 
@@ -122,37 +121,35 @@ async def kept(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> AsyncIterat
     await copies(node, "k")
     node.caches.anti_entropy.start()
     await source(node, "k")
-    await soon(lambda: node.near.freshness.is_on, "the subscription")
-    await soon(lambda: not node.near.freshness.is_suspect(node.keys.partition_of(b"k").number), "the comparison")
+    await eventually(lambda: node.near.freshness.is_on, "the subscription")
+    await eventually(lambda: not node.near.freshness.is_suspect(node.keys.partition_of(b"k").number), "the comparison")
     yield node
     await node.caches.anti_entropy.stop()
-
-
-async def soon(condition: Callable[[], Any], what: str) -> None:
-    await eventually(condition, what, deadline_s=5.0)
 
 
 async def test_a_node_hears_of_writes_only_while_somebody_reads(
     kept: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     near, keeper = kept.near, kept.caches.anti_entropy
-    await soon(lambda: keeper._is_idle, "a round in which nobody read")
+    await eventually(lambda: keeper._is_idle, "a round in which nobody read")
     await asyncio.sleep(1.3 * PAUSE_S)
     assert near.freshness.is_on, "somebody may read again soon"
     monkeypatch.setattr(anti_entropy, "SUBSCRIBED_S", 0.01)
     for _ in range(2):
         await source(kept, "k")
         await kept.ask("/cache/get", key="k", consistency="strong")
-        await soon(lambda: not near.freshness.is_on, "the end of the subscription")
+        await eventually(lambda: not near.freshness.is_on, "the end of the subscription")
 
 
 async def test_waiting_readers_keep_the_subscription_without_a_round_for_each(node: DirectNode) -> None:
     keeper = node.caches.anti_entropy
     keeper.start()
     await node.ask("/cache/wait", keys=["k"])
-    await soon(lambda: node.near.freshness.is_on and not keeper._wanted.is_set(), "the subscription and its round")
+    await eventually(
+        lambda: node.near.freshness.is_on and not keeper._wanted.is_set(), "the subscription and its round"
+    )
     await node.ask("/cache/wait", keys=["k"])
-    await soon(lambda: not keeper._wanted.is_set(), "the round after the first wait")
+    await eventually(lambda: not keeper._wanted.is_set(), "the round after the first wait")
     await node.ask("/cache/wait", keys=["k"])
     assert not keeper._wanted.is_set()
     await keeper.stop()
@@ -169,17 +166,17 @@ async def test_a_copy_in_use_is_renewed_before_its_time_is_up(kept: DirectNode) 
         assert await source(kept, "k") == "local"
         return freshness.good_until[number] > half
 
-    await soon(is_renewed, "the round")
+    await eventually(is_renewed, "the round")
     freshness.good_until[number] = half
-    await soon(is_renewed, "the next one")
+    await eventually(is_renewed, "the next one")
 
 
 async def test_copies_are_compared_as_soon_as_messages_come_again(kept: DirectNode) -> None:
-    await soon(lambda: kept.caches.anti_entropy._is_idle, "a round in which nobody read")
+    await eventually(lambda: kept.caches.anti_entropy._is_idle, "a round in which nobody read")
     await source(kept, "k")
     kept.caches._on_subscription_change(False)
     kept.caches._on_subscription_change(True)
-    await soon(lambda: kept.near.servable(kept.keys.partition_of(b"k").cache + b"k"), "the comparison")
+    await eventually(lambda: kept.near.servable(kept.keys.partition_of(b"k").cache + b"k"), "the comparison")
 
 
 # -- the audit

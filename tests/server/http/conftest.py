@@ -6,8 +6,8 @@ from collections.abc import Iterator
 import pytest
 
 from tests.harness import support
-from tests.harness.support import NewName, NodeProcess, cluster, free_port, redis_server
-from tests.server.http.loop_node import LoopNode
+from tests.harness.support import NewName, NodeProcess, free_port, redis_server, shared_cluster
+from tests.server.http.loop_node import LoopNode, shared_loop_node
 from tests.server.http.wire import Wire, connected
 
 
@@ -18,20 +18,18 @@ def node(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactor
         return
     folder = tmp_path_factory.mktemp("http")
     port = str(free_port())
-    with redis_server(folder / "redis") as server, cluster(folder, server.url, nodes=1, METRICS_PORT=port) as nodes:
+    with redis_server(folder / "redis") as server, shared_cluster(folder, server.url, 1, METRICS_PORT=port) as nodes:
         yield nodes[0]
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def loop_node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LoopNode]:
-    """For tests that look into the node's loop, or that compare it with uvicorn's own protocol."""
-    folder = tmp_path_factory.mktemp("loop")
-    with redis_server(folder / "redis") as server:
-        running = LoopNode(folder / "n1", server.url).start()
-        try:
-            yield running
-        finally:
-            running.stop()
+    """For tests that look into the node's loop, or that compare it with uvicorn's own protocol.
+
+    It ends with the module. Its thread would otherwise call the fake clocks and sleeps of later tests, and move them.
+    """
+    with shared_loop_node(tmp_path_factory.mktemp("loop")) as running:
+        yield running
 
 
 @pytest.fixture(autouse=True)

@@ -8,7 +8,6 @@ import asyncio
 import contextlib
 import ssl
 import threading
-import time
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
@@ -23,7 +22,8 @@ from simpul_server.http.connection import Connection
 from simpul_server.node import application, protocol_of
 from simpul_server.runtime.garbage_collection import ShortCollections
 from simpul_server.settings import config
-from tests.harness.support import START_MOST_S, HttpNode, free_port, wait_until
+from tests.harness.quick_suite import patient, real_server, require_slow
+from tests.harness.support import PATIENT, START_MOST_S, HttpNode, free_port, keep_delegation, redis_server, wait_until
 from tests.server.http.wire import Wire, connected
 
 
@@ -33,6 +33,7 @@ class _Server(uvicorn.Server):
         return contextlib.nullcontext()
 
 
+@real_server
 class LoopNode(HttpNode):
     """Listens on `port` as a node does, and on `plain_port` with uvicorn's own protocol before the same application."""
 
@@ -76,6 +77,7 @@ class LoopNode(HttpNode):
         listener.close()
 
     def start(self) -> "LoopNode":
+        require_slow("starts a node")
         self._collections.begin()
         self._thread.start()
         assert self._is_up.wait(START_MOST_S)
@@ -106,45 +108,15 @@ class LoopNode(HttpNode):
         self.loop.call_soon_threadsafe(done.set)
         assert done.wait(START_MOST_S)
 
-    @contextmanager
-    def measuring(self, turns: "Turns") -> Iterator[None]:
-        self.in_loop(turns.begin)
-        yield
-        self.in_loop(turns.end)
-        turns.longest_s /= slowness()
 
-
-def slowness() -> float:
-    """How many times longer than 0.1 s this machine takes now to count to a million, at least 1.
-
-    A virtual machine may have half its speed while others share its processor, and CPU time does not show it.
-    """
-    began_s = time.thread_time()
-    sum(number * number for number in range(200_000))
-    return max(1.0, (time.thread_time() - began_s) / 0.02)
-
-
-class Turns:
-    """The CPU time of each turn of a loop. What other processes do does not count.
-
-    Once the measuring has ended, `longest_s` is what the turn takes on a machine that is not slow (see `slowness`).
-    """
-
-    def __init__(self, loop: asyncio.AbstractEventLoop) -> None:
-        self._loop = loop
-        self._began_s = 0.0
-        self._is_on = False
-        self.longest_s = 0.0
-
-    def begin(self) -> None:
-        self._is_on, self._began_s = True, time.thread_time()
-        self._loop.call_soon(self._turn)
-
-    def end(self) -> None:
-        self._is_on = False
-
-    def _turn(self) -> None:
-        now_s = time.thread_time()
-        self.longest_s, self._began_s = max(self.longest_s, now_s - self._began_s), now_s
-        if self._is_on:
-            self._loop.call_soon(self._turn)
+@contextmanager
+@patient
+def shared_loop_node(folder: Path, tls: ssl.SSLContext | None = None, **env: str) -> Iterator[LoopNode]:
+    """A node with a Redis of its own, which stays healthy when the machine is busy."""
+    with redis_server(folder / "redis") as server:
+        node = LoopNode(folder / "n1", server.url, tls, **PATIENT | env).start()
+        try:
+            keep_delegation(node, env)
+            yield node
+        finally:
+            node.stop()

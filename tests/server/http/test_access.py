@@ -17,7 +17,16 @@ from simpul_server.api.read import Read
 from simpul_server.api.scope import VERBS, Need, NeedOfEach, NeedOfList, Needs, Scope
 from simpul_server.atomic.fields import GroupOperation
 from simpul_server.catalog import OPERATIONS, READS
-from tests.harness.support import Answer, NodeProcess, call, cluster, founders, redis_server, running, wait_until
+from tests.harness.support import (
+    Answer,
+    NodeProcess,
+    call,
+    founders,
+    redis_server,
+    running,
+    shared_cluster,
+    wait_until,
+)
 from tests.server.http.wire import connected, get
 
 SECRET = "the-secret-of-this-cluster"
@@ -52,7 +61,7 @@ class Guarded:
 def guarded(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Guarded]:
     folder = tmp_path_factory.mktemp("access")
     settings = {"SIMPUL_ACCESS": "keys", "SIMPUL_CLUSTER_SECRET": SECRET}
-    with redis_server(folder / "redis") as server, cluster(folder, server.url, nodes=1, **settings) as (node,):
+    with redis_server(folder / "redis") as server, shared_cluster(folder, server.url, nodes=1, **settings) as (node,):
         yield Guarded(node)
 
 

@@ -11,7 +11,7 @@ from simpul_server.api.operation import Operation
 from simpul_server.catalog import OPERATIONS, SECTIONS
 from simpul_server.http.api_document import openapi
 from simpul_server.keys import PARTITIONS
-from tests.harness.support import NodeProcess, RedisServer, cluster, redis_server, wait_until
+from tests.harness.support import NodeProcess, RedisServer, redis_server, shared_cluster, wait_until
 
 GOOD: dict[str, dict[str, Any]] = {one.path: dict(one.examples[0].request) for one in OPERATIONS}
 GOOD["/queue/ack"]["then"] = "consume"  # some fields are about it
@@ -22,7 +22,7 @@ SCHEMAS: dict[str, Any] = openapi.document(SECTIONS)["components"]["schemas"]
 def quiet(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[NodeProcess, RedisServer]]:
     """A node whose data nothing else changes, so that "nothing was changed" can be seen in Redis."""
     folder = tmp_path_factory.mktemp("bad-input")
-    with redis_server(folder / "redis") as server, cluster(folder, server.url, nodes=1) as nodes:
+    with redis_server(folder / "redis") as server, shared_cluster(folder, server.url, nodes=1) as nodes:
         with server.client() as client:
             wait_until(lambda: len(client.keys("*:duty")) == PARTITIONS, "all duties to be taken up")
         yield nodes[0], server

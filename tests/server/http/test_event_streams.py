@@ -1,6 +1,5 @@
 """What streams of events cost those who do not watch, and what a client is sent that comes back."""
 
-import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 
@@ -8,6 +7,7 @@ import pytest
 
 from tests.harness.event_stream import watching
 from tests.harness.support import wait_until
+from tests.harness.work import counting_lines
 from tests.server.http.loop_node import LoopNode
 from tests.server.http.wire import Wire, connected, get, post
 
@@ -32,27 +32,26 @@ def streams_of_other_locks(node: LoopNode) -> Iterator[None]:
     wait_until(lambda: node.context.watching.watchers == 0, "the streams to end")
 
 
-def cpu_s_of_lock_operations(node: LoopNode) -> float:
-    """What the event loop spends on some of them, without what other programs of this machine do to it."""
-    took_s: list[float] = []
+def lines_of_lock_operations(node: LoopNode) -> int:
+    """The fewest of three tries, because the event loop also does background work."""
+    lines = []
     with connected(node.port) as wire:
         for _ in range(3):
-            node.in_loop(lambda: took_s.append(-time.thread_time()))
+            counting = ExitStack()
+            node.in_loop(lambda stack=counting: lines.append(stack.enter_context(counting_lines())))
             for number in range(100):
                 for operation in ("acquire", "release"):
                     wire.send(post(f"/lock/{operation}", {"resource": f"cost{number}", "owner": "a"}))
                     assert wire.answer().status == 200
-            node.in_loop(lambda: took_s.append(took_s.pop() + time.thread_time()))
-    return min(took_s)
+            node.in_loop(counting.close)
+    return min(work.lines for work in lines)
 
 
 @pytest.mark.slow
-@pytest.mark.speed
 def test_lock_operations_cost_no_more_for_streams_that_do_not_watch_them(loop_node: LoopNode) -> None:
-    alone_s = cpu_s_of_lock_operations(loop_node)
+    alone = lines_of_lock_operations(loop_node)
     with streams_of_other_locks(loop_node):
-        watched_s = cpu_s_of_lock_operations(loop_node)
-    assert watched_s < 3 * alone_s
+        assert lines_of_lock_operations(loop_node) < 3 * alone
 
 
 def test_the_head_of_a_stream_is_an_answer_of_its_own(wire: Wire) -> None:

@@ -4,7 +4,6 @@ import math
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from functools import partial
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -18,8 +17,8 @@ from simpul_server.catalog import OPERATIONS
 from simpul_server.http.connection_limits import Step
 from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.rate import BURST_S
-from tests.harness.support import redis_server, wait_until
-from tests.server.http.loop_node import LoopNode
+from tests.harness.support import wait_until
+from tests.server.http.loop_node import LoopNode, shared_loop_node
 from tests.server.http.wire import get, post
 
 CONNECTIONS_MAX = 40
@@ -27,13 +26,8 @@ CONNECTIONS_MAX = 40
 
 @pytest.fixture(scope="module")
 def limited(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LoopNode]:
-    folder = tmp_path_factory.mktemp("quotas")
-    with redis_server(folder / "redis") as server:
-        node = LoopNode(Path(folder) / "n1", server.url, SIMPUL_CONNECTIONS=str(CONNECTIONS_MAX)).start()
-        try:
-            yield node
-        finally:
-            node.stop()
+    with shared_loop_node(tmp_path_factory.mktemp("quotas"), SIMPUL_CONNECTIONS=str(CONNECTIONS_MAX)) as node:
+        yield node
 
 
 def key_of(node: LoopNode, *allow: str, **options: Any) -> bytes:

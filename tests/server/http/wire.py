@@ -8,6 +8,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from typing import Any, BinaryIO, NamedTuple
 
+from tests.harness.support import DEADLINE_S
+
 HOST = b"Host: 127.0.0.1\r\n"
 
 
@@ -81,7 +83,7 @@ class Wire:
 
 
 @contextmanager
-def connected(port: int, timeout_s: float = 30.0, tls: ssl.SSLContext | None = None) -> Iterator[Wire]:
+def connected(port: int, timeout_s: float = DEADLINE_S, tls: ssl.SSLContext | None = None) -> Iterator[Wire]:
     raw = socket.create_connection(("127.0.0.1", port), timeout=timeout_s)
     raw.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
     wire = Wire(tls.wrap_socket(raw, server_hostname="127.0.0.1") if tls else raw)

@@ -1,12 +1,10 @@
 """The watchers of a lock are those of its name and of each prefix of it, whatever else is watched."""
 
-from time import thread_time
-
-import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from simpul_server.lock.events.watch_index import WatchIndex
+from tests.harness.work import counting_lines
 
 LENGTHS = range(1, 513)
 _names = st.text("ab", min_size=1, max_size=5).map(str.encode)
@@ -36,19 +34,12 @@ def test_who_watches_a_lock_is_found_by_its_name_and_its_prefixes(
     assert not any(vars(index).values()), "something is left of watchers that have gone"
 
 
-@pytest.mark.speed
-def test_a_lock_is_looked_up_as_fast_when_prefixes_of_all_lengths_are_watched() -> None:
-    one, many = (WatchIndex[int](), WatchIndex[int]())
-    one.add(1, [], [b"x"])
-    many.add(1, [], [b"x" * length for length in LENGTHS])
-    assert _cost_s(many) < 10 * _cost_s(one)
-
-
-def _cost_s(index: WatchIndex[int]) -> float:
-    took_s = []
-    for _ in range(5):
-        began_s = thread_time()
-        for _ in range(200):
+def test_lookup_work_does_not_grow_with_the_number_of_watched_prefixes() -> None:
+    def lines(lengths: range) -> int:
+        index = WatchIndex[int]()
+        index.add(1, [], [b"x" * length for length in lengths])
+        with counting_lines() as work:
             assert not index.has(b"orders/17")
-        took_s.append(thread_time() - began_s)
-    return min(took_s)
+        return work.lines
+
+    assert lines(LENGTHS) == lines(range(1, 2))

@@ -40,6 +40,7 @@ async def test_redrive_of_large_letters_moves_all_chosen_once(node: DirectNode, 
     assert await consume_all(node, to or "t") == IDS[:11]
 
 
+@pytest.mark.slow
 async def test_redrive_skips_large_letters_of_another_topic_and_sends_them_back(node: DirectNode) -> None:
     await publish_large(node)
     await bury_all(node)

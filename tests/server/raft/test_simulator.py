@@ -45,6 +45,7 @@ class AckBeforeFsync(Raft):
         return not isinstance(message, AppendReply) and super().must_wait_for_disk(message)
 
 
+@pytest.mark.slow
 def test_every_invariant_holds_under_every_seed() -> None:
     """And the runs do real work: one that commits nothing would hold every invariant."""
     outcomes = [simulate(Spec(seed, members_of(seed), spares_of(seed)), is_traced=False) for seed in range(SEEDS)]
@@ -78,6 +79,7 @@ def test_one_seed_gives_one_trace_and_another_seed_another() -> None:
     assert other.digest != first.digest
 
 
+@pytest.mark.slow
 def test_a_trace_does_not_depend_on_the_hash_seed_of_the_process() -> None:
     program = (
         "from tests.server.raft.simulator.cluster import Spec, simulate\n"
@@ -156,6 +158,7 @@ def test_a_failing_schedule_is_shrunk_to_fewer_faults_that_break_the_same_rule()
     assert run(small.spec).digest == small.digest, "the printed command replays the shrunk run"
 
 
+@pytest.mark.slow
 def test_the_command_line_reports_success_and_replays_a_seed(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["--seeds", "3", "--members", "3"]) == 0
     assert "all invariants hold" in capsys.readouterr().out

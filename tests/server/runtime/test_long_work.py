@@ -44,6 +44,7 @@ async def test_who_takes_long_passes_on_after_each_step(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch, ask: Callable[[DirectNode], Awaitable[Any]], steps: int
 ) -> None:
     await publish_one_by_one(node)
+    monkeypatch.setattr(time_slices, "steady_s", lambda: 0)
     fast = await turns_of(ask(node))
     monkeypatch.setattr(time_slices, "steady_s", count().__next__)  # a second for every look at the clock
     assert await turns_of(ask(node)) >= fast + steps

@@ -170,6 +170,7 @@ def _start_and_leave() -> tuple[int, Path]:
     return valkey.pid, valkey.folder
 
 
+@pytest.mark.slow
 def test_a_server_ends_with_the_process_that_started_it() -> None:
     pid, folder = in_fork(_start_and_leave)
     wait_until(lambda: not Path(f"/proc/{pid}").exists(), "the server to end")

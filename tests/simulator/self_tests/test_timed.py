@@ -5,6 +5,7 @@ import pytest
 from tests.simulator.timed import TimedCluster, on_virtual_time
 
 
+@pytest.mark.slow
 @on_virtual_time
 def test_a_lease_ends(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes

@@ -3,7 +3,6 @@
 import json
 import os
 from pathlib import Path
-from time import process_time
 
 import pytest
 
@@ -11,7 +10,7 @@ from simpul_server.decisions.recovery import lease_file, leases
 from simpul_server.decisions.recovery.lease_file import LeaseRecord
 from simpul_server.decisions.recovery.leases import ENDED, UNCOUNTED, HoldDetails, KnownHold, Leases
 from simpul_server.limits import LEASE_MS_SHORT
-from simpul_server.runtime.clock import steady_s
+from tests.harness.work import counting_lines
 
 LOCK, OWNER = b"lock:r", b"alice"
 
@@ -121,24 +120,21 @@ def test_a_note_that_cannot_be_read_counts_as_none(tmp_path: Path) -> None:
         assert lease_file.read_and_delete(note) is None
 
 
-@pytest.mark.speed
-def test_a_grant_costs_the_same_however_many_leases_run(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.usefixtures("clock")
+def test_the_work_of_a_grant_does_not_grow_with_the_number_of_leases(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(leases, "LEASES_REMEMBERED_MAX", 40_000)
 
-    def cost_s(held: int) -> float:
+    def lines(held: int) -> int:
         made = Leases()
         for number in range(held):
-            grant(made, steady_s(), 60_000, owner=b"held%d" % number)
-        took_s = []
-        for _ in range(3):
-            began_s = process_time()
+            grant(made, 100.0, 60_000, owner=b"held%d" % number)
+        with counting_lines() as work:
             for number in range(1_000):
-                grant(made, steady_s(), owner=b"%d" % number)
+                grant(made, 100.0, owner=b"%d" % number)
                 made.ended(LOCK, b"%d" % number, 7)
-            took_s.append(process_time() - began_s)
-        return min(took_s)
+        return work.lines
 
-    assert cost_s(30_000) < 8 * cost_s(100)
+    assert lines(30_000) < 8 * lines(100)
 
 
 def test_a_lease_counts_from_the_sending_of_its_request(clock: list[float]) -> None:

@@ -6,13 +6,13 @@ from typing import Any
 
 import pytest
 
-from tests.harness.support import NodeProcess, RedisServer, cluster, redis_server, wait_until
+from tests.harness.support import NodeProcess, RedisServer, redis_server, shared_cluster, wait_until
 
 
 @pytest.fixture(scope="module")
 def pair(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[list[NodeProcess], RedisServer]]:
     folder = tmp_path_factory.mktemp("prefix")
-    with redis_server(folder / "redis") as server, cluster(folder, server.url, nodes=3) as nodes:
+    with redis_server(folder / "redis") as server, shared_cluster(folder, server.url, nodes=3) as nodes:
         yield nodes, server
 
 

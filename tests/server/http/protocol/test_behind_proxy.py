@@ -16,7 +16,7 @@ from simpul_server.limits import BODY_BYTES_MAX, LOCK_WAIT_S_MAX
 from simpul_server.settings.definitions import SETTINGS
 from tests.cluster.redis.test_tls import certificate
 from tests.docs.pages import page
-from tests.harness.support import DEADLINE_S, NodeProcess, cluster, free_port, redis_server, wait_until
+from tests.harness.support import DEADLINE_S, NodeProcess, free_port, redis_server, shared_cluster, wait_until
 
 HOST = "simpul.example.org"
 CONF = next(block.text for block in page("docs/operate/secure.md").blocks if "proxy_pass" in block.text)
@@ -80,7 +80,7 @@ def proxy(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Proxy]:
     folder, port = tmp_path_factory.mktemp("proxy"), free_port()
     key, crt = certificate(folder)
     (folder / "users").write_text("alice:{PLAIN}secret\n")
-    with redis_server(folder / "redis") as server, cluster(folder, server.url, 1, SIMPUL_HOSTS=HOST) as (node,):
+    with redis_server(folder / "redis") as server, shared_cluster(folder, server.url, 1, SIMPUL_HOSTS=HOST) as (node,):
         conf = CONF.replace("10.0.0.1:8001", f"127.0.0.1:{node.port}").replace("listen 443", f"listen 127.0.0.1:{port}")
         for shown, real in {"simpul.crt": crt, "simpul.key": key, "simpul.users": folder / "users"}.items():
             conf = conf.replace(f"/etc/nginx/{shown}", str(real))

@@ -5,14 +5,14 @@ import select
 import tracemalloc
 import weakref
 from collections.abc import Iterator
-from contextlib import ExitStack
+from contextlib import AbstractContextManager, ExitStack
 from pathlib import Path
 
 import pytest
 
 from tests.harness.certificates import make_certificates, settings_of, trusting
 from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, call, redis_server, wait_until
-from tests.server.http.loop_node import LoopNode
+from tests.server.http.loop_node import LoopNode, shared_loop_node
 from tests.server.http.wire import HOST, Wire, connected, get, post
 
 HEAD_BYTES_MAX = 16_384
@@ -26,29 +26,34 @@ LONG = "v" * 262_000
 also_over_tls = pytest.mark.parametrize("strict", ["http", "https"], indirect=True)
 
 
+LIMITS = {
+    "SIMPUL_CONNECTIONS": str(CONNECTIONS_MAX),
+    "SIMPUL_BUFFER_BYTES": str(BUFFER_BYTES_MAX),
+    "SIMPUL_PIPELINE_BYTES": str(PIPELINE_BYTES_MAX),
+    "SIMPUL_WATCHERS": str(WATCHERS_MAX),
+    "SIMPUL_PARKED": str(PARKED_MAX),
+}
+
+
+def limited_node(request: pytest.FixtureRequest, folder: Path, **env: str) -> AbstractContextManager[LoopNode]:
+    if getattr(request, "param", "http") == "http":
+        return shared_loop_node(folder, **LIMITS, **env)
+    make_certificates(folder, "localhost")
+    return shared_loop_node(folder, trusting(folder), **LIMITS, **env, **settings_of(folder, "localhost"))
+
+
 @pytest.fixture(scope="module")
 def strict(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[LoopNode]:
-    """A node that loses its patience soon."""
-    folder = tmp_path_factory.mktemp("strict")
-    tls, certificate = None, dict[str, str]()
-    if getattr(request, "param", "http") == "https":
-        make_certificates(folder, "localhost")
-        tls, certificate = trusting(folder), settings_of(folder, "localhost")
-    times = {f"SIMPUL_{what}_MS": "300" for what in ("HEAD", "BODY", "IDLE", "STALL")}
-    with redis_server(folder / "redis") as server:
-        more = {
-            "SIMPUL_CONNECTIONS": str(CONNECTIONS_MAX),
-            "SIMPUL_BUFFER_BYTES": str(BUFFER_BYTES_MAX),
-            "SIMPUL_PIPELINE_BYTES": str(PIPELINE_BYTES_MAX),
-            "SIMPUL_WATCHERS": str(WATCHERS_MAX),
-            "SIMPUL_PARKED": str(PARKED_MAX),
-            "SIMPUL_STORE_WAIT_MS": "10000",  # 25 MB from a busy Redis
-        }
-        running = LoopNode(folder / "n1", server.url, tls, **times, **more, **certificate).start()
-        try:
-            yield running
-        finally:
-            running.stop()
+    """A node with low limits, and with timeouts that no test reaches."""
+    with limited_node(request, tmp_path_factory.mktemp("strict")) as node:
+        yield node
+
+
+@pytest.fixture
+def impatient(request: pytest.FixtureRequest, tmp_path: Path, limit: str) -> Iterator[LoopNode]:
+    """The same with one short timeout: the one that the test waits for."""
+    with limited_node(request, tmp_path, **{f"SIMPUL_{limit.removesuffix('_time').upper()}_MS": "1000"}) as node:
+        yield node
 
 
 def counted(node: LoopNode, limit: str) -> int:
@@ -145,8 +150,7 @@ def test_what_is_sent_beside_a_chunked_body_has_the_limit_of_a_head(wire: Wire, 
     assert wire.answer().document["code"] == "head_too_large"
 
 
-@pytest.mark.slow
-@also_over_tls
+@pytest.mark.parametrize("impatient", ["http", "https"], indirect=True)
 @pytest.mark.parametrize(
     ("sent", "status", "limit"),
     [
@@ -156,38 +160,38 @@ def test_what_is_sent_beside_a_chunked_body_has_the_limit_of_a_head(wire: Wire, 
         (b"", None, "head_time"),
     ],
 )
-def test_who_does_not_go_on_is_disconnected(strict: LoopNode, sent: bytes, status: int | None, limit: str) -> None:
-    before = counted(strict, limit)
-    with strict.connected() as wire:
+def test_who_does_not_go_on_is_disconnected(impatient: LoopNode, sent: bytes, status: int | None, limit: str) -> None:
+    before = counted(impatient, limit)
+    with impatient.connected() as wire:
         wire.send(sent)
         if status is not None:
             assert wire.answer().document["code"] == "request_timeout"
         assert wire.is_closed()
-    assert counted(strict, limit) == before + 1
+    assert counted(impatient, limit) == before + 1
 
 
-@pytest.mark.slow
-@also_over_tls
-def test_who_connects_and_says_nothing_is_disconnected(strict: LoopNode) -> None:
-    before = counted(strict, "head_time")
-    with connected(strict.port) as wire:
+@pytest.mark.parametrize("impatient", ["http", "https"], indirect=True)
+@pytest.mark.parametrize("limit", ["head_time"])
+def test_who_connects_and_says_nothing_is_disconnected(impatient: LoopNode) -> None:
+    before = counted(impatient, "head_time")
+    with connected(impatient.port) as wire:
         assert wire.is_closed()
-    assert counted(strict, "head_time") == before + 1
+    assert counted(impatient, "head_time") == before + 1
 
 
-@pytest.mark.slow
-@also_over_tls
-def test_a_connection_is_kept_between_requests_for_a_while(strict: LoopNode) -> None:
-    with strict.connected() as wire:
+@pytest.mark.parametrize("impatient", ["http", "https"], indirect=True)
+@pytest.mark.parametrize("limit", ["idle"])
+def test_a_connection_is_kept_between_requests_for_a_while(impatient: LoopNode) -> None:
+    with impatient.connected() as wire:
         for _ in range(3):
             wire.send(get("/health"))
             assert wire.answer().status == 200
         assert wire.is_closed()
 
 
-@pytest.mark.slow
-def test_a_request_that_waits_is_not_idle(strict: LoopNode) -> None:
-    with strict.connected() as wire:
+@pytest.mark.parametrize("limit", ["idle"])
+def test_a_request_that_waits_is_not_idle(impatient: LoopNode) -> None:
+    with impatient.connected() as wire:
         wire.send(post("/queue/consume", {"topic": "patience", "wait_ms": 2_500}))
         assert wire.answer().status == 200
 
@@ -250,27 +254,28 @@ def test_requests_that_wait_have_a_limit(strict: LoopNode, limit: str, status: i
     wait_until(lambda: not parked(strict), "them to be gone")
 
 
-@pytest.fixture(scope="module")
-def long_answer(strict: LoopNode) -> bytes:
+def long_request(node: LoopNode) -> bytes:
     """A request that is answered with 25 MB."""
     keys = [f"long{number}" for number in range(100)]
     for key in keys:
-        assert strict.post("/cache/put", {"key": key, "value": LONG}).status == 200
+        assert node.post("/cache/put", {"key": key, "value": LONG}).status == 200
     return post("/cache/mget", {"keys": keys})
 
 
-@pytest.mark.slow
-@also_over_tls
-def test_a_client_that_reads_nothing_is_disconnected(strict: LoopNode, long_answer: bytes) -> None:
-    before = counted(strict, "stall")
-    with strict.connected() as wire:
+@pytest.mark.parametrize("impatient", ["http", "https"], indirect=True)
+@pytest.mark.parametrize("limit", ["stall"])
+def test_a_client_that_reads_nothing_is_disconnected(impatient: LoopNode) -> None:
+    long_answer = long_request(impatient)
+    before = counted(impatient, "stall")
+    with impatient.connected() as wire:
         wire.send(long_answer * 5)
-        wait_until(lambda: counted(strict, "stall") > before, "it to be disconnected")
+        wait_until(lambda: counted(impatient, "stall") > before, "it to be disconnected")
 
 
 @pytest.mark.slow
 @also_over_tls
-def test_answers_that_nobody_reads_have_a_limit_together(strict: LoopNode, long_answer: bytes) -> None:
+def test_answers_that_nobody_reads_have_a_limit_together(strict: LoopNode) -> None:
+    long_answer = long_request(strict)
     before = counted(strict, "buffers")
     with ExitStack() as stack:
         for _ in range(2):
@@ -381,7 +386,7 @@ def test_clients_that_make_no_progress_keep_nobody_out(tmp_path: Path, server: R
         with ExitStack() as stack:
             for _ in range(CONNECTIONS_MAX):
                 stack.enter_context(connected(node.port)).send(sent)
-            wait_until(lambda: node.get("/health").status == 200, "room for a newcomer", 5)
+            wait_until(lambda: node.get("/health").status == 200, "room for a newcomer")
     finally:
         node.stop()
 

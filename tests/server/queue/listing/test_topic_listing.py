@@ -1,6 +1,7 @@
 """A node lists a hundred thousand topics and goes on with its other work meanwhile."""
 
 import asyncio
+from itertools import count
 from typing import Any, cast
 
 import pytest
@@ -11,17 +12,17 @@ from simpul_server.queue.listing.measured_rates import REPORTED_MAX, Rates
 from simpul_server.queue.listing.topic_counts import TOPICS as TOPICS_SCRIPT
 from simpul_server.queue.listing.topic_summaries import REPORTS
 from simpul_server.queue.topics import Topics
+from simpul_server.runtime import time_slices
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 from simpul_server.store.scripts.scripts import Scripts
 from tests.harness.script_replies import read_reply
-from tests.server.http.loop_node import Turns, slowness
+from tests.harness.virtual_time import turns_of
 
 TOPICS = 100_000
 NAMES = [b"%d" % (number * 7919 % TOPICS) for number in range(TOPICS)]
 PAGE = 250
 """Number of names in a reply of lua/queue/listing/topics.lua."""
-TURN_S_MAX = 0.025
 KEYS = Keys("simpul")
 
 
@@ -44,18 +45,16 @@ class _Store:
         return read_reply(script.name, [b"ok"])
 
 
-@pytest.mark.speed
-def test_no_turn_is_long_while_a_hundred_thousand_topics_are_sorted_and_searched() -> None:
-    async def longest_turn_s() -> float:
+async def test_listing_many_topics_yields_to_the_event_loop_while_it_sorts_and_searches(monkeypatch) -> None:
+    async def iterations() -> int:
         scripts = cast("Scripts", _Store())
         listing = TopicListing(scripts, KEYS, Rates(scripts, KEYS, "n1", tuple))
-        turns = Turns(asyncio.get_running_loop())
-        turns.begin()
-        assert (await listing.page("name", "no topic begins so", 100, "", (b"",))).topics == []
-        turns.end()
-        return turns.longest_s / slowness()
+        return await turns_of(listing.page("name", "no topic begins so", 100, "", (b"",)))
 
-    assert asyncio.run(longest_turn_s()) < TURN_S_MAX
+    monkeypatch.setattr(time_slices, "steady_s", lambda: 0)
+    fast = await iterations()
+    monkeypatch.setattr(time_slices, "steady_s", count().__next__)  # each time slice is over at once
+    assert await iterations() >= fast + TOPICS // 10_000
 
 
 def test_a_node_tells_the_rates_of_its_busiest_topics_only() -> None:
