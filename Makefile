@@ -15,7 +15,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run redis servers test test-slow test-newest-python test-all check lint types imports lua node js js-lint generate simulate-raft simulate mutants model fuzz chaos install-test upgrade-test celery-test django-test clients bench load clean
+.PHONY: help run redis servers test test-slow test-newest-python test-all check lint types imports lua node js js-lint generate simulate-raft simulate mutants model fuzz chaos install-test upgrade-test hosts-test celery-test django-test clients bench load clean
 
 help:  ## Show this list
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | awk -F '\t' '{printf "  make %-19s %s\n", $$1, $$2}'
@@ -31,7 +31,7 @@ test-slow: $(VENV)/.test redis js  ## The other tests: long ones, and repeats on
 	@$(PYTEST) -m slow $(ARGS)
 
 # The client's tests that depend on the interpreter: annotations, frames, contexts and asyncio.
-INTERPRETER_TESTS := deferred_annotations task_arguments payload name_templates decorators exception_copy hooks job_context \
+INTERPRETER_TESTS := deferred_annotations task_arguments payload name_templates decorators end_of_run hooks job_context \
 	jobs reentry block_ends async_lock topic wording former_modules
 NEWEST := build/python-3.14
 test-newest-python: redis  ## The client's tests on Python 3.14; needs micromamba
@@ -124,6 +124,9 @@ install-test: $(VENV)/.test redis  ## Install with pip in each way, at the lowes
 
 upgrade-test: $(VENV)/.test redis  ## Upgrade a cluster of the last release to this checkout, node by node and under load
 	@$(BIN)/python -m tests.upgrade.roll $(ARGS)
+
+hosts-test: $(VENV)/.test  ## Run the operator's guide on three systemd containers; needs root, Debian and debootstrap; ARGS="-k Upgraded" chooses
+	@$(BIN)/python -m pytest -q -x -p no:cacheprovider tests/hosts/scenarios.py $(ARGS)
 
 celery-test: $(VENV)/.test redis  ## Celery under faults, then its own tests from the package index; ARGS="canvas --on-redis" chooses
 	@$(if $(ARGS),,$(BIN)/python -m pytest -q tests/celery/scenarios.py &&) $(BIN)/python -m tests.celery $(ARGS)
