@@ -172,9 +172,10 @@ class AsyncBaseClient:
         """Read one value. Concurrent reads share a request."""
         if not strong and self._local_cache.entries_max and (copy := self._local_cache.get(key)) is not None:
             return copy
-        if type(key) is not str:  # it may be unhashable, or have no form in JSON
+        reads = self._loop_state().reads
+        if reads.is_alone() or type(key) is not str:  # such a key may be unhashable, or have no form in JSON
             return await self._run(self._cache_reader.read(key, strong=strong))
-        return await self._loop_state().reads.read(self, key, strong=bool(strong))
+        return await reads.read(self, key, strong=bool(strong))
 
     async def _run(self, steps: Steps[Result], spent_s: float = 0.0) -> Result:
         """Send the requests of `steps`, and return its result. After an interruption they may send some more, to
@@ -202,10 +203,13 @@ class AsyncBaseClient:
         except StopIteration as end:
             return end.value  # type: ignore[no-any-return]
 
-    async def _call(self, call: Call, *, timeout_s: float | None = None) -> Reply:
+    def _call(self, call: Call, *, timeout_s: float | None = None) -> Coroutine[Any, Any, Reply]:
         timeout_s = self._timeout_s if timeout_s is None else timeout_s
         if call.is_background or not tracing.is_on():
-            return await self._send(call, {}, timeout_s)
+            return self._send(call, {}, timeout_s)
+        return self._send_in_span(call, timeout_s)
+
+    async def _send_in_span(self, call: Call, timeout_s: float) -> Reply:
         with tracing.request(call.method, call.path, call.published_in) as headers:
             return await self._send(call, headers, timeout_s)
 

@@ -5,8 +5,9 @@ from __future__ import annotations
 import asyncio
 import socket
 import ssl
-from collections import deque
 from collections.abc import Mapping
+from time import monotonic
+from typing import NamedTuple
 from urllib.parse import urljoin, urlsplit
 from weakref import WeakSet
 
@@ -14,7 +15,6 @@ import msgspec
 
 from simpul.aio.silent_nodes import SilentNodes
 from simpul.aio.wire import Connection, Connector
-from simpul.common.clock import steady_s
 from simpul.transport.call import Call
 from simpul.transport.nodes import Headers
 from simpul.transport.response_errors import ConnectionFailed
@@ -27,44 +27,32 @@ _REDIRECTS_MAX = 10
 
 
 class _Pool:
-    """The idle connections to one address. The one that was used last is taken first, so surplus ones expire."""
+    """The connections to one address."""
 
     def __init__(self, endpoint: Endpoint, connector: Connector) -> None:
         self.endpoint = endpoint
         self.connector = connector
-        self.generation = 0
-        """Counts the calls of `clear`. A connection that was in flight during one is not kept either."""
-        self._idle: deque[Connection] = deque()
-        self._expiry: asyncio.TimerHandle | None = None
+        self.idle: list[Connection] = []
+        """The last one is taken first, so surplus ones expire. `clear` replaces the list."""
 
-    def take(self) -> Connection | None:
-        while self._idle:
-            connection = self._idle.pop()
-            # The timer is late if the loop was blocked or stopped.
-            if connection.is_usable() and steady_s() - connection.idle_since < IDLE_S:
+    def take(self, now: float) -> Connection | None:
+        while self.idle:
+            connection = self.idle.pop()
+            if connection.is_usable(now):
                 return connection
             connection.close()
         return None
 
-    def keep(self, connection: Connection) -> None:
-        connection.idle_since = steady_s()
-        self._idle.append(connection)
-        if self._expiry is None:
-            self._expiry = asyncio.get_running_loop().call_later(IDLE_S, self._close_expired)
-
     def clear(self) -> None:
-        self.generation += 1
         self.connector.forget_addresses()
-        while self._idle:
-            self._idle.pop().close()
-        if self._expiry is not None:
-            self._expiry.cancel()
-            self._expiry = None
+        idle, self.idle = self.idle, []
+        for connection in idle:
+            connection.close()
 
-    def _close_expired(self) -> None:
-        while self._idle and steady_s() - self._idle[0].idle_since >= IDLE_S:
-            self._idle.popleft().close()
-        self._expiry = asyncio.get_running_loop().call_later(IDLE_S, self._close_expired) if self._idle else None
+
+class _Redirect(NamedTuple):
+    address: str
+    number: int
 
 
 class Connections:
@@ -84,46 +72,30 @@ class Connections:
         headers: Mapping[str, str],
         connect_timeout_s: float,
         response_timeout_s: float,
+        redirect: _Redirect | None = None,
     ) -> tuple[int, str | None, bytes]:
         """Send a request. Returns status, Retry-After and body of the response. Raises ConnectionFailed.
 
         After a failure or a 503, no idle connection to this address is used again. They may all lead to one useless
         node behind a balancer, or the balancer may have forgotten them.
         """
-        loop, address, redirects = asyncio.get_running_loop(), url, 0
-        ends_at = loop.time() + response_timeout_s
-        while True:
-            try:
-                response = await self._request(url, address, call, headers, (connect_timeout_s, response_timeout_s))
-            except ConnectionFailed as error:
-                error.was_sent |= redirects > 0
-                raise
-            redirected = None if response.redirects_to is None else _redirected(address, call, response)
-            if redirected is None or redirects == _REDIRECTS_MAX:
-                return response.status, response.retry_after, response.content
-            (address, call), redirects = redirected, redirects + 1
-            response_timeout_s = ends_at - loop.time()
-            connect_timeout_s = min(connect_timeout_s, response_timeout_s)
-
-    async def _request(
-        self, node: str, address: str, call: Call, headers: Mapping[str, str], timeouts_s: tuple[float, float]
-    ) -> Response:
-        connect_timeout_s, response_timeout_s = timeouts_s
-        pool = self._pools.get((node, address)) or self._open(node, address)
-        data, generation, connection = pool.endpoint.encode(call, headers), pool.generation, pool.take()
+        now, address = monotonic(), url if redirect is None else redirect.address
+        pool = self._pools.get((url, address)) or self._open(url, address)
+        data, idle, deadline = pool.endpoint.encode(call, headers), pool.idle, now + response_timeout_s
+        connection = pool.take(now)
         is_reused = connection is not None
         if connection is None:
-            began_at = asyncio.get_running_loop().time()
             try:
                 connection = await pool.connector.connect(connect_timeout_s)
             except (OSError, UnicodeError) as error:
                 pool.clear()
-                raise ConnectionFailed(error, was_reused=False, was_sent=False) from error
-            response_timeout_s -= min(asyncio.get_running_loop().time() - began_at, connect_timeout_s)
+                raise ConnectionFailed(error, was_reused=False, was_sent=redirect is not None) from error
+            # A blocked loop may have delayed this task. The response still gets its share of the time.
+            deadline = max(deadline, monotonic() + response_timeout_s - connect_timeout_s)
         if is_long_poll := is_watched(call):
-            self._silent_nodes.watch(connection, node)
+            self._silent_nodes.watch(connection, url)
         try:
-            response = await connection.request(data, response_timeout_s)
+            response = await connection.request(data, deadline)
         except OSError as error:
             connection.close()
             pool.clear()
@@ -138,11 +110,16 @@ class Connections:
                 self._silent_nodes.unwatch(connection)
         if response.status == 503:
             pool.clear()
-        if response.will_close or generation != pool.generation or self._is_closed:
+        if response.will_close or idle is not pool.idle or self._is_closed:
             connection.close()
         else:
-            pool.keep(connection)
-        return response
+            connection.expire_at(monotonic() + IDLE_S)
+            idle.append(connection)
+        if response.redirects_to is not None and (redirected := _redirected(address, call, response)):
+            redirect, left_s = _Redirect(redirected[0], redirect.number + 1 if redirect else 1), deadline - monotonic()
+            if redirect.number <= _REDIRECTS_MAX:
+                return await self.send(url, redirected[1], headers, min(connect_timeout_s, left_s), left_s, redirect)
+        return response.status, response.retry_after, response.content
 
     async def close(self) -> None:
         """Close the connections. Those of in-flight and later requests are closed after their responses."""

@@ -50,6 +50,13 @@ class SharedReads:
         self._groups: dict[bool, list[_Caller]] = {}
         """The callers whose request is not sent yet, by `strong`."""
         self._paused_until = 0.0
+        self._ready = getattr(self._loop, "_ready", None)
+        """The callbacks that are about to run, if the loop shows them, as those of asyncio do."""
+
+    def is_alone(self) -> bool:
+        """Whether no other task can begin a read in this iteration. Then a read need not wait for the next."""
+        # An eager task factory starts tasks that were never ready.
+        return self._ready is not None and not self._ready and not self._groups and not self._loop.get_task_factory()
 
     async def read(self, client: _Client, key: str, *, strong: bool) -> Read:
         began_at, spent_s = steady_s(), 0.0

@@ -52,4 +52,4 @@ class SilentNodes:
             if not await self._is_alive(url):
                 for connection, node in self._waiting.items():
                     if node == url:
-                        connection.time_out()
+                        connection.expire()

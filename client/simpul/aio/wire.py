@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 import asyncio
+import math
 import socket
 import ssl
 import sys
 from contextlib import suppress
+from contextvars import Context
 from functools import lru_cache
+from time import monotonic
 from typing import Any, cast
 from weakref import WeakSet
 
 import aiohappyeyeballs
 
-from simpul.common.clock import steady_s
 from simpul.transport.wire import Endpoint, Response, ResponseParser
 
 _NEXT_ADDRESS_AFTER_S = 0.25
@@ -24,48 +26,73 @@ _LOOKUP_FLAGS = 0 if sys.platform == "win32" else socket.AI_ADDRCONFIG
 
 
 class Connection(asyncio.Protocol):
-    """Carries one request at a time."""
+    """Carries one request at a time. It has one deadline: that of its response, or the end of its idle time.
+
+    A timer for each request would be a large part of a call. So the timer stays when the deadline moves, and is set again
+    when it fires too early. The clock is not the loop's, because uvloop's stands still while a task blocks.
+    """
 
     _transport: asyncio.Transport
     _parser: ResponseParser
     _response: asyncio.Future[Response] | None = None
     _is_spent = False
     """Whether it must not carry another request."""
-    _is_lost = False
-    idle_since = 0.0
+    _is_open = False
+    _deadline = math.inf
+    _timer: asyncio.TimerHandle | None = None
+    _timer_at = math.inf
 
     def __init__(self) -> None:
         self._loop = asyncio.get_running_loop()
 
-    def is_usable(self) -> bool:
-        return not self._is_spent and not self._transport.is_closing()
+    def is_usable(self, now: float) -> bool:
+        # The timer is late if the loop was blocked or stopped.
+        return not self._is_spent and now < self._deadline and not self._transport.is_closing()
 
-    async def request(self, data: bytes, timeout_s: float) -> Response:
-        """Raises OSError. After any exception, the connection must be closed."""
-        if not self.is_usable():
-            raise ConnectionResetError
+    def request(self, data: bytes, deadline: float) -> asyncio.Future[Response]:
+        """The future may raise OSError. After any exception, the connection must be closed."""
         self._parser = ResponseParser()
         response: asyncio.Future[Response] = self._loop.create_future()
         self._response = response
-        self._transport.write(data)
-        timer = self._loop.call_later(timeout_s, self.time_out)
-        try:
-            return await response
-        finally:
-            timer.cancel()
-            self._response = None
+        if self._is_spent:  # it has ended right after it was opened
+            self._fail(ConnectionResetError())
+        else:
+            self._transport.write(data)
+            self.expire_at(deadline)
+        return response
 
-    def time_out(self) -> None:
-        """Lets the request in flight raise TimeoutError."""
+    def expire_at(self, deadline: float) -> None:
+        """Calls `expire` at this time of `monotonic`, in place of the time that was set before."""
+        self._deadline = deadline
+        if deadline < self._timer_at and not self._is_spent:
+            if self._timer is not None:
+                self._timer.cancel()
+            self._timer_at = deadline
+            # An empty context, so that the timer keeps no caller's variables alive.
+            self._timer = self._loop.call_later(deadline - monotonic(), self._on_timer, context=Context())
+
+    def expire(self) -> None:
+        """Closes the connection. A request in flight raises TimeoutError."""
         self._fail(TimeoutError())
+        self.close()
 
     def close(self) -> None:
         """Closes the socket in the next iteration of the loop, without waiting for the node."""
-        if not self._is_lost and not self._loop.is_closed():
+        self._is_spent = True
+        if self._is_open and not self._loop.is_closed():
+            self._is_open = False
             self._transport.abort()
+
+    def _on_timer(self) -> None:
+        is_due, self._timer, self._timer_at = self._deadline <= self._timer_at, None, math.inf
+        if is_due or self._is_spent:
+            self.expire()
+        else:
+            self.expire_at(self._deadline)
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._transport = cast("asyncio.Transport", transport)
+        self._is_open = True
 
     def data_received(self, data: bytes) -> None:
         if self._response is None or self._response.done():
@@ -78,13 +105,17 @@ class Connection(asyncio.Protocol):
             return
         if response is not None:
             self._response.set_result(response)
+            self._response = None
+            del self._parser  # an idle connection must not keep a large body
 
     def eof_received(self) -> None:
         self._is_spent = True
         self.data_received(b"")
 
     def connection_lost(self, exc: Exception | None) -> None:
-        self._is_lost = True
+        self._is_open = False
+        if self._timer is not None:
+            self._timer.cancel()
         if exc is None:
             self.eof_received()
         else:
@@ -127,7 +158,12 @@ class Connector:
                 )
             except RuntimeError as error:  # uvloop reports some failed connections this way
                 raise OSError(str(error)) from error
-            _, connection = await asyncio.get_running_loop().create_connection(Connection, sock=sock, **tls)
+            connection = Connection()
+            try:
+                await asyncio.get_running_loop().create_connection(lambda: connection, sock=sock, **tls)
+            except BaseException:
+                connection.close()  # the loop only begins an orderly end of TLS, which waits for the node
+                raise
         return connection
 
     def forget_addresses(self) -> None:
@@ -139,10 +175,10 @@ class Connector:
             # An IP address needs no thread. The program may keep all threads of the loop's executor busy.
             return socket.getaddrinfo(host, port, type=socket.SOCK_STREAM, flags=socket.AI_NUMERICHOST)
         async with self._looking_up:
-            if not self._addresses or steady_s() >= self._addresses_expire_at:
+            if not self._addresses or monotonic() >= self._addresses_expire_at:
                 loop = asyncio.get_running_loop()
                 self._addresses = await loop.getaddrinfo(host, port, type=socket.SOCK_STREAM, flags=_LOOKUP_FLAGS)
-                self._addresses_expire_at = steady_s() + _ADDRESSES_KEPT_S
+                self._addresses_expire_at = monotonic() + _ADDRESSES_KEPT_S
             return self._addresses
 
     def _new_socket(self, address: aiohappyeyeballs.AddrInfoType) -> socket.socket:

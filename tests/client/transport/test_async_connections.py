@@ -9,6 +9,7 @@ import ssl
 import subprocess
 import sys
 import threading
+import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from itertools import count
@@ -18,7 +19,7 @@ from typing import Any
 import pytest
 import uvloop
 from simpul import AsyncSimpul, NoAnswer, SimpulError
-from simpul.common import clock
+from simpul.aio.wire import Connection
 from simpul.transport.call import Call, read
 
 from tests.client.transport.scripted_server import STORED, ProactorLoop, Request, ScriptedServer, response
@@ -126,7 +127,7 @@ async def test_connection_that_was_idle_for_long_is_not_used(serve: Serve, monke
     server = serve()
     async with client(server.url) as sp:
         await sp.put("a", 1)
-        monkeypatch.setattr(clock, "moved_s", clock.moved_s + 15)
+        monkeypatch.setattr("simpul.aio.connections.monotonic", lambda: time.monotonic() + 15)
         await sp.put("a", 1)
     assert len(server.opened) == 2
 
@@ -143,9 +144,9 @@ async def test_bytes_on_an_idle_connection_are_not_taken_for_the_next_response(s
     server = serve()
     async with client(server.url) as sp:
         await sp.put("a", 1)
-        (idle,) = next(iter(sp._loop_state().connections._pools.values()))._idle
+        (idle,) = next(iter(sp._loop_state().connections._pools.values())).idle
         server.requests[0].connection.sendall(response(b"{}", status="408 Request Timeout"))
-        await until(lambda: not idle.is_usable())
+        await until(lambda: not idle.is_usable(now=0))
         assert await sp.put("a", 1) == 7
     assert len(server.opened) == 2
 
@@ -283,6 +284,22 @@ async def test_request_is_sent_again_if_its_idle_connection_was_closed(serve: Se
         assert [(await sp._call(ONCE)).is_repeat for _ in range(2)] == [False, True]
 
 
+async def test_timer_of_an_earlier_request_does_not_end_a_later_one(serve: Serve) -> None:
+    may_respond = threading.Event()
+    server = serve()
+    async with client(server.url) as sp:
+        await sp.put("a", 1)
+        (connection,) = next(iter(sp._loop_state().connections._pools.values())).idle
+        server.script = lambda _: may_respond.wait(HANG_S) and response()
+        later = asyncio.create_task(sp._call(ONCE))
+        connection.expire_at(time.monotonic() + HANG_S / 2)
+        await until(lambda: len(server.requests) == 2)
+        connection._timer.cancel()
+        connection._on_timer()
+        may_respond.set()
+        assert not (await later).is_repeat
+
+
 async def test_response_that_stops_halfway_times_out(serve: Serve) -> None:
     server = serve()
     async with client(server.url) as sp:
@@ -379,6 +396,21 @@ async def _cancelled_at(awaits: int, coroutine: Any) -> Any:
                     step, argument = coroutine.throw, error
 
     return await Stepped()
+
+
+async def test_cancellation_right_after_the_tls_handshake_waits_for_no_node(serve, certificates, monkeypatch) -> None:
+    """The loop would begin an orderly end of TLS, which may outlast the loop."""
+    server, made = serve(tls=server_context(certificates)), Connection.connection_made
+    resolve_to(monkeypatch, "127.0.0.1")
+    monkeypatch.setattr(server, "finish_request", lambda *_: may_end.wait(HANG_S))
+    monkeypatch.setattr(Connection, "connection_made", lambda *arguments: (made(*arguments), put.cancel()))
+    may_end = threading.Event()
+    async with client(f"https://node.test:{server.port}", tls=trusting(certificates)) as sp:
+        sockets, put = sp._loop_state().connections._sockets, asyncio.create_task(sp.put("a", 1))
+        await asyncio.wait([put])
+    still_open = [sock for sock in sockets if sock.fileno() >= 0]
+    may_end.set()
+    assert (put.cancelled(), still_open) == (True, [])
 
 
 async def test_cancellation_closes_the_connection_so_that_the_node_ends_its_wait(serve: Serve) -> None:

@@ -6,6 +6,7 @@ from typing import Any, cast
 
 import aiohappyeyeballs
 from simpul import AsyncSimpul
+from simpul.aio import connections, wire
 from simpul.common import clock, owner
 from simpul.lock import hold
 from simpul.queue import message
@@ -24,6 +25,8 @@ def library(urls: list[str], local_cache: int = 0) -> AsyncSimpul:
         return machine.clocks.steady_s
 
     replace(clock, "time", SimpleNamespace(monotonic=steady_s, clock_gettime=steady_s))
+    for timed in (connections, wire):
+        replace(timed, "monotonic", steady_s)
     replace(aiohappyeyeballs, "start_connection", _start_connection)
     for module in (retry_policy, hold, message, nodes):
         replace(module, "random", machine.rng)
