@@ -203,13 +203,10 @@ class AsyncBaseClient:
         except StopIteration as end:
             return end.value  # type: ignore[no-any-return]
 
-    def _call(self, call: Call, *, timeout_s: float | None = None) -> Coroutine[Any, Any, Reply]:
+    async def _call(self, call: Call, *, timeout_s: float | None = None) -> Reply:
         timeout_s = self._timeout_s if timeout_s is None else timeout_s
         if call.is_background or not tracing.is_on():
-            return self._send(call, {}, timeout_s)
-        return self._send_in_span(call, timeout_s)
-
-    async def _send_in_span(self, call: Call, timeout_s: float) -> Reply:
+            return await self._send(call, {}, timeout_s)
         with tracing.request(call.method, call.path, call.published_in) as headers:
             return await self._send(call, headers, timeout_s)
 

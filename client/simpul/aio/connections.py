@@ -72,6 +72,7 @@ class Connections:
         headers: Mapping[str, str],
         connect_timeout_s: float,
         response_timeout_s: float,
+        *,
         redirect: _Redirect | None = None,
     ) -> tuple[int, str | None, bytes]:
         """Send a request. Returns status, Retry-After and body of the response. Raises ConnectionFailed.
@@ -118,7 +119,8 @@ class Connections:
         if response.redirects_to is not None and (redirected := _redirected(address, call, response)):
             redirect, left_s = _Redirect(redirected[0], redirect.number + 1 if redirect else 1), deadline - monotonic()
             if redirect.number <= _REDIRECTS_MAX:
-                return await self.send(url, redirected[1], headers, min(connect_timeout_s, left_s), left_s, redirect)
+                connect_timeout_s = min(connect_timeout_s, left_s)
+                return await self.send(url, redirected[1], headers, connect_timeout_s, left_s, redirect=redirect)
         return response.status, response.retry_after, response.content
 
     async def close(self) -> None:

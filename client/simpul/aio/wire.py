@@ -28,8 +28,8 @@ _LOOKUP_FLAGS = 0 if sys.platform == "win32" else socket.AI_ADDRCONFIG
 class Connection(asyncio.Protocol):
     """Carries one request at a time. It has one deadline: that of its response, or the end of its idle time.
 
-    A timer for each request would be a large part of a call. So the timer stays when the deadline moves, and is set again
-    when it fires too early. The clock is not the loop's, because uvloop's stands still while a task blocks.
+    A timer for each request would be a large part of a call. So the timer stays when the deadline moves, and is set
+    again when it fires too early. The clock is not the loop's, because uvloop's stands still while a task blocks.
     """
 
     _transport: asyncio.Transport
