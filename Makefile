@@ -15,7 +15,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run redis servers test test-slow test-newest-python test-all check lint types imports lua node js js-lint generate simulate-raft simulate mutants model fuzz chaos install-test upgrade-test hosts-test celery-test django-test clients bench load clean
+.PHONY: help run redis servers test test-slow test-newest-python test-all check check-rest lint types imports lua node js js-lint generate simulate-raft simulate mutants model fuzz chaos install-test upgrade-test hosts-test celery-test django-test clients bench load clean
 
 help:  ## Show this list
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | awk -F '\t' '{printf "  make %-19s %s\n", $$1, $$2}'
@@ -62,7 +62,9 @@ build/servers/%:
 	@micromamba create -y -q -p $@ --override-channels -c conda-forge $(subst -,-server=,$*) > build/servers.log 2>&1 \
 	|| { cat build/servers.log; rm -rf $@; exit 1; }
 
-check: lint imports lua types js-lint test-all  ## What CI runs
+check: test check-rest  ## What CI runs
+
+check-rest: lint imports lua types js-lint test-slow test-newest-python install-test  ## All of that but make test
 
 lint: $(VENV)/.test  ## ruff check and ruff format --check
 	@echo "lint"; $(BIN)/ruff check --quiet --output-format concise . && $(BIN)/ruff format --check --quiet .

@@ -98,7 +98,7 @@ def servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, Redi
 
 @pytest.fixture(params=EXTREMES)
 def any_server(request: pytest.FixtureRequest, servers: dict[str, RedisServer]) -> RedisServer:
-    """An emptied server, the oldest and the newest in turn."""
+    """An emptied server: the oldest, the machine's own and the newest in turn."""
     server = servers[request.param]
     server.kept_client().flushall()
     return server

@@ -2,14 +2,14 @@
 
 import pytest
 
-from tests.harness.support import DEFAULT_FLAVOUR, FLAVOURS, server_binaries
+from tests.harness.support import FLAVOURS, OWN_FLAVOUR, server_binaries
 
 
 def select(items: list[pytest.Item]) -> None:
-    """Drop the tests of servers that are not installed. Repeats on other than the default server are slow tests."""
+    """Drop the tests of servers that are not installed. Repeats on other than the machine's own are slow tests."""
     items[:] = [item for item in items if _flavours_of(item) <= server_binaries().keys()]
     for item in items:
-        if _flavours_of(item) - {DEFAULT_FLAVOUR}:
+        if _flavours_of(item) - {OWN_FLAVOUR}:
             item.add_marker(pytest.mark.slow)
 
 

@@ -50,6 +50,7 @@ PATIENT = {f"SIMPUL_{limit}_MS": "60000" for limit in ("ELECTION", "STORE_TIMEOU
 ROOT = Path(__file__).resolve().parents[2]
 SERVERS = ROOT / "build" / "servers"
 """Where `make servers` installs them."""
+_OWN_FOLDERS = (str(Path(sys.executable).parent), *os.get_exec_path())
 
 
 def python_path(sources: Path) -> str:
@@ -158,8 +159,13 @@ async def eventually(condition: Callable[[], Any], what: str, deadline_s: float 
 @cache
 def server_binaries() -> dict[str, str]:
     """Redis-compatible servers found on this machine, by flavour. Those of `make servers` come first."""
+    return _servers_in(*_OWN_FOLDERS) | _servers_in(*map(str, SERVERS.glob("*/bin")))
+
+
+@cache
+def _servers_in(*folders: str) -> dict[str, str]:
     found: dict[str, str] = {}
-    for folder in [*map(str, SERVERS.glob("*/bin")), str(Path(sys.executable).parent), *os.get_exec_path()]:
+    for folder in folders:
         for program in ("valkey-server", "redis-server"):
             binary = shutil.which(program, path=folder)
             if binary:
@@ -167,6 +173,7 @@ def server_binaries() -> dict[str, str]:
     return found
 
 
+@cache
 def _flavour(binary: str) -> str:
     """Such as `redis-7`; of Redis 6 with the minor version, for 6.2 is the oldest that nodes work with."""
     said = subprocess.run([binary, "--version"], capture_output=True, text=True, check=True).stdout
@@ -189,9 +196,11 @@ _DRIVER = DriverInfo("redis-py", "of tests")
 _NAMED = ("redis-6.2", "redis-7", "redis-8", "valkey-9")
 DEFAULT_FLAVOUR = next((one for one in (*reversed(_NAMED), *server_binaries()) if one in server_binaries()), _NAMED[-1])
 """The newest of the named ones. A machine that has none of them is tested with the server that it has."""
-FLAVOURS: tuple[str, ...] = tuple(dict.fromkeys((*_NAMED, DEFAULT_FLAVOUR)))
-EXTREMES: tuple[str, ...] = ("redis-6.2", DEFAULT_FLAVOUR)
-"""The oldest and the newest. Valkey comes from Redis 7, so what both can do Redis 7 can, too."""
+OWN_FLAVOUR = max(_servers_in(*_OWN_FOLDERS), default=DEFAULT_FLAVOUR)
+"""The newest server that this machine has without `make servers`."""
+FLAVOURS: tuple[str, ...] = tuple(dict.fromkeys((*_NAMED, DEFAULT_FLAVOUR, OWN_FLAVOUR)))
+EXTREMES: tuple[str, ...] = tuple(dict.fromkeys(("redis-6.2", OWN_FLAVOUR, DEFAULT_FLAVOUR)))
+"""The oldest, the machine's own and the newest."""
 NODES_LIVE_HERE = False
 """Tests of one node start it in their own process where they can: for whoever changes its code, see tests/mutation."""
 
