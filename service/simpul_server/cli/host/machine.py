@@ -72,7 +72,8 @@ def run(*command: str | Path, timeout_s: float | None = None) -> str:
     except OSError as error:
         raise Failure(f"`{shown}` cannot be run: {error.strerror}") from None
     if done.returncode:
-        raise Failure(f"`{shown}` failed: {' '.join((done.stderr or done.stdout).split())[-500:]}")
+        output = " ".join((done.stderr or done.stdout).split())[-500:]
+        raise Failure(f"`{shown}` failed: {output or f'exit code {done.returncode}'}")
     return done.stdout.strip()
 
 
