@@ -15,7 +15,21 @@ from loadtest.stage import BenchError, Missing, Stage
 from simpul_server import __version__
 from tests.harness.support import DEFAULT_FLAVOUR, ROOT
 
-NAMES = ("programs", "endpoints", "peers", "node", "jobs", "client", "replicas", "growth", "latency", "stalls", "cost")
+NAMES = (
+    "programs",
+    "coroutines",
+    "endpoints",
+    "peers",
+    "node",
+    "jobs",
+    "client",
+    "replicas",
+    "growth",
+    "sizes",
+    "latency",
+    "stalls",
+    "cost",
+)
 PAGE = ROOT / "docs" / "performance.md"
 
 

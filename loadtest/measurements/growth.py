@@ -94,7 +94,7 @@ def rows_of(stage: Stage, kind: Kind) -> Iterator[list[str]]:
         crowds[side] = cluster[0]
         of_nodes = sum(resident_bytes(pid(crowd.node)) for crowd in cluster)
         memory[side] = of_nodes, redis.kept_client().info("memory")["used_memory"]
-    bytes_each = [f"{(more - less) / (9 * usual):,.0f}" for less, more in zip(*memory.values(), strict=True)]
+    bytes_each = [f"{(more - less) / (9 * usual):z,.0f}" for less, more in zip(*memory.values(), strict=True)]
     for title in kind.operations:
         found = costs_in_turns(stage, crowds, OPERATIONS[title], NAME)
         few, many = ([cost.total_us for cost in costs] for costs in found.values())

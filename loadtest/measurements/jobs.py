@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from simpul import Simpul
 
-from loadtest.programs.simpul_tasks import STEPS, durable_task_of, task_of
+from loadtest.programs.simpul_tasks import task_of
 from loadtest.rounds import figure, ratio, table
 from loadtest.stage import BenchError, Stage, require_library
 
@@ -92,18 +92,7 @@ def measure(stage: Stage) -> Iterator[str]:
     for way in (one_by_one, backlog):
         found = stage.turns({title: partial(way, side, stage.size(TASKS, 10)) for title, side in sides.items()})
         for title, rates in found.items():
-            rows[title] += [figure(rates), ratio(rates, found["Celery on Redis"])]
+            peer = found["Celery on Redis"]
+            rows[title] += [figure(rates), "" if rates is peer else ratio(rates, peer)]
     heads = ["one by one, tasks/s", "of Celery on Redis", "backlog, tasks/s", "of Celery on Redis"]
     yield table([f"{PROCESSES} processes", *heads], list(rows.values()))
-    yield steps_table(stage, sides["`simpul worker`"], f"http://{node}")
-
-
-def steps_table(stage: Stage, plain: Side, url: str) -> str:
-    """The same worker with jobs that store empty steps, beside jobs without any."""
-    durable = plain._replace(enqueue=durable_task_of(stage.enter_context(Simpul(url))).enqueue)
-    tasks = stage.size(TASKS, 10)
-    found = stage.turns(
-        {"tasks": partial(backlog, plain, tasks), "steps": lambda: STEPS * backlog(durable, tasks // STEPS)}
-    )
-    row = [f"jobs of {STEPS} steps", figure(found["steps"]), ratio(found["steps"], found["tasks"])]
-    return table([f"{PROCESSES} processes", "backlog, steps/s", "of tasks/s without steps"], [row])

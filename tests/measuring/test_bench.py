@@ -1,4 +1,5 @@
-"""`make bench`: the measurements that need no peer run in their quick form, and the page has a place for each."""
+"""`make bench`: the measurements that can do without peers run in their quick form, and the page has a place for
+each."""
 
 import re
 import shutil
@@ -20,9 +21,11 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
 @pytest.mark.slow
 def test_each_measurement_prints_figures() -> None:
     names = [
+        "coroutines",
         "client",
         "replicas",
         "growth",
+        "sizes",
         "latency",
         "stalls",
         "cost",

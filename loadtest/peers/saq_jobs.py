@@ -1,0 +1,47 @@
+"""An empty job and its result on SAQ. As a program, this is the worker on the Redis that its argument names."""
+
+import asyncio
+import logging
+import sys
+import uuid
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager
+
+from saq import Queue, Worker
+from saq.job import TERMINAL_STATUSES
+
+RESULT_S = 60
+
+
+async def empty(_context: object, *, number: int) -> int:
+    return number
+
+
+@asynccontextmanager
+async def round_trips(url: str) -> AsyncIterator[Callable[[int], Awaitable[int]]]:
+    """`Queue.apply` polls twice a second. This waits for the job's notification instead, which is much faster."""
+    queue = Queue.from_url(url)
+
+    async def round_trip(number: int) -> int:
+        key = uuid.uuid4().hex
+        ended = asyncio.create_task(queue.listen([key], lambda _, status: status in TERMINAL_STATUSES, RESULT_S))
+        job = await queue.enqueue("empty", key=key, number=number)
+        await ended
+        await job.refresh()
+        return job.result
+
+    # SAQ unsubscribes whenever nobody listens, and would miss notifications until it has subscribed again.
+    subscribed = asyncio.create_task(queue.listen(["no job"], lambda *_: False, None))
+    while not await queue.redis.pubsub_numpat():  # noqa: ASYNC110 - SAQ does not report it
+        await asyncio.sleep(0.01)
+    try:
+        yield round_trip
+    finally:
+        subscribed.cancel()
+        await asyncio.wait([subscribed])
+        await queue.disconnect()
+
+
+if __name__ == "__main__":
+    logging.getLogger("saq").setLevel(logging.ERROR)  # it warns of its idle tasks when it stops
+    asyncio.run(Worker(Queue.from_url(sys.argv[1]), [("empty", empty)], concurrency=int(sys.argv[2])).start())
