@@ -1,8 +1,8 @@
 -- A queue of messages, either of a topic or of one of its subscriptions. Functions take it as a table with its keys by name,
 -- its settings (`config`) and the time (`now_ms`).
 --
--- Most topics are a plain list of messages. Parsing all keys of a topic costs Redis as much as publishing a message. So
--- scripts that are called often take only a few keys, which they name first, and ask for the others when they need them.
+-- Nodes always send all keys of a queue. For other callers, the scripts that name a few keys first still work with only those
+-- on a plain list of messages, and ask for the others when they need them.
 -- Replies:
 --   SUBSCRIPTION_UNKNOWN: there is no subscription with this name
 --   TOPIC_KEYS_WANTED is_always: call again with all keys; is_always = 0 when only this call needs them
@@ -77,7 +77,7 @@ local function list_queue(queue)
   end
 end
 
--- From now on, every script on this queue gets all its keys.
+-- From now on, this queue is more than a list, and scripts do not take the fast paths for one.
 local function mark_special(queue)
   if not queue.packed_settings then
     list_queue(queue)

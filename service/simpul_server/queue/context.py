@@ -88,7 +88,7 @@ class QueueContext:
         topic = self.topics.get(request.topic, getattr(request, "subscription", None))
         request_id = getattr(request, "request_id", None)
         identity = identity or identity_of(script.name, request, request_id)
-        reply = await self.topics.call_with_all(script, topic, identity, **arguments)
+        reply = await self.topics.call(script, topic, identity, **arguments)
         if not reply.is_ok:
             raise refusal(reply, request.topic, arguments.get("id", ""), request_id)
         return reply

@@ -1,6 +1,5 @@
 """Topics that this node knows, and calls of scripts on them."""
 
-from collections.abc import Sequence
 from typing import Any
 
 from simpul_server.api.names import NOT_REPEATED, RequestIdentity, encode_name
@@ -35,8 +34,6 @@ class Topic:
         self.subscription = subscription
         self.subscriptions: tuple[str, ...] = ()
         """Subscriptions that a publish goes to, as far as this node knows."""
-        self.is_special = subscription is not None
-        """Whether scripts need keys that most topics do not use."""
         self.is_busy = False
         """Whether its latest requests arrived together: see `request_batcher`."""
         self.is_idle = False
@@ -69,30 +66,12 @@ class Topics:
         return self.get(topic, subscription if has_subscription else None)
 
     async def call(
-        self,
-        script: Script,
-        topic: Topic,
-        request: RequestIdentity = NOT_REPEATED,
-        /,
-        *,
-        items: Sequence[Any] = (),
-        **arguments: Any,
-    ) -> Reply:
-        """Call a script that changes the topic and rarely needs all its keys. Raises the same errors as
-        `call_with_all`."""
-        if not topic.is_special:
-            reply: Reply = await self._scripts.call(script, topic, request, items=items, plain=True, **arguments)
-            if reply.code != "topic_keys_wanted":
-                return reply
-            # Only a permanent need is remembered. Any topic needs all keys now and then, when something is due.
-            topic.is_special = reply.is_always == 1
-        return await self.call_with_all(script, topic, request, items=items, **arguments)
-
-    async def call_with_all(
         self, script: Script, topic: Topic, request: RequestIdentity = NOT_REPEATED, /, **arguments: Any
     ) -> Reply:
-        """Call a script with all keys of the topic. Raises SubscriptionUnknown, and store errors."""
+        """Call a script on a topic or a subscription. Raises SubscriptionUnknown, and store errors."""
         reply: Reply = await self._scripts.call(script, topic, request, **arguments)
         if reply.code == "subscription_unknown":
             raise SubscriptionUnknown(topic=topic.name, subscription=topic.subscription)
         return reply
+
+    call_with_all = call

@@ -26,20 +26,17 @@ def test_topics_that_fit_only_without_reserves_are_imported_with_a_warning(
 ) -> None:
     redis = server.kept_client()
 
-    def used_bytes() -> int:
-        return int(redis.info("memory")["used_memory"])
-
     def reserves_in(topic: str) -> int:
         (key,) = redis.keys(f"*:messages:{topic}")
         return redis.hlen(key) - MESSAGES
 
     with cluster(tmp_path, server.url, nodes=1) as (node,), Simpul(node.url) as sp:
         redis.setrange("filler", 20_000_000, "x")  # so that the margins below the limit are more than a few requests
-        before = used_bytes()
         sp.topic("measured").import_from(export_of(MESSAGES))
-        topic_bytes = used_bytes() - before
-        # Each topic needs more than `topic_bytes` again for its reserves, so those of all six cannot fit.
-        redis.config_set("maxmemory", int((used_bytes() + 7 * topic_bytes) / 0.82))
+        topic_bytes = sum(redis.memory_usage(key, samples=0) for key in redis.keys("*:measured"))
+        # A reserve has more than 250 bytes, so there is room for six topics, and for the reserves of fewer than four.
+        room_bytes = 6 * topic_bytes + 2 * 300 * MESSAGES
+        redis.config_set("maxmemory", int((redis.info("memory")["used_memory"] + room_bytes) / 0.82))
         wait_until(lambda: RATIO.search(node.get("/metrics").body), "the node to see maxmemory")
         assert sp.topic("t0").import_from(export_of(MESSAGES)).unreserved == 0
         assert (reserves_in("t0"), caplog.messages) == (MESSAGES - 100, [])

@@ -89,28 +89,18 @@ async def test_a_topic_may_be_named_and_messages_have_ids_of_their_own(node: Dir
     assert (await node.ask("/queue/publish", data=1, request_id="a"))["id"] == ids[2]
 
 
-async def test_a_topic_without_settings_costs_few_keys_and_no_topic_two_calls(node: DirectNode) -> None:
-    rare = node.keys.partition_of(b"t").flow
-    await publish(node, 1)
-    await publish(node, "other")
-    assert rare not in node.link.sent
-    await node.ask("/queue/settings", topic="t", rate_per_s=100)
-    await publish(node, 2)
-    node.scripts.calls.clear()
-    await publish(node, 3)
-    assert (node.scripts.calls, rare in node.link.sent) == (["queue.publish"], True)
-
-
 async def test_a_queue_is_found_by_its_name_in_keys(node: DirectNode) -> None:
     topics = node.queues.topics
     assert topics.stored_as("t\1s") is topics.get("t", "s")
     assert topics.stored_as("t") is topics.get("t") is not topics.get("t", "s")
 
 
-async def test_a_delayed_message_costs_one_call_too(node: DirectNode) -> None:
+async def test_every_publish_costs_one_call(node: DirectNode) -> None:
     await publish(node, 1)
     await publish(node, 2, delay_ms=60_000)
-    assert node.scripts.calls == ["queue.publish"] * 3, "the first message of a topic costs two"
+    await node.ask_another("/queue/settings", topic="t", rate_per_s=100)
+    await publish(node, 3)
+    assert node.scripts.calls == ["queue.publish"] * 3
 
 
 async def test_only_what_was_stored_counts_as_published(node: DirectNode) -> None:

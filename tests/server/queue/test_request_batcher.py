@@ -58,6 +58,16 @@ async def test_shared_call_keeps_outcomes_for_the_longest_time_of_its_requests(
     assert b"\r\n%d\r\n" % expected_ms in node.link.sent
 
 
+async def test_list_of_one_message_shares_a_call_and_keeps_its_form(node: DirectNode) -> None:
+    bodies = [{"messages": [{"id": "m0", "data": 0}], "request_id": f"p{number}"} for number in range(3)]
+    published = await together(node, "publish", *bodies)
+    assert node.scripts.calls == ["queue.publish", "queue.publish_each"]
+    assert published == [{"ok": True, "ids": ["m0"], "duplicates": ids} for ids in ([], ["m0"], ["m0"])]
+    assert await together(node, "publish", *bodies) == published
+    refusal = await node.refusal("/queue/publish", messages=[{"data": 1, "max_delay_ms": 1}])
+    assert refusal.fields["field"] == "messages[0].max_delay_ms"
+
+
 async def test_a_request_that_comes_alone_has_the_usual_call(node: DirectNode) -> None:
     await together(node, "publish", *messages(3))
     for _ in range(2):

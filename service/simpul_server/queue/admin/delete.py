@@ -47,7 +47,7 @@ async def delete(queues: QueueContext, request: DeleteRequest) -> Deleted:
         for _ in range(_CALLS_MAX):
             # Messages that are delivered after the first call are removed too: half a topic is of no use.
             is_forced = 1 if request.force or changes.are_made else b""
-            reply = await queues.topics.call_with_all(PURGE, topic, state="topic", is_forced=is_forced)
+            reply = await queues.topics.call(PURGE, topic, state="topic", is_forced=is_forced)
             if reply.code == "topic_unknown" and changes.are_made:
                 return Deleted(True, purged)
             if not reply.is_ok:

@@ -222,9 +222,7 @@ class DeadLetterMoves:
         self, source: Topic, identity: RequestIdentity, which: Which, limit: int, ids: list[str]
     ) -> _Claim:
         requested_at_s = steady_s()
-        reply = await self._topics.call_with_all(
-            CLAIM, source, identity, items=ids, claim_ms=CLAIM_MS, which=which, max=limit
-        )
+        reply = await self._topics.call(CLAIM, source, identity, items=ids, claim_ms=CLAIM_MS, which=which, max=limit)
         if not reply.is_ok:
             raise refusal(reply, source.name, request_id=identity.key_suffix.decode())
         letters = [_letter(claimed) for claimed in reply.letters]
@@ -257,7 +255,7 @@ class DeadLetterMoves:
 
     async def _end_claim(self, source: Topic, claim: _Claim, letters: list[_Letter], *, has_moved: Any) -> None:
         ids = [letter.id for letter in letters]
-        await self._topics.call_with_all(END_CLAIM, source, items=ids, claimed_until=claim.until, has_moved=has_moved)
+        await self._topics.call(END_CLAIM, source, items=ids, claimed_until=claim.until, has_moved=has_moved)
 
     async def _store(self, source: Topic, claim: _Claim, to: Topic, moves: list[_Move]) -> None:
         """Store the letters in the other topic. Raises ClaimExpired, and what a publish raises."""

@@ -188,7 +188,7 @@ class ConsumeCall:
     async def _withdraw(self, waiter: WaitingConsumer) -> None:
         async def withdraw() -> None:
             with suppress(SubscriptionUnknown):  # the wait queue was removed with the subscription
-                await self._queues.topics.call_with_all(WITHDRAW, waiter.topic, consumer_id=waiter.id)
+                await self._queues.topics.call(WITHDRAW, waiter.topic, consumer_id=waiter.id)
 
         await self._queues.waiting_consumers.withdrawals.run(waiter.topic.partition, waiter.id, withdraw)
 

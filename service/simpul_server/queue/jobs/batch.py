@@ -161,7 +161,7 @@ async def _publish(
 ) -> BatchPublished:
     """`messages` and `ids` end with the message that follows, if there is one."""
     topic = queues.topics.get(request.topic)
-    reply = await queues.topics.call_with_all(
+    reply = await queues.topics.call(
         BATCH,
         topic,
         identity_of(BATCH.name, request, request.request_id),

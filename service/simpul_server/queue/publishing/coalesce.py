@@ -44,15 +44,15 @@ def with_group(options: PublishOptions, group: str, max_delay_ms: int = 0) -> Co
     return CoalescingOptions(**msgspec.structs.asdict(options), group=group, max_delay_ms=max_delay_ms)
 
 
-async def arguments(messages: list[OutgoingMessage], ids: list[str], *, is_batch: bool) -> dict[str, Any]:
+async def arguments(messages: list[OutgoingMessage], ids: list[str], field_prefix: str) -> dict[str, Any]:
     """Arguments of queue.coalesce. Raises FieldInvalid, PayloadTooLarge, naming the field."""
-    return await outgoing.batch_arguments(messages, ids, _options_of, "messages[{}]." if is_batch else "")
+    return await outgoing.batch_arguments(messages, ids, _options_of, field_prefix)
 
 
-def subscriptions_refusal(messages: list[OutgoingMessage], *, is_batch: bool) -> FieldInvalid:
+def subscriptions_refusal(messages: list[OutgoingMessage], field_prefix: str) -> FieldInvalid:
     """Subscriptions share a payload, and one of them may have delivered it already."""
     position = next(position for position, message in enumerate(messages) if message.coalesce)
-    field = f"messages[{position}].coalesce" if is_batch else "coalesce"
+    field = field_prefix.format(position) + "coalesce"
     return FieldInvalid(field=field, reason="is not possible in a topic with subscriptions")
 
 

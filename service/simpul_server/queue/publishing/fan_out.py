@@ -23,20 +23,15 @@ class FanOut:
         self._scripts = scripts
         self._topics = topics
 
-    async def publish(
-        self, topic: Topic, request: RequestIdentity, arguments: dict[str, Any], *, is_delayed: bool
-    ) -> Reply:
+    async def publish(self, topic: Topic, request: RequestIdentity, arguments: dict[str, Any]) -> Reply:
         """Publish messages. `arguments` come from outgoing.py. Raises store errors."""
-        # A delayed message may be due before the owner of the partition next checks the topic. To schedule that, the
-        # script needs all keys.
-        call = self._topics.call_with_all if is_delayed else self._topics.call
         is_retry = False
 
         def send() -> Awaitable[Reply]:
             nonlocal is_retry
             is_fresh, is_retry = is_retry and self._scripts.accepts(FAN_OUT, "is_fresh"), True
             if not topic.subscriptions:
-                return call(PUBLISH, topic, request, **arguments)
+                return self._topics.call(PUBLISH, topic, request, **arguments)
             keys = self.queue_keys(topic)
             return self._scripts.call(FAN_OUT, topic, request, keys=keys, is_fresh=1 if is_fresh else b"", **arguments)
 

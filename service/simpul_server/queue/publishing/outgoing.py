@@ -17,6 +17,8 @@ DEAD_LETTER_CAUSE_HEADERS = ("dead-reason", "dead-attempts", "dead-consumer", "d
 HEADERS_OF_DEAD_LETTERS = frozenset(("dead-topic", "dead-subscription", "dead-id", *DEAD_LETTER_CAUSE_HEADERS))
 """Headers of a dead letter that another topic sent here. Clients cannot publish them, because a redrive relies on them
 and scripts recognise such a letter by `dead-reason`."""
+IN_MESSAGES = "messages[{}]."
+"""What errors put before the name of a message's field, with its position."""
 _encode = msgspec.json.Encoder().encode
 _pack = msgspec.msgpack.Encoder().encode
 
@@ -34,20 +36,20 @@ class PublishOptions(msgspec.Struct, array_like=True, gc=False):
     keep_ms: int | None = None
 
 
-def arguments(message: OutgoingMessage, message_id: str) -> dict[str, Any]:
+def arguments(prefix: str, message: OutgoingMessage, message_id: str) -> dict[str, Any]:
     """Script arguments for one message, in the order of queue.publish_each. Raises FieldInvalid, PayloadTooLarge,
-    naming the field."""
-    payload = check_payload("data", message.data)
-    options = options_of("", message)
+    naming the field after `prefix`."""
+    payload = check_payload(prefix + "data", message.data)
+    options = options_of(prefix, message)
     packed = b"" if options is None else _pack([options])
-    return {"id": message_id, "delay_ms": delay_of("", message), "data": payload, "options": packed}
+    return {"id": message_id, "delay_ms": delay_of(prefix, message), "data": payload, "options": packed}
 
 
 async def batch_arguments(
     messages: list[OutgoingMessage],
     ids: list[str],
     make_options: Callable[[str, OutgoingMessage], PublishOptions | None] | None = None,
-    field_prefix: str = "messages[{}].",
+    field_prefix: str = IN_MESSAGES,
 ) -> dict[str, Any]:
     """Script arguments for several messages. Raises the same errors as `arguments`, with the position of the message
     in `field_prefix`. `make_options` stands in for `options_of`."""

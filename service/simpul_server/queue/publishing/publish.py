@@ -1,8 +1,7 @@
 """Publish messages."""
 
-from collections.abc import Awaitable
 from operator import attrgetter
-from typing import Annotated, Any, Literal
+from typing import Annotated, Literal
 
 import msgspec
 from msgspec import UNSET, Meta, UnsetType
@@ -40,11 +39,10 @@ from simpul_server.queue.publishing import coalesce, outgoing
 from simpul_server.queue.publishing.message import OutgoingMessage
 from simpul_server.queue.refusals import refusal
 from simpul_server.queue.topics import Topic
-from simpul_server.store.scripts.script_reply import Reply
 
-_DEAD = -1
-"""Result of the script for a message whose id belongs to a dead letter."""
-_FINISHED = -2
+_STORED, _DEAD, _FINISHED = 1, -1, -2
+"""Results of the scripts for a message: it is stored, or its id belongs to a dead letter or to a finished message."""
+_coalesces, _delay_ms, _deliver_at_ms = attrgetter("coalesce"), attrgetter("delay_ms"), attrgetter("deliver_at_ms")
 _message_fields = attrgetter(*OutgoingMessage.__struct_fields__)
 """Reads the fields that a request has in common with one message of a batch."""
 
@@ -124,116 +122,106 @@ async def publish(queues: QueueContext, request: PublishRequest) -> Published | 
 
     Either all messages are stored or none.
     """
-    if isinstance(request.messages, list):
-        return await _publish_batch(queues, request, request.messages)
-    message, topic = _message_of(request), queues.topics.get(request.topic)
-    if message.coalesce:
-        (message_id,), (result,) = await _coalesce(queues, request, [message])
-        return _published(message_id, result)
-    identity = identity_of("queue.publish", request, request.request_id)
-    (message_id,) = queues.ids_of((message,), request.request_id)
-    arguments = outgoing.arguments(message, message_id)
-    is_delayed = arguments["delay_ms"] != 0
-    if is_delayed or arguments["options"]:
-        queues.require_fields_of((message,))
-    copies = len(topic.subscriptions) or 1
-    stored, reserves = None, {"reserves": queues.memory.reserves(topic.partition, copies)}
-    if not topic.subscriptions and len(message.data) <= request_batcher.PAYLOAD_BYTES_MAX:
-        stored = await queues.publishes.serve(topic, identity, arguments.values(), reserves)
-    if stored is None:
-        arguments |= reserves
-        (stored,) = _stored(request, await _send(queues, topic, identity, arguments, is_delayed=is_delayed))
-    queues.rates.published(topic, stored == 1)
-    return _published(message_id, stored)
-
-
-def _published(message_id: str, stored: int) -> Published:
-    return Published(
-        ok=True,
-        id=message_id,
-        duplicate=stored < 1,
-        dead=stored == _DEAD,
-        finished=stored == _FINISHED,
-        coalesced=stored == coalesce.COALESCED,
-    )
-
-
-async def _publish_batch(
-    queues: QueueContext, request: PublishRequest, messages: list[OutgoingMessage]
-) -> PublishedBatch:
-    if _has_single_message_fields(request):
-        raise FieldInvalid(
-            field="messages", reason="cannot be combined with data or what belongs to one message; put it inside"
-        )
-    check_ids(messages)
+    messages = _messages_of(request)
     if not messages:
         return PublishedBatch(ok=True, ids=[], duplicates=[])
-    if any(message.coalesce for message in messages):
-        ids, each = await _coalesce(queues, request, messages)
-        coalesced = [position for position, stored in enumerate(each) if stored == coalesce.COALESCED]
-        return msgspec.structs.replace(_published_batch(ids, each), coalesced=coalesced or UNSET)
     topic = queues.topics.get(request.topic)
     identity = identity_of("queue.publish", request, request.request_id)
-    ids = queues.ids_of(messages, request.request_id)
-    arguments = await outgoing.batch_arguments(messages, ids)
-    arguments["reserves"] = queues.memory.reserves(topic.partition, len(ids) * (len(topic.subscriptions) or 1))
-    is_delayed = any(message.delay_ms or message.deliver_at_ms for message in messages)
-    if is_delayed or arguments["options"]:
-        queues.require_fields_of(messages)
-    each = _stored(request, await _send(queues, topic, identity, arguments, is_delayed=is_delayed))
-    queues.rates.published(topic, each.count(1))
-    return _published_batch(ids, each)
+    store = _coalesce if any(map(_coalesces, messages)) else _store
+    ids, results = await store(queues, request, topic, identity, messages)
+    queues.rates.published(topic, results.count(_STORED))
+    return _published(ids[0], results[0]) if request.messages is UNSET else _published_batch(ids, results)
 
 
-def _send(
-    queues: QueueContext, topic: Topic, identity: RequestIdentity, arguments: dict[str, Any], *, is_delayed: bool
-) -> Awaitable[Reply]:
-    if not is_delayed and queues.scripts.takes_calls(topic.partition):
-        queues.waiting_consumers.wake_early(topic)
-    return queues.fan_out.publish(topic, identity, arguments, is_delayed=is_delayed)
-
-
-async def _coalesce(
-    queues: QueueContext, request: PublishRequest, messages: list[OutgoingMessage]
-) -> tuple[list[str], list[int]]:
-    """Publish messages of which at least one coalesces. Returns the id and the result of each."""
-    topic, is_batch = queues.topics.get(request.topic), isinstance(request.messages, list)
-    arguments = await coalesce.arguments(messages, queues.ids_of(messages, request.request_id), is_batch=is_batch)
-    queues.scripts.require(coalesce.COALESCE, "coalesce")
-    identity = identity_of("queue.publish", request, request.request_id)
-    reserves = queues.memory.reserves(topic.partition, len(messages))
-    reply = await queues.topics.call_with_all(coalesce.COALESCE, topic, identity, reserves=reserves, **arguments)
-    if reply.code == "topic_subscribed":
-        raise coalesce.subscriptions_refusal(messages, is_batch=is_batch)
-    if not reply.is_ok:
-        raise refusal(reply, request.topic, "", request.request_id)
-    each = [message.stored for message in reply.messages]
-    queues.rates.published(topic, each.count(1))
-    return [message.id for message in reply.messages], each
-
-
-def _published_batch(ids: list[str], each: list[int]) -> PublishedBatch:
-    present = {message_id: stored for message_id, stored in zip(ids, each, strict=True) if stored < 1}
-    dead = [message_id for message_id, stored in present.items() if stored == _DEAD]
-    finished = [message_id for message_id, stored in present.items() if stored == _FINISHED]
-    return PublishedBatch(ok=True, ids=ids, duplicates=list(present), dead=dead or UNSET, finished=finished or UNSET)
-
-
-def _stored(request: PublishRequest, reply: Reply) -> list[int]:
-    """The result for each message. Raises the refusal of the script."""
-    if not reply.is_ok:
-        raise refusal(reply, request.topic, "", request.request_id)
-    stored: list[int] = reply.stored
-    return stored
-
-
-def _message_of(request: PublishRequest) -> OutgoingMessage:
-    """The message of a request without a batch. Its id is checked, its payload is not."""
+def _messages_of(request: PublishRequest) -> list[OutgoingMessage]:
+    """The messages of a request in either form. Their ids are checked, their payloads are not."""
+    if isinstance(request.messages, list):
+        if _has_single_message_fields(request):
+            raise FieldInvalid(
+                field="messages", reason="cannot be combined with data or what belongs to one message; put it inside"
+            )
+        check_ids(request.messages)
+        return request.messages
     if not isinstance(request.data, msgspec.Raw):
         raise FieldMissing(field="data")
     if request.id is not None:
         encode_name("id", request.id)
-    return OutgoingMessage(*_message_fields(request))
+    return [OutgoingMessage(*_message_fields(request))]
+
+
+async def _store(
+    queues: QueueContext,
+    request: PublishRequest,
+    topic: Topic,
+    identity: RequestIdentity,
+    messages: list[OutgoingMessage],
+) -> tuple[list[str], list[int]]:
+    """Returns the id and the result of each message. A small one that is alone may share its call with others."""
+    ids = queues.ids_of(messages, request.request_id)
+    if len(messages) == 1:
+        arguments = outgoing.arguments(_field_prefix(request).format(0), messages[0], ids[0])
+        may_share = not topic.subscriptions and len(messages[0].data) <= request_batcher.PAYLOAD_BYTES_MAX
+    else:
+        arguments, may_share = await outgoing.batch_arguments(messages, ids), False
+    is_delayed = any(map(_delay_ms, messages)) or any(map(_deliver_at_ms, messages))
+    if is_delayed or arguments["options"]:
+        queues.require_fields_of(messages)
+    common = {"reserves": queues.memory.reserves(topic.partition, len(ids) * (len(topic.subscriptions) or 1))}
+    if may_share and (result := await queues.publishes.serve(topic, identity, arguments.values(), common)) is not None:
+        return ids, [result]
+    if not is_delayed and queues.scripts.takes_calls(topic.partition):
+        queues.waiting_consumers.wake_early(topic)
+    reply = await queues.fan_out.publish(topic, identity, arguments | common)
+    if not reply.is_ok:
+        raise refusal(reply, request.topic, "", request.request_id)
+    return ids, reply.stored
+
+
+async def _coalesce(
+    queues: QueueContext,
+    request: PublishRequest,
+    topic: Topic,
+    identity: RequestIdentity,
+    messages: list[OutgoingMessage],
+) -> tuple[list[str], list[int]]:
+    """The same if at least one message coalesces. It may get the id of the message that it replaces."""
+    arguments = await coalesce.arguments(messages, queues.ids_of(messages, request.request_id), _field_prefix(request))
+    queues.scripts.require(coalesce.COALESCE, "coalesce")
+    reserves = queues.memory.reserves(topic.partition, len(messages))
+    reply = await queues.topics.call(coalesce.COALESCE, topic, identity, reserves=reserves, **arguments)
+    if reply.code == "topic_subscribed":
+        raise coalesce.subscriptions_refusal(messages, _field_prefix(request))
+    if not reply.is_ok:
+        raise refusal(reply, request.topic, "", request.request_id)
+    return [message.id for message in reply.messages], [message.stored for message in reply.messages]
+
+
+def _field_prefix(request: PublishRequest) -> str:
+    """Errors name a field as the request has it."""
+    return "" if request.messages is UNSET else outgoing.IN_MESSAGES
+
+
+def _published(message_id: str, result: int) -> Published:
+    return Published(
+        ok=True,
+        id=message_id,
+        duplicate=result < _STORED,
+        dead=result == _DEAD,
+        finished=result == _FINISHED,
+        coalesced=result == coalesce.COALESCED,
+    )
+
+
+def _published_batch(ids: list[str], results: list[int]) -> PublishedBatch:
+    present = {message_id: result for message_id, result in zip(ids, results, strict=True) if result < _STORED}
+    return PublishedBatch(
+        ok=True,
+        ids=ids,
+        duplicates=list(present),
+        dead=[message_id for message_id, result in present.items() if result == _DEAD] or UNSET,
+        finished=[message_id for message_id, result in present.items() if result == _FINISHED] or UNSET,
+        coalesced=[position for position, result in enumerate(results) if result == coalesce.COALESCED] or UNSET,
+    )
 
 
 def _has_single_message_fields(request: PublishRequest) -> bool:

@@ -61,7 +61,7 @@ async def unsubscribe(queues: QueueContext, request: UnsubscribeRequest) -> Unsu
 async def expire(topics: Topics, topic: Topic) -> None:
     """Remove a temporary subscription, unless it is in use. Raises store errors."""
     with suppress(SubscriptionUnknown):
-        if (await topics.call_with_all(EXPIRE, topic, subscription=topic.subscription)).has_ended:
+        if (await topics.call(EXPIRE, topic, subscription=topic.subscription)).has_ended:
             await _empty(topics, topic, _PURGE_CALLS_OF_OWNER)
 
 
@@ -69,7 +69,7 @@ async def _empty(topics: Topics, topic: Topic, calls_max: int) -> Unsubscribed:
     purged = 0
     for _ in range(calls_max):
         try:
-            reply = await topics.call_with_all(PURGE, topic, state="topic", is_forced=1)
+            reply = await topics.call(PURGE, topic, state="topic", is_forced=1)
         except SubscriptionUnknown:
             return Unsubscribed(True, purged)  # another call has removed the rest
         if reply.code == "topic_in_use":

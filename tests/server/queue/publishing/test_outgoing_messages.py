@@ -14,7 +14,7 @@ ONE = msgspec.Raw(b"1")
 
 async def test_messages_without_attributes_send_none() -> None:
     plain = OutgoingMessage(ONE)
-    assert arguments(plain, "a")["options"] == b""
+    assert arguments("", plain, "a")["options"] == b""
     assert (await batch_arguments([plain, plain], ["a", "b"]))["options"] == b""
 
 
