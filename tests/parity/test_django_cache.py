@@ -197,6 +197,30 @@ def patterns_with_other_prefixes_and_key_functions(cache: Any) -> Any:
 
 
 @IN_DJANGO_REDIS.append
+def keys_that_begin_like_hashed_ones(cache: Any) -> Any:
+    mark, long = cache.key_prefix, "x" * 500  # django-redis shares its database with the other scenarios
+    bare = cache.another(KEY_FUNCTION=lambda key, *_: key, REVERSE_KEY_FUNCTION=lambda key: key)
+    keys = [f"#tag{mark}", f"#a{mark}:key", long, "#" + "f" * 64]
+    bare.set_many(dict.fromkeys(keys, "state"), None)
+    listed = sorted(key.replace(mark, "") for key in bare.keys(f"*{mark}*"))
+    removed = [bare.delete_pattern(pattern) for pattern in ("nothing:*", "#t*", "#*")]
+    return listed, removed, list(bare.get_many(keys))
+
+
+def tenant_key(key: str, prefix: str, version: int) -> str:
+    return f"acme:{prefix}:{version}:{key}"
+
+
+@IN_DJANGO_REDIS.append
+def listed_keys_can_be_deleted_with_a_reverse_key_function(cache: Any) -> Any:
+    tenant = cache.another(KEY_FUNCTION=tenant_key, REVERSE_KEY_FUNCTION=lambda key: key.split(":", 3)[3])
+    plain = cache.another(REVERSE_KEY_FUNCTION=lambda key: key.split(":", 2)[2].upper())
+    for each in (tenant, plain):
+        each.set_many({"user:1": 1, "cart:1": 1})
+    return tenant.delete_many(tenant.keys("user:*")), tenant.keys("*"), plain.keys("user:*")
+
+
+@IN_DJANGO_REDIS.append
 def a_pattern_removes_long_keys(cache: Any) -> Any:
     cache.set("page" * 200, 1)
     cache.delete_pattern("page*")

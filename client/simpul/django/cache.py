@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
 from math import inf
 from time import time
 from typing import TYPE_CHECKING, Any
 
-from django.core.cache.backends.base import DEFAULT_TIMEOUT, default_key_func
+from django.core.cache.backends.base import DEFAULT_TIMEOUT, default_key_func, get_key_func
 
 from simpul import Simpul
 from simpul.django.cache_core import CoreCache, on_outage
 from simpul.django.cache_keys import KeyPattern, escape_pattern, is_valid_name, scope_of
-from simpul.django.hashed_keys import HashedKeys
+from simpul.django.hashed_keys import HashedKeys, is_hash_or_original, may_begin_hash
 
 if TYPE_CHECKING:
     from simpul.redis_lock import Lock
@@ -21,6 +21,11 @@ if TYPE_CHECKING:
 
 class SimpulCache(CoreCache):
     """A cache in a Simpul cluster. LOCATION names the nodes. This class adds the methods of django-redis."""
+
+    def __init__(self, location: str | Sequence[str], params: Mapping[str, Any]) -> None:
+        super().__init__(location, params)
+        reverse_key = params.get("REVERSE_KEY_FUNCTION")
+        self._reverse_key = get_key_func(reverse_key) if reverse_key else None
 
     def lock(  # noqa: PLR0917 - the signature of django-redis
         self,
@@ -70,8 +75,7 @@ class SimpulCache(CoreCache):
     def keys(self, search: str, version: int | None = None) -> list[str]:
         """The keys that match a pattern, except those that are stored under their hash."""
         pattern = self._pattern(search, version, self.key_prefix)
-        colons = 1 if self.key_func is default_key_func else 2
-        return [key.split(":", colons)[-1] for key in _matching(self._reader, self._scope, pattern)]
+        return [self._original_of(key) for key in _matching(self._reader, self._scope, pattern)]
 
     def iter_keys(self, search: str, itersize: int | None = None, *, version: int | None = None) -> Iterator[str]:
         return iter(self.keys(search, version))
@@ -86,13 +90,21 @@ class SimpulCache(CoreCache):
         """
         prefix = self.key_prefix if prefix is None else prefix
         scope, parsed = scope_of(prefix), self._pattern(pattern, version, prefix)
-        if parsed.is_prefix_only and is_valid_name(scope + parsed.prefix):
+        if parsed.is_prefix_only and is_valid_name(scope + parsed.prefix) and not may_begin_hash(parsed.prefix):
             removed = self._writer.invalidate(prefix=scope + parsed.prefix)
         else:
             removed = self._remove(scope + key for key in _matching(self._writer, scope, parsed))
         matching, unknown = HashedKeys(self._writer, scope).candidates(parsed)
         self._remove(unknown)
         return removed + self._remove(matching)
+
+    def _original_of(self, stored: str) -> str:
+        """The key that the program has given. With Django's KEY_FUNCTION, a stored key lacks the KEY_PREFIX."""
+        is_default = self.key_func is default_key_func
+        if self._reverse_key is None:
+            return stored.split(":", 1 if is_default else 2)[-1]
+        original: str = self._reverse_key(f"{self.key_prefix}:{stored}" if is_default else stored)
+        return original
 
     def _pattern(self, pattern: str, version: int | None, prefix: str) -> KeyPattern:
         escaped_version = escape_pattern(self.version if version is None else version)
@@ -104,6 +116,5 @@ class SimpulCache(CoreCache):
 def _matching(client: Simpul, scope: str, pattern: KeyPattern) -> list[str]:
     """The matching keys, without the scope."""
     names = client.list_keys(scope + pattern.prefix) if is_valid_name(scope + pattern.prefix) else []
-    hashed = HashedKeys(client, scope).prefix
-    keys = (name.removeprefix(scope) for name in names if not name.startswith(hashed))
-    return [key for key in keys if pattern.matches(key)]
+    keys = (name.removeprefix(scope) for name in names)
+    return [key for key in keys if not is_hash_or_original(key) and pattern.matches(key)]

@@ -19,7 +19,7 @@ from django.core.exceptions import ImproperlyConfigured
 from simpul import SimpulError
 from simpul.django.cache_keys import is_session_key, is_valid_name, scope_of
 from simpul.django.connection import client_at, options_of
-from simpul.django.hashed_keys import HashedKeys
+from simpul.django.hashed_keys import HashedKeys, is_hash
 from simpul.errors import BodyTooLarge, KeyAbsent, PayloadTooLarge, ValueNotInteger, VersionMismatch
 
 _OPTIONS = {
@@ -27,6 +27,7 @@ _OPTIONS = {
     "local_cache": 0,
     "compute": 10.0,
     "evictable": True,
+    "evict_without_timeout": False,
     "ignore_exceptions": False,
     "max_entries": None,
     "cull_frequency": None,
@@ -81,6 +82,10 @@ class CoreCache(BaseCache):
                 "Keep sessions in another cache, with strong reads."
             )
         self._may_evict, self._ignores_outages = options["evictable"], options["ignore_exceptions"]
+        if options["evict_without_timeout"] and not self._may_evict:
+            raise ImproperlyConfigured('OPTIONS of Simpul: evict_without_timeout contradicts "evictable": False.')
+        self._unlimited_ttl = _TTL_S_MAX if options["evict_without_timeout"] else None
+        """The lifetime of a value without a timeout. An evictable value needs one."""
         self._client = client_at(location, options)
         self._reader = self._client.with_fail_fast()
         # A write whose failure is ignored must not hold up every request of a long outage either.
@@ -248,7 +253,7 @@ class CoreCache(BaseCache):
         full_key: str = self.make_and_validate_key(key, version)
         if self.key_func is default_key_func:
             full_key = full_key.removeprefix(f"{self.key_prefix}:")
-        if is_valid_name(name := self._scope + full_key):
+        if is_valid_name(name := self._scope + full_key) and not is_hash(full_key):
             return name
         if kept_s != 0:
             self._hashed.keep_original(full_key, kept_s)
@@ -258,7 +263,7 @@ class CoreCache(BaseCache):
         """The lifetime in seconds: None for no expiry, and 0 for a value that expires at once."""
         seconds = self.default_timeout if timeout is DEFAULT_TIMEOUT else timeout
         if seconds is None:
-            return None
+            return self._unlimited_ttl
         # Django's backend for Redis takes a string, too.
         seconds = seconds.total_seconds() if isinstance(seconds, timedelta) else float(seconds)
         return min(max(seconds, _TTL_S_MIN), _TTL_S_MAX) if seconds > 0 else 0

@@ -52,15 +52,27 @@ class KeyPattern:
         """What all matching keys start with."""
         self.is_prefix_only = [part[0][0] for part in parts[literals:]] == ["*"]
         """Whether every key with that prefix matches."""
-        self._regex = re.compile("".join(map(_regex_of, parts)), re.DOTALL)
+        self._regex = re.compile(_regex_of_all(parts), re.DOTALL)
 
     def matches(self, key: str) -> bool:
         return self._regex.fullmatch(key) is not None
 
 
+def _regex_of_all(parts: list[re.Match[str]]) -> str:
+    """What lies between two stars takes its first match and keeps it, so the time is linear in the key's length."""
+    segments = [""]
+    for part in parts:
+        if part[0][0] == "*":
+            segments.append("")
+        else:
+            segments[-1] += _regex_of(part)
+    first, *others = segments
+    return first + "".join(f"(?>.*?{segment})" for segment in others[:-1]) + (f".*{others[-1]}" if others else "")
+
+
 def _regex_of(part: re.Match[str]) -> str:
     if part["set"] is None:
-        return {"*": ".*", "?": "."}.get(part[0][0]) or re.escape(part["escaped"] or part[0])
+        return "." if part[0] == "?" else re.escape(part["escaped"] or part[0])
     is_negated = part["set"].startswith("^")
     members = "".join(
         "-".join(map(re.escape, sorted((first, last)))) if first else re.escape(escaped or plain)

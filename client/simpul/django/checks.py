@@ -12,7 +12,16 @@ from django.core import checks
 from simpul.django.connection import OF_REDIS
 
 _KNOWN = {
-    "CACHES": ("BACKEND", "LOCATION", "OPTIONS", "TIMEOUT", "KEY_PREFIX", "KEY_FUNCTION", "VERSION"),
+    "CACHES": (
+        "BACKEND",
+        "LOCATION",
+        "OPTIONS",
+        "TIMEOUT",
+        "KEY_PREFIX",
+        "KEY_FUNCTION",
+        "VERSION",
+        "REVERSE_KEY_FUNCTION",
+    ),
     "TASKS": ("BACKEND", "LOCATION", "OPTIONS", "QUEUES", "ENQUEUE_ON_COMMIT"),
 }
 

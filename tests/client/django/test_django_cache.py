@@ -1,16 +1,20 @@
 """What the cache for Django does beyond Django's own tests, which `make django-test` runs."""
 
 import asyncio
+import fnmatch
+import itertools
 import os
 import threading
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
+from typing import Any
 
 import pytest
 from django.core.exceptions import ImproperlyConfigured
 from simpul import Simpul
 from simpul.django.cache import SimpulCache
+from simpul.django.cache_keys import KeyPattern
 from simpul.django.checks import check_settings
 from simpul.django.connection import options_of
 
@@ -73,6 +77,7 @@ def test_a_value_that_is_too_large_is_logged_and_leaves_no_older_one(
         ("", {"TSL": "ca.pem"}, "no option TSL"),
         ("", {"SERIALIZER": "django_redis.serializers.json.JSONSerializer"}, "no option SERIALIZER"),
         ("", {"COMPUTE": "long"}, "compute: 'long' is not a number of seconds"),
+        ("", {"evictable": False, "evict_without_timeout": True}, "contradicts"),
         ("", {"STRONG": "maybe"}, "strong: 'maybe' is neither True nor False"),
     ],
 )
@@ -114,3 +119,35 @@ def test_the_original_of_a_hashed_key_outlives_its_value(caches: list[SimpulCach
     for change in (lambda: cache.add(key, 1, 1), lambda: cache.touch(key, 6000), lambda: cache.persist(key)):
         change()
         assert spare_s() > 0
+
+
+def test_option_makes_values_without_a_timeout_evictable(
+    urls: list[str], name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    default, evicting = (
+        SimpulCache(urls, {"KEY_PREFIX": name(), "OPTIONS": options})
+        for options in ({}, {"EVICT_WITHOUT_TIMEOUT": "on"})
+    )
+    evictable, writer = [], default._client._cache_writer
+
+    def write(request: Any, write: Any = writer.write, **options: Any) -> Any:
+        evictable.append(options["evictable"])
+        return write(request, **options)
+
+    monkeypatch.setattr(writer, "write", write)
+    for cache, is_evicting in ((default, False), (evicting, True)):
+        cache.set("query", [1], None)
+        cache.set_many({"table": 1.5}, None)
+        cache.get_or_set("page", "text", None)
+        cache.set("counter", 1, None)
+        cache.set("django.contrib.sessions.cache1", {}, None)
+        assert evictable == [is_evicting] * 3 + [False] * 2
+        assert (cache.touch("query", None), cache.ttl("query") is not None) == (True, is_evicting)
+        evictable.clear()
+
+
+def test_pattern_with_many_stars_does_not_backtrack() -> None:
+    assert not KeyPattern("*a" * 40 + "*b").matches("a" * 400)  # with backtracking, this would never end
+    keys = ["".join(letters) for length in range(5) for letters in itertools.product("ab", repeat=length)]
+    for pattern in map("".join, itertools.product("ab*?", repeat=5)):
+        assert list(filter(KeyPattern(pattern).matches, keys)) == fnmatch.filter(keys, pattern)
