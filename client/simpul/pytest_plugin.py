@@ -1,4 +1,7 @@
-"""The pytest fixture `simpul`. It imports the modules that it needs when a test asks for it."""
+"""The pytest fixture `simpul`. It imports the modules that it needs when a test asks for it.
+
+pytest loads it in every project that has the client installed, so it uses only what pytest 6 has.
+"""
 
 from __future__ import annotations
 
@@ -7,8 +10,10 @@ import sys
 from collections.abc import Iterator
 from contextlib import ExitStack
 from typing import TYPE_CHECKING
+from weakref import WeakKeyDictionary
 
 import pytest
+from _pytest.monkeypatch import MonkeyPatch  # pytest exports it only from 6.2 on
 
 if TYPE_CHECKING:
     from simpul.testing import SimpulFixture
@@ -19,8 +24,8 @@ REAL = "simpul_real"
 _GUARD, _ALLOWED = "SIMPUL_ONLY_WITH_FIXTURE", "0"
 """The same as in simpul.transport.real_node_guard. That is not imported here: most tests need no client."""
 _CLIENT_MODULES = frozenset({"simpul.transport", "simpul.django", "simpul.celery"})
-_SHARED: pytest.StashKey[SharedNamespace] = pytest.StashKey()
-_HAS_FIXTURE: pytest.StashKey[bool] = pytest.StashKey()
+_shared: WeakKeyDictionary[pytest.Session, SharedNamespace] = WeakKeyDictionary()
+_has_fixture: WeakKeyDictionary[pytest.Session, bool] = WeakKeyDictionary()
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -29,14 +34,14 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", f"{REAL}: the test may use the Simpul nodes that the program names")
-    environment = pytest.MonkeyPatch()
+    environment = MonkeyPatch()
     config.add_cleanup(environment.undo)
     environment.setenv(_GUARD, _ALLOWED if config.getini(REAL) else "1")
 
 
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_protocol(item: pytest.Item) -> Iterator[None]:
-    with pytest.MonkeyPatch.context() as environment:
+    with MonkeyPatch.context() as environment:
         if item.get_closest_marker(REAL):
             environment.setenv(_GUARD, _ALLOWED)
         yield
@@ -59,21 +64,20 @@ def pytest_fixture_setup(fixturedef: pytest.FixtureDef[object], request: pytest.
 
 def _shared_namespace(session: pytest.Session) -> SharedNamespace | None:
     """None if nothing suggests that the tests use Simpul: then they do not pay for importing the client."""
-    stash = session.config.stash
-    if _SHARED not in stash:
+    if session not in _shared:
         if os.environ.get(_GUARD) == _ALLOWED or not _uses_simpul(session):
             return None
         from simpul.testing.isolation import SharedNamespace  # noqa: PLC0415
 
-        stash[_SHARED] = SharedNamespace()
-        session.config.add_cleanup(stash[_SHARED].close)
-    return stash[_SHARED]
+        _shared[session] = SharedNamespace()
+        session.config.add_cleanup(_shared[session].close)
+    return _shared[session]
 
 
 def _uses_simpul(session: pytest.Session) -> bool:
-    if _HAS_FIXTURE not in session.stash:
-        session.stash[_HAS_FIXTURE] = any("simpul" in getattr(item, "fixturenames", ()) for item in session.items)
-    return session.stash[_HAS_FIXTURE] or not _CLIENT_MODULES.isdisjoint(sys.modules)
+    if session not in _has_fixture:
+        _has_fixture[session] = any("simpul" in getattr(item, "fixturenames", ()) for item in session.items)
+    return _has_fixture[session] or not _CLIENT_MODULES.isdisjoint(sys.modules)
 
 
 @pytest.fixture(autouse=True)
@@ -104,7 +108,7 @@ def _check(url: str) -> None:
     from simpul.transport.call import read  # noqa: PLC0415
 
     try:
-        with pytest.MonkeyPatch.context() as environment, Simpul(url, timeout=1) as client:
+        with MonkeyPatch.context() as environment, Simpul(url, timeout=1) as client:
             environment.setenv(_GUARD, _ALLOWED)
             client._call(read("/health"))
     except (SimpulError, ValueError) as error:
