@@ -11,6 +11,7 @@ from typing import Any, Concatenate, Generic, ParamSpec, TypeVar, overload
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.cache.caching import CachedFunction, Caching
 from simpul.common import function_checks
+from simpul.common.cancellation import shielded
 
 Arguments = ParamSpec("Arguments")
 Others = ParamSpec("Others")
@@ -47,14 +48,14 @@ class AsyncCached(Generic[Arguments, Result]):
         try:
             tags = self._rules.tags(all_args, kwargs)  # before the function may change an argument
             value = await self._function(*args, **kwargs)
-            storing = self._rules.store(key, value, found, tags)
+            await self._client._run(self._rules.finish(key, self._rules.store(key, value, found, tags), found))
         except (Exception, asyncio.CancelledError) as error:
-            await self._client._run(self._rules.finish(key, self._rules.release_lease(key, found), found))
+            with shielded():
+                await self._client._run(self._rules.finish(key, self._rules.release_lease(key, found), found))
             if found.entry is not None and isinstance(error, Exception):
                 self._rules.failed(key)
                 return found.entry.value  # type: ignore[no-any-return]
             raise
-        await self._client._run(self._rules.finish(key, storing, found))
         return value
 
     async def invalidate(self, *args: Arguments.args, **kwargs: Arguments.kwargs) -> int:

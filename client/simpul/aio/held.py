@@ -8,6 +8,7 @@ from typing import Any
 
 from simpul.aio.base_client import AsyncBaseClient
 from simpul.common.argument_names import explains_arguments
+from simpul.common.cancellation import shielded
 from simpul.common.clock import steady_s
 from simpul.common.owner import current_task
 from simpul.error import SimpulError
@@ -61,7 +62,7 @@ class AsyncHeld(Hold):
             self._apply_failed_release(error, left_s)
         except BaseException:
             # The request may not have been sent.
-            with suppress(SimpulError):
+            with shielded(), suppress(SimpulError):
                 await self._client._call(request, timeout_s=RELEASE_TIMEOUT_S)
             raise
         self._require_kept()

@@ -12,6 +12,7 @@ from simpul.aio.base_client import AsyncBaseClient
 from simpul.aio.held import AsyncHeld
 from simpul.common import function_checks
 from simpul.common.argument_names import explains_arguments
+from simpul.common.cancellation import shielded
 from simpul.common.name_template import NameTemplate
 from simpul.common.owner import task_owner
 from simpul.errors import LockLost
@@ -114,7 +115,8 @@ class AsyncLock:
         try:
             try:
                 if held._once is not None and has_succeeded(kind, error):
-                    await self._client._run(mark_done(held))
+                    with shielded():
+                        await self._client._run(mark_done(held))
             finally:
                 await held.release()
         # blocking only: except LockLost:

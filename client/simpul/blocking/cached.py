@@ -11,6 +11,7 @@ from typing import Any, Concatenate, Generic, ParamSpec, TypeVar, overload
 from simpul.blocking.base_client import BaseClient
 from simpul.cache.caching import CachedFunction, Caching
 from simpul.common import function_checks
+from simpul.common.cancellation import shielded
 
 Arguments = ParamSpec("Arguments")
 Others = ParamSpec("Others")
@@ -46,14 +47,14 @@ class Cached(Generic[Arguments, Result]):
         try:
             tags = self._rules.tags(all_args, kwargs)  # before the function may change an argument
             value = function_checks.finished(self._function, self._function(*args, **kwargs))
-            storing = self._rules.store(key, value, found, tags)
+            self._client._run(self._rules.finish(key, self._rules.store(key, value, found, tags), found))
         except BaseException as error:
-            self._client._run(self._rules.finish(key, self._rules.release_lease(key, found), found))
+            with shielded():
+                self._client._run(self._rules.finish(key, self._rules.release_lease(key, found), found))
             if found.entry is not None and isinstance(error, Exception):
                 self._rules.failed(key)
                 return found.entry.value  # type: ignore[no-any-return]
             raise
-        self._client._run(self._rules.finish(key, storing, found))
         return value
 
     def invalidate(self, *args: Arguments.args, **kwargs: Arguments.kwargs) -> int:

@@ -13,6 +13,7 @@ from simpul.blocking.base_client import BaseClient
 from simpul.blocking.held import Held
 from simpul.common import function_checks
 from simpul.common.argument_names import explains_arguments
+from simpul.common.cancellation import shielded
 from simpul.common.name_template import NameTemplate
 from simpul.common.owner import thread_owner
 from simpul.errors import LockLost
@@ -110,7 +111,8 @@ class Lock:
         try:
             try:
                 if held._once is not None and has_succeeded(kind, error):
-                    self._client._run(mark_done(held))
+                    with shielded():
+                        self._client._run(mark_done(held))
             finally:
                 held.release()
         except LockLost:
