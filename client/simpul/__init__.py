@@ -10,6 +10,7 @@ if TYPE_CHECKING:
     from simpul.aio import AsyncBatch, AsyncHeld, AsyncJob, AsyncMessage, AsyncSimpul, AsyncTask, AsyncTopic
     from simpul.blocking import Batch, Held, Job, Message, Simpul, Task, Topic
     from simpul.cache.cache_calls import Entry
+    from simpul.cache.rate_limit import RateVerdict
     from simpul.error import AlreadyDone, JobCancelled, JobFailed, JobPending, NoAnswer, SimpulError, TimeLimitExceeded
     from simpul.errors import (
         Deadlock,
@@ -29,6 +30,7 @@ if TYPE_CHECKING:
     from simpul.queue.failure import Reject, Retry, UnknownTask
     from simpul.queue.hooks import around_every_job
     from simpul.queue.jobs import BatchStatus, JobStatus
+    from simpul.queue.journal import Signal
     from simpul.queue.publish_options import JobOptions
     from simpul.queue.publishing import Published
     from simpul.queue.running_job import BatchEnd, RunningJob, current_job
@@ -70,12 +72,14 @@ __all__ = [
     "OperationRefused",
     "Peeked",
     "Published",
+    "RateVerdict",
     "ReceiptExpired",
     "ReceiptSuperseded",
     "Reject",
     "Retry",
     "RunningJob",
     "ScheduleUnknown",
+    "Signal",
     "Simpul",
     "SimpulError",
     "Task",
@@ -97,6 +101,7 @@ _MODULES = {
     "simpul.aio": {"AsyncBatch", "AsyncHeld", "AsyncJob", "AsyncMessage", "AsyncSimpul", "AsyncTask", "AsyncTopic"},
     "simpul.blocking": {"Batch", "Held", "Job", "Message", "Simpul", "Task", "Topic"},
     "simpul.cache.cache_calls": {"Entry"},
+    "simpul.cache.rate_limit": {"RateVerdict"},
     "simpul.error": {
         "AlreadyDone",
         "JobCancelled",
@@ -109,6 +114,7 @@ _MODULES = {
     "simpul.queue.failure": {"Reject", "Retry", "UnknownTask"},
     "simpul.queue.hooks": {"around_every_job"},
     "simpul.queue.jobs": {"BatchStatus", "JobStatus"},
+    "simpul.queue.journal": {"Signal"},
     "simpul.queue.publish_options": {"JobOptions"},
     "simpul.queue.publishing": {"Published"},
     "simpul.queue.running_job": {"BatchEnd", "RunningJob", "current_job"},

@@ -46,9 +46,9 @@ def test_what_a_method_returns_is_described_in_the_reference() -> None:
     page = (ROOT / "docs/reference/client.md").read_text()
     described = set(re.findall(r"^### (\w+)$", page, re.MULTILINE))
     returned = {
-        getattr(sys.modules[kind.__module__], word, None)
+        getattr(sys.modules[member.__module__], word, None)
         for kind in (simpul.Simpul, blocking.Topic, blocking.Lock, simpul.Message)
-        for name, member in vars(kind).items()
+        for name, member in inspect.getmembers(kind, inspect.isfunction)
         if not name.startswith("_")
         for word in re.findall(r"\w+", str(getattr(member, "__annotations__", {}).get("return", "")))
     }

@@ -2,30 +2,26 @@
 
 from __future__ import annotations
 
-import asyncio  # async only
 from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from contextlib import AbstractAsyncContextManager  # async only
+
+# blocking only: from contextlib import AbstractContextManager
 from functools import cached_property
 from types import UnionType
 from typing import Any, Unpack, overload
 
 from simpul.aio.atomic import AsyncAtomic
-from simpul.aio.base_client import AsyncBaseClient
-from simpul.aio.cached import Arguments, AsyncCached, Result, cached
+from simpul.aio.cache_client import AsyncCacheClient
+from simpul.aio.cached import Arguments, Result
 from simpul.aio.lock import AsyncLock, Function, locked
 from simpul.aio.task import AsyncBatch, AsyncJob, AsyncTask, batch, enqueue, fallback_task, task
 from simpul.aio.topic import AsyncTopic
-from simpul.cache import cache_calls, filling, listing
-from simpul.cache.cache_calls import Entry
-from simpul.cache.caching import Caching
-from simpul.cache.changes import changes
-from simpul.cache.writer import require_ttl
 from simpul.common.argument_names import explains_arguments
 
 # blocking only: from simpul.lock.hold import LockOptions, OnLost
-from simpul.common.payload import Data, decode
-from simpul.errors import KeyAbsent
+from simpul.common.payload import Data
 from simpul.lock.hold import LockOptions  # async only
-from simpul.queue import topic_admin
+from simpul.queue import schedules, topic_admin
 from simpul.queue.jobs import require_topic_name
 from simpul.queue.publish_options import JobOptions, checked, outgoing
 from simpul.queue.tasks import TaskCall, call_by_name
@@ -36,7 +32,7 @@ from simpul.transport import tracing
 
 
 @explains_arguments
-class AsyncSimpul(AsyncBaseClient):
+class AsyncSimpul(AsyncCacheClient):
     """A client of a Simpul cluster, for async code. Use it in `async with`, or call `close()` at the end.
 
     `urls` are the addresses of the cluster's nodes: a list, or a text with commas. The default is the environment
@@ -200,6 +196,9 @@ class AsyncSimpul(AsyncBaseClient):
         time_limit: float | None = None,
         keep: float | None = None,
         concurrency: int | None = None,
+        cron: str | None = None,
+        every: float | None = None,
+        time_zone: str | None = None,
     ) -> Callable[[Callable[Arguments, Awaitable[Result]]], AsyncTask[Arguments, Result]]: ...
     def task(
         self,
@@ -209,6 +208,9 @@ class AsyncSimpul(AsyncBaseClient):
         time_limit: float | None = None,
         keep: float | None = None,
         concurrency: int | None = None,
+        cron: str | None = None,
+        every: float | None = None,
+        time_zone: str | None = None,
     ) -> Any:
         """Decorates an async function that workers run as jobs of `topic`. Several tasks may share a topic.
 
@@ -219,10 +221,14 @@ class AsyncSimpul(AsyncBaseClient):
         is abandoned. A job is kept for `keep` seconds after its end, by default as its topic says; only then does it
         have a result. Without child processes, this program runs as many jobs of the topic at a time as the largest
         `concurrency` among its tasks says, by default one.
+
+        With `cron` and its `time_zone`, or with `every` so many seconds, the cluster enqueues a job without arguments
+        at those times. The workers that run the task declare this schedule when they start, under the task's name.
         """
-        if callable(topic):
-            return self.task(name=name, time_limit=time_limit, keep=keep, concurrency=concurrency)(topic)
-        return task(self._topic_of(topic), name, time_limit, keep, concurrency)
+        schedule = schedules.times_of_task(cron, every, time_zone)
+        target = self._topic_of("tasks" if callable(topic) else topic)
+        decorate = task(target, name, time_limit=time_limit, keep=keep, concurrency=concurrency, schedule=schedule)
+        return decorate(topic) if callable(topic) else decorate
 
     def fallback_task(
         self, topic: str | AsyncTopic[Any], *, time_limit: float | None = None, concurrency: int | None = None
@@ -273,7 +279,12 @@ class AsyncSimpul(AsyncBaseClient):
         return AsyncJob(self._topic_of(topic), id, type)
 
     async def batch(
-        self, calls: Iterable[TaskCall], *, then: TaskCall, topic: str | AsyncTopic[Any] | None = None
+        self,
+        calls: Iterable[TaskCall],
+        *,
+        then: TaskCall,
+        topic: str | AsyncTopic[Any] | None = None,
+        id: str | None = None,
     ) -> AsyncBatch:
         """Add a job for each call, and the job `then`, which runs once when all of them have ended.
 
@@ -281,8 +292,12 @@ class AsyncSimpul(AsyncBaseClient):
         In `then`, `current_job().batch` reports how many have failed.
 
         Up to 1000 jobs share a request. If a later request fails, the earlier jobs run without `then`.
+
+        With an `id`, you can repeat the call, with the same calls in the same order: it returns the same batch, or
+        completes it if it was left open, and adds no job twice. That holds until an hour after the batch's last job
+        has ended, or after the last request of an open batch. Give an `id` inside a step, which may run again.
         """
-        return await batch(calls, then, None if topic is None else self._topic_of(topic))
+        return await batch(calls, then, None if topic is None else self._topic_of(topic), id)
 
     def _topic_of(self, topic: str | AsyncTopic[Any]) -> AsyncTopic[Any]:
         return topic if isinstance(topic, AsyncTopic) else self.topic(require_topic_name(topic))
@@ -299,6 +314,16 @@ class AsyncSimpul(AsyncBaseClient):
         from simpul.aio.crew import run_workers  # noqa: PLC0415 - most programs have no workers
 
         await run_workers(self, self._workers)
+
+    # blocking only: def running_workers(self) -> AbstractContextManager[None]:
+    def running_workers(self) -> AbstractAsyncContextManager[None]:  # async only
+        """Run the workers in the background until the end of the `async with` block, for example in a web server.
+
+        This installs no signal handlers. The end of the block stops the workers as SIGTERM stops `run_workers`.
+        """
+        from simpul.aio.background_workers import running_workers  # noqa: PLC0415 - most programs have no workers
+
+        return running_workers(self, self._workers)
 
     async def topics(self, prefix: str = "", *, sort: TopicOrder = "name", max: int = 100) -> list[ListedTopic]:
         """Up to `max` topics whose names begin with `prefix`, with the number of their messages in each state.
@@ -320,180 +345,6 @@ class AsyncSimpul(AsyncBaseClient):
     async def workers(self, topic: str | None = None) -> list[ListedWorker]:
         """The workers of all programs, or those of one `topic`, and the messages that each is handling."""
         return await self._run(topic_admin.workers(topic))
-
-    async def get(self, key: str, default: Any = None, *, type: Any = None, strong: bool = False) -> Any:
-        """The value of `key` in the cache, or `default`. The value may be up to a second old; `strong` reads the
-        latest.
-        """
-        read = await self._run(self._cache_reader.read(key, strong=strong))
-        return decode(read.value, type) if read.found else default
-
-    async def get_many(self, keys: Iterable[str], *, type: Any = None, strong: bool = False) -> dict[str, Any]:
-        """The values of several keys, by key. Keys without a value are left out."""
-        return await self._run(self._cache_reader.read_many(keys, type, strong=strong))
-
-    async def entry(self, key: str, *, type: Any = None, strong: bool = True) -> Entry | None:
-        """The value of `key` and its version, for the `if_version` of a later `put`; None if there is no value."""
-        return (await self._run(self._cache_reader.read(key, strong=strong))).entry(type)
-
-    async def changes(
-        self, versions: Mapping[str, int], *, wait: float | None = 0, type: Any = None
-    ) -> dict[str, Entry | None]:
-        """The values whose versions are no longer these, by key; None for one that is gone. Version 0 means no value.
-
-        If there is no change, wait up to `wait` seconds for the first, or without a limit if `wait` is None. So
-        `changes({"report": 0}, wait=30)` waits until somebody puts the report. One call waits for up to 100 keys, and
-        any number of programs can wait for the same.
-        """
-        return await self._run(changes(versions, wait, type))
-
-    async def put(
-        self,
-        key: str,
-        value: Any,
-        *,
-        ttl: float | None = None,
-        tags: Sequence[str] = (),
-        if_version: int | None = None,
-        evictable: bool = False,
-    ) -> int:
-        """Store a value for `ttl` seconds, or without an expiry; returns its version.
-
-        With `if_version`, the value is stored only if the key still has that version (0: no value). `invalidate` can
-        remove all values with one of the `tags`. Raises VersionMismatch if the key has another version.
-
-        An `evictable` value can be computed again, and needs a `ttl`. When Redis runs short of memory, such values are
-        evicted, least recently used first. If there is no room at all, the old value is removed, and this returns 0.
-        """
-        require_ttl(ttl, evictable=evictable)
-        request = cache_calls.put_request(key, value, ttl=ttl, tags=tags, if_version=if_version)
-        reply = await self._run(self._cache_writer.write(request, evictable=evictable))
-        return cache_calls.version_of(reply.body)
-
-    async def put_many(self, values: Mapping[str, Any], *, ttl: float | None = None, evictable: bool = False) -> None:
-        """Store several values by key, for `ttl` seconds or without an expiry. After an error, some may be stored.
-
-        `evictable` is as for `put`.
-        """
-        require_ttl(ttl, evictable=evictable)
-        for request in cache_calls.put_many(values, ttl):
-            await self._run(self._cache_writer.write(request, evictable=evictable))
-
-    async def get_or_put(
-        self,
-        key: str,
-        make: Callable[[], Awaitable[Any]],
-        *,
-        ttl: float | None = None,
-        compute: float = 10.0,
-        type: Any = None,
-        strong: bool = False,
-        evictable: bool = False,
-    ) -> Any:
-        """The value of `key`. If there is none, one caller in the cluster stores the result of `make()` for `ttl`
-        seconds. The others wait for up to `compute` seconds (at most 60), and then call `make` themselves.
-
-        Unlike `cached`, it never replaces a value, and raises the errors of the cache. `evictable` is as for `put`.
-        """
-        require_ttl(ttl, evictable=evictable)
-        read = await self._run(filling.value_or_lease(self._cache_reader, key, compute, strong=strong))
-        if read.found:
-            return decode(read.value, type)
-        try:
-            value = await make()
-            return await self._run(
-                filling.put_unless_there(self._cache_writer, key, value, ttl, type, evictable=evictable)
-            )
-        except (Exception, asyncio.CancelledError):
-            await self._run(filling.release_lease(key, read))
-            raise
-
-    async def increment(
-        self, key: str, by: int = 1, *, ttl: float | None = None, tags: Sequence[str] = (), must_exist: bool = False
-    ) -> int:
-        """Add to an integer, and return the sum. A missing value counts as 0; the new value then expires after `ttl`
-        seconds, or never. With `must_exist`, a missing value raises KeyAbsent instead.
-        """
-        request = cache_calls.increment(key, by, ttl, tags, must_exist=must_exist)
-        reply = await self._run(self._cache_writer.change(key, request))
-        return cache_calls.sum_of(reply.body)
-
-    async def touch(self, key: str, ttl: float, *, tags: Sequence[str] = ()) -> bool:
-        """Extend a value's lifetime to at least `ttl` seconds from now. Returns False if there is no value.
-
-        Give the same `tags` again. Otherwise `invalidate(tag=...)` may miss the value later.
-        """
-        try:
-            await self._call(cache_calls.touch(key, ttl, tags))
-        except KeyAbsent:
-            return False
-        return True
-
-    async def expire(self, key: str, ttl: float | None, *, tags: Sequence[str] = ()) -> bool:
-        """Let a value expire `ttl` seconds from now, or never if `ttl` is None. Returns False if there is no value.
-
-        As with a put, the value gets a new version, and has only these `tags`.
-        """
-        try:
-            await self._run(self._cache_writer.change(key, cache_calls.expire(key, ttl, tags)))
-        except KeyAbsent:
-            return False
-        return True
-
-    async def ttl(self, key: str) -> float | None:
-        """The seconds until a value expires: `math.inf` if it never does, and None if there is no value. An API key
-        needs `cache:write` for this.
-        """
-        return await self._run(listing.remaining_ttl(key))
-
-    async def list_keys(self, prefix: str = "") -> list[str]:
-        """The keys in the cache that begin with `prefix`, sorted. They include keys whose value is stale or being
-        computed. This scans all keys of Redis, and needs nodes of release 0.5.0.
-        """
-        return await self._run(listing.list_keys(prefix))
-
-    async def invalidate(self, *keys: str, tag: str | None = None, prefix: str | None = None) -> int:
-        """Remove values, and return how many there were. Name their `keys`, a tag, or a prefix of their keys."""
-        return await self._run(self._cache_writer.invalidate(keys, tag, prefix))
-
-    def cached(
-        self,
-        key: str,
-        *,
-        ttl: float,
-        stale: float = 0,
-        tags: Sequence[str] = (),
-        ignore: Sequence[str] = (),
-        compute: float = 10.0,
-    ) -> Callable[[Callable[Arguments, Awaitable[Result]]], AsyncCached[Arguments, Result]]:
-        """Decorates an async function whose results are kept in the cache for `ttl` seconds.
-
-        `key` has a field for each argument: "price:{sku}". Name arguments that do not change the result, such as a
-        connection, in `ignore`. The `self` of a method is an argument, too: "price:{self.shop}:{sku}".
-
-        Different arguments never share a result, except a value and the text that spells it, as 1 and "1". A row of a
-        Django model is keyed by label and primary key, and collections and dataclasses by their contents. With an
-        object of any other class, the function runs without the cache, and one warning names the field to change.
-
-        If a value is missing, one caller in the whole cluster computes it, and the others wait for up to `compute`
-        seconds (at most 60). A result that takes longer is returned but not cached; this is logged, and the next
-        computation gets more time. For `stale` seconds after a value has expired, one caller computes the new one, and
-        all others get the old one at once. A value that is read often is computed again before it expires.
-
-        `await price.invalidate("b-7")` removes the result for these arguments, and `await sp.invalidate(tag=...)` all
-        values with one of the `tags`. These may have fields, too: with `tags=["sku:{sku}"]`, name the tag "sku:b-7".
-
-        Values are stored as JSON. A value from the cache is converted to the function's annotated return type. Without
-        an annotation, a date comes back as a string, and a tuple as a list. Results are evicted when Redis runs short
-        of memory.
-
-        If the function raises an error, the old value is returned if there is one; otherwise the error is raised, and
-        the next caller computes the value. If no node responds, the function runs without the cache. A result that the
-        cache refuses, because it has more than 1 MiB, is returned and logged, and for `ttl` seconds each caller
-        computes it.
-        """
-        caching = Caching(ttl=ttl, stale=stale, tags=tags, ignore=ignore, compute=compute)
-        return cached(self, key, caching)
 
     def atomic(self) -> AsyncAtomic:
         """A group of operations that are applied atomically. They are sent at the end of the `async with`

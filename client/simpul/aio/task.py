@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 import functools
-from collections.abc import Awaitable, Callable, Iterable
-from typing import Any, Generic, NamedTuple, ParamSpec, TypeVar, Unpack
+from collections.abc import Awaitable, Callable, Iterable, Mapping
+from typing import Any, Generic, ParamSpec, TypeVar, Unpack
 
 from simpul.aio.lock import Function
 from simpul.aio.topic import AsyncTopic
@@ -16,7 +16,7 @@ from simpul.errors import MessageUnknown
 from simpul.queue import jobs
 from simpul.queue.jobs import BatchStatus, JobStatus
 from simpul.queue.publish_options import JobOptions, checked, outgoing
-from simpul.queue.tasks import TaskCall, TaskFunction, name_of_task
+from simpul.queue.tasks import Origin, TaskCall, TaskFunction, name_of_task, origin_of
 from simpul.queue.worker_options import tasks_of
 
 Arguments = ParamSpec("Arguments")
@@ -74,14 +74,6 @@ class AsyncJob(Generic[Result]):
         return f"<job {self.id} of {self.topic}>"
 
 
-class _Origin(NamedTuple):
-    """What a TaskCall knows besides its data, if a task has made it."""
-
-    topic: AsyncTopic[Any]
-    options: JobOptions
-    result_type: Any
-
-
 class AsyncTask(Generic[Arguments, Result]):
     """An async function that workers run. Made by `AsyncSimpul.task`. Calling it runs the function here."""
 
@@ -108,12 +100,12 @@ class AsyncTask(Generic[Arguments, Result]):
         return AsyncTask(self._topic, self._task, self._options | checked(options))
 
     def call(self, /, *args: Arguments.args, **kwargs: Arguments.kwargs) -> TaskCall:
-        """A job that is not enqueued yet, for `AsyncSimpul.batch`.
+        """A job that is not enqueued yet, for `AsyncSimpul.batch` or an outbox.
 
         It also serves as the data of `publish` and `schedule`. Their own arguments then apply, not the task's options.
         """
         call = self._task.call(args, kwargs)
-        vars(call)["origin"] = _Origin(self._topic, self._options, self._task.result_type)
+        vars(call)["origin"] = Origin(self._topic, self._options, self._task.result_type)
         return call
 
     def __repr__(self) -> str:
@@ -130,7 +122,8 @@ class AsyncBatch:
     def __init__(self, topic: AsyncTopic[Any], id: str, members: list[AsyncJob[Any]], then: AsyncJob[Any]) -> None:
         self.id = id
         self.jobs = members
-        """A job for each call, in order. The batch does not wait for one that `is_duplicate`."""
+        """A job for each call, in order. One that `is_duplicate` existed before: as a member, if this call repeats
+        an `id`, or else as another job, for which the batch does not wait."""
         self.then = then
         """The job that runs when all others have ended."""
         self._topic = topic
@@ -145,39 +138,43 @@ async def enqueue(topic: AsyncTopic[Any], call: TaskCall, options: JobOptions, k
     return AsyncJob(topic, published.id, kind, is_duplicate=published.duplicate)
 
 
-async def batch(calls: Iterable[TaskCall], then: TaskCall, topic: AsyncTopic[Any] | None) -> AsyncBatch:
+async def batch(calls: Iterable[TaskCall], then: TaskCall, topic: AsyncTopic[Any] | None, id: str | None) -> AsyncBatch:
     all_calls = [then, *calls]
-    for call in all_calls:
-        if not isinstance(call, TaskCall):
-            raise TypeError(f"{call!r} is not a task call: create one as in resize.call('a.png'), not with enqueue")
-        topic = topic or vars(call).get("origin", (None,))[0]
+    origins = [origin_of(call) for call in all_calls]
+    topic = topic or next((origin.topic for origin in origins if origin), None)
     if topic is None:
         raise TypeError("batch: name the `topic` of calls that no task has made")
     messages, kinds = list[OutgoingMessage](), list[Any]()
-    for call in all_calls:
-        origin: _Origin = vars(call).get("origin") or _Origin(topic, {}, None)
+    for call, known in zip(all_calls, origins, strict=True):
+        origin = known or Origin(topic, {}, None)
         if origin.topic.name != topic.name:
             raise ValueError(f"A batch has one topic, here {topic.name}, and {call.task} has {origin.topic.name}")
         messages.append(outgoing(topic.name, call, topic._client._hooks, **origin.options))
         kinds.append(origin.result_type)
     await topic._client._send_settings(topic)
-    added = await topic._client._run(jobs.create_batch(topic.name, messages[1:], messages[0]))
+    added = await topic._client._run(jobs.create_batch(topic.name, messages[1:], messages[0], id))
     members: list[AsyncJob[Any]] = [
-        AsyncJob(topic, name, kind, is_duplicate=name in added.duplicates)
-        for name, kind in zip(added.ids, kinds[1:], strict=True)
+        AsyncJob(topic, member.id, kind, is_duplicate=member.duplicate)
+        for member, kind in zip(added.members, kinds[1:], strict=True)
     ]
     return AsyncBatch(topic, added.id, members, AsyncJob(topic, added.then_id, kinds[0]))
 
 
 def task(
-    topic: AsyncTopic[Any], name: str | None, time_limit: float | None, keep: float | None, concurrency: int | None
+    topic: AsyncTopic[Any],
+    name: str | None,
+    *,
+    time_limit: float | None,
+    keep: float | None,
+    concurrency: int | None,
+    schedule: Mapping[str, Any],
 ) -> Callable[[Callable[Arguments, Awaitable[Result]]], AsyncTask[Arguments, Result]]:
     if keep is not None and to_ms(keep) < 0:
         raise ValueError(f"keep: {keep:g} is below 0 seconds")
 
     def decorate(function: Callable[Arguments, Awaitable[Result]]) -> AsyncTask[Arguments, Result]:
         function_checks.require_async(function)
-        task_function = TaskFunction(function, name_of_task(function, name), time_limit)
+        task_function = TaskFunction(function, name_of_task(function, name), time_limit, schedule)
         tasks_of(topic, concurrency).add(task_function)
         return AsyncTask(topic, task_function, {"keep": keep})
 

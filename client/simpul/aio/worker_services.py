@@ -2,18 +2,61 @@
 
 from __future__ import annotations
 
-from collections.abc import AsyncIterator, Sequence
+import asyncio
+import logging
+from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
+from functools import partial
 
 from simpul.aio.base_client import AsyncBaseClient
+from simpul.error import SimpulError
+from simpul.queue import task_schedules
 from simpul.queue.worker_options import RegisteredWorker
+from simpul.transport.call import Steps
+
+_RETRY_S = 2.0
+_log = logging.getLogger("simpul")
 
 
 @asynccontextmanager
 async def running_services(sender: AsyncBaseClient, workers: Sequence[RegisteredWorker]) -> AsyncIterator[None]:
-    """Runs the outbox relays of the client with which the workers were registered. `sender` sends the requests."""
+    """Declares the schedules of the workers' tasks, and runs the outbox relays of the client with which they were
+    registered. `sender` sends the requests.
+    """
     topics = sorted({worker.topic.name for worker in workers})
     async with AsyncExitStack() as stack:
         for relay in workers[0].relays if workers else ():
             await stack.enter_async_context(relay.running(sender, topics))
-        yield
+        scheduling = [asyncio.create_task(_set_schedules(sender, worker)) for worker in workers]
+        try:
+            yield
+        finally:
+            for task in scheduling:
+                task.cancel()
+            await asyncio.gather(*scheduling, return_exceptions=True)
+
+
+async def _set_schedules(sender: AsyncBaseClient, worker: RegisteredWorker) -> None:
+    """No error stops the worker."""
+    topic = worker.topic.name
+    for task in task_schedules.scheduled_tasks(worker):
+        try:
+            await _retry(sender, partial(task_schedules.declare, worker, task))
+        except Exception as error:
+            is_from_hook = not isinstance(error, SimpulError)
+            _log.error("The schedule %r of %r is not declared: %s", task.name, topic, error, exc_info=is_from_hook)
+    try:
+        await _retry(sender, partial(task_schedules.warn_of_leftovers, worker))
+    except SimpulError as error:
+        _log.debug("The schedules of %r are not checked: %s", topic, error)
+
+
+async def _retry(sender: AsyncBaseClient, steps: Callable[[], Steps[None]]) -> None:
+    """Outlasts an outage, because a worker may start before the cluster."""
+    while True:
+        try:
+            return await sender._run(steps())
+        except SimpulError as error:
+            if error.retry == "no":
+                raise
+        await asyncio.sleep(_RETRY_S)

@@ -164,4 +164,14 @@ def run_schedule(topic: str, name: str, url: str | None) -> None:
     echo(topic_of(topic, None, url).run_schedule(name))
 
 
-COMMANDS = (find, cancel, batch, workers, schedules, run_schedule)
+@click.command()
+@click.argument("topic")
+@click.argument("name")
+@url_option
+def unschedule(topic: str, name: str, url: str | None) -> None:
+    """Remove the schedule NAME of TOPIC. The messages that it has published stay."""
+    if not topic_of(topic, None, url).unschedule(name):
+        raise click.ClickException(f"{topic!r} has no schedule {name!r}. `simpul queue schedules` lists them.")
+
+
+COMMANDS = (find, cancel, batch, workers, schedules, run_schedule, unschedule)

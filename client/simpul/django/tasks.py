@@ -5,6 +5,7 @@ Celery's `autodiscover_tasks` imports this module for its name alone, so the imp
 
 from __future__ import annotations
 
+import json
 import re
 import secrets
 import threading
@@ -12,11 +13,14 @@ import time
 import types
 from bisect import bisect_right
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from datetime import UTC, datetime
 from functools import cache, partial
+from inspect import iscoroutinefunction
 from traceback import format_exception
 from typing import Any, NoReturn, Self
 
+from asgiref.sync import async_to_sync
 from django.conf import settings
 from django.db import transaction
 from django.utils import timezone
@@ -24,10 +28,12 @@ from django.utils.module_loading import import_string
 
 from simpul import (
     JobFailed,
+    JobOptions,
     JobStatus,
     MessageUnknown,
     Reject,
     Retry,
+    RunningJob,
     Simpul,
     SimpulError,
     TaskCall,
@@ -37,14 +43,14 @@ from simpul import (
 )
 from simpul.django.connection import client_at, options_of, parse_setting
 from simpul.django.database import JobConnections
-from simpul.django.outbox.store import Outbox, is_outage
+from simpul.django.outbox.store import Outbox, outbox_of
 from simpul.django.task_api import TaskApi, api_of, calling_api
-from simpul.django.task_job import TaskJob
+from simpul.outbox.publishing import is_outage
 
 _OPTIONS = {"prefix": "django", "keep": 24 * 60 * 60, "time_limit": None, "outbox": False, "outbox_database": "default"}
 _PRIORITY_STEPS = (-99, -49, -9, 0, 1, 2, 10, 50, 100)
 """The lowest of Django's priorities for each of a job's priorities 1 to 9. Small numbers are the most common."""
-_PRIORITY, _RUN_AFTER = "django-priority", "django-run-after"
+_PRIORITY, _RUN_AFTER, _ENQUEUED_AT = "django-priority", "django-run-after", "django-enqueued-at"
 """Headers of a job."""
 _RESULT_ID = re.compile(r"(.+)\.[0-9a-f]{24}")
 """It begins with the queue, because `get_result` gets nothing else."""
@@ -88,10 +94,7 @@ class SimpulBackend:
         self.options = options_of(params.get("OPTIONS"), _OPTIONS)
         self.enqueue_on_commit = parse_setting("ENQUEUE_ON_COMMIT", params.get("ENQUEUE_ON_COMMIT"), False)
         self.client = client_at(params.get("LOCATION"), self.options, f"tasks {alias}")
-        self.outbox: Outbox | None = None
-        if self.options["outbox"]:
-            database, keep = self.options["outbox_database"], self.options["keep"]
-            self.outbox = Outbox(alias, database, self.client, self.topic_of, keep)
+        self.outbox: Outbox | None = outbox_of(alias, self.client, self.options) if self.options["outbox"] else None
 
     def topic_of(self, queue: str) -> str:
         """The name of a queue's topic."""
@@ -100,6 +103,8 @@ class SimpulBackend:
     def serve(self, queue: str) -> None:
         """Let the workers of the client run the tasks of this queue. This starts none."""
         topic = self.topic_of(queue)
+        if self.outbox is not None:
+            self.outbox.store.queue_of[topic] = queue
         with _serving:
             around_every_job(JobConnections)  # also without the app in INSTALLED_APPS
             if (self.client, topic) not in _served:
@@ -113,8 +118,9 @@ class SimpulBackend:
         self.serve(task.queue_name)  # for `drain()` in tests
         result = self._result(task, f"{task.queue_name}.{secrets.token_hex(12)}", args, kwargs, None)
         if self.outbox is not None:
-            _change(result, enqueued_at=timezone.now())
-            self.outbox.add(task.queue_name, _job_of(result))
+            _change(result, enqueued_at=_moment(time.time()))
+            call = TaskCall(task.module_path, result.args, result.kwargs)
+            self.outbox.add(self.topic_of(task.queue_name), call, _options_of(result))
             # Outside a transaction the task is committed by now, so a receiver must not make the caller repeat it.
             self._api.signals.task_enqueued.send_robust(self._sender, task_result=result)
         elif self.enqueue_on_commit and transaction.get_connection().in_atomic_block:
@@ -124,8 +130,10 @@ class SimpulBackend:
         return result
 
     def _publish(self, result: Any) -> None:
-        _change(result, enqueued_at=timezone.now())
-        _job_of(result).publish(self.client, self.topic_of(result.task.queue_name), self.options["keep"])
+        _change(result, enqueued_at=_moment(time.time()))
+        task, options = result.task, _options_of(result)
+        options["keep"] = self.options["keep"]
+        self.client.enqueue(self.topic_of(task.queue_name), task.module_path, result.args, result.kwargs, **options)
         self._api.signals.task_enqueued.send(self._sender, task_result=result)
 
     def get_result(self, result_id: str) -> Any:
@@ -135,22 +143,24 @@ class SimpulBackend:
             raise self._api.exceptions.TaskResultDoesNotExist(result_id)
         queue = match[1]
         # The row is read first: if it is gone by now, the cluster has the job.
-        stored = self.outbox.find(match[0]) if self.outbox else None
+        row = self.outbox.find(self.topic_of(queue), match[0]) if self.outbox else None
         job = self.client.job(self.topic_of(queue), match[0])
         try:
             status = job.status()
             if status.state == "done" and status.result is None:
                 job.result(wait=0)  # only this distinguishes None from a result that was dropped
         except SimpulError as error:
-            if stored is not None and (isinstance(error, MessageUnknown) or is_outage(error)):
-                call, enqueued_at = stored
-                task = self._task_at(call.task, queue, call.headers)
-                return self._result(task, job.id, call.args, call.kwargs, enqueued_at)
+            if row is not None and (isinstance(error, MessageUnknown) or is_outage(error)):
+                stored = json.loads(row.job)
+                task = self._task_at(stored["task"], queue, stored["headers"])
+                enqueued_at = _enqueued_at(stored["headers"], row.enqueued_at)
+                return self._result(task, job.id, stored["args"], stored["kwargs"], enqueued_at)
             if isinstance(error, (MessageUnknown, JobFailed)):
                 raise self._api.exceptions.TaskResultDoesNotExist(result_id) from error
             raise
         task = self._task_at(status.task or "", queue, status.headers)
-        result = self._result(task, job.id, status.args, status.kwargs, status.enqueued_at)
+        enqueued_at = _enqueued_at(status.headers, status.enqueued_at)
+        result = self._result(task, job.id, status.args, status.kwargs, enqueued_at)
         if status.attempts:
             _begin(result, status.attempts, status.worker or "", status.started_at)
         self._set_status(result, _STATUS_OF[status.state])
@@ -163,14 +173,14 @@ class SimpulBackend:
         """Runs the current job. An error ends it as a dead letter, because Django's tasks are not retried."""
         job, base = current_job(), self._api.base
         task = self._as_enqueued(_import_task(call.task)[0], queue, job.headers)
-        result = self._result(task, job.id, call.args, call.kwargs, job.message.published_at)
+        result = self._result(task, job.id, call.args, call.kwargs, _enqueued_at(job.headers, job.message.published_at))
         _begin(result, job.attempt, job.worker, time.time())
         self._set_status(result, "RUNNING")
         # A receiver that fails is logged. It must not make the task run again.
         self._api.signals.task_started.send_robust(self._sender, task_result=result)
         context = [base.TaskContext(task_result=result)] if task.takes_context else []
         try:
-            value = self._api.normalize_json(task.call(*context, *result.args, **result.kwargs))
+            value = self._api.normalize_json(_call(job, task, *context, *result.args, **result.kwargs))
         except Retry:
             raise
         except (Exception, SystemExit) as error:
@@ -189,8 +199,6 @@ class SimpulBackend:
         self._set_status(result, status)
         _change(result, finished_at=timezone.now())
         self._api.signals.task_finished.send_robust(self._sender, task_result=result)
-        if self.outbox is not None:
-            self.outbox.remove(result.id)
 
     def _task_at(self, path: str, queue: str, headers: Mapping[str, str]) -> Any:
         """The task as it was enqueued, or a stand-in if it has been removed from the code."""
@@ -209,14 +217,14 @@ class SimpulBackend:
         )
 
     def _result(
-        self, task: Any, id: str, args: Sequence[Any], kwargs: Mapping[str, Any], enqueued_at: float | None
+        self, task: Any, id: str, args: Sequence[Any], kwargs: Mapping[str, Any], enqueued_at: datetime | None
     ) -> Any:
         """The result of a task that has not started."""
         return self._api.base.TaskResult(
             task=task,
             id=id,
             status=self._api.base.TaskResultStatus.READY,
-            enqueued_at=_moment(enqueued_at),
+            enqueued_at=enqueued_at,
             started_at=None,
             last_attempted_at=None,
             finished_at=None,
@@ -234,14 +242,23 @@ def _backend_class(backend: Any, api: TaskApi) -> Any:
     return types.new_class(backend.__name__, (backend, api.BaseTaskBackend), {}, lambda body: body.update(attributes))
 
 
-def _job_of(result: Any) -> TaskJob:
+def _options_of(result: Any) -> JobOptions:
     task = result.task
-    at, headers = task.run_after, {_PRIORITY: str(int(task.priority))}
+    at, headers = (
+        task.run_after,
+        {_PRIORITY: str(int(task.priority)), _ENQUEUED_AT: repr(result.enqueued_at.timestamp())},
+    )
     if at is not None:
         headers[_RUN_AFTER] = at.isoformat()
         at = (at if timezone.is_aware(at) else timezone.make_aware(at)).timestamp()
-    priority = bisect_right(_PRIORITY_STEPS, task.priority)
-    return TaskJob(result.id, task.module_path, result.args, result.kwargs, at, priority, headers)
+    return {"id": result.id, "at": at, "priority": bisect_right(_PRIORITY_STEPS, task.priority), "headers": headers}
+
+
+def _enqueued_at(headers: Mapping[str, str], published_at: float) -> datetime | None:
+    """The time that `enqueue` has returned. A job of 0.5.0, or of another client, has only that of its publication."""
+    with suppress(KeyError, ValueError, OverflowError, OSError):
+        return _moment(float(headers[_ENQUEUED_AT]))
+    return _moment(published_at)
 
 
 def _run(alias: str, queue: str, call: TaskCall) -> Any:
@@ -251,6 +268,19 @@ def _run(alias: str, queue: str, call: TaskCall) -> Any:
     except ImportError as error:
         raise UnknownTask(f"unknown task {call.task}: {error}") from error
     return api.task_backends[alias].run(queue, call)
+
+
+def _call(job: RunningJob, task: Any, /, *args: Any, **kwargs: Any) -> Any:
+    """Ends only when the steps that the task has started have ended. `async_to_sync` would cancel them."""
+
+    async def call_async() -> Any:
+        async with job._run:
+            return await task.acall(*args, **kwargs)
+
+    if iscoroutinefunction(task.func):
+        return async_to_sync(call_async)()
+    with job._run:
+        return task.call(*args, **kwargs)
 
 
 def _import_task(path: str) -> tuple[Any, TaskApi]:

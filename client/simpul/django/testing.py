@@ -5,16 +5,10 @@ from __future__ import annotations
 from contextlib import nullcontext
 from typing import Any
 
-from django.db import connections
 from django.test.runner import DiscoverRunner, ParallelTestSuite
 
-from simpul.django.outbox.relay import sweep
-from simpul.django.outbox.store import Outbox, is_in_transaction
-from simpul.testing import SimpulFixture, before_drain
+from simpul.testing import SimpulFixture
 from simpul.testing.isolation import isolated
-
-_outboxes: dict[str, Outbox] = {}
-"""The outboxes that tests have used, by backend."""
 
 
 class SimpulMixin:
@@ -33,20 +27,6 @@ class SimpulMixin:
                 return super().run(result)  # type: ignore[misc]
             finally:
                 del self.simpul  # with --parallel, a test is pickled with its failures
-
-
-def relay_before_drain(outbox: Outbox) -> None:
-    """A TestCase never commits, so `drain()` publishes the rows that are in its transaction."""
-    _outboxes[outbox.backend] = outbox
-    before_drain.add(_sweep_test_transactions)
-
-
-def _sweep_test_transactions() -> None:
-    for outbox in _outboxes.values():
-        connection = connections[outbox.database]
-        if connection.in_atomic_block and not connection.needs_rollback and not is_in_transaction(connection):
-            for queue in set(outbox.rows().values_list("queue", flat=True)):
-                sweep(outbox, queue, everything=True)
 
 
 def _run_subsuite(arguments: Any) -> Any:

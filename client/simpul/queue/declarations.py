@@ -169,6 +169,9 @@ class Declarations:
         yield from self._keep(declared, partial(schedules.restore, topic, request))
         return times
 
+    def has_schedule(self, topic: str, name: str) -> bool:
+        return _Declared(_Kind.SCHEDULE, topic, name) in self._kept
+
     def unschedule(self, topic: str, name: str) -> Steps[bool]:
         reply = yield schedules.unschedule(topic, name)
         self._kept.pop(_Declared(_Kind.SCHEDULE, topic, name), None)

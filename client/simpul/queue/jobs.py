@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
@@ -20,16 +21,17 @@ from simpul.common.clock import steady_s
 from simpul.common.payload import decode, encode
 from simpul.common.seconds import seconds_to_wait, to_ms
 from simpul.error import JobCancelled, JobFailed, JobPending, SimpulError
-from simpul.errors import MessageUnknown
+from simpul.errors import FieldUnknown, MessageUnknown, ScriptAbsent
 from simpul.queue import topic_admin
 from simpul.queue.message import Source
-from simpul.queue.publishing import in_requests
+from simpul.queue.publishing import Published, in_requests
 from simpul.queue.tasks import TaskCall
 from simpul.queue.topic_admin import batch_state, cancel_state
 from simpul.transport.call import Call, Steps, call
 from simpul.transport.request_id import new_request_id
 
 _ENDED = ("done", "cancelled", "expired", "dead")
+_log = logging.getLogger("simpul")
 _decode = msgspec.json.Decoder(api_types.Found).decode
 
 
@@ -83,6 +85,11 @@ def finding(source: Source, message_id: str, wait: float | None) -> Steps[bytes]
         left_s = ends_at - steady_s()
         if left_s < 0.001 or _decode(reply.body).state in _ENDED:
             return reply.body
+
+
+def has_ended(source: Source, message_id: str) -> Steps[bool]:
+    """Raises MessageUnknown."""
+    return _decode((yield _find(source, message_id, 0)).body).state in _ENDED
 
 
 def _find(source: Source, message_id: str, wait_s: float) -> Call:
@@ -171,30 +178,74 @@ def signal(source: Source, job_id: str, name: str, data: Any) -> Steps[bool]:
 
 class CreatedBatch(NamedTuple):
     id: str
-    ids: list[str]
-    duplicates: set[str]
+    members: list[Published]
     then_id: str
 
 
-def create_batch(topic: str, messages: Sequence[OutgoingMessage], then: OutgoingMessage) -> Steps[CreatedBatch]:
-    """Adds the messages to a new batch, and closes it with the last of them."""
+def create_batch(
+    topic: str, messages: Sequence[OutgoingMessage], then: OutgoingMessage, id: str | None = None
+) -> Steps[CreatedBatch]:
+    """Adds the messages to a batch, and closes it with the last of them. With an `id`, nodes skip the positions that
+    an earlier call has filled.
+    """
     if then.delay_ms or then.deliver_at_ms:
         raise TypeError("then: it begins when the batch has ended, so it takes neither `delay` nor `at`")
     parts = list(in_requests(messages)) or [[]]
-    batch, ids, duplicates = None, list[str](), set[str]()
+    batch, differs, sent, published = None, False, list[OutgoingMessage](), list[Published]()
+    joined, lost = set[str](), list[str]()
     for part in parts:
         request = BatchRequest(
             topic=topic,
             messages=part,
-            batch=batch,
+            batch=batch if id is None else None,
+            id=id,
+            offset=None if id is None else len(sent) or None,
             then=then if part is parts[-1] else None,
             request_id=new_request_id(),
         )
-        response = msgspec.json.decode((yield call(request)).body)
-        batch = response["batch"]
-        ids += response["ids"]
-        duplicates.update(response["duplicates"])
-    return CreatedBatch(response["batch"], ids, duplicates, response["then_id"])
+        response = yield from _add_to_batch(request)
+        batch, differs, duplicates = response.batch, differs or bool(response.differs), set(response.duplicates)
+        sent += part
+        for position, name in enumerate(response.ids):
+            published.append(Published(name, name in duplicates or position < (response.repeated or 0)))
+            if name not in duplicates:
+                joined.add(name)
+            elif name not in joined:  # an id that this call has twice is no loss
+                lost.append(name)
+    _warn_of_surprises(topic, id, lost, differs=differs)
+    return CreatedBatch(response.batch, _in_order_of(messages, sent, published), response.then_id or "")
+
+
+def _add_to_batch(request: BatchRequest) -> Steps[api_types.BatchPublished]:
+    try:
+        return msgspec.json.decode((yield call(request)).body, type=api_types.BatchPublished)
+    except (FieldUnknown, ScriptAbsent) as error:
+        if request.id is not None:
+            error.add_note("A batch with an id needs release 0.6.0 on all nodes. Upgrade them.")
+        raise
+
+
+def _in_order_of(
+    messages: Sequence[OutgoingMessage], sent: Sequence[OutgoingMessage], published: Sequence[Published]
+) -> list[Published]:
+    """A message whose id is used twice was sent with a later request."""
+    result_of = {id(message): result for message, result in zip(sent, published, strict=True)}
+    return [result_of[id(message)] for message in messages]
+
+
+def _warn_of_surprises(topic: str, batch_id: str | None, lost: Sequence[str], *, differs: bool) -> None:
+    if differs:
+        _log.warning(
+            "The batch %r of %r exists with other calls, and keeps those. Give each batch its own id, and repeat it "
+            "with the same calls in the same order.",
+            *(batch_id, topic),
+        )
+    if lost:
+        _log.warning(
+            "%d job(s) did not join a batch of %r, because their ids are taken, such as %r. `then` does not wait for "
+            "them.%s",
+            *(len(lost), topic, lost[0], "" if batch_id else " To repeat a batch, give it an id: batch(..., id=...)."),
+        )
 
 
 class BatchStatus(NamedTuple):

@@ -42,23 +42,38 @@ class Schedule(NamedTuple):
     """What is published later if messages could not be published in time."""
 
 
+def times_of_task(cron: str | None, every: float | None, time_zone: str | None) -> dict[str, Any]:
+    """The arguments of `request` for the schedule of a task; empty if it has none. Nodes check the rest."""
+    if cron is not None and every is not None:
+        raise TypeError("Give `cron` or `every`, not both")
+    if time_zone is not None and cron is None:
+        raise TypeError("`time_zone` applies only to `cron`")
+    for name, text in {"cron": cron, "time_zone": time_zone}.items():
+        if not isinstance(text, str | None):
+            raise TypeError(f"{name}: {text!r} is not a string")
+    if every is not None and to_ms(every) <= 0:
+        raise ValueError(f"every: {every:g} is not above 0 seconds")
+    given = {"cron": cron, "every": every, "time_zone": time_zone}
+    return {name: value for name, value in given.items() if value is not None}
+
+
 def request(
     topic: str,
     name: str,
     data: Any,
     *,
-    cron: str | None,
-    every: float | None,
-    time_zone: str | None,
-    starts_at: datetime | float | None,
-    ends_at: datetime | float | None,
-    missed: Missed | None,
-    paused: bool,
-    key: str | None,
-    priority: int,
-    ttl: float | None,
-    headers: Mapping[str, str] | None,
-    coalesce: bool,
+    cron: str | None = None,
+    every: float | None = None,
+    time_zone: str | None = None,
+    starts_at: datetime | float | None = None,
+    ends_at: datetime | float | None = None,
+    missed: Missed | None = None,
+    paused: bool = False,
+    key: str | None = None,
+    priority: int = 0,
+    ttl: float | None = None,
+    headers: Mapping[str, str] | None = None,
+    coalesce: bool = False,
 ) -> ScheduleRequest:
     return ScheduleRequest(
         topic=topic,

@@ -20,6 +20,7 @@ from simpul.common.seconds import require_time_limit
 from simpul.queue.argument_loss import first_change, is_plain, losses
 from simpul.queue.failure import Reject, UnknownTask
 from simpul.queue.message import Attempt, task_name_of
+from simpul.queue.publish_options import JobOptions
 
 
 class TaskCall(msgspec.Struct, dict=True):
@@ -31,6 +32,22 @@ class TaskCall(msgspec.Struct, dict=True):
     """The positional arguments."""
     kwargs: dict[str, Any] = {}
     """The arguments that are named."""
+
+
+class Origin(NamedTuple):
+    """What a TaskCall knows besides its data, if a task has made it."""
+
+    topic: Any
+    options: JobOptions
+    result_type: Any
+
+
+def origin_of(call: object) -> Origin | None:
+    """Raises TypeError for anything but a TaskCall."""
+    if not isinstance(call, TaskCall):
+        raise TypeError(f"{call!r} is not a task call: create one as in resize.call('a.png'), not with enqueue")
+    origin: Origin | None = vars(call).get("origin")
+    return origin
 
 
 class _RawCall(msgspec.Struct):
@@ -79,12 +96,25 @@ def require_task_name(name: object) -> str:
 class TaskFunction:
     """The function of a task. Its annotations say which types its arguments and its result have."""
 
-    def __init__(self, function: Callable[..., Any], name: str, time_limit: float | None) -> None:
+    def __init__(
+        self,
+        function: Callable[..., Any],
+        name: str,
+        time_limit: float | None,
+        schedule: Mapping[str, Any] | None = None,
+    ) -> None:
         require_time_limit(time_limit)
         self.function = function
         self.name = name
         self.time_limit = time_limit
-        signature_of(function)  # raises now for an object that is not callable
+        self.schedule = schedule or {}
+        """When the cluster enqueues it, as arguments of `schedules.request`."""
+        signature = signature_of(function)  # raises now for an object that is not callable
+        if schedule:
+            try:
+                signature.bind()
+            except TypeError as error:
+                raise TypeError(f"{name}(): a schedule calls its task without arguments: {error}") from None
         self._warned: set[str] = set()
         """The parameters for which a changed value was logged, and "return" for the result."""
 
@@ -195,40 +225,40 @@ class TaskTable:
 
     def __init__(self, topic: str) -> None:
         self._topic = topic
-        self._tasks: dict[str, TaskFunction] = {}
-        self._fallback: TaskFunction | None = None
+        self.tasks: dict[str, TaskFunction] = {}
+        self.fallback: TaskFunction | None = None
         self._has_time_limits = False
 
     def add(self, task: TaskFunction) -> None:
-        if task.name in self._tasks:
+        if task.name in self.tasks:
             raise ValueError(f"{self._topic} has a task {task.name} already: give one of them another name=...")
-        self._tasks[task.name] = task
+        self.tasks[task.name] = task
         self._has_time_limits |= task.time_limit is not None
 
     def add_fallback(self, task: TaskFunction) -> None:
-        if self._fallback is not None:
-            raise ValueError(f"{self._topic} has the fallback task {self._fallback.name} already")
-        self._fallback = task
+        if self.fallback is not None:
+            raise ValueError(f"{self._topic} has the fallback task {self.fallback.name} already")
+        self.fallback = task
         self._has_time_limits |= task.time_limit is not None
 
     def time_limit_of(self, attempt: Attempt) -> float | None:
         if not self._has_time_limits:
             return None
-        task = self._tasks.get(task_name_of(attempt.message) or "", self._fallback)
+        task = self.tasks.get(task_name_of(attempt.message) or "", self.fallback)
         return None if task is None else task.time_limit
 
     def resolve(self, attempt: Attempt) -> Invocation:
         """Raises UnknownTask, or Reject for a job that a retry would not help."""
         data = attempt.delivery.message.data
         call = _call_in(data)
-        if (task := self._tasks.get(call.task)) is not None:
+        if (task := self.tasks.get(call.task)) is not None:
             try:
                 return Invocation(task.function, *task.arguments(call), task.encode_result)
             except TypeError as error:
                 raise Reject(f"arguments of {call.task} do not fit: {error}") from None
-        if self._fallback is None:
-            raise UnknownTask(f"unknown task {call.task}: this worker has {', '.join(sorted(self._tasks))}")
-        return Invocation(self._fallback.function, (decode(data, TaskCall),), {}, partial(result_of, call.task))
+        if self.fallback is None:
+            raise UnknownTask(f"unknown task {call.task}: this worker has {', '.join(sorted(self.tasks))}")
+        return Invocation(self.fallback.function, (decode(data, TaskCall),), {}, partial(result_of, call.task))
 
 
 def result_of(task: str, value: Any) -> bytes | None:

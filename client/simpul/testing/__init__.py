@@ -2,52 +2,34 @@
 
 from __future__ import annotations
 
-import asyncio
 import threading
-import time
-from collections.abc import Callable
-from concurrent.futures import ThreadPoolExecutor
-from contextvars import copy_context
 from datetime import UTC, date, datetime
 from typing import Any, cast
 
 import msgspec
 
 from simpul import blocking
-from simpul.aio.base_client import clients as async_clients
-from simpul.blocking.base_client import clients
 from simpul.blocking.held import ON_LOST_THREAD
 from simpul.common import clock
 from simpul.common.argument_names import explains_arguments
 from simpul.common.moment import moment
-from simpul.common.owner import process_owner
 from simpul.common.payload import encode
 from simpul.common.seconds import require_seconds, to_ms
 from simpul.errors import NotFound
 from simpul.lock.hold import holds
 from simpul.lock.lock_admin import ended_holds, force_release
-from simpul.queue import settling
-from simpul.queue.execution import run, start_async
-from simpul.queue.failure import Reject, Retry, failure_of
-from simpul.queue.message import Attempt
 from simpul.queue.topic_admin import State
-from simpul.queue.worker_options import RegisteredWorker
+from simpul.testing.draining import TICK_S, Drain
+from simpul.testing.draining import before_drain as before_drain
 from simpul.testing.namespace import moving_time
-from simpul.transport.call import Call, Steps
+from simpul.transport.call import Call
 
 _PEEK_MAX = 100
-_MOVED_WITHIN_S = 10.0
 _DUE_WORK_TIMEOUT_S = 10.0
 """How long the server spends on the work that `advance` has made due."""
 _ON_LOST_S = 1.0
-_EXTENDED_S = 1.0
 _ADVANCE_S_MAX = 100 * 365 * 24 * 60 * 60
-_POLL_INTERVAL_S = 0.01
-_TICK_S = 0.001
-"""The server counts milliseconds."""
 _WAITING: tuple[State, ...] = ("ready", "delayed", "waiting", "inflight")
-before_drain: set[Callable[[], None]] = set()
-"""Functions that `drain` calls before each round. With them, an integration publishes the jobs that it holds back."""
 
 
 @explains_arguments
@@ -91,7 +73,7 @@ class SimpulFixture(blocking.Simpul):
         if isinstance(cast(object, seconds), date):
             raise TypeError(f"{seconds!r} is not a number of seconds. For a moment, use advance(to=moment).")
         if to is not None:
-            seconds = (moment("to", to) - self.now()).total_seconds() + _TICK_S
+            seconds = (moment("to", to) - self.now()).total_seconds() + TICK_S
         if require_seconds(seconds) < 0:
             raise ValueError(f"The time only moves forward, and that is {-seconds:g} seconds in the past.")
         if self._moved_ms / 1000 + seconds > _ADVANCE_S_MAX:
@@ -141,37 +123,15 @@ class SimpulFixture(blocking.Simpul):
         them.
 
         A job that sleeps or waits for a signal continues in a later `drain`, after `advance` or `Job.signal`.
+        As workers do, this declares the schedules of tasks, and relays the outbox rows that the test has committed.
         """
-        handled, policy = 0, _RetryPolicy(retry=retry or pauses, pauses=pauses)
-        while True:
-            for publish in list(before_drain):
-                publish()
-            before = handled
-            for client in list(clients):
-                for worker in client._workers:
-                    handled += _handle(worker, policy)
-            waiting = [worker for client in list(async_clients) for worker in client._workers]
-            if waiting:
-                # This uses another thread, because this one may run an event loop.
-                with ThreadPoolExecutor(1) as thread:
-                    handled += thread.submit(copy_context().run, asyncio.run, _handle_async(waiting, policy)).result()
-            if handled == before:
-                if not policy.due_at:
-                    return handled
-                self.advance(max(policy.next_due_at() - clock.steady_s(), 0) + _TICK_S)
-            workers = [worker for client in list(clients) for worker in client._workers] + waiting
-            for topic in {(worker.topic.name, worker.topic.subscription) for worker in workers}:
-                self._await_moves(*topic)
+        return Drain(self, retry=retry, pauses=pauses).run()
 
-    def _await_moves(self, topic: str, subscription: str | None) -> None:
-        """Wait until the cluster has sent the dead letters of a topic to its `dead_letter_topic`, if it has one."""
-        source, ends_at = self.topic(topic, subscription=subscription), time.monotonic() + _MOVED_WITHIN_S
-        while (status := source.status()).dead and status.settings.get("dead_letter_topic"):
-            if time.monotonic() > ends_at:
-                raise TimeoutError(
-                    f"the dead letters of {topic} were not sent to {status.settings['dead_letter_topic']}"
-                )
-            time.sleep(_POLL_INTERVAL_S)
+    async def adrain(self, *, retry: bool = False, pauses: bool = False) -> int:
+        """`drain` for an async test. Async functions run in the test's event loop, so they can use what belongs to it,
+        such as a pool of database connections. Blocking functions run in a thread.
+        """
+        return await Drain(self, retry=retry, pauses=pauses).run_in_this_loop()
 
 
 def _await_on_lost() -> None:
@@ -179,77 +139,3 @@ def _await_on_lost() -> None:
     for thread in threading.enumerate():
         if thread.name == ON_LOST_THREAD and thread.is_alive() and thread is not threading.current_thread():
             thread.join(_ON_LOST_S)
-
-
-class _RetryPolicy:
-    """What happens to messages whose functions fail."""
-
-    def __init__(self, *, retry: bool, pauses: bool) -> None:
-        self.retry = retry
-        self.pauses = pauses
-        self.due_at: list[float] = []
-        """When the messages that wait for their next attempt are due, by `steady_s`."""
-
-    def next_due_at(self) -> float:
-        due_at = min(self.due_at)
-        self.due_at.remove(due_at)
-        return due_at
-
-    def settling(self, attempt: Attempt, outcome: bytes | Exception | None) -> Steps[None]:
-        """The requests after a worker's function has ended. Without `pauses`, a failed message has no delay that the
-        function did not ask for.
-        """
-        message = attempt.message
-        if message.is_settled:
-            return
-        if attempt.progress is not None:
-            yield settling.extend(message, _EXTENDED_S, attempt.progress)
-        if not isinstance(outcome, Exception):
-            yield settling.ack(message, outcome)
-            return
-        failure = failure_of(outcome)
-        asked = not failure.count_attempt or (failure.delay is not None and not self.retry)
-        reply = yield from settling.report_failure(message, failure, None if self.pauses or asked else 0)
-        # A message whose attempts do not count might be tried for ever, so nobody waits for it.
-        if self.pauses and failure.count_attempt and (pause_s := settling.retry_delay(failure, reply.body)) is not None:
-            self.due_at.append(clock.steady_s() + pause_s)
-
-    def is_raised(self, attempt: Attempt, error: Exception) -> bool:
-        return not self.retry and error is not attempt.interruption and not isinstance(error, (Retry, Reject))
-
-
-def _handle(worker: RegisteredWorker, policy: _RetryPolicy) -> int:
-    handled = 0
-    while messages := worker.topic.consume():
-        attempt = Attempt(messages[0], process_owner())
-        try:
-            result = run(worker, attempt)
-        except Exception as error:
-            worker.topic._client._run(policy.settling(attempt, error))
-            if policy.is_raised(attempt, error):
-                raise
-        else:
-            worker.topic._client._run(policy.settling(attempt, result))
-        handled += 1
-    return handled
-
-
-async def _handle_async(workers: list[RegisteredWorker], policy: _RetryPolicy) -> int:
-    handled = 0
-    try:
-        for worker in workers:
-            while messages := await worker.topic.consume():
-                attempt = Attempt(messages[0], process_owner())
-                try:
-                    result = await start_async(worker, attempt)
-                except Exception as error:
-                    await worker.topic._client._run(policy.settling(attempt, error))
-                    if policy.is_raised(attempt, error):
-                        raise
-                else:
-                    await worker.topic._client._run(policy.settling(attempt, result))
-                handled += 1
-        return handled
-    finally:
-        for client in {worker.topic._client for worker in workers}:
-            await client.close()

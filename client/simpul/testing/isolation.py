@@ -11,6 +11,7 @@ from multiprocessing.util import Finalize
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from simpul.outbox.in_tests import recording
 from simpul.testing import SimpulFixture
 from simpul.testing.namespace import Namespace, namespace, redirected
 from simpul.testing.server import server
@@ -25,7 +26,7 @@ def isolated(url: str | None = None) -> Iterator[SimpulFixture]:
     """
     url = url or server_url()
     # SIMPUL_URL is for programs that the test starts.
-    with _variables({"SIMPUL_URL": url, GUARD: ALLOWED}), namespace(url), SimpulFixture(url) as client:
+    with _variables({"SIMPUL_URL": url, GUARD: ALLOWED}), namespace(url), recording(), SimpulFixture(url) as client:
         try:
             yield client
         finally:

@@ -64,5 +64,5 @@ def _without_parentheses(text: str) -> str:
 
 FILES = {
     f"client/simpul/blocking/{name}.py": partial(_blocking_module, name)
-    for name in ("atomic", "cached", "client", "lock", "task", "topic")
+    for name in ("atomic", "cache_client", "cached", "client", "lock", "task", "topic")
 }

@@ -13,6 +13,7 @@ from simpul.blocking import Batch, Held, Job, Lock, Message, Simpul, Task, Topic
 from simpul.blocking.atomic import Atomic
 from simpul.blocking.cached import Cached
 from simpul.cache.cache_calls import Entry
+from simpul.cache.rate_limit import RateVerdict
 from simpul.cli.main import cli
 from simpul.queue.failure import Reject, Retry, UnknownTask
 from simpul.queue.hooks import around_every_job
@@ -57,6 +58,7 @@ _CLASSES: tuple[type[Any], ...] = (
     Atomic,
     Cached,
     Entry,
+    RateVerdict,
     Peeked,
     Found,
     DeadGroups,

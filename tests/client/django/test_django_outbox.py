@@ -15,7 +15,7 @@ from tests.docs.pages import page
 from tests.harness.postgres import postgres_server
 from tests.harness.support import START_MOST_S, RedisServer, cluster, free_port, redis_server, wait_until
 
-(SETTINGS,) = (block.text for block in page("docs/guide/durable-jobs.md").blocks if "INSTALLED_APPS" in block.text)
+(SETTINGS,) = (block.text for block in page("docs/guide/outbox.md").blocks if "INSTALLED_APPS" in block.text)
 TWO_DATABASES = """
 DATABASES["default"]["TEST"] = {"NAME": "test_default"}
 DATABASES["other"] = {"ENGINE": "django.db.backends.sqlite3", "NAME": "other"}
@@ -79,7 +79,7 @@ def worker(project: Path, url: str, *arguments: str) -> Iterator[None]:
 
 
 def test_transactions_relay_and_settings(project: Path, url: str) -> None:
-    assert "Ran 21 tests" in manage(project, "test", "probe.outbox_tests", SIMPUL_URL=url)
+    assert "Ran 14 tests" in manage(project, "test", "probe.outbox_tests", SIMPUL_URL=url)
 
 
 @pytest.mark.slow

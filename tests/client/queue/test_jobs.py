@@ -3,7 +3,7 @@
 import asyncio
 import threading
 from collections.abc import Callable
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
@@ -20,9 +20,6 @@ from simpul import (
     TaskCall,
     current_job,
 )
-from simpul.aio.crew import Crew, run_crews
-from simpul.aio.handler_pool import Threads
-from simpul.blocking.crew import async_twin
 from simpul.queue import execution
 from simpul.transport.call import read
 
@@ -41,21 +38,8 @@ class Order:
 @pytest.fixture
 def start_workers(sp: Simpul):
     """Runs the workers of `sp` in the background until the test ends."""
-    loop, tasks = asyncio.new_event_loop(), list[asyncio.Task[None]]()
-
-    async def work() -> None:
-        async with async_twin(sp) as own:
-            await run_crews([Crew(own, sp._workers, Threads)])
-
-    def start() -> None:
-        tasks.append(loop.create_task(work()))
-        thread.start()
-
-    thread = threading.Thread(target=lambda: loop.run_until_complete(asyncio.wait(tasks)))
-    yield start
-    loop.call_soon_threadsafe(tasks[0].cancel)
-    thread.join()
-    loop.close()
+    with ExitStack() as stack:
+        yield lambda: stack.enter_context(sp.running_workers())
 
 
 def test_arguments_and_results_keep_their_types(sp: Simpul, name: Name, start_workers) -> None:

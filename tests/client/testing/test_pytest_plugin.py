@@ -327,6 +327,35 @@ def test_a_message_that_fails_is_tried_after_its_pauses(simpul):
         assert waited == pytest.approx(pauses, rel=0.25, abs=0.5)
         assert data in simpul.messages(topic, "dead")
 
+def test_drain_declares_the_schedules_of_tasks(simpul):
+    ticks = []
+    simpul.task("reports", name="report", every=86400)(lambda: ticks.append(1))
+    assert simpul.drain() == 0
+    simpul.advance(to=simpul.topic("reports").schedules()[0].next_at)
+    assert (simpul.drain(), ticks) == (1, [1])
+
+def test_adrain_runs_async_tasks_in_the_loop_of_the_test(simpul):
+    from simpul import AsyncSimpul
+    asp, loops = AsyncSimpul(), []
+    plain = simpul.task("plain", name="plain")(lambda: asyncio.run(asyncio.sleep(0)))
+
+    @asp.task("loops")
+    async def flaky():
+        loops.append(asyncio.get_running_loop())
+        if len(loops) < 3:
+            raise OSError("not yet")
+        await asp.enqueue(plain.topic, plain.name)
+
+    async def test():
+        async with asp:
+            await flaky.enqueue()
+            with pytest.raises(OSError, match="not yet"):
+                await simpul.adrain()
+            assert (await simpul.adrain(pauses=True), loops) == (3, [asyncio.get_running_loop()] * 3)
+
+    asyncio.run(test())
+    asp._workers.clear()
+
 def test_workers_of_another_test_are_gone(simpul):
     simpul.topic("prints").publish("page")
     assert simpul.drain() == 0
@@ -386,7 +415,7 @@ def test_mistakes_are_explained_before_anything_moves(simpul):
 def test_a_test_can_let_time_pass(suite: pytest.Pytester, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delenv("SIMPUL_TEST_URL", raising=False)
     suite.makepyfile(test_patient=PATIENT)
-    suite.runpytest_subprocess("test_patient.py").assert_outcomes(passed=10)
+    suite.runpytest_subprocess("test_patient.py").assert_outcomes(passed=12)
 
 
 def test_the_time_of_a_server_that_others_use_stays_as_it_is(
@@ -414,6 +443,16 @@ def test_tests_that_do_not_use_it_do_not_pay_for_it(suite: pytest.Pytester) -> N
     test = "import sys\ndef test_other():\n    assert not {'aiohttp', 'msgspec', 'simpul.api_types'} & set(sys.modules)"
     suite.makepyfile(test_other=test)
     suite.runpytest_subprocess("test_other.py").assert_outcomes(passed=1)
+
+
+def test_plugin_loads_without_what_pytest_6_lacks(suite: pytest.Pytester) -> None:
+    program = (
+        "import pytest, sys\n"
+        "del pytest.StashKey, pytest.MonkeyPatch, pytest.Parser, pytest.Config, pytest.FixtureDef\n"
+        "sys.exit(pytest.main(['-p', 'simpul.pytest_plugin', '--disable-plugin-autoload', 'test_other.py']))"
+    )
+    suite.makepyfile(test_other="def test_other(tmp_path_factory): pass")
+    suite.runpython_c(program).assert_outcomes(passed=1)
 
 
 def test_without_the_service_the_message_says_how_to_install_it(

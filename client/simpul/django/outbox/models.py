@@ -20,7 +20,7 @@ def outbox_model() -> Any:
         backend = models.CharField(max_length=100)
         queue = models.CharField(max_length=100)
         job = models.TextField()
-        """A TaskJob as JSON. PostgreSQL's jsonb would reorder keys and refuse NUL characters."""
+        """A StoredJob as JSON. PostgreSQL's jsonb would reorder keys and refuse NUL characters."""
         enqueued_at = models.FloatField()
         check_at = models.FloatField(db_index=True)
         """When a relay next looks the job up."""

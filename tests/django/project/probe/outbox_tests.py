@@ -1,26 +1,22 @@
 """Run by tests/client/django/test_django_outbox.py, with an outbox in each of the databases `default` and `other`."""
 
 import json
-from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from datetime import timedelta
-from threading import Barrier, Event
-from unittest import mock, skipUnless
+from unittest import mock
 
 from django.conf import settings
 from django.core import checks
 from django.core.exceptions import ImproperlyConfigured
 from django.core.management import call_command
-from django.db import DatabaseError, connection, connections, transaction
+from django.db import connection, transaction
 from django.test import TestCase, TransactionTestCase, override_settings
 from django.utils import timezone
-from simpul import NoAnswer
 from simpul.django.outbox.models import OutboxTask
-from simpul.django.outbox.relay import relaying, sweep
-from simpul.django.outbox.store import Outbox
 from simpul.django.task_api import exceptions, signals, task_backends
 from simpul.django.tasks import SimpulBackend
 from simpul.django.testing import SimpulMixin
+from simpul.outbox.relay import check_blocking
 
 from probe import tasks
 
@@ -47,7 +43,10 @@ def before_publish(hook):
 
 
 def sweep_all():
-    sweep(task_backends["default"].outbox, "default", everything=True)
+    backend = task_backends["default"]
+    backend.serve("default")
+    ids = list(OutboxTask.objects.order_by("enqueued_at").values_list("id", flat=True))
+    check_blocking(backend.outbox.store, backend.outbox._publisher, backend.client, TOPIC, ids)
 
 
 class NoOutboxTable:
@@ -85,38 +84,32 @@ class Transactions(OutboxMixin, TransactionTestCase):
         result.refresh()
         self.assertEqual((result.status, OutboxTask.objects.count(), enqueued), ("SUCCESSFUL", 0, [result.id]))
 
-    def test_a_rollback_drops_the_tasks_of_its_transaction_or_savepoint(self):
+    def test_a_task_that_was_rolled_back_has_no_result(self):
         with rolled_back():
             dropped = tasks.note.enqueue("transaction")
-        with transaction.atomic():
-            tasks.note.enqueue("kept")
-            with rolled_back():
-                tasks.note.enqueue("savepoint")
-            savepoint = transaction.savepoint()
-            tasks.note.enqueue("manual savepoint")
-            transaction.savepoint_rollback(savepoint)
-        sweep_all()
-        self.assertEqual(self.drained(), ["kept"])
         self.assertRaises(exceptions.TaskResultDoesNotExist, dropped.refresh)
 
-    @skipUnless(connection.vendor == "postgresql", "only PostgreSQL aborts the whole transaction")
-    def test_a_commit_that_postgresql_turns_into_a_rollback_drops_the_task(self):
-        with transaction.atomic():
-            tasks.note.enqueue("aborted")
-            with suppress(DatabaseError), connection.cursor() as cursor:
-                cursor.execute("SELECT 1 / 0")
-        self.assertEqual((OutboxTask.objects.count(), self.drained()), (0, []))
+    def test_enqueued_at_is_the_same_in_the_row_and_in_the_job(self):
+        with without_commit_hooks():
+            result = tasks.note.enqueue(1)
+        self.assertEqual(tasks.note.get_result(result.id).enqueued_at, result.enqueued_at)
+        sweep_all()
+        OutboxTask.objects.all().delete()
+        self.assertEqual(tasks.note.get_result(result.id).enqueued_at, result.enqueued_at)
 
-    def test_hooks_run_once_in_the_callers_context_whoever_publishes(self):
-        tenants = []
-        for block in (transaction.atomic, without_commit_hooks):
-            with before_publish(lambda _topic, headers: headers.update(tenant=tenants[-1])):
-                with block():
-                    tenants.append("acme")
-                    result = tasks.note.enqueue(1)
-                    tenants.append("nobody")
-                sweep_all()
-            self.assertEqual(self.simpul.job(TOPIC, result.id).status().headers["tenant"], "acme")
+    def test_rows_have_the_format_of_0_5_0(self):
+        """During a deploy, relays of both releases read the rows of both."""
+        job_id = "default." + "0" * 24
+        job = (
+            f'{{"id":"{job_id}","task":"probe.tasks.note","args":["é"],"kwargs":{{}},"at":1700000000.5,"priority":5,'
+            '"headers":{"django-priority":"1","django-run-after":"2023-11-14T22:13:20.500000+00:00"}}'
+        )
+        OutboxTask.objects.create(id=job_id, backend="default", queue="default", job=job, enqueued_at=7, check_at=12)
+        self.assertEqual(tasks.note.get_result(job_id).enqueued_at.timestamp(), 7)
+        sweep_all()
+        self.assertEqual((self.drained(), tasks.note.get_result(job_id).task.priority), (["é"], 1))
+        written = OutboxTask.objects.get(id=tasks.note.enqueue(1).id).job
+        self.assertEqual(list(json.loads(written)), list(json.loads(job)))
 
     def test_manual_transactions_are_left_to_the_relay(self):
         transaction.set_autocommit(False)
@@ -156,14 +149,6 @@ class Transactions(OutboxMixin, TransactionTestCase):
         self.simpul.advance(86401)
         self.assertEqual((self.drained(), OutboxTask.objects.count()), (["high", "low", 1], 1))
 
-    def test_rows_of_dead_and_cancelled_jobs_are_deleted(self):
-        tasks.fail.enqueue()
-        self.simpul.drain(retry=True)
-        self.simpul.job(TOPIC, tasks.note.enqueue("cancelled").id).cancel()
-        self.assertEqual(OutboxTask.objects.count(), 1)
-        sweep_all()
-        self.assertEqual((self.drained(), OutboxTask.objects.count()), ([], 0))
-
     def test_a_job_that_moved_to_a_dead_letter_topic_is_not_published_again(self):
         topic = task_backends["default"].client.topic(TOPIC)
         topic.configure(dead_letter_topic="dead")
@@ -175,68 +160,6 @@ class Transactions(OutboxMixin, TransactionTestCase):
         sweep_all()
         self.assertEqual((len(self.simpul.messages("dead")), OutboxTask.objects.count()), (1, 0))
         self.assertEqual(self.simpul.messages(TOPIC, "ready"), [])
-
-    def test_a_finished_job_is_kept_for_the_relay_even_without_keep(self):
-        backend = SimpulBackend("default", {"OPTIONS": {"outbox": True, "keep": None}})
-        backend.enqueue(tasks.note, ["once"], {})
-        row = OutboxTask.objects.get()
-        self.simpul.drain()
-        row.save()  # as if the worker could not delete it
-        sweep_all()
-        self.assertEqual((self.drained(), OutboxTask.objects.count()), (["once"], 0))
-
-    def test_the_relay_backs_off_from_a_waiting_job(self):
-        tasks.note.enqueue(1)
-        OutboxTask.objects.update(enqueued_at=0, check_at=0)
-        outbox = task_backends["default"].outbox
-        with mock.patch.object(outbox.client, "job", wraps=outbox.client.job) as lookup:
-            for _ in range(3):
-                sweep(outbox, "default")
-        self.assertEqual(lookup.call_count, 1)
-
-    def test_an_unreadable_row_does_not_block_the_others(self):
-        OutboxTask.objects.create(id="broken", backend="default", queue="default", job="{", enqueued_at=0, check_at=0)
-        with without_commit_hooks():
-            tasks.note.enqueue(1)
-        with self.assertLogs("simpul", "ERROR"):
-            sweep_all()
-        self.assertEqual((self.drained(), OutboxTask.objects.get().id), ([1], "broken"))
-
-    def test_the_relay_retries_after_an_outage(self):
-        with without_commit_hooks():
-            result = tasks.note.enqueue(1)
-        outbox, published = task_backends["default"].outbox, Event()
-        failures, publish = [NoAnswer("No node responded.")], Outbox.publish
-
-        def fail_once(*args):
-            if failures:
-                raise failures.pop()
-            publish(*args)
-            published.set()
-
-        with (
-            mock.patch.object(Outbox, "publish", fail_once),
-            self.assertLogs("simpul", "WARNING"),
-            relaying(outbox, ["default"]),
-        ):
-            self.assertTrue(published.wait(60))
-        self.assertEqual(self.simpul.job(TOPIC, result.id).status().state, "ready")
-
-    def test_two_relays_at_once_add_each_job_once(self):
-        with without_commit_hooks():
-            for number in range(110):
-                tasks.note.enqueue(number)
-        together = Barrier(2)
-
-        def relay():
-            together.wait()
-            sweep_all()
-            connections.close_all()
-
-        with ThreadPoolExecutor(2) as threads:
-            for future in [threads.submit(relay) for _ in range(2)]:
-                future.result()
-        self.assertCountEqual(self.drained(), range(110))
 
 
 class InTestCase(OutboxMixin, TestCase):
@@ -254,16 +177,9 @@ class Settings(OutboxMixin, TestCase):
     def test_a_task_that_could_never_be_published_is_refused(self):
         for argument in ("x" * 2**20, float("nan"), "\ud800", json.loads("[" * 127 + "]" * 127)):
             self.assertRaises(ValueError, tasks.note.enqueue, argument)
-        for added in ({"tenant": 7}, {"tenant": "é" * 2048}, dict.fromkeys(map(str, range(32)), "")):
-            with before_publish(lambda _topic, headers, added=added: headers.update(added)):
-                self.assertRaises(ValueError, tasks.note.enqueue, 1)
         with before_publish(mock.Mock(side_effect=PermissionError)):
             self.assertRaises(PermissionError, tasks.note.enqueue, 1)
         self.assertEqual(OutboxTask.objects.count(), 0)
-
-    def test_the_most_deeply_nested_argument_is_published(self):
-        result = tasks.note.enqueue(json.loads("[" * 126 + "]" * 126))
-        self.assertEqual(self.drained(), result.args)
 
     def test_the_migration_matches_the_model(self):
         call_command("makemigrations", "simpul_outbox", check=True, dry_run=True, verbosity=0)

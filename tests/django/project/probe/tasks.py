@@ -1,9 +1,10 @@
+import asyncio
 import builtins
 import os
 
 import django
 from django.db import connection
-from simpul import Retry
+from simpul import Retry, current_job
 
 if django.VERSION >= (6,):
     from django.tasks import task
@@ -24,6 +25,23 @@ def fail(context):
     if context.attempt == 1:
         raise Retry(0)
     raise LookupError("no such order")
+
+
+@task
+async def pay_beside_a_failing_step():
+    async def decline():
+        await has_begun.wait()
+        has_failed.set()
+        raise LookupError("no such address")
+
+    async def pay():
+        has_begun.set()
+        await has_failed.wait()
+        for _ in range(100):  # until the task's function has ended
+            await asyncio.sleep(0)
+
+    has_begun, has_failed, job = asyncio.Event(), asyncio.Event(), current_job()
+    await asyncio.gather(job.astep("address", decline), job.astep("pay", pay))
 
 
 @task

@@ -61,6 +61,23 @@ class Tasks(SimpulMixin, TestCase):
         self.assertEqual((later.return_value, later.attempts), ("later", 1))
         self.assertLess(later.enqueued_at + timedelta(hours=1), later.finished_at)
 
+    def test_enqueued_at_is_the_same_in_every_result(self):
+        started = []
+
+        def receive(task_result, **_):
+            started.append(task_result.enqueued_at)
+
+        signals.task_started.connect(receive)
+        result = tasks.note.enqueue(1)
+        self.simpul.drain()
+        self.assertEqual([tasks.note.get_result(result.id).enqueued_at, *started], [result.enqueued_at] * 2)
+
+    async def test_a_step_beside_a_failing_one_is_finished(self):
+        result = await tasks.pay_beside_a_failing_step.aenqueue()
+        with self.assertLogs(signals.logger, "ERROR"):
+            await self.simpul.adrain()
+        self.assertEqual(self.simpul.job("django:default", result.id).status().steps, {"pay": "done"})
+
     def test_an_error_ends_a_task_and_sends_signals(self):
         statuses = []
 

@@ -5,13 +5,11 @@ from __future__ import annotations
 import os
 import sys
 from argparse import ArgumentParser, ArgumentTypeError
-from contextlib import nullcontext
 from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError
 
 from simpul import SimpulError, run_worker
-from simpul.django.outbox.relay import relaying
 from simpul.django.task_api import default_api
 from simpul.django.tasks import SimpulBackend
 
@@ -60,15 +58,14 @@ class Command(BaseCommand):
             self.stdout.write(f"Running the tasks of {', '.join(queues)}. Stop with Ctrl-C or SIGTERM.")
             self.stdout.flush()
         try:
-            with nullcontext() if tasks.outbox is None or _is_child() else relaying(tasks.outbox, queues):
-                run_worker(
-                    "simpul.django.worker:client",
-                    backend,
-                    *queues,
-                    topics=[tasks.topic_of(name) for name in queues],
-                    rerun=self._is_whole_program,
-                    **{name: options[name] for name in ("processes", "concurrency", "max_jobs", "health")},
-                )
+            run_worker(
+                "simpul.django.worker:client",
+                backend,
+                *queues,
+                topics=[tasks.topic_of(name) for name in queues],
+                rerun=self._is_whole_program,
+                **{name: options[name] for name in ("processes", "concurrency", "max_jobs", "health")},
+            )
         except (OSError, SimpulError) as error:
             raise CommandError(str(error)) from error
 

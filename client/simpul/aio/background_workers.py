@@ -1,0 +1,40 @@
+"""Workers that run beside the rest of a program, such as a web server."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import AsyncIterator, Sequence
+from contextlib import asynccontextmanager
+
+from simpul.aio.base_client import AsyncBaseClient
+from simpul.aio.crew import Crew, run_crews
+from simpul.aio.handler_pool import MakePool, Tasks
+from simpul.common.cancellation import shielded
+from simpul.queue.worker_options import RegisteredWorker
+
+_log = logging.getLogger("simpul")
+
+
+@asynccontextmanager
+async def running_workers(
+    client: AsyncBaseClient, workers: Sequence[RegisteredWorker], pool: MakePool = Tasks
+) -> AsyncIterator[None]:
+    stop = asyncio.Event()
+
+    def log_failure(task: asyncio.Task[None]) -> None:
+        # The end of the block, which raises the error, may be days away.
+        if not stop.is_set() and not task.cancelled() and task.exception():
+            _log.error("The workers have stopped, and run no more jobs", exc_info=task.exception())
+
+    running = asyncio.create_task(run_crews([Crew(client, workers, pool)], stop=stop), name="simpul workers")
+    try:
+        await asyncio.sleep(0)
+        if running.done():
+            running.result()  # the program has no workers
+        running.add_done_callback(log_failure)
+        yield
+    finally:
+        stop.set()
+        with shielded():
+            await running

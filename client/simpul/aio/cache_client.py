@@ -1,0 +1,208 @@
+"""The methods of the client for async code that use the cache."""
+
+from __future__ import annotations
+
+import asyncio  # async only
+from collections.abc import Awaitable, Callable, Iterable, Mapping, Sequence
+from typing import Any
+
+from simpul.aio.base_client import AsyncBaseClient
+from simpul.aio.cached import Arguments, AsyncCached, Result, cached
+from simpul.cache import cache_calls, filling, listing
+from simpul.cache.cache_calls import Entry
+from simpul.cache.caching import Caching
+from simpul.cache.changes import changes
+from simpul.cache.rate_limit import RateVerdict, rate_limit
+from simpul.cache.writer import require_ttl
+from simpul.common.argument_names import explains_arguments
+from simpul.common.cancellation import shielded
+from simpul.common.payload import decode
+from simpul.errors import KeyAbsent
+
+
+@explains_arguments
+class AsyncCacheClient(AsyncBaseClient):
+    async def get(self, key: str, default: Any = None, *, type: Any = None, strong: bool = False) -> Any:
+        """The value of `key` in the cache, or `default`. The value may be up to a second old; `strong` reads the
+        latest.
+        """
+        read = await self._read(key, strong=strong)
+        return decode(read.value, type) if read.found else default
+
+    async def get_many(self, keys: Iterable[str], *, type: Any = None, strong: bool = False) -> dict[str, Any]:
+        """The values of several keys, by key. Keys without a value are left out."""
+        return await self._run(self._cache_reader.read_many(keys, type, strong=strong))
+
+    async def entry(self, key: str, *, type: Any = None, strong: bool = True) -> Entry | None:
+        """The value of `key` and its version, for the `if_version` of a later `put`; None if there is no value."""
+        return (await self._read(key, strong=strong)).entry(type)
+
+    async def changes(
+        self, versions: Mapping[str, int], *, wait: float | None = 0, type: Any = None
+    ) -> dict[str, Entry | None]:
+        """The values whose versions are no longer these, by key; None for one that is gone. Version 0 means no value.
+
+        If there is no change, wait up to `wait` seconds for the first, or without a limit if `wait` is None. So
+        `changes({"report": 0}, wait=30)` waits until somebody puts the report. One call waits for up to 100 keys, and
+        any number of programs can wait for the same.
+        """
+        return await self._run(changes(versions, wait, type))
+
+    async def put(
+        self,
+        key: str,
+        value: Any,
+        *,
+        ttl: float | None = None,
+        tags: Sequence[str] = (),
+        if_version: int | None = None,
+        evictable: bool = False,
+    ) -> int:
+        """Store a value for `ttl` seconds, or without an expiry; returns its version.
+
+        With `if_version`, the value is stored only if the key still has that version (0: no value). `invalidate` can
+        remove all values with one of the `tags`. Raises VersionMismatch if the key has another version.
+
+        An `evictable` value can be computed again, and needs a `ttl`. When Redis runs short of memory, such values are
+        evicted, least recently used first. If there is no room at all, the old value is removed, and this returns 0.
+        """
+        require_ttl(ttl, evictable=evictable)
+        request = cache_calls.put_request(key, value, ttl=ttl, tags=tags, if_version=if_version)
+        reply = await self._run(self._cache_writer.write(request, evictable=evictable))
+        return cache_calls.version_of(reply.body)
+
+    async def put_many(self, values: Mapping[str, Any], *, ttl: float | None = None, evictable: bool = False) -> None:
+        """Store several values by key, for `ttl` seconds or without an expiry. After an error, some may be stored.
+
+        `evictable` is as for `put`.
+        """
+        require_ttl(ttl, evictable=evictable)
+        for request in cache_calls.put_many(values, ttl):
+            await self._run(self._cache_writer.write(request, evictable=evictable))
+
+    async def get_or_put(
+        self,
+        key: str,
+        make: Callable[[], Awaitable[Any]],
+        *,
+        ttl: float | None = None,
+        compute: float = 10.0,
+        type: Any = None,
+        strong: bool = False,
+        evictable: bool = False,
+    ) -> Any:
+        """The value of `key`. If there is none, one caller in the cluster stores the result of `make()` for `ttl`
+        seconds. The others wait for up to `compute` seconds (at most 60), and then call `make` themselves.
+
+        Unlike `cached`, it never replaces a value, and raises the errors of the cache. `evictable` is as for `put`.
+        """
+        require_ttl(ttl, evictable=evictable)
+        read = await self._run(filling.value_or_lease(self._cache_reader, key, compute, strong=strong))
+        if read.found:
+            return decode(read.value, type)
+        try:
+            value = await make()
+            storing = filling.put_unless_there(self._cache_writer, key, value, ttl, type, evictable=evictable)
+            return await self._run(storing)
+        except (Exception, asyncio.CancelledError):
+            with shielded():
+                await self._run(filling.release_lease(key, read))
+            raise
+
+    async def increment(
+        self, key: str, by: int = 1, *, ttl: float | None = None, tags: Sequence[str] = (), must_exist: bool = False
+    ) -> int:
+        """Add to an integer, and return the sum. A missing value counts as 0; the new value then expires after `ttl`
+        seconds, or never. With `must_exist`, a missing value raises KeyAbsent instead.
+        """
+        request = cache_calls.increment(key, by, ttl, tags, must_exist=must_exist)
+        reply = await self._run(self._cache_writer.change(key, request))
+        return cache_calls.sum_of(reply.body)
+
+    async def rate_limit(
+        self, key: str, *, limit: int, per: float, cost: int = 1, request_id: str | None = None
+    ) -> RateVerdict:
+        """Count `cost` towards a limit, if no window of `per` seconds then has more than `limit`, over all nodes.
+
+        A refusal is a result, not an error, and counts nothing. Each pair of `key` and `per` has its own count, and a
+        changed `limit` applies at once. An allowed call that you repeat with the same `request_id` counts once. This
+        needs nodes of release 0.6.0.
+        """
+        return await self._run(rate_limit(key, limit, per, cost, request_id))
+
+    async def touch(self, key: str, ttl: float, *, tags: Sequence[str] = ()) -> bool:
+        """Extend a value's lifetime to at least `ttl` seconds from now. Returns False if there is no value.
+
+        Give the same `tags` again. Otherwise `invalidate(tag=...)` may miss the value later.
+        """
+        try:
+            await self._call(cache_calls.touch(key, ttl, tags))
+        except KeyAbsent:
+            return False
+        return True
+
+    async def expire(self, key: str, ttl: float | None, *, tags: Sequence[str] = ()) -> bool:
+        """Let a value expire `ttl` seconds from now, or never if `ttl` is None. Returns False if there is no value.
+
+        As with a put, the value gets a new version, and has only these `tags`.
+        """
+        try:
+            await self._run(self._cache_writer.change(key, cache_calls.expire(key, ttl, tags)))
+        except KeyAbsent:
+            return False
+        return True
+
+    async def ttl(self, key: str) -> float | None:
+        """The seconds until a value expires: `math.inf` if it never does, and None if there is no value. An API key
+        needs `cache:write` for this.
+        """
+        return await self._run(listing.remaining_ttl(key))
+
+    async def list_keys(self, prefix: str = "") -> list[str]:
+        """The keys in the cache that begin with `prefix`, sorted. They include keys whose value is stale or being
+        computed. This scans all keys of Redis, and needs nodes of release 0.5.0.
+        """
+        return await self._run(listing.list_keys(prefix))
+
+    async def invalidate(self, *keys: str, tag: str | None = None, prefix: str | None = None) -> int:
+        """Remove values, and return how many there were. Name their `keys`, a tag, or a prefix of their keys."""
+        return await self._run(self._cache_writer.invalidate(keys, tag, prefix))
+
+    def cached(
+        self,
+        key: str,
+        *,
+        ttl: float,
+        stale: float = 0,
+        tags: Sequence[str] = (),
+        ignore: Sequence[str] = (),
+        compute: float = 10.0,
+    ) -> Callable[[Callable[Arguments, Awaitable[Result]]], AsyncCached[Arguments, Result]]:
+        """Decorates an async function whose results are kept in the cache for `ttl` seconds.
+
+        `key` has a field for each argument: "price:{sku}". Name arguments that do not change the result, such as a
+        connection, in `ignore`. The `self` of a method is an argument, too: "price:{self.shop}:{sku}".
+
+        Different arguments never share a result, except a value and the text that spells it, as 1 and "1". A row of a
+        Django model is keyed by label and primary key, and collections and dataclasses by their contents. With an
+        object of any other class, the function runs without the cache, and one warning names the field to change.
+
+        If a value is missing, one caller in the whole cluster computes it, and the others wait for up to `compute`
+        seconds (at most 60). A result that takes longer is returned but not cached; this is logged, and the next
+        computation gets more time. For `stale` seconds after a value has expired, one caller computes the new one, and
+        all others get the old one at once. A value that is read often is computed again before it expires.
+
+        `await price.invalidate("b-7")` removes the result for these arguments, and `await sp.invalidate(tag=...)` all
+        values with one of the `tags`. These may have fields, too: with `tags=["sku:{sku}"]`, name the tag "sku:b-7".
+
+        Values are stored as JSON. A value from the cache is converted to the function's annotated return type. Without
+        an annotation, a date comes back as a string, and a tuple as a list. Results are evicted when Redis runs short
+        of memory.
+
+        If the function raises an error, the old value is returned if there is one; otherwise the error is raised, and
+        the next caller computes the value. If no node responds, the function runs without the cache. A result that the
+        cache refuses, because it has more than 1 MiB, is returned and logged, and for `ttl` seconds each caller
+        computes it.
+        """
+        caching = Caching(ttl=ttl, stale=stale, tags=tags, ignore=ignore, compute=compute)
+        return cached(self, key, caching)

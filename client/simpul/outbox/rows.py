@@ -1,0 +1,168 @@
+"""The rows of an outbox: how a job becomes a row, and a row a message."""
+
+from __future__ import annotations
+
+import re
+import secrets
+import time
+from typing import Any, NamedTuple
+
+import msgspec
+
+from simpul.api_types import MESSAGE_HEADERS_MAX, OutgoingMessage
+from simpul.common.payload import encode
+from simpul.common.seconds import to_ms
+from simpul.queue.publish_options import JobOptions, outgoing
+from simpul.queue.tasks import TaskCall
+
+FIRST_CHECK_S = 5.0
+"""How long relays leave a new row to its caller."""
+NAME_BYTES_MAX = 512
+_KEEP_S_MIN = 24 * 60 * 60
+"""A relay must see that a job has ended before the cluster forgets it, or it would publish the job again."""
+_YEAR_S = 365 * 24 * 60 * 60
+"""The cluster's limit for a delay, a TTL and `keep`. A job with a longer delay waits in its row."""
+_BYTES_MAX = 1024 * 1024
+_DEPTH_MAX = 128
+_HEADERS_BYTES_MAX = 4 * 1024
+_CONTROL = re.compile("[\x00-\x1f\x7f-\x9f]")
+
+
+class StoredJob(msgspec.Struct, omit_defaults=True):
+    """The JSON in a row. Times are in seconds, and `delay` and `ttl` count from the row's `enqueued_at`.
+
+    A relay of 0.5.0 needs all fields without a default, and refuses the others. So Django's rows have only the former.
+    """
+
+    id: str
+    task: str
+    args: msgspec.Raw
+    kwargs: msgspec.Raw
+    at: float | None
+    priority: int
+    headers: dict[str, str]
+    key: str | None = None
+    delay: float = 0
+    ttl: float | None = None
+    keep: float | None = None
+
+
+class Row(NamedTuple):
+    """A job that has not ended, as far as the outbox knows."""
+
+    topic: str
+    id: str
+    job: str
+    """A StoredJob as JSON."""
+    enqueued_at: float
+    """In seconds since 1970."""
+
+    def stored_job(self) -> StoredJob:
+        return msgspec.json.decode(self.job, type=StoredJob)
+
+    def delay_left_s(self, job: StoredJob) -> float:
+        if job.at is not None:
+            return max(job.at - time.time(), 0)
+        return max(job.delay - self._age_s(), 0)
+
+    def is_expired(self, job: StoredJob) -> bool:
+        return job.ttl is not None and self._age_s() >= job.ttl
+
+    def message(self, job: StoredJob, keep: float | None) -> OutgoingMessage | None:
+        """The message to publish now, or None if it is too early or too late. `keep` applies if the job has none."""
+        delay_s = self.delay_left_s(job)
+        if delay_s > _YEAR_S or self.is_expired(job):
+            return None
+        data = {"task": job.task, "args": job.args, "kwargs": job.kwargs}
+        return OutgoingMessage(
+            data=msgspec.Raw(msgspec.json.encode(data)),
+            id=self.id,
+            key=job.key,
+            delay_ms=(to_ms(delay_s) or None) if job.at is None else None,
+            deliver_at_ms=to_ms(job.at) if job.at is not None and delay_s else None,
+            priority=job.priority or None,
+            ttl_ms=None if job.ttl is None else max(to_ms(job.ttl - self._age_s()), 1),
+            headers=job.headers or None,
+            keep_finished_ms=to_ms(max((keep or 0) if job.keep is None else job.keep, _KEEP_S_MIN)),
+        )
+
+    def _age_s(self) -> float:
+        return max(time.time() - self.enqueued_at, 0)  # the caller's clock may be ahead
+
+
+def new_row(client: Any, topic: str, call: TaskCall, options: JobOptions) -> Row:
+    """Raises ValueError for a job that the cluster would never accept, while the caller can still roll back.
+
+    The client's hooks run now: at the commit and in a relay, the caller's context is gone.
+    """
+    if options.get("coalesce") or options.get("max_delay") is not None:
+        raise ValueError(
+            f"{call.task}: a job in an outbox cannot coalesce, because its row needs a job with its own id. Leave out "
+            "`coalesce` and `max_delay`, or enqueue the job after the commit."
+        )
+    message = outgoing(topic, call, client._hooks, **options)
+    _require_publishable(topic, call.task, message)
+    job = StoredJob(
+        id=secrets.token_hex(12) if message.id is None else message.id,
+        task=call.task,
+        args=msgspec.Raw(encode(call.args)),
+        kwargs=msgspec.Raw(encode(call.kwargs)),
+        at=_seconds(message.deliver_at_ms),
+        priority=message.priority or 0,
+        headers=message.headers or {},
+        key=message.key,
+        delay=_seconds(message.delay_ms) or 0,
+        ttl=_seconds(message.ttl_ms),
+        keep=_seconds(message.keep_finished_ms),
+    )
+    return Row(topic, job.id, msgspec.json.encode(job).decode(), time.time())
+
+
+def _seconds(ms: int | None) -> float | None:
+    return None if ms is None else ms / 1000
+
+
+def _require_publishable(topic: str, task: str, message: OutgoingMessage) -> None:
+    for field, name in {"topic": topic, "id": message.id, "key": message.key}.items():
+        if name is not None and not _is_name(name):
+            raise ValueError(
+                f"{task}: the {field} {name!r} must be a string of 1 to {NAME_BYTES_MAX} bytes without control "
+                "characters."
+            )
+    priority = message.priority or 0
+    if isinstance(priority, bool) or not isinstance(priority, int) or not 0 <= priority <= 9:
+        raise ValueError(f"{task}: the priority {priority!r} must be an integer from 0 to 9.")
+    if (message.delay_ms or 0) < 0:
+        raise ValueError(f"{task}: the delay must not be negative.")
+    for field, ms, least_ms in (("ttl", message.ttl_ms, 1), ("keep", message.keep_finished_ms, 0)):
+        if ms is not None and not least_ms <= ms <= _YEAR_S * 1000:
+            raise ValueError(f"{task}: {field}={ms / 1000:g} must be from {least_ms / 1000:g} s to 365 days.")
+    if len(message.data) > _BYTES_MAX:
+        raise ValueError(
+            f"The task {task} has {len(message.data)} bytes as JSON, and the limit is {_BYTES_MAX}. "
+            "Store large arguments elsewhere, and pass their ids."
+        )
+    if _is_too_deep(msgspec.json.decode(message.data)):
+        raise ValueError(f"The call of {task} is nested deeper than {_DEPTH_MAX} levels. Flatten its arguments.")
+    headers = message.headers or {}
+    if (
+        not all(isinstance(text, str) for header in headers.items() for text in header)
+        or len(headers) > MESSAGE_HEADERS_MAX
+        or len(msgspec.json.encode(headers)) > _HEADERS_BYTES_MAX
+    ):
+        raise ValueError(
+            f"The task {task} may have {MESSAGE_HEADERS_MAX} headers, all strings, of {_HEADERS_BYTES_MAX} "
+            "bytes together. Check what the before_publish hooks add."
+        )
+
+
+def _is_name(name: object) -> bool:
+    return isinstance(name, str) and 0 < len(name.encode()) <= NAME_BYTES_MAX and not _CONTROL.search(name)
+
+
+def _is_too_deep(value: Any) -> bool:
+    containers = [value]
+    for _ in range(_DEPTH_MAX):
+        children = (child for parent in containers for child in (parent.values() if type(parent) is dict else parent))
+        containers = [child for child in children if type(child) in (dict, list)]
+    return bool(containers)

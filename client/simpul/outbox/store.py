@@ -1,0 +1,46 @@
+"""What a relay needs of a database. Each ORM has a store."""
+
+from __future__ import annotations
+
+import asyncio
+import threading
+from collections.abc import Callable, Collection, Mapping, Sequence
+from concurrent.futures import Future
+from typing import Protocol, TypeVar
+
+from simpul.outbox.rows import Row
+
+Result = TypeVar("Result")
+
+
+class Store(Protocol):
+    """The table of an outbox. Each query commits by itself. `before` selects the rows whose check is due by then."""
+
+    def due(self, topics: Sequence[str], before: float | None) -> Sequence[tuple[str, str]]:
+        """The topic and id of each row that the workers of `topics` are responsible for, oldest first."""
+
+    def read(self, topic: str, ids: Collection[str], before: float | None) -> Sequence[Row]:
+        """The rows with these ids, oldest first."""
+
+    def postpone(self, topic: str, check_at: Mapping[str, float]) -> None:
+        """Sets the time of the next check for each id."""
+
+    def delete(self, topic: str, ids: Collection[str]) -> None: ...
+
+    async def run(self, query: Callable[[], Result]) -> Result:
+        """Runs one of the queries without blocking the event loop, and keeps no connection afterwards."""
+
+
+async def in_daemon_thread(function: Callable[[], Result]) -> Result:
+    """Like `asyncio.to_thread`, but a database that hangs does not keep the program from ending."""
+    future: Future[Result] = Future()
+
+    def run() -> None:
+        if future.set_running_or_notify_cancel():
+            try:
+                future.set_result(function())
+            except BaseException as error:
+                future.set_exception(error)
+
+    threading.Thread(target=run, name="simpul-outbox", daemon=True).start()
+    return await asyncio.wrap_future(future)

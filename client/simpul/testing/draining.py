@@ -1,0 +1,188 @@
+"""Runs the workers of all clients in a test, until no message is ready."""
+
+from __future__ import annotations
+
+import asyncio
+import sys
+import time
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from contextvars import copy_context
+from functools import partial
+from typing import Any, TypeVar
+
+from simpul.aio.base_client import clients as async_clients
+from simpul.blocking.base_client import clients
+from simpul.common import clock
+from simpul.common.owner import process_owner
+from simpul.outbox import in_tests
+from simpul.outbox.relay import Sweeper, check_blocking
+from simpul.queue import settling, task_schedules
+from simpul.queue.execution import run, start_async
+from simpul.queue.failure import Reject, Retry, failure_of
+from simpul.queue.message import Attempt
+from simpul.queue.worker_options import RegisteredWorker
+from simpul.transport.call import Steps
+
+Result = TypeVar("Result")
+
+TICK_S = 0.001
+"""The server counts milliseconds."""
+_MOVED_WITHIN_S = 10.0
+_EXTENDED_S = 1.0
+_POLL_INTERVAL_S = 0.01
+before_drain: set[Callable[[], None]] = set()
+"""Functions that `drain` calls before each round. With them, an integration publishes the jobs that it holds back."""
+
+
+class Drain:
+    """One call of `drain` or `adrain`. Each round runs the blocking functions, and then the async ones."""
+
+    def __init__(self, fixture: Any, *, retry: bool, pauses: bool) -> None:
+        self._fixture = fixture
+        self._policy = _RetryPolicy(retry=retry or pauses, pauses=pauses)
+        self._handled = self._handled_before = 0
+
+    def run(self) -> int:
+        while True:
+            self._run_blocking()
+            if _async_workers():
+                # This uses another thread, because this one may run an event loop.
+                with ThreadPoolExecutor(1) as thread:
+                    thread.submit(copy_context().run, asyncio.run, self._run_in_own_loop()).result()
+            if not self._prepare_next_round():
+                return self._handled
+
+    async def run_in_this_loop(self) -> int:
+        while True:
+            for (store, publisher, topic, is_async), ids in in_tests.recorded():
+                if is_async:
+                    send = partial(asyncio.to_thread, self._fixture._run)
+                    await Sweeper(store, publisher, send, store.run).check(topic, ids)
+            await _in_thread(self._run_blocking)
+            await self._run_async()
+            if not await asyncio.to_thread(self._prepare_next_round):
+                return self._handled
+
+    def _run_blocking(self) -> None:
+        self._declare_schedules()
+        for publish in list(before_drain):
+            publish()
+        for (store, publisher, topic, is_async), ids in in_tests.recorded():
+            if not is_async:
+                check_blocking(store, publisher, self._fixture, topic, ids)
+        for worker in _blocking_workers():
+            while messages := worker.topic.consume():
+                attempt = Attempt(messages[0], process_owner())
+                try:
+                    result = run(worker, attempt)
+                except Exception as error:
+                    worker.topic._client._run(self._policy.settling(attempt, error))
+                    if self._policy.is_raised(attempt, error):
+                        raise
+                else:
+                    worker.topic._client._run(self._policy.settling(attempt, result))
+                self._handled += 1
+
+    async def _run_async(self) -> None:
+        for worker in _async_workers():
+            while messages := await worker.topic.consume():
+                attempt = Attempt(messages[0], process_owner())
+                try:
+                    result = await start_async(worker, attempt)
+                except Exception as error:
+                    await worker.topic._client._run(self._policy.settling(attempt, error))
+                    if self._policy.is_raised(attempt, error):
+                        raise
+                else:
+                    await worker.topic._client._run(self._policy.settling(attempt, result))
+                self._handled += 1
+
+    async def _run_in_own_loop(self) -> None:
+        try:
+            await self._run_async()
+        finally:
+            for client in {worker.topic._client for worker in _async_workers()}:
+                await client.close()
+
+    def _declare_schedules(self) -> None:
+        for worker in _blocking_workers() + _async_workers():
+            for task in task_schedules.scheduled_tasks(worker):
+                if not worker.topic._client._declared.has_schedule(worker.topic.name, task.name):
+                    self._fixture._run(task_schedules.declare(worker, task))
+
+    def _prepare_next_round(self) -> bool:
+        """Returns False if there is no work left."""
+        if self._handled == self._handled_before:
+            if not self._policy.due_at:
+                return False
+            self._fixture.advance(max(self._policy.next_due_at() - clock.steady_s(), 0) + TICK_S)
+        self._handled_before = self._handled
+        workers = _blocking_workers() + _async_workers()
+        for topic in {(worker.topic.name, worker.topic.subscription) for worker in workers}:
+            self._await_moves(*topic)
+        return True
+
+    def _await_moves(self, topic: str, subscription: str | None) -> None:
+        """Wait until the cluster has sent the dead letters of a topic to its `dead_letter_topic`, if it has one."""
+        source, ends_at = self._fixture.topic(topic, subscription=subscription), time.monotonic() + _MOVED_WITHIN_S
+        while (status := source.status()).dead and status.settings.get("dead_letter_topic"):
+            if time.monotonic() > ends_at:
+                raise TimeoutError(
+                    f"the dead letters of {topic} were not sent to {status.settings['dead_letter_topic']}"
+                )
+            time.sleep(_POLL_INTERVAL_S)
+
+
+def _blocking_workers() -> list[RegisteredWorker]:
+    return [worker for client in list(clients) for worker in client._workers]
+
+
+def _async_workers() -> list[RegisteredWorker]:
+    return [worker for client in list(async_clients) for worker in client._workers]
+
+
+async def _in_thread(function: Callable[[], Result]) -> Result:
+    """With Django, that is the thread which has the test's database connection."""
+    if "django.db" not in sys.modules:
+        return await asyncio.to_thread(function)
+    from asgiref.sync import sync_to_async  # noqa: PLC0415 - Django requires it
+
+    return await sync_to_async(function)()
+
+
+class _RetryPolicy:
+    """What happens to messages whose functions fail."""
+
+    def __init__(self, *, retry: bool, pauses: bool) -> None:
+        self.retry = retry
+        self.pauses = pauses
+        self.due_at: list[float] = []
+        """When the messages that wait for their next attempt are due, by `steady_s`."""
+
+    def next_due_at(self) -> float:
+        due_at = min(self.due_at)
+        self.due_at.remove(due_at)
+        return due_at
+
+    def settling(self, attempt: Attempt, outcome: bytes | Exception | None) -> Steps[None]:
+        """The requests after a worker's function has ended. Without `pauses`, a failed message has no delay that the
+        function did not ask for.
+        """
+        message = attempt.message
+        if message.is_settled:
+            return
+        if attempt.progress is not None:
+            yield settling.extend(message, _EXTENDED_S, attempt.progress)
+        if not isinstance(outcome, Exception):
+            yield settling.ack(message, outcome)
+            return
+        failure = failure_of(outcome)
+        asked = not failure.count_attempt or (failure.delay is not None and not self.retry)
+        reply = yield from settling.report_failure(message, failure, None if self.pauses or asked else 0)
+        # A message whose attempts do not count might be tried for ever, so nobody waits for it.
+        if self.pauses and failure.count_attempt and (pause_s := settling.retry_delay(failure, reply.body)) is not None:
+            self.due_at.append(clock.steady_s() + pause_s)
+
+    def is_raised(self, attempt: Attempt, error: Exception) -> bool:
+        return not self.retry and error is not attempt.interruption and not isinstance(error, (Retry, Reject))

@@ -1,0 +1,158 @@
+"""What the outbox for SQLAlchemy does beyond the guarantees that all outboxes share."""
+
+import asyncio
+from collections.abc import AsyncIterator, Callable, Iterator
+from datetime import date
+from pathlib import Path
+from typing import Any
+
+import pytest
+from simpul import AsyncJob, AsyncSimpul, Simpul, TaskCall
+from simpul.sqlalchemy import Outbox
+from simpul.testing.isolation import isolated
+from sqlalchemy import URL, Engine, MetaData, create_engine, func, select
+from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession, async_scoped_session, async_sessionmaker
+from sqlalchemy.orm import Session, scoped_session, sessionmaker
+
+from tests.client.outbox.databases import database, postgres  # noqa: F401
+from tests.client.outbox.orms import async_engine_of
+from tests.harness.support import DEADLINE_S, eventually, wait_until
+
+
+@pytest.fixture
+def engine(database: URL) -> Iterator[Engine]:  # noqa: F811
+    engine = create_engine(database)
+    yield engine
+    engine.dispose()
+
+
+@pytest.fixture
+async def async_engine(engine: Engine) -> AsyncIterator[AsyncEngine]:
+    async_engine = async_engine_of(engine.url)
+    yield async_engine
+    await async_engine.dispose()
+
+
+def create_outbox(client: Any, relay_engine: Any, engine: Engine) -> Outbox[Any]:
+    outbox = Outbox(client, relay_engine, MetaData())
+    outbox.table.create(engine)
+    return outbox
+
+
+def count_rows(outbox: Outbox[Any], engine: Engine) -> int:
+    with engine.connect() as connection:
+        return connection.scalar(select(func.count()).select_from(outbox.table))
+
+
+async def test_async_client_serves_both_kinds_of_session(
+    asp: AsyncSimpul, name: Callable[[], str], engine: Engine, async_engine: AsyncEngine
+) -> None:
+    outbox = create_outbox(asp, async_engine, engine)
+
+    @asp.task(name())
+    async def day_of(order: int) -> date:
+        async with async_engine.connect():  # the relay leaves it the only connection
+            return date(2030, 1, order)
+
+    def enqueue_in_thread() -> AsyncJob[date]:
+        with Session(engine) as session, session.begin():
+            return outbox.enqueue(session, day_of.call(2))
+
+    scoped = async_scoped_session(async_sessionmaker(async_engine), asyncio.current_task)
+    jobs = [outbox.enqueue(scoped, day_of.call(1))]
+    await scoped.commit()
+    await scoped.remove()
+    jobs.append(await asyncio.to_thread(enqueue_in_thread))
+    async with asp.running_workers():
+        assert [await job.result(wait=DEADLINE_S) for job in jobs] == [date(2030, 1, 1), date(2030, 1, 2)]
+        await eventually(lambda: asyncio.to_thread(lambda: count_rows(outbox, engine) == 0), "an empty outbox")
+    outbox._blocking_client.close()
+
+
+def test_rows_with_one_id_add_one_job_to_each_topic(sp: Simpul, name: Callable[[], str], engine: Engine) -> None:
+    outbox, ran = create_outbox(sp, engine, engine), []
+    first, second = (sp.task(name(), name="note")(ran.append).options(id="7") for _ in range(2))
+    session = scoped_session(sessionmaker(engine))
+    for calls in ([first.call("first"), first.call("same transaction")], [first.call("later"), second.call("other")]):
+        assert {outbox.enqueue(session, call).id for call in calls} == {"7"}
+        session.commit()
+    with sp.running_workers():
+        wait_until(lambda: count_rows(outbox, engine) == 0, "an empty outbox")
+    assert sorted(ran) == ["first", "other"]
+
+
+def test_relay_serves_topics_whose_workers_have_no_relay(sp: Simpul, name: Callable[[], str], engine: Engine) -> None:
+    outbox, foreign = create_outbox(sp, engine, engine), sp.topic(name())
+    sp.task(name(), name="own")(lambda: None)
+    with engine.begin() as connection, Session(connection) as session:
+        job = outbox.enqueue(session, TaskCall("resize", ["a.png"]), topic=foreign.name)
+        session.commit()
+        assert foreign.status().ready == 0  # the outer transaction may still roll back
+    with sp.running_workers():
+        (message,) = foreign.consume(wait=DEADLINE_S)
+    assert (message.id, message.data) == (job.id, {"task": "resize", "args": ["a.png"], "kwargs": {}})
+
+
+def test_session_without_a_default_bind_uses_the_engine_of_the_outbox(
+    sp: Simpul, name: Callable[[], str], engine: Engine
+) -> None:
+    outbox = create_outbox(sp, engine, engine)
+    with Session() as session, session.begin():
+        job = outbox.enqueue(session, TaskCall("resize"), topic=name())
+    assert job.status().state == "ready"
+
+
+async def test_adrain_runs_the_jobs_of_a_test_that_rolls_back_and_never_uses_the_real_engine(
+    urls: list[str], name: Callable[[], str], tmp_path: Path, engine: Engine, async_engine: AsyncEngine
+) -> None:
+    with isolated(urls[0]) as simpul:
+        sp = AsyncSimpul()
+        outbox = create_outbox(sp, create_engine(f"sqlite:///{tmp_path}/production.db"), engine)
+
+        @sp.task(name())
+        async def fulfil(order: int) -> int:
+            return await connection.scalar(select(order))
+
+        async with sp, async_engine.connect() as connection, connection.begin() as outer:
+            async with AsyncSession(connection, join_transaction_mode="create_savepoint") as session:
+                outbox.enqueue(session, fulfil.call(1))
+                await session.rollback()
+                job = outbox.enqueue(session, fulfil.call(2))
+                assert await simpul.adrain() == 0
+                await session.commit()
+            assert (await simpul.adrain(), await job.result(wait=0)) == (1, 2)
+            assert await connection.scalar(select(func.count()).select_from(outbox.table)) == 0
+            await outer.rollback()
+        sp._workers.clear()
+    assert not (tmp_path / "production.db").exists()
+
+
+def test_wrong_arguments_are_named(sp: Simpul, caplog: pytest.LogCaptureFixture) -> None:
+    engine, metadata = create_engine("sqlite://"), MetaData()
+    for arguments, named in {
+        ("localhost", engine, metadata): "client",
+        (sp, sessionmaker(engine), metadata): "engine",
+        (sp, engine, object): "Base.metadata",
+    }.items():
+        with pytest.raises(TypeError, match=named):
+            Outbox(*arguments)
+    outbox, session = Outbox(sp, engine, metadata), Session(engine)
+    assert Outbox(sp, engine, metadata).table is outbox.table is metadata.tables["simpul_outbox"]
+    other = Simpul()
+    task, subscribed = (
+        other.task(topic, name="send")(lambda: None) for topic in ("mails", other.topic("news", subscription="a"))
+    )
+    other._workers.clear()
+    with pytest.raises(TypeError, match="neither a Session"):
+        outbox.enqueue(engine, task.call())
+    with pytest.raises(TypeError, match="is not a task call"):
+        outbox.enqueue(session, task)
+    with pytest.raises(TypeError, match="name the `topic`"):
+        outbox.enqueue(session, TaskCall("send"))
+    with pytest.raises(ValueError, match="is a task of mails, not of news"):
+        outbox.enqueue(session, task.call(), topic="news")
+    with pytest.raises(ValueError, match="subscription"):
+        outbox.enqueue(session, subscribed.call())
+    for _ in range(2):
+        outbox.enqueue(session, task.call())
+    assert caplog.text.count("run no outbox relay") == 1

@@ -1,0 +1,160 @@
+"""Workers in the background of a program, and the schedules that their tasks declare."""
+
+import asyncio
+import logging
+import shlex
+import signal
+import threading
+from collections.abc import Callable
+from typing import Any
+
+import pytest
+from click.testing import CliRunner
+from simpul import AsyncSimpul, NoAnswer, Simpul, TaskCall
+from simpul.aio import worker_services
+from simpul.aio.worker import Worker
+from simpul.cli.main import cli
+from simpul.errors import ScopeMissing
+from simpul.transport.call import Call
+
+from tests.harness.support import DEADLINE_S, eventually, wait_until
+
+Name = Callable[[], str]
+YEARLY = "0 3 1 7 *"
+
+
+async def test_end_of_the_block_finishes_the_running_job_and_leaves_signals_alone(asp: AsyncSimpul, name: Name) -> None:
+    has_begun, may_end = asyncio.Event(), asyncio.Event()
+    handlers = [signal.getsignal(number) for number in (signal.SIGTERM, signal.SIGINT)]
+
+    @asp.task(name(), keep=60)
+    async def pay() -> None:
+        has_begun.set()
+        await may_end.wait()
+
+    jobs = [await pay.enqueue(), await pay.enqueue()]
+    with pytest.raises(LookupError):
+        async with asp.running_workers():
+            await has_begun.wait()
+            assert [signal.getsignal(number) for number in (signal.SIGTERM, signal.SIGINT)] == handlers
+            asyncio.get_running_loop().call_soon(may_end.set)
+            raise LookupError
+    statuses = [await job.status() for job in jobs]
+    assert [(status.state, status.attempts) for status in statuses] == [("done", 1), ("ready", 0)]
+
+
+async def test_blocking_workers_run_beside_an_event_loop_and_can_start_again(sp: Simpul, name: Name) -> None:
+    task = sp.task(name(), name="where", keep=60)(lambda: threading.current_thread().name)
+    for _ in range(2):
+        with sp.running_workers():
+            assert task.enqueue().result(DEADLINE_S).startswith("simpul-worker")
+
+
+async def test_program_without_tasks_fails_at_the_start_of_the_block(sp: Simpul, asp: AsyncSimpul) -> None:
+    with pytest.raises(RuntimeError, match="No tasks or workers"), sp.running_workers():
+        pytest.fail("the block has begun")
+    with pytest.raises(RuntimeError, match="No tasks or workers"):
+        async with asp.running_workers():
+            pytest.fail("the block has begun")
+
+
+async def test_failure_of_the_workers_is_logged_at_once_and_raised_at_the_end(
+    asp: AsyncSimpul, name: Name, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def fail(*_: object) -> None:
+        raise MemoryError
+
+    asp.task(name())(fail)
+    monkeypatch.setattr(Worker, "run", fail)
+    with pytest.raises(MemoryError):
+        async with asp.running_workers():
+            await eventually(lambda: "The workers have stopped" in caplog.text, "the error in the log")
+
+
+def test_workers_declare_the_schedules_of_their_tasks(sp: Simpul, name: Name) -> None:
+    topic = sp.topic(name(), keep=60)
+    sp.task(topic, name="report", cron=YEARLY, time_zone="Europe/Berlin")(lambda year=2031: year)
+    sp.task(topic, name="pulse", every=86400)(lambda: None)
+    sp.task(topic, name="plain")(lambda: None)
+    assert topic.schedules() == []
+    with sp.running_workers():
+        wait_until(lambda: len(topic.schedules()) == 2, "the schedules")
+        assert sp.job(topic, topic.run_schedule("report")).result(DEADLINE_S) == 2031
+    assert {one.name: (one.cron, one.time_zone, one.every) for one in topic.schedules()} == {
+        "pulse": (None, "UTC", 86400),
+        "report": (YEARLY, "Europe/Berlin", None),
+    }
+    assert sp._declared.has_schedule(topic.name, "report")  # so it is restored after Redis was emptied
+
+
+def test_worker_warns_of_leftover_schedules_with_a_command_that_removes_them(
+    sp: Simpul, urls: list[str], name: Name, caplog: pytest.LogCaptureFixture
+) -> None:
+    topic = sp.topic(name())
+    with Simpul(urls) as old:
+        for task in ("-it's renamed", "unscheduled", "kept"):
+            old.task(topic.name, name=task, cron=YEARLY)(lambda: None)
+        with old.running_workers():
+            wait_until(lambda: len(topic.schedules()) == 3, "the schedules")
+    for task in ("unscheduled", "manual"):
+        sp.task(topic, name=task)(lambda: None)
+    sp.task(topic, name="kept", cron=YEARLY)(lambda: None)
+    topic.schedule("manual", TaskCall("manual"), cron=YEARLY)
+    topic.schedule("weird", 7, cron=YEARLY)
+    with sp.running_workers():
+        wait_until(lambda: "'weird'" in caplog.text, "the last warning")
+    warnings = [message for message in caplog.messages if "still publishes" in message]
+    assert [warning.partition(", but ")[2].partition(". To")[0] for warning in warnings] == [
+        'this worker has no task "-it\'s renamed"',
+        "the task 'unscheduled' no longer declares it",
+        "its message calls no task",
+    ]
+    for warning in warnings:
+        command = shlex.split(warning.partition("run: simpul ")[2])
+        exit_codes = [CliRunner().invoke(cli, command, env={"SIMPUL_URL": urls[0]}).exit_code for _ in range(2)]
+        assert exit_codes == [0, 1]
+    assert [one.name for one in topic.schedules()] == ["kept", "manual"]
+
+
+async def test_declaration_outlasts_an_outage_and_no_refusal_stops_the_worker(
+    asp: AsyncSimpul, name: Name, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    async def work() -> str:
+        return "done"
+
+    topic, outage, is_checked = asp.topic(name(), keep=60), [NoAnswer()], asyncio.Event()
+    asp.task(topic, name="invalid", cron="61 * * * *")(work)
+    task = asp.task(topic, name="valid", cron=YEARLY)(work)
+
+    async def call(call: Call, send: Any = asp._call, **options: Any) -> Any:
+        if call.path == "/queue/schedule" and b'"valid"' in call.body and outage:
+            raise outage.pop()
+        if call.path.startswith("/schedules") and not is_checked.is_set():
+            is_checked.set()
+            raise ScopeMissing
+        return await send(call, **options)
+
+    monkeypatch.setattr(asp, "_call", call)
+    monkeypatch.setattr(worker_services, "_RETRY_S", 0)
+    async with asp.running_workers():
+        await is_checked.wait()
+        assert await (await task.enqueue()).result(DEADLINE_S) == "done"
+    assert ([one.name for one in await topic.schedules()], outage) == (["valid"], [])
+    (logged,) = (record for record in caplog.records if record.levelno >= logging.WARNING)
+    assert (logged.levelname, "'invalid'" in logged.message, "cron" in logged.message) == ("ERROR", True, True)
+
+
+@pytest.mark.parametrize(
+    ("options", "function", "message"),
+    [
+        ({"cron": YEARLY, "every": 5}, lambda: None, "not both"),
+        ({"every": 5, "time_zone": "UTC"}, lambda: None, "applies only to `cron`"),
+        ({"cron": 5}, lambda: None, "is not a string"),
+        ({"every": "5m"}, lambda: None, "not a number of seconds"),
+        ({"every": 0}, lambda: None, "not above 0"),
+        ({"every": 5}, lambda order: None, "without arguments: missing a required argument: 'order'"),
+    ],
+)
+def test_invalid_schedule_is_refused_by_the_decorator(options: dict, function: Any, message: str) -> None:
+    with pytest.raises((TypeError, ValueError), match=message):
+        Simpul().task("reports", name="report", **options)(function)
