@@ -10,7 +10,7 @@ import pytest
 from simpul import Simpul
 from simpul.testing.server import server
 
-from tests.django.guide_project import ENVIRON, create_project, manage, run
+from tests.django.guide_project import CACHALOT, ENVIRON, SETTINGS, create_project, manage, run
 
 
 @pytest.fixture(scope="module")
@@ -116,6 +116,21 @@ cache.set("visits", 7)
     run(tmp_path, sys.executable, "-c", program, CACHE_URL=f"simpul://{node},{node}?key_prefix=shop&strong=False")
     with Simpul(url) as sp:
         assert sp.get("django:shop:1:visits", strong=True) == 7
+
+
+@pytest.mark.slow
+def test_the_cache_for_cachalot_gives_its_values_a_lifetime(tmp_path: Path, url: str) -> None:
+    program = f"""INSTALLED_APPS = []
+{SETTINGS.replace("localhost:8001,localhost:8002,localhost:8003", url)}
+{CACHALOT}
+from django.conf import settings
+from django.core.cache import caches
+settings.configure(CACHES=CACHES)
+for alias in ("default", CACHALOT_CACHE):
+    caches[alias].set("query", [], None)
+    print(caches[alias].ttl("query") is None)
+"""
+    assert run(tmp_path, sys.executable, "-c", program).split() == ["True", "False"]
 
 
 WITH_PYTEST = """

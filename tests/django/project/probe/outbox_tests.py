@@ -146,8 +146,11 @@ class Transactions(OutboxMixin, TransactionTestCase):
         with self.assertNoLogs("simpul", "WARNING"):
             sweep_all()
         self.assertEqual(self.drained(), ["high", "low"])
+        sweep_all()
         self.simpul.advance(86401)
-        self.assertEqual((self.drained(), OutboxTask.objects.count()), (["high", "low", 1], 1))
+        self.assertEqual(self.drained(), ["high", "low", 1])
+        sweep_all()
+        self.assertEqual(OutboxTask.objects.count(), 1)
 
     def test_a_job_that_moved_to_a_dead_letter_topic_is_not_published_again(self):
         topic = task_backends["default"].client.topic(TOPIC)

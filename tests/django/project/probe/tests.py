@@ -119,11 +119,11 @@ class Tasks(SimpulMixin, TestCase):
 
     def test_ignored_settings_are_check_warnings(self):
         misspelt = {"default": {**settings.TASKS["default"], "ENQUEUE_ON_COMIT": True}}
-        left_over = {"default": {**settings.CACHES["default"], "REVERSE_KEY_FUNCTION": ""}}
+        left_over = {"default": {**settings.CACHES["default"], "COMPRESSOR": ""}}
         self.assertEqual(checks.run_checks(), [])
         with self.settings(TASKS=misspelt, CACHES=left_over, DJANGO_REDIS_IGNORE_EXCEPTIONS=True):
             cache_warning, task_warning, ignored = checks.run_checks()
-        self.assertIn("REVERSE_KEY_FUNCTION", cache_warning.msg)
+        self.assertIn("COMPRESSOR", cache_warning.msg)
         self.assertEqual((task_warning.hint, ignored.id), ("Did you mean ENQUEUE_ON_COMMIT?", "simpul.W002"))
 
 
