@@ -23,8 +23,10 @@ from simpul.errors import BY_CODE
 from simpul.transport.nodes import FIRST_REFRESH_S
 from simpul.transport.retry_policy import Exchange
 
+from tests.client.transport.scripted_server import no_timeouts  # noqa: F401 - a fixture
 from tests.harness.support import DEADLINE_S, eventually, wait_until
 
+pytestmark = pytest.mark.usefixtures("no_timeouts")
 SILENCE = None
 DONE = 200, {}, {"ok": True, "version": 1, "renewed": True, "token": 1, "ttl_ms": 30_000, "waited_ms": 0}
 
@@ -129,7 +131,7 @@ async def program(request: pytest.FixtureRequest):
     begun = []
 
     def begin(urls, **options) -> Program:
-        begun.append(Program(request.param(urls, **options)))
+        begun.append(Program(request.param(urls, **{"timeout": DEADLINE_S, **options})))
         return begun[-1]
 
     yield begin
@@ -168,7 +170,7 @@ async def test_after_any_503_another_node_is_asked(program, front) -> None:
 async def test_after_one_time_out_no_other_idle_connection_is_tried(program, front, monkeypatch) -> None:
     """A balancer has forgotten them without a reset."""
     server = front()
-    one = program(server.url, timeout=DEADLINE_S)
+    one = program(server.url)
     await with_idle_connections(one, server, 16)
     known = len(server.opened)
     server.answer = lambda asked: SILENCE if asked.connection < known else DONE
@@ -225,8 +227,6 @@ async def test_no_renewal_waits_for_another_one(program, front, monkeypatch) -> 
             all_are_here.wait(2 * DEADLINE_S)
         return 200, {}, {**DONE[2], "resource": "a", "owner": "b", "mode": "exclusive", "ttl_ms": 600_000}
 
-    monkeypatch.setattr("simpul.transport.retry_policy.RESPONSE_TIMEOUT_S", 60)
-    monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", 600)
     one = program(front(answer).url)
     holds = [await one.do(one.sp.lock(f"lock-{number}", ttl=600).acquire) for number in range(count)]
     first_end_at = max(held._ends_at for held in holds)
@@ -264,7 +264,6 @@ def test_no_extension_of_a_delivery_waits_for_another_one(front, kind, monkeypat
         handle(message)
 
     # No request ends by a time-out, which would free those that wait for it.
-    monkeypatch.setattr("simpul.transport.retry_policy.RESPONSE_TIMEOUT_S", 60)
     monkeypatch.setattr("simpul.aio.base_client.Exchange", lambda nodes, call, *_, **__: Exchange(nodes, call, 60))
     results, sp = [], kind(front(answer).url)
     sp.topic("a").worker(concurrency=len(receipts), visibility=0.3)(handle if kind is Simpul else handle_async)
@@ -276,7 +275,7 @@ def test_the_blocking_client_needs_no_poll(front, monkeypatch) -> None:
     """Windows has none."""
     server = front()
     monkeypatch.delattr(select, "poll")
-    with Simpul(server.url) as sp:
+    with Simpul(server.url, timeout=DEADLINE_S) as sp:
         assert [sp.put("a", 1), sp.put("a", 1)] == [1, 1]
         assert len(server.opened) == 1
         server.opened[0].connection.shutdown(2)
@@ -285,7 +284,7 @@ def test_the_blocking_client_needs_no_poll(front, monkeypatch) -> None:
 
 def test_the_connections_of_an_event_loop_end_with_it(front) -> None:
     server = front()
-    sp = AsyncSimpul(server.url)
+    sp = AsyncSimpul(server.url, timeout=DEADLINE_S)
     for _ in range(10):
         asyncio.run(sp.put("a", 1))
         async_to_sync(sp.put)("a", 1)
@@ -296,7 +295,7 @@ def test_the_connections_of_an_event_loop_end_with_it(front) -> None:
 @pytest.mark.filterwarnings("ignore::ResourceWarning")  # of asyncio, about a loop that was not shut down
 def test_the_connections_of_a_loop_that_was_only_closed_end_with_the_next_call(front) -> None:
     server = front()
-    sp = AsyncSimpul(server.url)
+    sp = AsyncSimpul(server.url, timeout=DEADLINE_S)
     for _ in range(5):
         loop = asyncio.new_event_loop()
         loop.run_until_complete(sp.put("a", 1))
@@ -319,6 +318,7 @@ async def test_nodes_are_listed_right_after_a_long_wait(program, front, monkeypa
         handler.send_error(404)
 
     paths: list[str] = []
+    monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", FIRST_REFRESH_S)
     monkeypatch.setattr(_Handler, "do_GET", get, raising=False)
     one = program(front(answer).url)
     held = await one.do(one.sp.lock("a", ttl=600, wait=60).acquire)

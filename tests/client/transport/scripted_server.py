@@ -13,7 +13,25 @@ from http.client import HTTPMessage, parse_headers
 from socketserver import StreamRequestHandler, ThreadingTCPServer
 from typing import Any, NamedTuple
 
+import pytest
+
+from tests.harness.support import DEADLINE_S
+
 STORED = b'{"ok":true,"version":7}'
+
+
+@pytest.fixture
+def no_timeouts(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A slow machine causes no further request, connection or lookup. Clients also need a long `timeout`."""
+    for setting, seconds in {
+        "transport.retry_policy.RESPONSE_TIMEOUT_S": DEADLINE_S,
+        "transport.retry_policy._CONNECT_S": DEADLINE_S,
+        "transport.nodes.FIRST_REFRESH_S": 100_000,
+        "aio.connections.IDLE_S": 3600,
+        "aio.wire._ADDRESSES_KEPT_S": 3600,
+        "aio.shared_reads.SHARED_S": DEADLINE_S,
+    }.items():
+        monkeypatch.setattr(f"simpul.{setting}", seconds)
 
 
 def response(body: bytes = STORED, *lines: str, status: str = "200 OK") -> bytes:

@@ -22,10 +22,18 @@ from simpul import AsyncSimpul, NoAnswer, SimpulError
 from simpul.aio.wire import Connection
 from simpul.transport.call import Call, read
 
-from tests.client.transport.scripted_server import STORED, ProactorLoop, Request, ScriptedServer, response
+from tests.client.transport.scripted_server import (
+    STORED,
+    ProactorLoop,
+    Request,
+    ScriptedServer,
+    no_timeouts,  # noqa: F401 - a fixture
+    response,
+)
 from tests.harness.certificates import make_certificates, trusting
+from tests.harness.support import DEADLINE_S
 
-HANG_S = 60
+pytestmark = pytest.mark.usefixtures("no_timeouts")
 Serve = Callable[..., ScriptedServer]
 ONCE = Call("/cache/put", b"{}", is_optional=True)
 """A request that is not retried."""
@@ -34,13 +42,6 @@ ONCE = Call("/cache/put", b"{}", is_optional=True)
 @pytest.fixture(params=[asyncio.SelectorEventLoop, uvloop.Loop, ProactorLoop], ids=["selector", "uvloop", "proactor"])
 def anyio_backend(request: pytest.FixtureRequest) -> tuple[str, dict[str, Any]]:
     return "asyncio", {"loop_factory": request.param}
-
-
-@pytest.fixture(autouse=True)
-def _no_timeouts(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr("simpul.transport.retry_policy.RESPONSE_TIMEOUT_S", HANG_S)
-    monkeypatch.setattr("simpul.transport.retry_policy._CONNECT_S", HANG_S)
-    monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", 3600)
 
 
 @pytest.fixture
@@ -56,7 +57,7 @@ def certificates(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 def client(url: str, **options: Any) -> AsyncSimpul:
-    return AsyncSimpul(url, timeout=HANG_S, **options)
+    return AsyncSimpul(url, timeout=DEADLINE_S, **options)
 
 
 def server_context(certificates: Path) -> ssl.SSLContext:
@@ -90,7 +91,7 @@ def require_address(host: str) -> None:
 
 
 async def until(condition: Callable[[], object]) -> None:
-    async with asyncio.timeout(HANG_S):
+    async with asyncio.timeout(DEADLINE_S):
         while not condition():  # noqa: ASYNC110 - the server's threads change it
             await asyncio.sleep(0.001)
 
@@ -113,7 +114,7 @@ async def test_sequential_calls_share_a_connection_that_close_ends(serve: Serve)
 
 async def test_call_in_flight_survives_close(serve: Serve) -> None:
     may_respond = threading.Event()
-    server = serve(lambda _: may_respond.wait(HANG_S) and response())
+    server = serve(lambda _: may_respond.wait(DEADLINE_S) and response())
     sp = client(server.url)
     put = asyncio.create_task(sp.put("a", 1))
     await until(lambda: server.requests)
@@ -127,7 +128,7 @@ async def test_connection_that_was_idle_for_long_is_not_used(serve: Serve, monke
     server = serve()
     async with client(server.url) as sp:
         await sp.put("a", 1)
-        monkeypatch.setattr("simpul.aio.connections.monotonic", lambda: time.monotonic() + 15)
+        monkeypatch.setattr("simpul.aio.connections.monotonic", lambda: time.monotonic() + 3600)
         await sp.put("a", 1)
     assert len(server.opened) == 2
 
@@ -182,7 +183,7 @@ async def test_next_address_of_a_name_is_tried_in_the_same_attempt(serve: Serve,
 
 async def test_concurrent_connections_share_a_lookup_and_use_all_addresses(serve: Serve, monkeypatch) -> None:
     require_address("127.0.0.2")
-    together = threading.Barrier(4, timeout=HANG_S)
+    together = threading.Barrier(4, timeout=DEADLINE_S)
     first = serve(lambda _: (together.wait(), response())[1])
     second = serve(first.script, host="127.0.0.2", port=first.port)
     lookups = resolve_to(monkeypatch, "127.0.0.1", "127.0.0.2")
@@ -290,9 +291,9 @@ async def test_timer_of_an_earlier_request_does_not_end_a_later_one(serve: Serve
     async with client(server.url) as sp:
         await sp.put("a", 1)
         (connection,) = next(iter(sp._loop_state().connections._pools.values())).idle
-        server.script = lambda _: may_respond.wait(HANG_S) and response()
+        server.script = lambda _: may_respond.wait(DEADLINE_S) and response()
         later = asyncio.create_task(sp._call(ONCE))
-        connection.expire_at(time.monotonic() + HANG_S / 2)
+        connection.expire_at(time.monotonic() + DEADLINE_S / 2)
         await until(lambda: len(server.requests) == 2)
         connection._timer.cancel()
         connection._on_timer()
@@ -402,7 +403,7 @@ async def test_cancellation_right_after_the_tls_handshake_waits_for_no_node(serv
     """The loop would begin an orderly end of TLS, which may outlast the loop."""
     server, made = serve(tls=server_context(certificates)), Connection.connection_made
     resolve_to(monkeypatch, "127.0.0.1")
-    monkeypatch.setattr(server, "finish_request", lambda *_: may_end.wait(HANG_S))
+    monkeypatch.setattr(server, "finish_request", lambda *_: may_end.wait(DEADLINE_S))
     monkeypatch.setattr(Connection, "connection_made", lambda *arguments: (made(*arguments), put.cancel()))
     may_end = threading.Event()
     async with client(f"https://node.test:{server.port}", tls=trusting(certificates)) as sp:
@@ -425,7 +426,7 @@ async def test_cancellation_closes_the_connection_so_that_the_node_ends_its_wait
 
 async def test_long_poll_is_aborted_when_the_liveness_probe_fails(serve: Serve, monkeypatch) -> None:
     monkeypatch.setattr("simpul.transport.silent_nodes.CHECKED_EVERY_S", 0.01)
-    monkeypatch.setattr("simpul.aio.connections.PROBE_TIMEOUT_S", HANG_S)
+    monkeypatch.setattr("simpul.aio.connections.PROBE_TIMEOUT_S", DEADLINE_S)
 
     def script(request: Request) -> bytes:
         if request.path != "/livez":
@@ -467,7 +468,7 @@ run(main())
 def test_forked_child_has_its_own_connection_and_leaves_the_parents_open(serve: Serve, loop: str) -> None:
     server = serve()
     command = [sys.executable, "-W", "ignore::DeprecationWarning", "-c", FORKING, server.url, loop]
-    done = subprocess.run(command, capture_output=True, text=True, timeout=HANG_S, check=False)
+    done = subprocess.run(command, capture_output=True, text=True, timeout=DEADLINE_S, check=False)
     assert (done.stdout, done.stderr) == ("7 7 7\n", "")
     before, child, after = (request.connection for request in server.requests)
     assert before is after is not child

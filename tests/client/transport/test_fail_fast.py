@@ -4,13 +4,15 @@ import inspect
 from contextlib import suppress
 
 import pytest
-from simpul import AsyncSimpul, NoAnswer, Simpul, SimpulError
+from simpul import AsyncSimpul, Simpul, SimpulError
+from simpul.common import clock
 from simpul.errors import StoreUnavailable
 from simpul.transport.call import Call
 from simpul.transport.nodes import Nodes
 from simpul.transport.retry_policy import Exchange
 
 from tests.client.test_both_clients import serving
+from tests.client.transport.scripted_server import no_timeouts  # noqa: F401 - a fixture
 from tests.client.transport.test_retry_policy import URLS, now, refuse  # noqa: F401 - `now` is a fixture
 
 GET = Call("/cache/get", b"{}")
@@ -67,17 +69,22 @@ def test_a_background_request_does_not_end_an_outage(attempts) -> None:
     assert attempts("store_unavailable") == 3
 
 
+@pytest.mark.usefixtures("no_timeouts")
 @pytest.mark.parametrize("kind", [Simpul, AsyncSimpul])
-async def test_a_view_fails_fast_after_its_client_timed_out_and_the_client_still_retries(kind) -> None:
+async def test_a_view_fails_fast_after_its_client_timed_out_and_the_client_still_retries(kind, monkeypatch) -> None:
     async def requests_of(client) -> int:
         node.asked.clear()
-        with pytest.raises((StoreUnavailable, NoAnswer)):
+        with pytest.raises(StoreUnavailable):
             if inspect.isawaitable(published := client.topic("a").publish(1)):
                 await published
         return len(node.asked)
 
-    with serving(lambda _: (503, {}, {"code": "store_unavailable", "retry": "later"})) as node:
-        sp = kind(node.url, timeout=0.5)
-        assert [await requests_of(client) > 1 for client in (sp, sp.with_fail_fast(), sp)] == [True, False, True]
+    def refuse_slowly(_: object) -> tuple:
+        monkeypatch.setattr(clock, "moved_s", clock.moved_s + 400)
+        return 503, {}, {"code": "store_unavailable", "retry": "later"}
+
+    with serving(refuse_slowly) as node:
+        sp = kind(node.url, timeout=1000)
+        assert [await requests_of(client) for client in (sp, sp.with_fail_fast(), sp)] == [3, 1, 3]
         if inspect.isawaitable(closed := sp.close()):
             await closed

@@ -18,11 +18,16 @@ from simpul.transport.call import Call, call, in_step
 from simpul.transport.nodes import Nodes
 from simpul.transport.retry_policy import Exchange
 
-from tests.client.transport.scripted_server import Request, ScriptedServer, response
-from tests.harness.support import wait_until
+from tests.client.transport.scripted_server import (
+    Request,
+    ScriptedServer,
+    no_timeouts,  # noqa: F401 - a fixture
+    response,
+)
+from tests.harness.support import DEADLINE_S, wait_until
 
 LIFETIME, IN_STEP = "Simpul-Request-Id-Ttl-Ms", "Simpul-In-Step"
-HANG_S = 60
+pytestmark = pytest.mark.usefixtures("no_timeouts")
 PUT = call(PutRequest(key="a", request_id="1"))
 CONSUME = consuming(SimpleNamespace(name="a", subscription=None), "worker", 1, 20.0, None)
 
@@ -33,9 +38,7 @@ def published(request: Request) -> bytes:
 
 
 @pytest.fixture
-def server(monkeypatch: pytest.MonkeyPatch) -> Iterator[ScriptedServer]:
-    monkeypatch.setattr("simpul.transport.retry_policy.RESPONSE_TIMEOUT_S", HANG_S)
-    monkeypatch.setattr("simpul.transport.retry_policy._CONNECT_S", HANG_S)
+def server() -> Iterator[ScriptedServer]:
     with ScriptedServer(published) as server:
         yield server
 
@@ -50,6 +53,9 @@ def server(monkeypatch: pytest.MonkeyPatch) -> Iterator[ScriptedServer]:
         (PUT, 3600, None),
         (PUT, math.inf, None),
         (CONSUME.with_reused_id(), 10, None),
+        (CONSUME.with_reused_id(5), 10, "90000"),
+        (CONSUME.with_reused_id(60), 10, "120000"),
+        (CONSUME.with_reused_id(3600), 10, None),
         (call(AcquireRequest(resource="a", owner="b", request_id="1")), 10, None),
         (call(GetRequest(key="a")), 10, None),
     ],
@@ -61,19 +67,19 @@ def test_id_of_one_call_lives_a_minute_longer_than_the_call(request_: Call, time
 
 @pytest.mark.parametrize("was_reused", [False, True])
 def test_paused_program_does_not_resend_an_id_that_may_have_expired(monkeypatch, *, was_reused: bool) -> None:
-    exchange = Exchange(Nodes(["http://n1"]), PUT, HANG_S)
+    exchange = Exchange(Nodes(["http://n1"]), PUT, DEADLINE_S)
     exchange.begin()
     exchange.failed(ConnectionResetError(), was_reused=was_reused)
-    monkeypatch.setattr(clock, "moved_s", clock.moved_s + HANG_S + 60)
+    monkeypatch.setattr(clock, "moved_s", clock.moved_s + DEADLINE_S + 60)
     with pytest.raises(NoAnswer, match="may have been executed") as error:
         exchange.begin()
     assert error.value.retry == "same-id"
 
 
 async def test_lone_message_is_sent_as_data_with_the_lifetime_of_its_id(server: ScriptedServer) -> None:
-    async with AsyncSimpul(server.url, timeout=HANG_S) as asp:
+    async with AsyncSimpul(server.url, timeout=DEADLINE_S) as asp:
         assert (await asp.topic("a").publish(None, priority=3)).id == "lone"
-    with Simpul(server.url, timeout=HANG_S) as sp:
+    with Simpul(server.url, timeout=DEADLINE_S) as sp:
         assert sp.topic("a").publish(None, priority=3).id == "lone"
     assert len(server.requests) == 2
     for request in server.requests:
@@ -84,7 +90,7 @@ async def test_lone_message_is_sent_as_data_with_the_lifetime_of_its_id(server: 
 async def test_async_publish_is_in_a_step_if_any_of_its_messages_is(server: ScriptedServer) -> None:
     step = copy_context()
     step.run(in_step.set, True)
-    async with AsyncSimpul(server.url, timeout=HANG_S) as sp:
+    async with AsyncSimpul(server.url, timeout=DEADLINE_S) as sp:
         topic = sp.topic("a")
         await asyncio.gather(topic.publish(1), asyncio.create_task(topic.publish(2), context=step))
         # The task that sends has the context of the step, and also sends the next message.
@@ -101,11 +107,11 @@ def test_message_of_a_step_keeps_its_header_when_another_thread_sends_it(server:
     step.run(in_step.set, True)
 
     def hold_the_first(request: Request) -> bytes:
-        second_arrived.wait(HANG_S) if request.fields["data"] == 1 else second_arrived.set()
+        second_arrived.wait(DEADLINE_S) if request.fields["data"] == 1 else second_arrived.set()
         return published(request)
 
     server.script = hold_the_first
-    with Simpul(server.url, timeout=HANG_S) as sp, ThreadPoolExecutor(1) as pool:
+    with Simpul(server.url, timeout=DEADLINE_S) as sp, ThreadPoolExecutor(1) as pool:
         first = pool.submit(sp.topic("a").publish, 1)
         wait_until(lambda: server.requests, "the first request")
         step.run(sp.topic("a").publish, 2)

@@ -8,9 +8,10 @@ from contextlib import contextmanager
 
 import pytest
 from simpul import AsyncSimpul, LockHeld, Simpul
+from simpul.common import clock
 from simpul.transport.nodes import Nodes
 
-from tests.harness.support import NodeProcess, wait_until
+from tests.harness.support import DEADLINE_S, NodeProcess, wait_until
 
 Name = Callable[[], str]
 
@@ -46,10 +47,10 @@ def test_a_thread_gets_its_lock_though_the_node_where_it_waits_hangs(
     lock, got = name(), threading.Event()
     asked, other = apart(nodes, sp._nodes)
     hold = {"resource": lock, "owner": "before"}
-    other.ok("/lock/acquire", **hold)
+    other.ok("/lock/acquire", **hold, ttl_ms=600_000)
 
     def work() -> None:
-        with sp.lock(lock, wait=60):
+        with sp.lock(lock, wait=300):
             got.set()
 
     thread = threading.Thread(target=work, daemon=True)
@@ -57,7 +58,7 @@ def test_a_thread_gets_its_lock_though_the_node_where_it_waits_hangs(
     wait_until(lambda: has_waiter(other, lock), "the client to wait")
     with hanging(asked):
         other.ok("/lock/release", **hold)
-        assert got.wait(30)
+        assert got.wait(DEADLINE_S)
     thread.join()
 
 
@@ -66,16 +67,18 @@ async def test_a_wait_that_goes_on_at_another_node_ends_with_an_answer(
     urls: list[str], nodes: list[NodeProcess], name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """More than the client's `timeout` passes at the first node. So the whole wait does not fit in once more."""
-    monkeypatch.setattr("simpul.aio.connections.PROBE_TIMEOUT_S", 1.5)
+    monkeypatch.setattr("simpul.aio.connections.PROBE_TIMEOUT_S", 0.5)
+    monkeypatch.setattr("simpul.transport.retry_policy.RESPONSE_TIMEOUT_S", DEADLINE_S)
     lock, shared = name(), name()
-    async with AsyncSimpul(urls, timeout=1.0) as asp:
+    async with AsyncSimpul(urls, timeout=55) as asp:
         asked, other = apart(nodes, asp._nodes)
-        other.ok("/lock/acquire", resource=lock, owner="before")
-        other.ok("/lock/acquire", resource=shared, owner="reader", mode="shared")
-        reading = await asp.lock(shared, shared=True).acquire()
-        waits = asp.lock(lock, wait=3).acquire(), reading.upgrade(wait=3), asp.topic(name()).consume(wait=3)
+        other.ok("/lock/acquire", resource=lock, owner="before", ttl_ms=600_000)
+        other.ok("/lock/acquire", resource=shared, owner="reader", mode="shared", ttl_ms=600_000)
+        reading = await asp.lock(shared, shared=True, ttl=600).acquire()
+        waits = asp.lock(lock, wait=60).acquire(), reading.upgrade(wait=60), asp.topic(name()).consume(wait=60)
         waiting = asyncio.gather(*waits, return_exceptions=True)
         await asyncio.to_thread(wait_until, lambda: has_waiter(other, lock), "the client to wait")
+        monkeypatch.setattr(clock, "moved_s", clock.moved_s + 60)
         with hanging(asked):
             *refusals, messages = await waiting
     assert [type(one) for one in refusals] == [LockHeld, LockHeld]
