@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Generator
 from contextvars import ContextVar
 from typing import Any, TypeVar
@@ -37,8 +38,9 @@ class Call(msgspec.Struct, frozen=True):
     """Builds the same request with a different wait, if nodes treat that as a retry."""
     is_background: bool = False
     """Whether the client sends it periodically in the background. It contains no names, and is not traced."""
-    has_one_call_id: bool = False
-    """Whether it has a request id that no later call sends again. Nodes may then forget the outcome sooner."""
+    id_needed_s: float = math.inf
+    """For how many seconds the outcome of its request id is needed, if this call ends sooner. Nodes may then forget
+    it. With infinity, they decide."""
     is_in_step: bool = False
     """Whether it was made inside a step of a job."""
     spent_s: float = 0.0
@@ -51,9 +53,10 @@ class Call(msgspec.Struct, frozen=True):
     def as_optional(self) -> Call:
         return msgspec.structs.replace(self, is_optional=True)
 
-    def with_reused_id(self) -> Call:
-        """The same request, for a caller that may send its request id again after this call has failed."""
-        return msgspec.structs.replace(self, has_one_call_id=False)
+    def with_reused_id(self, needed_s: float = math.inf) -> Call:
+        """The same request, for a caller that may send its request id again after this call has failed. `needed_s` is
+        the age at which the outcome is of no use any more."""
+        return msgspec.structs.replace(self, id_needed_s=needed_s)
 
 
 def call(
@@ -73,7 +76,7 @@ def call(
         is_optional,
         published_in,
         with_wait,
-        has_one_call_id=has_one_call_id,
+        id_needed_s=0.0 if has_one_call_id else math.inf,
         is_in_step=in_step.get(),
     )
 

@@ -89,9 +89,9 @@ class Exchange:
     def headers_with(self, others: Mapping[str, str]) -> Mapping[str, str]:
         """The headers of all attempts."""
         call = self.call
-        if not call.has_one_call_id and not call.is_in_step:
+        if call.id_needed_s == math.inf and not call.is_in_step:
             return others
-        own = _headers(call.waits_s + self._timeout_s if call.has_one_call_id else math.inf, call.is_in_step)
+        own = _headers(max(call.waits_s + self._timeout_s, call.id_needed_s), call.is_in_step)
         return {**own, **others} if others else own
 
     def begin(self) -> tuple[str, float, float]:
@@ -107,7 +107,7 @@ class Exchange:
 
     def _prepare_retry(self, now: float) -> None:
         self.is_repeat = self._may_have_executed
-        if self.is_repeat and self.call.has_one_call_id and now > self._ends_at + _ID_MARGIN_S / 2:
+        if self.is_repeat and self.call.id_needed_s == 0 and now > self._ends_at + _ID_MARGIN_S / 2:
             # The nodes may have forgotten the request id, and would execute the request again.
             raise NoAnswer(
                 f"{self.call.method} {self.call.path} got no response, and this program was paused or blocked for too "
@@ -245,7 +245,7 @@ def _headers(id_needed_s: float, is_in_step: bool) -> Mapping[str, str]:
     headers = {"Simpul-In-Step": "1"} if is_in_step else {}
     if id_needed_s < _ID_LIFETIME_S_MAX:
         # Nodes cache the heads of requests, so there should be few different values.
-        lifetime_s = math.ceil(max(id_needed_s, 0) / 10) * 10 + _ID_MARGIN_S
+        lifetime_s = math.ceil(id_needed_s / 10) * 10 + _ID_MARGIN_S
         headers["Simpul-Request-Id-Ttl-Ms"] = str(lifetime_s * 1000)
     return headers
 
