@@ -324,7 +324,7 @@ async def test_large_bodies(serve: Serve, certificates: Path, monkeypatch, schem
 
 
 def redirect(status: int, location: str) -> bytes:
-    return response(b"moved", f"Location: {location}", status=f"{status} Moved")
+    return response(b"{}", f"Location: {location}", status=f"{status} Moved")
 
 
 @pytest.mark.parametrize("status", [307, 308])
