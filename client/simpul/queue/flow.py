@@ -14,6 +14,7 @@ import time
 from collections.abc import Callable, Generator
 from contextlib import suppress
 from contextvars import copy_context
+from functools import cache
 from typing import Any, NamedTuple, TypeVar, cast
 
 from simpul.common.clock import steady_s
@@ -48,6 +49,11 @@ class Shielded(NamedTuple):
 Flow = Generator[Call | Wait | LetOthersRun | Shielded, Any, Result]
 
 
+@cache
+def _is_async(client_type: Any) -> bool:
+    return inspect.iscoroutinefunction(client_type._run)
+
+
 class Driver:
     """Runs flows that share state, in any threads and event loops. The client may be blocking or async."""
 
@@ -61,7 +67,7 @@ class Driver:
 
     @property
     def has_async_client(self) -> bool:
-        return inspect.iscoroutinefunction(self._client._call)
+        return _is_async(type(self._client))
 
     def notify(self) -> None:
         for wake in self._waiters.copy():
@@ -145,21 +151,27 @@ class Driver:
 
     async def _shield(self, effect: Shielded) -> Any:
         """Flows send requests only from here, because an async function may have a blocking client, as in Django."""
-        future: asyncio.Future[Any]
-        if self.has_async_client:
-            future = asyncio.create_task(self.run_async(effect.flow))
-            future.add_done_callback(lambda _: effect.on_end())
-        else:
-            future = asyncio.get_running_loop().run_in_executor(None, copy_context().run, self._perform, effect)
+        loop, is_async = asyncio.get_running_loop(), self.has_async_client
+        ended = loop.create_future()
+
+        def on_done(future: asyncio.Future[Any]) -> None:
+            self._shielded.discard(future)
+            if is_async:
+                effect.on_end()
+            if not future.cancelled():
+                future.exception()  # if the caller was cancelled, the flow has recorded what matters
+            if not ended.done():
+                ended.set_result(None)
+
+        future: asyncio.Future[Any] = (
+            loop.create_task(self.run_async(effect.flow))
+            if is_async
+            else loop.run_in_executor(None, copy_context().run, self._perform, effect)
+        )
         self._shielded.add(future)
-        future.add_done_callback(self._forget)
+        future.add_done_callback(on_done)
         try:
-            await asyncio.wait([future])
+            await ended
             return future.result()
         finally:
             del future  # its error refers to this frame
-
-    def _forget(self, future: asyncio.Future[Any]) -> None:
-        self._shielded.discard(future)
-        if not future.cancelled():
-            future.exception()  # if the caller was cancelled, the flow has recorded what matters

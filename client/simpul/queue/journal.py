@@ -5,9 +5,11 @@ from __future__ import annotations
 import hashlib
 import re
 from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from functools import partial
+from types import FunctionType
 from typing import Any, NamedTuple, Self, get_args, get_origin
+from weakref import WeakKeyDictionary
 
 import msgspec
 
@@ -45,6 +47,7 @@ _KIND_OF_STATE = {
     **dict.fromkeys(("sleeping", "slept"), "sleep"),
     **dict.fromkeys(("waiting", "received", "timed_out"), "wait"),
 }
+_result_types: WeakKeyDictionary[FunctionType, Any] = WeakKeyDictionary()
 _changed_results: set[tuple[str | None, str]] = set()
 
 
@@ -92,10 +95,9 @@ class Journal:
             self._run.end(step)
             raise
 
-    def store(self, step: Activity, function: Callable[..., Any], result: Any) -> Flow[Step]:
+    def store(self, step: Activity, result: Any) -> Flow[Step]:
         """Raises Reject for a result that cannot be stored: the work is done, and a retry would only repeat it."""
         stored: Step = yield Shielded(self._store(step.name, result), partial(self._run.end, step))
-        _warn_of_change(function, result, stored)
         return stored
 
     def pause(self, pause: Activity, seconds: float | None, signals: list[str] | None = None) -> Flow[Signal | None]:
@@ -225,28 +227,29 @@ def _encoded(result: Any, problem: str) -> msgspec.Raw:
     return msgspec.Raw(raw)
 
 
-def result_of(step: Step, function: Callable[..., Any]) -> Any:
-    """The stored result as a value of the function's return type. So every run of a job gets the same form."""
+def result_of(step: Step, function: Callable[..., Any], returned: Any = msgspec.UNSET) -> Any:
+    """The stored result as a value of the function's return type. So every run of a job gets the same form.
+
+    Logs if it differs from what the function has `returned`: once for each function, as step names may contain ids.
+    """
+    raw = b"null" if step.result is msgspec.UNSET else step.result
     try:
-        return decode(b"null" if step.result is msgspec.UNSET else step.result, _return_type(function))
+        value = decode(raw, kind := _return_type(function))
     except (TypeError, ValueError) as error:
         raise Reject(f"stored result of step {step.name} does not fit its function's return type: {error}") from None
-
-
-def _warn_of_change(function: Callable[..., Any], result: Any, step: Step) -> None:
-    """Once for each function, because the names of steps may contain ids."""
-    name = getattr(function, "__qualname__", type(function).__qualname__)
-    if (key := (getattr(function, "__module__", None), name)) not in _changed_results:
-        with suppress(TypeError, ValueError):  # `result_of` reports a return type that is not usable
-            if step.result is not msgspec.UNSET and warn_of_change(name, result, step.result, _return_type(function)):
-                _changed_results.add(key)
+    if returned is not msgspec.UNSET:
+        name = getattr(function, "__qualname__", type(function).__qualname__)
+        key = getattr(function, "__module__", None), name
+        if key not in _changed_results and warn_of_change(name, returned, raw, kind):
+            _changed_results.add(key)
+    return value
 
 
 def _return_type(function: Callable[..., Any]) -> Any:
     if isinstance(function, type):
         return function
     try:
-        kind = TaskFunction(function, "", None).result_type
+        kind = _annotated_result(function)
     except ValueError:  # a built-in function without a signature
         return None
     if (get_origin(kind) or kind) in (Awaitable, Coroutine):
@@ -254,6 +257,16 @@ def _return_type(function: Callable[..., Any]) -> Any:
     if kind is Self:
         owner = getattr(function, "__self__", None)
         return owner if owner is None or isinstance(owner, type) else type(owner)
+    return kind
+
+
+def _annotated_result(function: Callable[..., Any]) -> Any:
+    """Reading the annotation costs more than the rest of a step. One that names no class yet is read again."""
+    plain = getattr(function, "__func__", function)
+    if not isinstance(plain, FunctionType):
+        return TaskFunction(function, "", None).result_type
+    if (kind := _result_types.get(plain)) is None:
+        kind = _result_types[plain] = TaskFunction(function, "", None).result_type
     return kind
 
 

@@ -36,8 +36,8 @@ _warned_of_races: set[tuple[str, str | None]] = set()
 
 
 class Suspended(BaseException):
-    """Unwinds the function of a job that sleeps or waits. Its delivery has already ended. This is no `Exception`, so
-    that the function's error handling lets it pass.
+    """Unwinds the function of a job that sleeps, waits or is postponed. Its delivery has already ended. This is no
+    `Exception`, so that the function's error handling lets it pass.
     """
 
 
@@ -102,7 +102,7 @@ class Run:
         activity = Activity(name, kind, task)
         try:
             with self._lock:
-                self._require_admitted(activity)
+                self._require_admitted(activity, is_nested=any(step in self._steps for step in activity.parents))
                 if kind == "step":
                     self._steps.append(activity)
                 if task is not None and task not in self._tasks:
@@ -144,15 +144,14 @@ class Run:
         if self._store_error is not None:
             raise self._store_error
 
-    def _is_admitted(self, activity: Activity) -> bool:
-        if not self._is_ending:
-            return True
-        # Refusing a part of a running step would interrupt that step.
-        is_nested = any(parent in self._steps for parent in activity.parents)
-        return self._depth > 0 and (is_nested or _permit.get(self) is self._permit)
+    @property
+    def _is_leftover(self) -> bool:
+        """Whether the caller is a task or thread that the function has left behind."""
+        return self._is_ending and (self._depth == 0 or _permit.get(self) is not self._permit)
 
-    def _require_admitted(self, activity: Activity) -> None:
-        if not self._is_admitted(activity):
+    def _require_admitted(self, activity: Activity, *, is_nested: bool = False) -> None:
+        """Refusing a nested step would interrupt the running one. But nothing may suspend a run that is ending."""
+        if self._is_leftover and not (is_nested and self._depth > 0):
             raise RunEnded(f"The job's function has ended, so its {activity.kind} {activity.name!r} does not start.")
         self.require_open()
 
@@ -201,7 +200,7 @@ class Run:
             if first is not pause:
                 self._warn_of_race(first, pause)
                 self.driver.notify()  # it need not wait for a step that encloses this one
-                yield Wait(lambda: self._pauses[0] is pause or not self._is_admitted(pause))
+                yield Wait(lambda: self._pauses[0] is pause or self._is_leftover)
             while True:
                 has_waited = yield from self._await_steps(pause)
                 yield LetOthersRun(_THREAD_CONTINUE_S if has_waited else _THREAD_START_S)
@@ -256,7 +255,7 @@ class Run:
         steps: list[Activity] = []
 
         def remaining() -> list[Activity]:
-            is_needed = pause is None or self._is_admitted(pause)
+            is_needed = pause is None or not self._is_leftover
             return [step for step in self._awaited_steps(pause) if step in steps] if is_needed else []
 
         has_waited = False

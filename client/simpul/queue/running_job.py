@@ -95,7 +95,8 @@ class RunningJob:
         if (stored := self._run.driver.run(self._journal.begin(step))) is None:
             with self._journal.running(step):
                 result = finished(function, function(*args, **kwargs))
-            stored = self._run.driver.run(self._journal.store(step, function, result))
+            stored = self._run.driver.run(self._journal.store(step, result))
+            return cast(Result, result_of(stored, function, result))
         return cast(Result, result_of(stored, function))
 
     def sleep(self, name: str, seconds: float) -> None:
@@ -136,7 +137,8 @@ class RunningJob:
             with self._journal.running(step):
                 called: Any = function(*args, **kwargs)
                 result = await called if inspect.isawaitable(called) else called
-            stored = await self._run_async(self._journal.store(step, function, result))
+            stored = await self._run_async(self._journal.store(step, result))
+            return cast(Result, result_of(stored, function, result))
         return cast(Result, result_of(stored, function))
 
     async def asleep(self, name: str, seconds: float) -> None:

@@ -11,6 +11,7 @@ import select
 import socket
 import sys
 import threading
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 
 import msgspec
@@ -93,15 +94,22 @@ def _serve(parent: _Parent) -> None:
     workers = {
         (worker.topic.name, worker.topic.subscription): (worker, is_async(worker)) for worker in load.program.load()
     }
-    loop = asyncio.Runner()
+    loop, has_tasks = asyncio.Runner(), False
     parent.send(Ready())
     try:
-        while (frame := parent.receive()) is not None:
+        while (frame := loop.run(_receive(parent)) if has_tasks else parent.receive()) is not None:
             if isinstance(frame, Work):
                 worker, needs_loop = workers[frame.topic, frame.subscription]
                 parent.send(_handle(worker, frame, parent, loop if needs_loop else None))
+                has_tasks = (needs_loop or has_tasks) and bool(asyncio.all_tasks(loop.get_loop()))
     finally:
         loop.close()
+
+
+async def _receive(parent: _Parent) -> Frame | None:
+    """Lets the tasks that a job has left behind run between jobs. They may hold a lock, or wait for one."""
+    with ThreadPoolExecutor(1) as thread:
+        return await asyncio.get_running_loop().run_in_executor(thread, parent.receive)
 
 
 def _handle(worker: RegisteredWorker, work: Work, parent: _Parent, loop: asyncio.Runner | None) -> Ended:

@@ -72,4 +72,4 @@ def _imported(path: str) -> Any:
 
 
 def is_async(worker: RegisteredWorker) -> bool:
-    return inspect.iscoroutinefunction(worker.topic._client._call)
+    return inspect.iscoroutinefunction(worker.topic._client._run)

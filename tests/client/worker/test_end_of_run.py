@@ -10,7 +10,7 @@ from contextlib import asynccontextmanager, suppress
 from typing import Any
 
 import pytest
-from simpul import AsyncSimpul, Job, JobCancelled, JobFailed, NoAnswer, RunningJob, Simpul, current_job
+from simpul import AsyncSimpul, Job, JobCancelled, JobFailed, NoAnswer, Reject, RunningJob, Simpul, current_job
 from simpul.queue import journal, run
 from simpul.transport.call import Call, Reply
 
@@ -220,6 +220,26 @@ async def test_leftover_step_runs_its_nested_steps_and_releases_its_lock_before_
     async with workers_of(asp):
         await result_of(job)
     assert payments.made == ["outer", "inner"]
+
+
+async def test_wait_inside_a_leftover_step_does_not_hide_the_outcome_of_the_function(
+    asp: AsyncSimpul, enqueue: Enqueue, payments: Payments
+) -> None:
+    async def outer() -> None:
+        await current_job().astep("inner", payments.apay)
+        await current_job().await_signal("never")
+
+    async def reject() -> None:
+        raise Reject("no such customer")
+
+    async def fulfil() -> None:
+        await asyncio.gather(current_job().astep("outer", outer), current_job().astep("check", reject))
+
+    job = enqueue(asp, fulfil)
+    async with workers_of(asp):
+        with pytest.raises(JobFailed, match="no such customer"):
+            await result_of(job)
+    assert job.status().steps == {"inner": "done"}
 
 
 async def test_step_that_is_not_awaited_is_stored_and_a_later_one_is_reported(

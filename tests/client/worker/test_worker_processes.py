@@ -65,6 +65,17 @@ async def gather(path):
     job = current_job()
     await asyncio.gather(job.astep("mail", mail), job.astep("pay", asyncio.to_thread, pay, path))
 
+@asp.task(name + "-gather")
+async def leave_task(lock, path):
+    async def locked():
+        async with asp.lock(lock, ttl=600):
+            held.set()
+            while not Path(path).exists():
+                await asyncio.sleep(0.01)
+    held = asyncio.Event()
+    asyncio.create_task(locked())
+    await held.wait()
+
 @sp.task(topic)
 def hold_the_gil():
     current_job().progress([os.getpid(), subprocess.Popen(["sleep", "600"]).pid])
@@ -205,3 +216,13 @@ def test_child_stores_a_leftover_step_before_its_job_is_retried(worker: Worker) 
         job = worker.sp.enqueue(worker.topic + topic, task, [str(payments)], keep=60)
         job.result(DEADLINE_S)
         assert (payments.read_text(), job.status().attempts) == ("paid ", 2)
+
+
+@pytest.mark.slow
+def test_task_that_a_job_leaves_behind_releases_its_lock_in_an_idle_child(worker: Worker) -> None:
+    worker.start("--processes", "1")
+    proceed = worker.folder / "proceed"
+    worker.sp.enqueue(worker.topic + "-gather", "leave_task", [worker.topic, str(proceed)], keep=60).result(DEADLINE_S)
+    proceed.touch()
+    with worker.sp.lock(worker.topic, wait=DEADLINE_S):
+        assert worker.enqueue("pid").result(DEADLINE_S)
