@@ -235,7 +235,7 @@ class Worker:
         )
         visibility = self._options.visibility
         request = consuming(self._source, self._name, pending.most, wait_s, visibility, request_id=pending.request_id)
-        request = request.with_reused_id()
+        request = request.with_reused_id(visibility)
         try:
             reply = await self._client._call(request if wait_s else request.as_optional())
         except SimpulError as error:
