@@ -3,9 +3,11 @@
 --   received, until none is left out, has all values as they were at the moment of the last call.
 -- KEYS: fence versions entry+
 -- ARGV:
+--   bytes_max=0: the values that are sent have at most this many bytes together, even if that leaves all out; 0 = no such limit
 --   known?+: version of the caller's copy of this entry, empty = it has none
 -- Replies:
---   OK counter:digits entries[entry:bytes left_ms]: as for cache.get; the entry "?" = left out, because the budget is spent
+--   OK counter:digits entries[entry:bytes left_ms]: as for cache.get; the entry "?" = left out, because the budget is spent.
+--     With bytes_max, left_ms is then the size of its value in bytes
 --   FENCE_MISSING: the version counter was lost
 -- Complexity: O(n) with n entries, at most 1000
 -- Retry: read-only
@@ -15,18 +17,35 @@ local refusal = refuse_fence(found[1], ARGV.fence) or not found[2] and { FENCE_M
 if refusal then
   return refusal
 end
-local reply, read_bytes = { OK, found[2] }, 0
+local reply, read_bytes, bytes_max = { OK, found[2] }, 0, tonumber(ARGV.bytes_max)
+
+-- The length of a text, by bisection. STRLEN would need a permission that the Redis users of earlier releases lack.
+local function length_of(key)
+  local length, step = 0, 1048576
+  while step >= 1 do
+    if redis.call("GETRANGE", key, length + step - 1, length + step - 1) ~= "" then
+      length = length + step
+    end
+    step = step / 2
+  end
+  return length
+end
+
 for at = FIRST.entry, #KEYS do
   local key, entry = KEYS[at], ""
   local head = read_head(key)
   local left_ms = head ~= "" and fresh_left_ms(head, key) or nil
   if left_ms and entry_version(head) == ARGV[FIRST.known + at - FIRST.entry] then
     entry, left_ms = "=", -1
-  elseif left_ms and read_bytes >= script_read_bytes_max then
-    entry = "?"
   elseif left_ms then
-    entry = redis.call("GET", key)
-    read_bytes = read_bytes + #entry
+    local head_bytes = string.find(head, " ", 1, true)
+    local beyond = head_bytes + bytes_max - read_bytes
+    if read_bytes >= script_read_bytes_max or bytes_max > 0 and redis.call("GETRANGE", key, beyond, beyond) ~= "" then
+      entry, left_ms = "?", bytes_max > 0 and length_of(key) - head_bytes or left_ms
+    else
+      entry = redis.call("GET", key)
+      read_bytes = read_bytes + #entry - head_bytes
+    end
   end
   reply[#reply + 1] = entry
   reply[#reply + 1] = left_ms or -1

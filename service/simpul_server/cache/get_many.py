@@ -1,7 +1,8 @@
 """Read several values."""
 
 import asyncio
-from itertools import starmap
+from collections.abc import Awaitable, Callable, Collection
+from functools import partial
 from typing import Annotated, Literal
 
 import msgspec
@@ -15,10 +16,14 @@ from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.fields import Consistency, MaxAge
 from simpul_server.cache.near.near_cache import Entry
+from simpul_server.cache.near.reading import ValuesTooLarge
 from simpul_server.cache.value import ValueSource
 from simpul_server.error_registry import FieldInvalid
 from simpul_server.keys import Partition
-from simpul_server.limits import MGET_BYTES_MAX, MGET_MAX
+from simpul_server.limits import MGET_BYTES_MAX, MGET_MAX, PAYLOAD_BYTES_MAX
+
+KEYS_THAT_FIT = MGET_BYTES_MAX // PAYLOAD_BYTES_MAX
+"""So many values fit into a response, whatever their size."""
 
 
 class GetManyRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -71,14 +76,15 @@ async def get_many(caches: CacheContext, request: GetManyRequest) -> GetManyDone
 
     All values of one partition are read at the same moment.
     """
-    entries = await read_entries(caches, request)
-    if (size_bytes := sum(len(entry.value) for entry in entries if entry.found)) > MGET_BYTES_MAX:
-        reason = f"the values have {size_bytes} bytes, and a response may have {MGET_BYTES_MAX}; request fewer keys"
-        raise FieldInvalid(field="keys", reason=reason)
-    return GetManyDone(entries)
+    try:
+        return GetManyDone(await read_entries(caches, request))
+    except ValuesTooLarge as error:
+        reason = f"the values have {error.size_bytes} bytes, and a response may have {MGET_BYTES_MAX}"
+        raise FieldInvalid(field="keys", reason=f"{reason}; request fewer keys") from None
 
 
 async def read_entries(caches: CacheContext, request: GetManyRequest) -> list[CacheEntry]:
+    """Raises ValuesTooLarge if the values do not fit into a response. By then it has read no more than would fit."""
     keys = [
         (partition := caches.keys.partition_of(name), partition.cache + name)
         for name in encode_names("keys", request.keys)
@@ -104,16 +110,41 @@ async def _read_by_partition(
         else:
             to_read.setdefault(partition, []).append(position)
 
-    async def read(partition: Partition, positions: list[int]) -> None:
-        entries = await caches.reader.read(partition, [keys[at][1] for at in positions], is_strong=is_strong)
+    too_large: dict[Partition, int] = {}
+
+    async def read(partition: Partition, bytes_per_key: int) -> None:
+        positions = to_read[partition]
+        wanted, bytes_max = [keys[at][1] for at in positions], bytes_per_key * len(positions)
+        try:
+            entries = await caches.reader.read(partition, wanted, is_strong=is_strong, bytes_max=bytes_max)
+        except ValuesTooLarge as error:
+            too_large[partition] = error.size_bytes
+            return
         for position, entry in zip(positions, entries, strict=True):
             found[position] = _to_cache_entry(caches, request, entry, "redis")
 
-    if len(to_read) == 1:  # a single call needs no task
-        await read(*to_read.popitem())
-    elif to_read:
-        await asyncio.gather(*starmap(read, to_read.items()))
+    if len(keys) <= KEYS_THAT_FIT:
+        await _for_each(to_read, partial(read, bytes_per_key=0))
+        return found
+    # Each partition may send its share of a response. Those with more report their size, and are read if all fits.
+    await _for_each(to_read, partial(read, bytes_per_key=MGET_BYTES_MAX // len(keys)))
+    _require_fit(found, sum(too_large.values()))
+    if too_large:
+        await _for_each(too_large, partial(read, bytes_per_key=0))
+        _require_fit(found, 0)
     return found
+
+
+async def _for_each(partitions: Collection[Partition], read: Callable[[Partition], Awaitable[None]]) -> None:
+    if len(partitions) == 1:  # a single call needs no task
+        await read(*partitions)
+    elif partitions:
+        await asyncio.gather(*map(read, partitions))
+
+
+def _require_fit(entries: list[CacheEntry], unread_bytes: int) -> None:
+    if (size_bytes := unread_bytes + sum(len(entry.value) for entry in entries if entry.found)) > MGET_BYTES_MAX:
+        raise ValuesTooLarge(size_bytes)
 
 
 def _to_cache_entry(

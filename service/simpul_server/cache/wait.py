@@ -14,8 +14,11 @@ from simpul_server.api.response_guarantees import READ
 from simpul_server.api.scope import Need
 from simpul_server.cache.context import CacheContext
 from simpul_server.cache.get_many import GetManyRequest, read_entries
+from simpul_server.cache.near.reading import ValuesTooLarge
 from simpul_server.error_registry import FieldInvalid, ReadersFull
 from simpul_server.limits import FILL_MS_MAX, INTEGER_MAX, MGET_BYTES_MAX, MGET_MAX
+
+_LARGE_VALUES_AT_ONCE = 8
 
 
 class WaitForValuesRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -79,8 +82,20 @@ async def wait(caches: CacheContext, request: WaitForValuesRequest, caller: Call
 
 
 async def _changed(caches: CacheContext, known: dict[str, int]) -> list[ChangedValue]:
-    changed, size_bytes = [], 0
-    for key, entry in zip(known, await read_entries(caches, GetManyRequest(list(known), "strong")), strict=True):
-        if (entry.version or 0) != known[key] and (size_bytes := size_bytes + len(entry.value)) <= MGET_BYTES_MAX:
-            changed.append(ChangedValue(key, entry.value, entry.version or 0))
+    try:
+        return await _changed_among(caches, known, list(known))
+    except ValuesTooLarge:
+        pass
+    keys, changed, size_bytes = list(known), list[ChangedValue](), 0
+    for start in range(0, len(keys), _LARGE_VALUES_AT_ONCE):
+        for value in await _changed_among(caches, known, keys[start : start + _LARGE_VALUES_AT_ONCE]):
+            if (size_bytes := size_bytes + len(value.value)) > MGET_BYTES_MAX:
+                return changed
+            changed.append(value)
     return changed
+
+
+async def _changed_among(caches: CacheContext, known: dict[str, int], keys: list[str]) -> list[ChangedValue]:
+    entries = zip(keys, await read_entries(caches, GetManyRequest(keys, "strong")), strict=True)
+    found = (ChangedValue(key, entry.value, entry.version or 0) for key, entry in entries)
+    return [value for value in found if value.version != known[value.key]]

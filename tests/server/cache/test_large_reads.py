@@ -4,7 +4,10 @@ from typing import Any
 
 import pytest
 
+from simpul_server.cache.get_many import KEYS_THAT_FIT
 from simpul_server.cache.near import reading
+from simpul_server.limits import MGET_BYTES_MAX, PAYLOAD_BYTES_MAX
+from simpul_server.store.connection.incarnation import fields_of
 from tests.harness.direct_node import DirectNode
 
 KEYS = [f"{{p}}{number}" for number in range(20)]
@@ -44,3 +47,30 @@ async def test_split_read_that_does_not_settle_ends_with_one_whole_read(
     await put_large_values(node)
     assert await read_all(node) == [LARGE] * len(KEYS)
     assert node.scripts.calls[-2:] == ["cache.get_within_budget", "cache.get"]
+
+
+async def put_full_values(node: DirectNode, keys: list[str]) -> None:
+    for key in keys:
+        await node.ask("/cache/put", key=key, value="x" * (PAYLOAD_BYTES_MAX - 2), ttl_ms=3_600_000, stale_ms=1)
+
+
+def bytes_sent_by_redis(node: DirectNode) -> int:
+    return int(fields_of(node.link.ask("INFO", "stats"))["total_net_output_bytes"])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("prefix", ["key-", "{one-partition}-"])
+async def test_mget_that_is_too_large_is_refused_before_it_has_read_a_full_response(
+    node: DirectNode, prefix: str
+) -> None:
+    keys = [f"{prefix}{number}" for number in range(KEYS_THAT_FIT + 8)]
+    await put_full_values(node, keys)
+    before = bytes_sent_by_redis(node)
+    refusal = await node.refusal("/cache/mget", keys=keys)
+    assert f"the values have {len(keys) * PAYLOAD_BYTES_MAX} bytes" in refusal.detail
+    assert bytes_sent_by_redis(node) - before < MGET_BYTES_MAX
+
+    largest = await node.ask("/cache/mget", keys=[*keys[:KEYS_THAT_FIT], "missing"])
+    assert [entry["found"] for entry in largest["entries"]] == [True] * KEYS_THAT_FIT + [False]
+    changed = (await node.ask("/cache/wait", keys=keys))["changed"]
+    assert [value["key"] for value in changed] == keys[:KEYS_THAT_FIT]

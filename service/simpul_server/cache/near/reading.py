@@ -32,6 +32,14 @@ _NOTHING = b""
 _ONLY_EVICTABLE = b"0.0..0.0.e"
 
 
+class ValuesTooLarge(Exception):
+    """The values of a read have more bytes than its caller accepts."""
+
+    def __init__(self, size_bytes: int) -> None:
+        super().__init__(size_bytes)
+        self.size_bytes = size_bytes
+
+
 class Reader:
     def __init__(self, scripts: Scripts, near: NearCache, request_check: Callable[[int], None]) -> None:
         """`request_check` is called with the number of a partition whose copies should be servable soon."""
@@ -54,15 +62,26 @@ class Reader:
             self._request_check(number)
         return entry
 
-    async def read(self, partition: Partition, keys: Sequence[bytes], *, is_strong: bool = False) -> list[Entry | None]:
-        """The same for keys in one partition, all from the same moment."""
+    async def read(
+        self, partition: Partition, keys: Sequence[bytes], *, is_strong: bool = False, bytes_max: int = 0
+    ) -> list[Entry | None]:
+        """The same for keys in one partition, all from the same moment.
+
+        With `bytes_max`, this makes one call, in which Redis sends no more than that. If the values need more, it
+        raises ValuesTooLarge with their size.
+        """
         near, number = self._near, partition.number
         held = [near.held(key) for key in keys]
         fills = [near.begin_fill(key) for key in keys]
         stamp = near.stamp_request(number)
         try:
             known = [b"" if entry is None else entry.version for entry in held]
-            if len(keys) > UNSPLIT_KEYS_MAX and self._scripts.has(GET_WITHIN_BUDGET):
+            if bytes_max and self._scripts.accepts(GET_WITHIN_BUDGET, "bytes_max"):
+                script = GET_WITHIN_BUDGET._replace(is_relied_on=is_strong)
+                reply = await self._scripts.call(script, partition, keys=keys, items=known, bytes_max=bytes_max)
+                if any(sent.entry == _LEFT_OUT for sent in reply.entries):
+                    raise ValuesTooLarge(sum(map(_value_bytes, reply.entries, held)))
+            elif len(keys) > UNSPLIT_KEYS_MAX and self._scripts.has(GET_WITHIN_BUDGET):
                 reply = await self._read_in_parts(partition, keys, known, is_strong=is_strong)
             else:
                 reply = await self._scripts.call(STRONG_GET if is_strong else GET, partition, keys=keys, items=known)
@@ -154,6 +173,13 @@ class Reader:
         if entry.is_evictable:
             near.evictable_reads[number][key] = None
         return reply, entry
+
+
+def _value_bytes(sent: Record, copy: Entry | None) -> int:
+    """The size of a value in a reply of cache.get_within_budget, whether it was sent or not."""
+    if sent.entry == _LEFT_OUT:
+        return int(sent.left_ms)
+    return len(copy.value if copy is not None and sent.entry == _UNCHANGED else sent.entry.partition(b" ")[2])
 
 
 def parsed(stored: bytes, expires_at: float, number: int, read_at: float = 0.0) -> Entry:
