@@ -2353,10 +2353,10 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
         '503':
-          description: 'Refused: `store_nearly_full`, `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`,
-            `store_busy`, `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`,
-            `store_unsettled`, `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`,
-            `script_absent`, `fence_missing`, `fence_stale`, `generation_delayed`.'
+          description: 'Refused: `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`, `store_busy`,
+            `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`,
+            `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`,
+            `fence_missing`, `fence_stale`, `generation_delayed`.'
           content:
             application/problem+json:
               schema:
@@ -4562,10 +4562,10 @@ paths:
               schema:
                 $ref: '#/components/schemas/Problem'
         '503':
-          description: 'Refused: `store_nearly_full`, `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`,
-            `store_busy`, `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`,
-            `store_unsettled`, `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`,
-            `script_absent`, `fence_missing`, `fence_stale`, `generation_delayed`.'
+          description: 'Refused: `connections_full`, `buffers_full`, `keys_unconfirmed`, `store_unavailable`, `store_busy`,
+            `store_loading`, `store_out_of_memory`, `store_read_only`, `store_too_few_replicas`, `store_disk_failed`, `store_unsettled`,
+            `store_refused`, `store_rights_missing`, `store_unblessed`, `node_removed`, `node_moved`, `cluster_foreign`, `script_absent`,
+            `fence_missing`, `fence_stale`, `generation_delayed`.'
           content:
             application/problem+json:
               schema:
@@ -4602,7 +4602,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Journal'
+                $ref: '#/components/schemas/RunJournal'
               examples:
                 '1':
                   value:
@@ -15492,6 +15492,9 @@ components:
         cancelling:
           type: boolean
           description: Given if cancellation of the message was requested. Stop the work, then nack the delivery.
+        progress_dropped:
+          type: boolean
+          description: Given if `progress` was not stored because Redis is nearly full. The job keeps its earlier progress.
       required:
       - extended
       - visibility_ms
@@ -15595,6 +15598,9 @@ components:
         journal:
           $ref: '#/components/schemas/Journal'
           description: Its steps and signals, and the errors of its last attempts, if it is a durable job.
+        journal_dropped:
+          type: boolean
+          description: Whether its journal was deleted when it was done, because Redis was nearly full.
       required:
       - id
       - message
@@ -16124,6 +16130,34 @@ components:
             `late`: its wait has timed out. `ended`: it is finished, or is a dead letter that moves to another topic.'
       required:
       - outcome
+    RunJournal:
+      type: object
+      description: What a delivered job has stored, and whether it should wait before it stores more.
+      properties:
+        steps:
+          type: array
+          items:
+            $ref: '#/components/schemas/Step'
+          description: Its steps.
+        signals:
+          type: array
+          items:
+            $ref: '#/components/schemas/Signal'
+          description: The signals that were sent to it.
+        errors:
+          type: array
+          items:
+            $ref: '#/components/schemas/FailedAttempt'
+          description: Its last failed attempts.
+        postpone_ms:
+          type: integer
+          format: int64
+          description: 'Given if Redis is nearly full and the job has no step yet; the lists are then empty. Run no step,
+            and nack the delivery with this `delay_ms` and `count_attempt: false`.'
+      required:
+      - steps
+      - signals
+      - errors
     Subscribed:
       type: object
       description: The topic has the subscription.

@@ -477,6 +477,7 @@ class Extended(Struct, kw_only=True):
     extended: bool | None = None
     visibility_ms: int
     cancelling: bool | None = None
+    progress_dropped: bool | None = None
 
 
 class FindRequest(Request):
@@ -509,6 +510,7 @@ class Found(Struct, kw_only=True):
     result_dropped: bool | None = None
     progress: Raw | UnsetType = UNSET
     journal: Journal | None = None
+    journal_dropped: bool | None = None
 
 
 class FindBatchRequest(Request):
@@ -909,6 +911,13 @@ class StepsRequest(Request):
     receipt: str
     topic: str | None = None
     subscription: str | None = None
+
+
+class RunJournal(Struct, kw_only=True):
+    steps: list[Step]
+    signals: list[Signal]
+    errors: list[FailedAttempt]
+    postpone_ms: int | None = None
 
 
 class SubscribeRequest(Request):

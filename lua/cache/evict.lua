@@ -8,7 +8,7 @@
 --   used_until_ms: keys that were used after this Redis time stay; 0 = evict nothing, only clean the indexes
 --   tag_count+: how many tags follow this key
 -- Replies:
---   OK evicted unlisted: how many values were evicted, and how many members left the eviction index
+--   OK evicted unlisted: how many values were evicted, and how many of the keys are no longer in the eviction index
 -- Complexity: O(n t log m) with n keys, at most 1000, of m members, and t tags each
 -- Retry: safe: a retry finds the keys removed
 --- @use cache/lib/entry, cache/lib/evictable, cache/lib/key_index, lib/clock, lib/counter_loss, lib/fence
@@ -43,7 +43,9 @@ for item = FIRST.tag_count, #ARGV do
   local member = member_of(key, index)
   local score = redis.call("ZSCORE", index, member)
   local is_unused = score and parse_score(score) <= tonumber(ARGV.used_until_ms)
-  if score and string.find(member, "^cache:") then
+  if not score then
+    unlisted = unlisted + 1
+  elseif string.find(member, "^cache:") then
     local is_unlisted, is_gone = evict_value(key, member, score, is_unused)
     if is_gone then
       local name = name_of(key, KEYS.names)
@@ -56,7 +58,7 @@ for item = FIRST.tag_count, #ARGV do
       redis.call("HDEL", KEYS.evictable_tags, member)
       unlisted = unlisted + redis.call("ZREM", index, member)
     end
-  elseif is_unused or (score and redis.call("EXISTS", key) == 0) then
+  elseif is_unused or redis.call("EXISTS", key) == 0 then
     redis.call("UNLINK", key)
     unlisted = unlisted + redis.call("ZREM", index, member)
   end

@@ -1,5 +1,6 @@
 --- cache.get_or_lease: read a value, or get the lease to fill the cache key if there is no fresh value.
--- Promises: while a fill lease runs, no other caller gets one for that key. A write or removal of the key ends the lease.
+-- Promises: while a fill lease runs, no other caller gets one for that key. A write or removal of the key ends the lease. If
+--   that write was skipped, nobody gets a lease for a second, because waiting for a value would be in vain.
 -- KEYS: fence versions entry names
 -- ARGV:
 --   fill_ms=0: length of the fill lease, ms; 0 = the caller wants none
@@ -46,7 +47,7 @@ end
 if is_leased then
   return { OK, counter, "filling", lease_until - now_ms, shown, "" }
 end
-if fill_ms == 0 then
+if fill_ms == 0 or lease_until > now_ms then
   return { OK, counter, "none", 0, shown, "" }
 end
 

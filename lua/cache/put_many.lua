@@ -34,7 +34,7 @@ for at = FIRST.entry, #KEYS do
     reply[#reply + 1] = 0
     reply[#reply + 1] = tonumber(mismatch)
   elseif is_skipped then
-    remove_entry(entry, KEYS.versions, ARGV.channel)
+    skip_entry(entry, KEYS.versions, ARGV.channel)
     reply[#reply + 1] = 1
     reply[#reply + 1] = 0
   else

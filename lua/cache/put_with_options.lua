@@ -56,7 +56,7 @@ if granted_version then
   end
 end
 if ARGV.skip == "1" then
-  remove_entry(entry, KEYS.versions, ARGV.channel)
+  skip_entry(entry, KEYS.versions, ARGV.channel)
   return { OK, 0 }
 end
 local ttl_ms, stale_ms = tonumber(ARGV.ttl_ms), tonumber(ARGV.stale_ms)

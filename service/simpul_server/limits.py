@@ -133,10 +133,8 @@ SMALL_RESULT_BYTES_MAX = 1024
 """A `result` up to this size is stored even while Redis is nearly full."""
 SMALL_REQUEST_BYTES_MAX = 4 * 1024
 """A signal, or a write from a step, with a body of up to this size is not refused while Redis is nearly full."""
-DRAIN_MARGIN_POINTS = 5
-"""How many percentage points above the limit for publishes acks and nacks may fill with optional data."""
 TINY_TEXT_BYTES_MAX = 64
-"""A `result` up to this size is always stored. Above the drain margin, an `error` is cut to it."""
+"""A `result` up to this size is always stored. When memory is short, an `error` is cut to it."""
 PROGRESS_BYTES_MAX = 16 * 1024
 STEPS_MAX = 1_000
 """Steps of one job, including its sleeps and waits."""

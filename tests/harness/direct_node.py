@@ -31,6 +31,7 @@ from simpul_server.queue.delivery.waiting_consumers import WaitingConsumers
 from simpul_server.queue.listing.list_topics import TopicListing
 from simpul_server.queue.listing.measured_rates import Rates
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.connection.memory_limit import MemoryLimit
 from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.scripts.script_call import Place, Request, Script
 from simpul_server.store.scripts.scripts import Scripts
@@ -56,7 +57,7 @@ class DirectLink(BlockingRedis):
 
     def __init__(self, port: int) -> None:
         super().__init__(port)
-        self.memory = SimpleNamespace(refusal=None, take=lambda _: None, points_above=None)
+        self.memory = MemoryLimit(85, lambda: None)
         self.sent = b""
         """The last call of a script."""
 

@@ -12,7 +12,8 @@ PASSING = [
     *("lock.raise_token_counter", "queue.consume", "queue.consume_each", "queue.ack", "queue.ack_each"),
     *("queue.ack_consume", "queue.nack", "queue.extend", "queue.undeliver", "queue.cancel", "queue.purge"),
     *("queue.withdraw", "queue.renew_session", "queue.due_topics", "queue.process_due", "queue.unsubscribe"),
-    *("queue.expire_subscription", "queue.steps", "queue.suspend"),
+    *("queue.expire_subscription", "queue.steps", "queue.suspend", "queue.step", "queue.signal", "queue.admit"),
+    "queue.drop_journals",
 ]
 HOLDS = {
     "plain": ("exclusive", ""),

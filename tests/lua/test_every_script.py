@@ -79,6 +79,9 @@ MUTATIONS: dict[str, Once] = {
     "cache.increment": lambda run, rid: run.call(
         "cache.increment", "counted", by=1, ttl_ms=0, name="counted", request_id=rid
     ),
+    "cache.rate_limit": lambda run, rid: run.call(
+        "cache.rate_limit", "limited", limit=9, per_ms=60_000, cost=1, request_id=rid
+    ),
     "cache.invalidate": lambda run, rid: run.invalidate("k", "none", request_id=rid),
     "atomic.apply": lambda run, rid: groups.apply(
         run, groups.publish("new"), groups.ack(receipt_of(run, "m1")), groups.put("k"), request_id=rid
@@ -108,6 +111,7 @@ READS: dict[str, Callable[[Runner], Reply]] = {
     "cache.get_across": lambda run: run.call("cache.get_across", "k", bytes_max=9),
     "cache.get_within_budget": lambda run: run.call("cache.get_within_budget", "k", items=[{"known": ""}]),
     "cache.list_evictable": lambda run: run.call("cache.list_evictable", "", max=9),
+    "cache.weigh_evictable": lambda run: run.call("cache.weigh_evictable", ""),
     "cache.find_stale": lambda run: run.compare(k=1),
     "cache.keys_with_prefix": lambda run: run.call("cache.keys_with_prefix", "", prefix="", after="", max=9),
 }
@@ -141,6 +145,9 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
     "queue.ack_each": lambda run: run.ack_each("m1", "m2", ids="ab"),
     "queue.steps": lambda run: run.call("queue.steps", "topic", **bare("m1")),
     "queue.step": lambda run: run.call("queue.step", "topic", name="s", result="1", **bare("m1")),
+    "queue.admit": lambda run: run.call("queue.admit", "topic", **bare("m1")),
+    "queue.drop_journals": lambda run: run.call("queue.drop_journals", "topic", bytes_max=1, items=[{"id": "m1"}]),
+    "queue.release_reserves": lambda run: run.call("queue.release_reserves", "topic", offset=0),
     "queue.due_topics": lambda run: run.due_topics(),
     "queue.process_due": lambda run: run.process_due(),
     "queue.expire_subscription": lambda run: run.call("queue.expire_subscription", "topic\1s", subscription="s"),

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import logging
+import math
 from collections.abc import Sequence
 
 import msgspec
@@ -15,6 +17,8 @@ from simpul.transport.call import Call, Reply, Steps, call
 
 FALLBACK_S = 10.0
 """How many seconds a field is left out after a node has refused it."""
+SKIPS_LOGGED_EVERY_S = 60.0
+_log = logging.getLogger("simpul")
 
 
 def require_ttl(ttl: float | None, *, evictable: bool) -> None:
@@ -26,6 +30,7 @@ class CacheWriter:
     def __init__(self, local: LocalCache) -> None:
         self._local = local
         self._fallback_until = 0.0
+        self._skip_logged_at = -math.inf
 
     def change(self, key: str, request: Call) -> Steps[Reply]:
         """Sends a request that may change the value of `key`."""
@@ -53,9 +58,21 @@ class CacheWriter:
         treat a put with and without it as the same request."""
         if evictable and steady_s() >= self._fallback_until:
             try:
-                return (yield call(msgspec.structs.replace(request, evictable=True), is_optional=is_optional))
+                reply = yield call(msgspec.structs.replace(request, evictable=True), is_optional=is_optional)
             except FieldUnknown as error:
                 if error.fields.get("field") != "evictable":
                     raise
                 self._fallback_until = steady_s() + FALLBACK_S  # the node is of release 0.4.0 or earlier
+            else:
+                self._warn_if_skipped(reply)
+                return reply
         return (yield call(request, is_optional=is_optional))
+
+    def _warn_if_skipped(self, reply: Reply) -> None:
+        # The response has no text of the user's, so it need not be decoded.
+        if b'"skipped"' in reply.body and (now := steady_s()) >= self._skip_logged_at + SKIPS_LOGGED_EVERY_S:
+            self._skip_logged_at = now
+            _log.warning(
+                "An evictable cache value was not stored, because Redis has no room. If this continues, consume or "
+                "purge messages, or raise maxmemory. This is logged at most once a minute."
+            )

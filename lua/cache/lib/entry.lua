@@ -2,7 +2,8 @@
 --   version~fresh_until.delta_ms.token.lease_until.absent[.e] value
 -- fresh_until: Redis time in ms at which the value becomes stale, 0 = it stays fresh until it expires
 -- delta_ms: how long it took to compute the value
--- token, lease_until: the fill lease of the caller that computes the next value, and when the lease ends
+-- token, lease_until: the fill lease of the caller that computes the next value, and when the lease ends. A
+-- lease_until without a token says that the value was not stored for lack of room (see skip_entry)
 -- absent: version at which it was recorded that there is no value, else 0. `version` is then 0, as it is when the entry holds
 -- only a fill lease. So code that reads only the version sees a key that does not exist.
 -- .e: the mark `evictable` (see cache/lib/evictable)
@@ -107,6 +108,16 @@ local function remove_entry(entry, versions, channel)
   local _, numeral = next_version(versions)
   redis.pcall("PUBLISH", channel, numeral .. " " .. entry)
   return was_there and 1 or 0
+end
+
+-- Removes an entry in place of an evictable write for which there is no room. If it had a fill lease, the key gets no other for a
+-- second. Otherwise the readers that waited for the value would compute it one after the other.
+local function skip_entry(entry, versions, channel)
+  local _, _, token = parse_marks(read_head(entry))
+  remove_entry(entry, versions, channel)
+  if token and token ~= "" then
+    redis.call("SET", entry, string.format("0~0.0..%.0f.0 ", redis_now_ms() + 1000), "PX", 1000)
+  end
 end
 
 -- Ends a fill lease. Near caches are notified, because readers wait for the end of the lease. Returns false if it is not the

@@ -1,4 +1,4 @@
-"""The single entry point of every operation and read: quotas, scopes, request ids, the audit log and metrics.
+"""The single entry point of every operation and read: quotas, scopes, request ids, memory, audit log and metrics.
 
 It is independent of the transport, which supplies a `Request` and a `RemoteCaller`, and encodes the reply.
 """
@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from simpul_server.api.audit_log import AuditLog
 from simpul_server.api.caller import Caller
+from simpul_server.api.memory_classes import REFUSED_FROM, STORES_NOTHING, refused_from
 from simpul_server.api.names import request_id_of
 from simpul_server.api.operation import Declared, Operation, Perform, Services
 from simpul_server.api.quotas.refusal_pace import RefusalPace
@@ -51,6 +52,7 @@ class BoundOperation:
         self.path, needs = declared.path, declared.needs
         self.guards: Guards = services[Guards]
         self.traffic = self.guards.traffic
+        self.memory = declared.memory if isinstance(declared, Operation) else STORES_NOTHING
         self.needs_key = bool(needs)
         self.is_audited = any(isinstance(need, Need) and need.verb in AUDITED for need in needs)
         self.is_for_clients = self.needs_key and not self.is_audited and Need("cluster:read") not in needs
@@ -108,6 +110,7 @@ async def invoke(operation: BoundOperation, request: Request, caller: RemoteCall
         started_s = perf_counter()
         traffic.in_flight += operation.in_flight_step
         try:
+            REFUSED_FROM.set(operation.memory.refused_from and refused_from(operation.memory, request))
             decoded = await request.decode()
             perform = operation.performs[type(decoded)]
             if access is not ANYBODY:

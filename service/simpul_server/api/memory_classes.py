@@ -9,6 +9,7 @@ from contextvars import ContextVar
 from dataclasses import dataclass, replace
 from enum import IntEnum
 
+from simpul_server.api.request import Request
 from simpul_server.limits import SMALL_REQUEST_BYTES_MAX, SMALL_RESULT_BYTES_MAX, TINY_TEXT_BYTES_MAX
 
 
@@ -69,7 +70,7 @@ REFUSED_FROM: ContextVar[Level | None] = ContextVar("refused_from", default=Leve
 """That level for the present request. What a node stores by itself, such as the tick of a schedule, is new work."""
 
 
-def refused_from(memory: MemoryClass, request_bytes: int, *, is_in_step: bool) -> Level | None:
+def refused_from(memory: MemoryClass, request: Request) -> Level | None:
     """New work from a step of a durable job is a follow-up. Otherwise a backlog of such jobs could never drain."""
-    level = FOLLOW_UP.refused_from if is_in_step and memory.refused_from else memory.refused_from
-    return None if level is FOLLOW_UP.refused_from and request_bytes <= SMALL_REQUEST_BYTES_MAX else level
+    level = FOLLOW_UP.refused_from if memory.refused_from and request.is_in_step else memory.refused_from
+    return None if level is FOLLOW_UP.refused_from and len(request.body) <= SMALL_REQUEST_BYTES_MAX else level

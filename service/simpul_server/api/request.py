@@ -7,6 +7,12 @@ Fields = TypeVar("Fields")
 
 
 class Request(Protocol):
+    body: bytes
+
+    @property
+    def is_in_step(self) -> bool:
+        """Whether a step of a durable job sent it."""
+
     def decode(self) -> Awaitable[Any]:
         """The request struct of one of the operation's forms. Raises a refusal that names the invalid field."""
 

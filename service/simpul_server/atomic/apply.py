@@ -4,8 +4,6 @@ from collections.abc import Iterator
 from functools import partial
 from typing import NamedTuple
 
-import msgspec
-
 from simpul_server.api.memory_classes import ENDING, NEW_WORK
 from simpul_server.api.names import identity_of
 from simpul_server.api.operation import Example, operation
@@ -46,9 +44,11 @@ from simpul_server.error_registry import (
 )
 from simpul_server.errors import SimpulError
 from simpul_server.keys import COUNTER_BITS, Partition
-from simpul_server.limits import INTEGER_MAX, SMALL_RESULT_BYTES_MAX
+from simpul_server.limits import INTEGER_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.delivery import receipt_format
+from simpul_server.queue.delivery.drop_journals import drop_journals
+from simpul_server.queue.records import RESULT_DROPPED
 from simpul_server.queue.refusals import refusal
 from simpul_server.runtime.time_slices import TimeSlice
 from simpul_server.store.connection.congestion import Rank
@@ -116,10 +116,9 @@ async def apply(services: AtomicContext, request: AtomicRequest) -> AtomicDone:
             await turn.yield_to_loop()
     of = plan.partition
     identity = identity_of("atomic", request, request.request_id)
-    stores = any(map(_stores, request.operations))
+    stores = any(isinstance(item, PublishMessage | PutValue | IncrementValue) for item in request.operations)
     script = _APPLY_AND_STORE if stores else APPLY
-    if not stores and queues.scripts.is_nearly_full(of):
-        _drop_results_without_room(queues, plan, request.operations)
+    await _drop_results_without_room(queues, plan, request.operations)
     call = partial(
         queues.scripts.call,
         script,
@@ -136,23 +135,21 @@ async def apply(services: AtomicContext, request: AtomicRequest) -> AtomicDone:
         raise RequestIdReused(request_id=request.request_id)
     if not reply.is_ok:
         raise _refused(request.operations, reply)
+    if queues.scripts.is_nearly_full(of):
+        for ack in (item for item in request.operations if isinstance(item, AckMessage)):
+            await drop_journals(queues, queues.topics.get(ack.topic), [receipt_format.parse("receipt", ack.receipt).id])
     named = iter(ids)
     done = zip(request.operations, reply.results, strict=True)
     return AtomicDone([_result(services, of, item, result, named) for item, result in done])
 
 
-def _stores(item: GroupOperation) -> bool:
-    if isinstance(item, AckMessage):
-        return isinstance(item.result, msgspec.Raw) and len(item.result) > SMALL_RESULT_BYTES_MAX
-    return isinstance(item, PublishMessage | PutValue | IncrementValue)
-
-
-def _drop_results_without_room(queues: QueueContext, plan: Plan, operations: list[GroupOperation]) -> None:
-    """A group that only ends deliveries is never refused for memory, so its results are treated as those of an ack."""
+async def _drop_results_without_room(queues: QueueContext, plan: Plan, operations: list[GroupOperation]) -> None:
+    """The results of a group's acks are optional data, like those of any ack."""
     positions = [2 * number + 1 for number, operation in enumerate(operations) if isinstance(operation, AckMessage)]
-    results = queues.memory.results_when_nearly_full(plan.partition, [plan.args[at] for at in positions])
-    for at, result in zip(positions, results, strict=True):
-        plan.args[at] = result
+    if any(given := [plan.args[at] for at in positions]):
+        results = await queues.memory.optional(plan.partition, given, RESULT_DROPPED)
+        for at, result in zip(positions, results, strict=True):
+            plan.args[at] = result
 
 
 def _are_proven(services: AtomicContext, of: Partition, operations: list[GroupOperation]) -> bool:

@@ -83,7 +83,7 @@ class CacheContext:
             self.evictor.wrote(partition)
         else:
             self.near.written(entry_key, INTEGER_MAX)
-            self.evictor.skipped_writes += 1
+            self.evictor.skipped(partition)
 
     def wrote_key(self, key: str, version: int) -> None:
         """The same for a key as a request names it."""

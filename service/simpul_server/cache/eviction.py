@@ -5,8 +5,9 @@ Redis itself must not evict, because it would also take locks and messages. So e
 memory use:
 
 * It records which evictable values it has served, from Redis or from its near cache. So reads stay read-only.
-* Above the eviction threshold, it merges the oldest members of all partitions, and evicts as many as are needed.
-* In proportion to its writes, it removes members whose keys have expired.
+* Above the eviction threshold, it estimates the size of the cache. If that must shrink (see
+  store/connection/memory_limit.py), it merges the oldest members of all partitions, and evicts as many as are needed.
+* It removes members whose keys have expired: in proportion to its writes, and periodically until an index is empty.
 
 Eviction needs no partition owner. Nodes that evict at the same time choose the same keys, and the script skips those
 that are gone.
@@ -24,6 +25,7 @@ from simpul_server.cache.near.near_cache import NearCache
 from simpul_server.errors import SimpulError
 from simpul_server.keys import PARTITIONS, Partition
 from simpul_server.runtime import background
+from simpul_server.runtime.clock import steady_s
 from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.connection.link import Link
 from simpul_server.store.scripts.multi_call_requests import all_at_once
@@ -34,10 +36,11 @@ from simpul_server.store.topology.primaries import Primaries
 log = logging.getLogger("simpul.cache")
 
 LIST_EVICTABLE = Script("cache.list_evictable", rank=Rank.BULK)
+WEIGH_EVICTABLE = Script("cache.weigh_evictable", rank=Rank.BULK)
 EVICT = Script("cache.evict", rank=Rank.BULK)
 RECORD_READS = Script("cache.record_reads", rank=Rank.BULK)
 
-PAGE_MIN, PAGE_MAX = 8, 256
+PAGE_MIN, PAGE_MAX = 16, 256
 """How many members of one eviction index a call lists or evicts."""
 READS_PER_CALL = 1000
 CALLS_AT_ONCE_MAX = 16
@@ -46,6 +49,11 @@ RECORD_READS_EVERY_S = 0.2
 """The shortest time between two reports of reads to one primary."""
 MEMBERS_PER_WRITE = 2
 """A write adds its value and its outcome to the index."""
+SWEEP_EVERY_S = 5.0
+"""How often a node checks PAGE_MIN members of an index that may have any."""
+SWEEP_ON_SHARE = 0.25
+"""A sweep goes on while at least this share of a page has expired."""
+SKIPS_LOGGED_EVERY_S = 60.0
 _EVICT_NOTHING = 0
 
 Member = Any
@@ -63,15 +71,18 @@ class Evictor:
         """By the address of the primary."""
         self._is_running = False
         self._reads_recorded_at = [-math.inf] * PARTITIONS
-        self._page_size = [PAGE_MIN] * PARTITIONS
         self._sweep_debt = [0] * PARTITIONS
         """How many members of each index are still to be checked for expiry: twice as many as this node has added."""
         self._sweep_offset = [0] * PARTITIONS
+        self._sweep_at = [math.inf] * PARTITIONS
+        """When each index is checked next without such a debt; never if it is empty."""
+        self._skips_logged_at = -math.inf
         self.evicted = 0
         self.skipped_writes = 0
 
     def start(self) -> None:
         self._is_running = True
+        self._sweep_at = [steady_s() + SWEEP_EVERY_S] * PARTITIONS
         self._primaries.on_change(self._follow_links)
         self._follow_links()
 
@@ -84,23 +95,37 @@ class Evictor:
         """Count an evictable value that this node has written."""
         if self._scripts.has(EVICT):
             self._sweep_debt[partition.number] += 2 * MEMBERS_PER_WRITE
+            if self._sweep_at[partition.number] == math.inf:
+                self._sweep_at[partition.number] = steady_s() + SWEEP_EVERY_S
+
+    def skipped(self, partition: Partition) -> None:
+        """Count an evictable value that this node had no room for."""
+        self.skipped_writes += 1
+        if (now := steady_s()) >= self._skips_logged_at + SKIPS_LOGGED_EVERY_S:
+            self._skips_logged_at = now
+            log.warning(
+                "Redis at %s has no room for evictable values, so their writes are skipped (%d since this node "
+                "started). If this continues, consume or purge messages, or raise maxmemory",
+                self._primaries.table[partition.number].address,
+                self.skipped_writes,
+            )
 
     def _follow_links(self) -> None:
         for link in self._primaries.links:
             link.memory.on_update = partial(self._on_memory_update, link)
 
     def _on_memory_update(self, link: Link) -> None:
-        if not self._is_running or link in self._tasks or not link.is_up:
+        if link in self._tasks:
             return
-        if not self._scripts.has(EVICT):
-            link.memory.is_eviction_exhausted = link.memory.excess_bytes > 0
+        if not (self._is_running and link.is_up and self._scripts.has(EVICT)):
+            _give_up(link)
             return
         partitions = self._primaries.partitions_of(link)
         reads = [self._near.evictable_reads[partition.number] for partition in partitions]
         if not link.memory.is_eviction_near:
             for keys in reads:
                 keys.clear()
-        if link.memory.excess_bytes or any(reads) or any(map(self._is_sweep_due, partitions)):
+        if link.memory.is_above_eviction_threshold or any(reads) or any(map(self._sweep_size, partitions)):
             self._tasks[link] = background.finite(self._maintain_in_background(link), "cache eviction")
 
     async def _maintain_in_background(self, link: Link) -> None:
@@ -109,17 +134,24 @@ class Evictor:
         except SimpulError as error:
             # The next update of the memory use starts another attempt.
             log.debug("eviction at %s was interrupted: %s", link.address, error.detail)
+            link.memory.give_up_eviction()
         finally:
             del self._tasks[link]
 
     async def maintain(self, link: Link) -> None:
         """Do all pending work for one primary. Raises the store's errors."""
-        has_work = True
+        has_work, page_size = True, PAGE_MIN
         while has_work:
             partitions = self._primaries.partitions_of(link)
             await all_at_once(self._record_reads(partition) for partition in partitions if self._has_reads(partition))
-            has_work = link.memory.excess_bytes > 0 and await self._evict_oldest(link, partitions)
-            if due := [partition for partition in partitions if self._is_sweep_due(partition)]:
+            has_work = False
+            if link.memory.is_above_eviction_threshold:
+                page_size = max(page_size, await self._weigh(link, partitions))
+            if link.memory.excess_bytes:
+                has_work = await self._evict_oldest(link, partitions, page_size)
+                # A full page holds back the members of all others that were used later, as those of an mput are.
+                page_size = min(4 * page_size, PAGE_MAX)
+            if due := [partition for partition in partitions if self._sweep_size(partition)]:
                 await all_at_once(self._sweep(partition) for partition in due)
                 has_work = True
 
@@ -143,34 +175,30 @@ class Evictor:
 
     # -- eviction
 
-    async def _evict_oldest(self, link: Link, partitions: Sequence[Partition]) -> bool:
-        """Evict the oldest keys of a primary, at most one page of each partition. Returns whether any were removed."""
-        pages = await all_at_once(self._list(partition, self._page_size[partition.number]) for partition in partitions)
-        if not any(pages):
-            link.memory.is_eviction_exhausted = link.memory.excess_bytes > 0
-            return False
+    async def _weigh(self, link: Link, partitions: Sequence[Partition]) -> int:
+        """Estimate the size of a primary's cache. Returns the page size with which one round should free enough."""
+        if not self._scripts.has(WEIGH_EVICTABLE):
+            return PAGE_MIN
+        replies = await all_at_once(self._call(WEIGH_EVICTABLE, partition) for partition in partitions)
+        link.memory.update_cache_size(size_bytes := sum(reply.size_bytes for reply in replies))
+        share = link.memory.excess_bytes / size_bytes if size_bytes else 0
+        return min(math.ceil(2 * share * max((reply.members for reply in replies), default=0)), PAGE_MAX)
+
+    async def _evict_oldest(self, link: Link, partitions: Sequence[Partition], page_size: int) -> bool:
+        """Evict the oldest keys of a primary, at most one page of each partition. Returns whether to go on."""
+        pages = await all_at_once(self._list(partition, page_size) for partition in partitions)
         # The memory is read after the pages. Keys that another node evicts meanwhile are then still among those chosen.
         await _refresh_memory(link)
         # A full page may be followed by members that are older than those of other pages.
-        complete_until_ms = min(
-            (
-                page[-1].used_ms
-                for partition, page in zip(partitions, pages, strict=True)
-                if len(page) == self._page_size[partition.number]
-            ),
-            default=math.inf,
-        )
+        complete_until_ms = min((page[-1].used_ms for page in pages if len(page) == page_size), default=math.inf)
         chosen = _oldest(dict(zip(partitions, pages, strict=True)), link.memory.excess_bytes, complete_until_ms)
-        if not chosen:
-            return False
-        mean = sum(map(len, chosen.values())) // len(partitions)
-        for partition in partitions:
-            expected = max(len(chosen.get(partition, ())), mean)
-            self._page_size[partition.number] = min(PAGE_MIN + 2 * expected, PAGE_MAX)
         unlisted = await all_at_once(
             self._evict(partition, members, members[-1].used_ms) for partition, members in chosen.items()
         )
-        await _refresh_memory(link)
+        if any(unlisted):
+            await _refresh_memory(link)
+        elif link.memory.excess_bytes and sum(map(len, chosen.values())) == sum(map(len, pages)):
+            _give_up(link)
         return any(unlisted)
 
     async def _list(self, partition: Partition, count: int, offset: int = 0) -> list[Member]:
@@ -178,7 +206,7 @@ class Evictor:
         return list(reply.members)
 
     async def _evict(self, partition: Partition, members: Sequence[Member], used_until_ms: int) -> int:
-        """Returns how many members left the index."""
+        """Returns how many of the members are no longer in the index."""
         keys, tag_counts = list[bytes](), list[int]()
         for member in members:
             tags = member.tags.splitlines()
@@ -190,17 +218,34 @@ class Evictor:
 
     # -- members of expired keys
 
-    def _is_sweep_due(self, partition: Partition) -> bool:
-        return self._sweep_debt[partition.number] >= PAGE_MAX
+    def _sweep_size(self, partition: Partition) -> int:
+        """How many members of an index are due to be checked."""
+        if self._sweep_debt[partition.number] >= PAGE_MAX:
+            return PAGE_MAX
+        return PAGE_MIN if steady_s() >= self._sweep_at[partition.number] else 0
 
     async def _sweep(self, partition: Partition) -> None:
         """Check the next page of the index, and remove the members whose keys are gone."""
-        number = partition.number
-        self._sweep_debt[number] -= PAGE_MAX
+        number, size = partition.number, self._sweep_size(partition)
         offset = self._sweep_offset[number]
-        page = await self._list(partition, PAGE_MAX, offset)
+        self._sweep_debt[number] = max(self._sweep_debt[number] - size, 0)
+        debt, self._sweep_at[number] = self._sweep_debt[number], steady_s() + SWEEP_EVERY_S
+        page = await self._list(partition, size, offset)
         unlisted = await self._evict(partition, page, _EVICT_NOTHING) if page else 0
-        self._sweep_offset[number] = offset + len(page) - unlisted if len(page) == PAGE_MAX else 0
+        is_at_end = len(page) < size
+        self._sweep_offset[number] = 0 if is_at_end else offset + len(page) - unlisted
+        if is_at_end and not offset:
+            if unlisted == len(page) and debt == self._sweep_debt[number]:  # and nothing was written meanwhile
+                self._sweep_at[number] = math.inf
+        elif unlisted >= SWEEP_ON_SHARE * len(page):
+            self._sweep_debt[number] = max(self._sweep_debt[number], PAGE_MAX)
+
+
+def _give_up(link: Link) -> None:
+    """Nothing can be evicted at this primary."""
+    if link.memory.is_above_eviction_threshold:
+        link.memory.update_cache_size(0)
+    link.memory.give_up_eviction()
 
 
 def _oldest(

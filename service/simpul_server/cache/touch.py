@@ -3,7 +3,7 @@
 import msgspec
 from msgspec import UNSET, UnsetType
 
-from simpul_server.api.memory_classes import ADMINISTRATION
+from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import STORED
@@ -40,7 +40,7 @@ class Touched(msgspec.Struct):
 @operation(
     STORED,
     name="touchValue",
-    memory=ADMINISTRATION,
+    memory=BEGUN,
     needs=(Need("cache:write", "key"), Need("cache:write", "tags")),
     errors=(KeyAbsent,),
     examples=(Example({"key": "k", "ttl_ms": 60_000}, Touched(68_719_476_737, 60_000)),),

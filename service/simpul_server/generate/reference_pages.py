@@ -10,6 +10,7 @@ from simpul_server.api import limit_counts, response_guarantees
 from simpul_server.api.scope import VERBS, Scope
 from simpul_server.catalog import OPERATIONS, READS, SECTIONS
 from simpul_server.generate.errors import ENTRIES
+from simpul_server.generate.memory_page import memory_page
 from simpul_server.generate.page_parts import table, with_parts
 from simpul_server.generate.request_tables import api_page
 from simpul_server.http.api_document.openapi import document
@@ -101,6 +102,7 @@ def _api_document() -> str:
 FILES = {
     "docs/reference/configuration.md": _configuration_page,
     "docs/reference/limits.md": _limits_page,
+    "docs/reference/memory.md": memory_page,
     "docs/reference/answers.md": _answers_page,
     "docs/reference/redis-user.md": _redis_user_page,
     "docs/reference/access.md": _access_page,

@@ -76,6 +76,7 @@ class Job(msgspec.Struct):
     is_cancelled: bool = False
     batch: str | None = None
     keep_ms: int | None = None
+    is_journal_dropped: bool = False
 
 
 _decode_job = msgspec.msgpack.Decoder(Job).decode

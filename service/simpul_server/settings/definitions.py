@@ -75,8 +75,8 @@ class Settings:
     """Largest number of calls that wait for Redis on one connection. Further calls are refused with 503 store_busy."""
     store_memory_percent_max: int = _setting("SIMPUL_STORE_MEMORY_PERCENT", "85", "percent", "10-100")
     """Share of maxmemory that a Redis server may use before publishes, puts and new schedules are refused with 503
-    store_nearly_full. The rest of the memory is for locks and consumers. The requests are accepted again 5 points below
-    this value. Use the same value on every node."""
+    store_nearly_full, if eviction cannot make room. The rest of the memory is for work that has begun. The requests are
+    accepted again 5 points below this value. Use the same value on every node."""
     lease_memory_percent_max: int = _setting("SIMPUL_LEASE_MEMORY_PERCENT", "95", "percent", "10-100")
     """Share of maxmemory that a Redis server may use before locks with leases of more than 60 s are refused with 503
     long_lease_refused. The rest of the memory is for shorter leases, which end soon. Long leases are granted again 5

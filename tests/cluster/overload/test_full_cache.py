@@ -1,17 +1,20 @@
-"""A full cache is a normal state: it evicts, and nothing is refused or logged."""
+"""A full cache is a normal state: it evicts, and nothing is refused."""
 
 import asyncio
 from pathlib import Path
 
 import pytest
 from simpul import Simpul
+from simpul.cache import writer
 
 from tests.cluster.overload.full_cache import overfill
+from tests.cluster.overload.levels import ballasted_node, filled_to, metric
 from tests.cluster.redis.test_redis_rights import DISPENSABLE, clustered
 from tests.harness.redis_servers import ask
 from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, cluster, wait_until
 
 ROOM_BYTES = 10_000_000
+HOUR_MS = 3_600_000
 
 
 @pytest.mark.slow
@@ -24,32 +27,64 @@ def test_full_cache_evicts_on_redis_cluster_with_the_documented_user(tmp_path: P
                 ask(primary, "CONFIG", "SET", "repl-backlog-size", "256kb")  # it counts as used memory
                 ask(primary, "CONFIG", "SET", "maxmemory", ask(primary, "INFO", "memory")["used_memory"] + ROOM_BYTES)
             log_sizes = [len(node.log.read_text()) for node in nodes]
-            outcome = asyncio.run(overfill(nodes, primaries, total_bytes=6 * ROOM_BYTES, value_bytes=20_000))
-            assert (outcome.refusals, outcome.hot_keys_lost) == ({}, set()), outcome
+            outcome = asyncio.run(overfill(nodes, primaries, total_bytes=4 * ROOM_BYTES, value_bytes=40_000))
+            for limit in ("store_memory", "lease_memory"):
+                assert [metric(node, f'simpul_limits_met_total{{limit="{limit}"}}') for node in nodes] == [0, 0, 0]
             assert outcome.evicted > 0
-            assert outcome.skipped < outcome.written / 2
-            assert not nodes[0].get("/cluster").json["wrong"]
+            wait_until(lambda: not nodes[0].get("/cluster").json["wrong"], "a status without faults")
             assert not [
                 w for node in nodes for w in node.get("/cluster").json["early_warnings"] if w["kind"] == "memory"
             ]
             for node, size in zip(nodes, log_sizes, strict=True):
-                assert "WARNING" not in node.log.read_text()[size:].upper()
+                warnings = [line for line in node.log.read_text()[size:].splitlines() if " warn  cache" in line]
+                assert all("writes are skipped" in line for line in warnings)
         assert redis.refusals() <= DISPENSABLE
 
 
 @pytest.mark.slow
-def test_client_gets_no_error_or_warning_when_other_data_leaves_no_room(
-    tmp_path: Path, server: RedisServer, caplog: pytest.LogCaptureFixture
-) -> None:
-    ask(server, "SETRANGE", "other data", 10 * ROOM_BYTES, "x")
+def test_results_and_publishes_displace_the_values_of_large_mputs(tmp_path: Path, server: RedisServer) -> None:
+    result, names = "r" * 500_000, [f"job-{number}" for number in range(20)]
     with cluster(tmp_path, server.url, nodes=1) as (node,), Simpul(node.url) as client:
-        ask(server, "CONFIG", "SET", "maxmemory", ask(server, "INFO", "memory")["used_memory"] * 100 // 82)
-        wait_until(lambda: client.put("k", 1, ttl=60, evictable=True) == 0, "the node to poll the memory use")
+        node.ok(
+            "/queue/publish", topic="t", messages=[{"id": n, "data": 1, "keep_finished_ms": HOUR_MS} for n in names]
+        )
+        for batch in range(24):
+            client.put_many({f"{batch}-{n}": "x" * 1_000 for n in range(1_000)}, ttl=3600, evictable=True)
+        with filled_to(server, node, 74):
+            for message in node.ok("/queue/consume", topic="t", max=20, visibility_ms=HOUR_MS)["messages"]:
+                node.ok("/queue/ack", topic="t", receipt=message["receipt"], result=result)
+                node.ok("/queue/publish", topic="next", data=1)
+        assert [name for name in names if node.ok("/queue/find", topic="t", id=name).get("result") != result] == []
+        assert client.get("23-0", strong=True), "the newest values stay"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("percent", [77, 82])
+def test_tiny_cache_works_beside_a_backlog(tmp_path: Path, server: RedisServer, percent: int) -> None:
+    with ballasted_node(tmp_path, server) as node, Simpul(node.url) as client:
+        client.put("first code", 1, ttl=3600, evictable=True)
+        with filled_to(server, node, percent):
+            wait_until(lambda: metric(node, 'simpul_store_warning{kind="memory"}'), "the node to weigh the cache")
+            client.put("second code", 2, ttl=3600, evictable=True)
+            calls: list[int] = []
+            cached = client.cached("computed", ttl=3600, compute=60)(lambda: calls.append(1))
+            assert (cached(), cached(), calls) == (None, None, [1])
+            assert client.get_many(["first code", "second code"], strong=True) == {"first code": 1, "second code": 2}
+
+
+@pytest.mark.slow
+def test_client_gets_one_warning_and_no_error_when_other_data_leaves_no_room(
+    tmp_path: Path, server: RedisServer, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(writer, "SKIPS_LOGGED_EVERY_S", 3600)
+    with ballasted_node(tmp_path, server) as node, Simpul(node.url) as client, filled_to(server, node, 87):
+        assert client.put("k", 1, ttl=60, evictable=True) == 0
         client.put_many({"k": 2}, ttl=60, evictable=True)
         assert client.get_or_put("k", lambda: 3, ttl=60, evictable=True) == 3
         assert client.cached("k", ttl=60)(lambda: 4)() == 4
         assert client.get("k", strong=True) is None
-        assert client.put("k", 5, ttl=60) > 0
+        assert "fill_token" not in node.ok("/cache/get", key="k", fill_ms=60_000), "callers would take turns"
         with pytest.raises(ValueError, match="needs a ttl"):
             client.put("k", 6, evictable=True)
-    assert not [record for record in caplog.records if record.name == "simpul" and record.levelname != "DEBUG"]
+    (logged,) = [record for record in caplog.records if record.name == "simpul" and record.levelname != "DEBUG"]
+    assert "Redis has no room" in logged.getMessage()

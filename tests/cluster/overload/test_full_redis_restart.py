@@ -14,7 +14,7 @@ def test_consume_and_purge_work_after_a_restart_above_maxmemory(tmp_path: Path, 
     with redis_server(tmp_path / "redis", flavour) as redis, cluster(tmp_path, redis.url, nodes=1) as (node,):
         node.ok("/queue/publish", topic="backlog", messages=[{"data": number} for number in range(3)])
         ask(redis, "SAVE")
-        held = node.ok("/lock/acquire", resource="not saved", owner="alice", ttl_ms=60_000)
+        held = node.ok("/lock/acquire", resource="not saved", owner="alice", ttl_ms=600_000)
         redis.kill()
         redis.start("--maxmemory", "1")
         wait_until(lambda: node.get("/raft/state").json["generation"] == 2, "the new generation")

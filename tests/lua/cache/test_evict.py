@@ -17,6 +17,7 @@ def test_a_value_is_evicted_only_if_it_was_not_used_since_the_given_time(run: Ru
     put_evictable(run, "a")
     assert (evict(run, "a", 1), bool(run.get("a"))) == ([0, 0], True)
     assert (evict(run, "a", FAR_FUTURE_MS), run.get("a"), listed(run)) == ([1, 1], None, [])
+    assert evict(run, "a", FAR_FUTURE_MS) == [0, 1], "a node that comes second learns that the key is gone"
 
 
 def test_a_value_that_a_plain_put_has_replaced_stays(run: Runner) -> None:

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from simpul_server.error_registry import StoreDiskFailed, StoreLoading
+from simpul_server.error_registry import StoreDiskFailed
 from simpul_server.keys import NAMES_MARK
 from tests.harness.direct_node import DirectNode
 
@@ -306,9 +306,9 @@ async def test_an_old_value_is_given_to_all_but_the_one_who_makes_the_next(node:
 async def test_while_redis_takes_no_writes_nobody_is_asked_to_make_a_value(node: DirectNode) -> None:
     node.scripts.before["cache.get_or_lease"] = _full_disk_once
     assert await get(node, "k", fill_ms=5_000) == NONE
-    node.link.memory.refusal = StoreLoading()
+    node.link.memory.update(b"used_memory:90\r\nmaxmemory:100\r\n")
     assert await get(node, "k", fill_ms=5_000) == NONE
-    node.link.memory.refusal = None
+    node.link.memory.update(b"maxmemory:0\r\n")
     assert "fill_token" in await get(node, "k", fill_ms=5_000)
 
 

@@ -1,15 +1,15 @@
 """Which values a node evicts, what eviction cleans up, and what happens to an evictable write without room."""
 
-from collections.abc import AsyncIterator, Iterator
+from collections.abc import AsyncIterator, Awaitable, Iterator
 from contextlib import contextmanager
 from typing import Any
 
 import pytest
 
 from simpul_server.cache import eviction
-from simpul_server.store.connection.memory_limit import MemoryLimit
+from simpul_server.keys import PARTITIONS
 from tests.harness.direct_node import DirectLink, DirectNode
-from tests.harness.support import RedisServer, wait_until
+from tests.harness.support import RedisServer, eventually, wait_until
 
 HOUR_MS = 3_600_000
 VALUE = "x" * 10_000
@@ -26,7 +26,6 @@ class EvictingNode(DirectNode):
         super().__init__(DirectLink(server.port))
         self.redis = server.kept_client()
         self.maxmemory = self.other_bytes = 0
-        self.link.memory = MemoryLimit(85, lambda: None)
         self.link.execute = self._execute
         vars(self.scripts.primaries)["partitions_of"] = lambda _: self.keys.partitions
 
@@ -198,8 +197,70 @@ async def test_expired_values_leave_the_index_and_their_tags_without_memory_pres
     assert (node.stored(), node.caches.evictor.evicted) == ({"{p}live"}, 0)
 
 
+async def test_idle_eviction_index_empties_and_is_then_left_alone(
+    node: EvictingNode, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    now_s = 0.0
+    monkeypatch.setattr(eviction, "steady_s", lambda: now_s)
+    keys = ["alone", *(f"{{p}}{number}" for number in range(3 * eviction.PAGE_MIN))]
+    await node.ask("/cache/mput", items=[{"key": key, "value": 1, "ttl_ms": 1} for key in keys], evictable=True)
+    wait_until(lambda: not node.stored(), "the values to expire")
+    now_s += eviction.SWEEP_EVERY_S
+    await node.caches.evictor.maintain(node.link)
+    assert node.kinds_of_keys() == set()
+    node.scripts.calls.clear()
+    now_s += eviction.SWEEP_EVERY_S
+    await node.caches.evictor.maintain(node.link)
+    assert node.scripts.calls == []
+
+
+async def test_values_of_one_mput_are_evicted_in_few_rounds(node: EvictingNode) -> None:
+    for batch in range(3):
+        items = [{"key": f"{batch}-{number}", "value": VALUE, "ttl_ms": HOUR_MS} for number in range(500)]
+        await node.ask("/cache/mput", items=items, evictable=True)
+        node.next_millisecond()
+    await node.evict(keep=500)
+    assert {key[0] for key in node.stored()} == {"2"}
+    assert node.scripts.calls.count("cache.list_evictable") <= 4 * PARTITIONS
+
+
+async def test_tiny_cache_is_evicted_only_when_new_work_would_be_refused(node: EvictingNode) -> None:
+    node.link.memory.on_update = lambda: None
+    await node.put("first code")
+    node.fill_to(84)
+    await node.caches.evictor.maintain(node.link)
+    await node.put("second code")
+    assert (node.stored(), node.link.memory.is_eviction_exhausted) == ({"first code", "second code"}, True)
+    node.fill_to(85)
+    assert node.link.memory.refusal is None
+    await node.caches.evictor.maintain(node.link)
+    assert (node.stored(), node.link.memory.refusal.code) == (set(), "store_nearly_full")
+
+
+@pytest.mark.parametrize("fields", [{}, {"fill_token": True}], ids=["get_or_put", "cached"])
+async def test_readers_of_a_skipped_fill_all_compute_it_at_once(node: EvictingNode, fields: dict[str, Any]) -> None:
+    async def gets_a_lease() -> bool:
+        """If it does, its value is skipped."""
+        lease = await node.ask("/cache/get", key="k", fill_ms=60_000)
+        assert "filling_ms" not in lease
+        if "fill_token" in lease:
+            assert (await node.put("k", **{name: lease[name] for name in fields}))["skipped"]
+        return "fill_token" in lease
+
+    node.fill_to(81)
+    assert await gets_a_lease()
+    # The pause lasts a second, which may be over before the next read.
+    await eventually(lambda: negated(gets_a_lease()), "a read that gets no lease and does not wait")
+
+
+async def negated(condition: Awaitable[bool]) -> bool:
+    return not await condition
+
+
 @pytest.mark.parametrize("percent", [81, 99, None], ids=["publishes pass", "publishes are refused", "out of memory"])
-async def test_write_without_room_is_skipped_and_removes_the_old_value(node: EvictingNode, percent: int | None) -> None:
+async def test_write_without_room_is_skipped_and_removes_the_old_value(
+    node: EvictingNode, percent: int | None, caplog: pytest.LogCaptureFixture
+) -> None:
     node.caches.subscribe()
     for key in "abc":
         await node.put(key)
@@ -216,6 +277,7 @@ async def test_write_without_room_is_skipped_and_removes_the_old_value(node: Evi
             assert refusal.code == code
     assert (node.stored(), len(node.near), node.caches.evictor.skipped_writes) == ({"c"}, 1, 3)
     assert "outcome" not in node.kinds_of_keys()
+    assert caplog.text.count("no room for evictable values") == 1
 
 
 async def test_repeat_without_evictable_is_the_same_request(node: EvictingNode) -> None:

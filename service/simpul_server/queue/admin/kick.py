@@ -2,7 +2,7 @@
 
 import msgspec
 
-from simpul_server.api.memory_classes import ADMINISTRATION
+from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
@@ -43,7 +43,7 @@ class Kicked(msgspec.Struct):
 @operation(
     CHANGED,
     name="kickMessages",
-    memory=ADMINISTRATION,
+    memory=BEGUN,
     needs=(Need("queue:manage", "topic"),),
     errors=(SubscriptionUnknown,),
     examples=(Example({"topic": "t", "max": 10}, Kicked(kicked=1, left=0)),),

@@ -22,7 +22,6 @@ from simpul_server.error_registry import (
     PayloadTooLarge,
     ReceiptExpired,
     ReceiptSuperseded,
-    StoreNearlyFull,
     SubscriptionUnknown,
 )
 from simpul_server.errors import SimpulError
@@ -37,9 +36,11 @@ from simpul_server.queue.delivery.consume import (
     deliveries_of,
     requeue_if_response_lost,
 )
+from simpul_server.queue.delivery.drop_journals import drop_journals
 from simpul_server.queue.delivery.receipt_format import ReceiptParts
 from simpul_server.queue.fields import CONSUMER_DEFAULT, TOPIC_DEFAULT, ConsumeMax, Receipt, VisibilityMs, WaitMs
 from simpul_server.queue.publishing.outgoing import pack_texts
+from simpul_server.queue.records import RESULT_DROPPED
 from simpul_server.queue.refusals import receipt_refusal, refusal
 from simpul_server.queue.topics import Topic
 from simpul_server.runtime.time_slices import TimeSlice
@@ -141,6 +142,8 @@ async def ack(queues: QueueContext, request: AckRequest, caller: Caller = PRESEN
     if len(receipts) == 1 and request.result is UNSET and not isinstance(request.results, list):
         code = await queues.acks.serve(topic, _identity(queues, topic, request), receipts[0])
     codes = (await _acknowledge(queues, request, topic, receipts, {}))[0].codes if code is None else [code]
+    if queues.scripts.is_nearly_full(topic.partition):
+        await drop_journals(queues, topic, (receipt.id for receipt in receipts))
     return _count_acks(queues, topic, _response_for(request, receipts, codes))
 
 
@@ -161,6 +164,8 @@ async def _ack_and_consume(
     reply, identity = await _acknowledge(queues, request, consume_call.topic, receipts, arguments)
     done = _count_acks(queues, consume_call.topic, _response_for(request, receipts, reply.codes))
     found = requeue_if_response_lost(queues, caller, consume_call.topic, identity, deliveries_of(reply.messages))
+    if queues.scripts.is_nearly_full(consume_call.topic.partition):
+        await drop_journals(queues, consume_call.topic, (receipt.id for receipt in receipts))
     if not found and request.wait_ms:
         try:
             found = await consume_call.wait(caller)
@@ -222,16 +227,11 @@ async def _call_with_results(
     identity: RequestIdentity,
     **arguments: Any,
 ) -> Reply:
-    """Results count towards the limit of memory. Above it the large ones are dropped, because refusing the ack would
-    keep consumers from emptying the topics."""
-    call = partial(queues.topics.call, **arguments)
-    if not any(results) or not queues.supports_jobs:  # older scripts keep no message
-        return await call(script, topic, identity)
-    try:
-        return await call(script._replace(needs_memory=True), topic, identity, results=pack_texts(results))
-    except StoreNearlyFull:
-        small = queues.memory.results_when_nearly_full(topic.partition, results)
-        return await call(script, topic, identity, results=pack_texts(small))
+    """Results are optional data, because refusing the ack would keep consumers from emptying the topics."""
+    if any(results) and queues.supports_jobs:  # older scripts keep no message
+        arguments["results"] = pack_texts(await queues.memory.optional(topic.partition, results, RESULT_DROPPED))
+    reply: Reply = await queues.topics.call(script, topic, identity, **arguments)
+    return reply
 
 
 async def _results_of(request: AckRequest) -> list[bytes]:

@@ -11,7 +11,7 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
 from simpul_server.api.response_guarantees import DELIVERED
 from simpul_server.api.scope import Need
-from simpul_server.error_registry import ExtensionTooLong, PayloadTooLarge, StoreNearlyFull
+from simpul_server.error_registry import ExtensionTooLong, PayloadTooLarge
 from simpul_server.limits import PROGRESS_BYTES_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt, VisibilityMs
@@ -20,7 +20,6 @@ from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 
 EXTEND = Script("queue.extend", rank=Rank.ENDING)
-_EXTEND_AND_STORE = EXTEND._replace(needs_memory=True)
 
 
 class ExtendRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -47,6 +46,8 @@ class Extended(msgspec.Struct, kw_only=True):
     that is longer."""
     cancelling: Literal[True] | UnsetType = UNSET
     """Given if cancellation of the message was requested. Stop the work, then nack the delivery."""
+    progress_dropped: Literal[True] | UnsetType = UNSET
+    """Given if `progress` was not stored because Redis is nearly full. The job keeps its earlier progress."""
 
 
 @operation(
@@ -54,7 +55,7 @@ class Extended(msgspec.Struct, kw_only=True):
     name="extendDelivery",
     memory=BEGUN,
     needs=(Need("queue:consume", "topic"),),
-    errors=(*DELIVERY_ERRORS, ExtensionTooLong, PayloadTooLarge, StoreNearlyFull),
+    errors=(*DELIVERY_ERRORS, ExtensionTooLong, PayloadTooLarge),
     payload_field="progress",
     refusal={"extended": False},
     examples=(
@@ -66,8 +67,14 @@ class Extended(msgspec.Struct, kw_only=True):
 )
 async def extend(queues: QueueContext, request: ExtendRequest) -> Extended:
     """Extend the visibility timeout of a delivery, and report its progress."""
-    script, progress = EXTEND, b""
+    given = progress = b""
     if isinstance(request.progress, msgspec.Raw) and bytes(request.progress) != b"null":
-        script, progress = _EXTEND_AND_STORE, check_payload("progress", request.progress, PROGRESS_BYTES_MAX)
-    reply = await queues.call_on_delivery(script, request, visibility_ms=request.visibility_ms, progress=progress)
-    return Extended(visibility_ms=reply.left_ms, cancelling=True if reply.is_cancelling else UNSET)
+        given = check_payload("progress", request.progress, PROGRESS_BYTES_MAX)
+        partition = queues.topics.get(request.topic, request.subscription).partition
+        (progress,) = await queues.memory.optional(partition, [given])
+    reply = await queues.call_on_delivery(EXTEND, request, visibility_ms=request.visibility_ms, progress=progress)
+    return Extended(
+        visibility_ms=reply.left_ms,
+        cancelling=True if reply.is_cancelling else UNSET,
+        progress_dropped=True if given and not progress else UNSET,
+    )

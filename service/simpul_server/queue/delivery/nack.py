@@ -1,7 +1,5 @@
 """Reject a delivery (nack), which requeues its message."""
 
-from contextlib import suppress
-from functools import partial
 from typing import Annotated, Any, Literal
 
 import msgspec
@@ -12,7 +10,6 @@ from simpul_server.api.names import Name, RequestId
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
-from simpul_server.error_registry import StoreNearlyFull
 from simpul_server.limits import BODY_BYTES_MAX, NACK_ERROR_LENGTH_MAX, TRACEBACK_CHARS_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, DelayMs, Receipt
@@ -22,7 +19,6 @@ from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.script_reply import Reply
 
 NACK = Script("queue.nack", rank=Rank.ENDING)
-_NACK_AND_STORE = NACK._replace(needs_memory=True)
 
 ErrorText = Annotated[
     str,
@@ -105,16 +101,14 @@ async def call_with_failure(
     traceback: str | UnsetType | None,
     **arguments: Any,
 ) -> Reply:
-    """Call queue.nack for the delivery of the request. Error and traceback count towards the limit of memory. Above it
-    the traceback is dropped, because a nack is never refused. Raises DELIVERY_ERRORS."""
-    call, error_bytes = partial(queues.call_on_delivery, **arguments), _encoded(error)
-    # Older scripts keep no traceback, and must still release the delivery.
-    traceback_bytes = _encoded(traceback[-TRACEBACK_CHARS_MAX:]) if traceback and queues.supports_jobs else b""
-    if traceback_bytes:
-        with suppress(StoreNearlyFull):
-            return await call(_NACK_AND_STORE, request, error=error_bytes, traceback=traceback_bytes)
+    """Call queue.nack for the delivery of the request. Error and traceback are optional data. Raises
+    DELIVERY_ERRORS."""
     partition = queues.topics.get(request.topic, request.subscription).partition
-    return await call(NACK, request, error=queues.memory.error_when_nearly_full(partition, error_bytes))
+    if traceback and queues.supports_jobs:  # older scripts keep no traceback, and must still release the delivery
+        tail = _encoded(traceback[-TRACEBACK_CHARS_MAX:])
+        (arguments["traceback"],) = await queues.memory.optional(partition, [tail])
+    shortened = queues.memory.shortened_error(partition, _encoded(error))
+    return await queues.call_on_delivery(NACK, request, error=shortened, **arguments)
 
 
 def _encoded(text: str | UnsetType | None) -> bytes:

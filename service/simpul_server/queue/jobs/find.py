@@ -20,7 +20,7 @@ from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.jobs.job_notices import ended
 from simpul_server.queue.publishing.message import Message
-from simpul_server.queue.records import RESULT_DROPPED
+from simpul_server.queue.records import RESULT_DROPPED, job_of
 from simpul_server.queue.steps.journal import Journal, decode_journal
 from simpul_server.queue.topics import Topic
 from simpul_server.store.scripts.script_call import Script
@@ -62,6 +62,8 @@ class Found(StoredMessage, kw_only=True):
     """Last progress that its consumer reported with /queue/extend."""
     journal: Journal | UnsetType = UNSET
     """Its steps and signals, and the errors of its last attempts, if it is a durable job."""
+    journal_dropped: bool = False
+    """Whether its journal was deleted when it was done, because Redis was nearly full."""
 
 
 _WAITING = Found(
@@ -102,6 +104,7 @@ async def find(queues: QueueContext, request: FindRequest, caller: Caller = PRES
         result_dropped=is_dropped,
         progress=msgspec.Raw(reply.progress) if reply.progress else UNSET,
         journal=decode_journal(reply.journal) if reply.journal else UNSET,
+        journal_dropped=job_of(reply.job).is_journal_dropped,
     )
 
 

@@ -12,7 +12,7 @@ from simpul_server.api.names import Name, RequestId, encode_name, encode_names
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import SHOWN
 from simpul_server.api.scope import Need
-from simpul_server.error_registry import ConsumersFull, StoreNearlyFull, SubscriptionUnknown
+from simpul_server.error_registry import ConsumersFull, StoreOutOfMemory, SubscriptionUnknown
 from simpul_server.limits import (
     CONCURRENCY_MAX,
     CONSUME_BATCH_MAX,
@@ -148,7 +148,7 @@ async def _register(queues: QueueContext, topic: Topic, consumer: bytes, request
     member = topic.name_in_keys + b"\0" + consumer
     try:
         reply = await queues.scripts.call(script, topic, member=member, about=about, listed_ms=listed_ms)
-    except StoreNearlyFull:
+    except StoreOutOfMemory:
         return False  # the worker must still learn of cancellations
     return bool(reply.is_listed)
 

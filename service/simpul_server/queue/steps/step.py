@@ -8,7 +8,7 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
-from simpul_server.error_registry import JournalFull, PayloadTooLarge, StoreNearlyFull
+from simpul_server.error_registry import JournalFull, PayloadTooLarge
 from simpul_server.limits import STEP_BYTES_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
@@ -19,7 +19,6 @@ from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 
 STEP = Script("queue.step", needs_memory=True, rank=Rank.ENDING)
-_STEP_WHILE_DRAINING = STEP._replace(needs_memory=False)
 
 
 class StepRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -39,7 +38,7 @@ class StepRequest(msgspec.Struct, forbid_unknown_fields=True):
     name="storeStep",
     memory=BEGUN,
     needs=(Need("queue:consume", "topic"),),
-    errors=(*DELIVERY_ERRORS, JournalFull, PayloadTooLarge, StoreNearlyFull),
+    errors=(*DELIVERY_ERRORS, JournalFull, PayloadTooLarge),
     payload_field="result",
     examples=(
         Example(
@@ -54,12 +53,5 @@ async def step(queues: QueueContext, request: StepRequest) -> Step:
     If the job already has a step of this name, that one stays and is returned. So a retry needs no request id.
     """
     name, result = encode_name("name", request.name), check_payload("result", request.result, STEP_BYTES_MAX)
-    try:
-        reply = await queues.call_on_delivery(STEP, request, name=name, result=result)
-    except StoreNearlyFull:
-        # A backlog of durable jobs can only be drained by storing their steps. They get the room of results.
-        partition = queues.topics.get(request.topic, request.subscription).partition
-        if queues.memory.results_when_nearly_full(partition, [result]) != [result]:
-            raise
-        reply = await queues.call_on_delivery(_STEP_WHILE_DRAINING, request, name=name, result=result)
+    reply = await queues.call_on_delivery(STEP, request, name=name, result=result)
     return decode_journal(reply.entry).steps[0]

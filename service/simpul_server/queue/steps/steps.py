@@ -1,6 +1,7 @@
 """Read what earlier attempts of a delivered job have stored."""
 
 import msgspec
+from msgspec import UNSET, UnsetType
 
 from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.names import Name
@@ -8,6 +9,7 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
 from simpul_server.queue.context import QueueContext
+from simpul_server.queue.delivery.admit import postpone_ms
 from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
 from simpul_server.queue.refusals import DELIVERY_ERRORS
 from simpul_server.queue.steps.journal import Journal, Step, decode_journal
@@ -26,17 +28,28 @@ class StepsRequest(msgspec.Struct, forbid_unknown_fields=True):
     subscription: Name | None = None
 
 
+class RunJournal(Journal):
+    """What a delivered job has stored, and whether it should wait before it stores more."""
+
+    postpone_ms: int | UnsetType = UNSET
+    """Given if Redis is nearly full and the job has no step yet; the lists are then empty. Run no step, and nack the
+    delivery with this `delay_ms` and `count_attempt: false`."""
+
+
 @operation(
     CHANGED,
     name="readSteps",
     memory=BEGUN,
     needs=(Need("queue:consume", "topic"),),
     errors=DELIVERY_ERRORS,
-    examples=(Example({"topic": "t", "receipt": "1.1.1763890000123.order-17"}, Journal([EXAMPLE], [], [])),),
+    examples=(Example({"topic": "t", "receipt": "1.1.1763890000123.order-17"}, RunJournal([EXAMPLE], [], [])),),
 )
-async def steps(queues: QueueContext, request: StepsRequest) -> Journal:
+async def steps(queues: QueueContext, request: StepsRequest) -> RunJournal:
     """Read the stored steps of a delivered job, in order to skip them.
 
     From then on, the errors of the job's attempts are stored with its steps.
     """
-    return decode_journal((await queues.call_on_delivery(STEPS, request)).journal)
+    if delay_ms := await postpone_ms(queues, request):
+        return RunJournal([], [], [], delay_ms)
+    stored = decode_journal((await queues.call_on_delivery(STEPS, request)).journal)
+    return RunJournal(stored.steps, stored.signals, stored.errors)

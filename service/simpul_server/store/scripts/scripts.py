@@ -11,11 +11,13 @@ from typing import Any, Protocol
 
 import hiredis
 
+from simpul_server.api.memory_classes import REFUSED_FROM
 from simpul_server.api.names import NOT_REPEATED
 from simpul_server.error_registry import (
     FenceMissing,
     FenceStale,
     ScriptAbsent,
+    StoreNearlyFull,
     StoreReadOnly,
 )
 from simpul_server.errors import SimpulError
@@ -98,7 +100,7 @@ class Scripts:
         return self._links[first.number] is self._links[other.number]
 
     def is_nearly_full(self, partition: Partition) -> bool:
-        """Whether calls that need memory are refused there now."""
+        """Whether new work is refused there now."""
         return self._links[partition.number].memory.refusal is not None
 
     def memory_limit(self, partition: Partition) -> MemoryLimit:
@@ -172,7 +174,10 @@ class Scripts:
         except Unfit as error:
             raise self._unfit(name, error) from None
         if script.needs_memory:
-            link.memory.take(len(packed))
+            try:
+                link.memory.take(len(packed))
+            except StoreNearlyFull:
+                await link.memory.take_at_limit(len(packed), REFUSED_FROM.get())
         barrier = link.barrier
         if barrier is not None and (commands.writes or script.is_relied_on) and (refused := barrier.refusal):
             raise refused

@@ -6,8 +6,6 @@ from typing import Any
 
 import pytest
 
-from simpul_server.error_registry import StoreNearlyFull
-from simpul_server.limits import SMALL_RESULT_BYTES_MAX
 from simpul_server.store.lua_build.bundle import shipped
 from tests.harness.direct_node import GENERATION, DirectNode
 
@@ -33,22 +31,6 @@ async def test_a_wait_ends_with_the_job_even_if_the_notice_is_lost(node: DirectN
         waiting.wake_all()
     assert (await asyncio.wait_for(found, 5))["result"] == 7
     assert node.scripts.calls.count("queue.find") == 2
-
-
-async def test_a_nearly_full_redis_takes_acknowledgements_without_their_large_results(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    receipts = await running(node, "small", "large", keep_finished_ms=60_000)
-
-    def refuse(_: int) -> None:
-        raise StoreNearlyFull(limit_percent=90, resumes_percent=85)
-
-    monkeypatch.setattr(node.link.memory, "take", refuse)
-    await node.ask("/queue/ack", topic="t", receipts=receipts, results=[1, "x" * SMALL_RESULT_BYTES_MAX])
-    found = [await node.ask("/queue/find", topic="t", id=one) for one in ("small", "large")]
-    told = [(one["state"], one.get("result"), one.get("result_dropped")) for one in found]
-    assert told == [("done", 1, None), ("done", None, True)]
-    assert await node.ask("/queue/heartbeat", consumer="w", topics=["t"]) == {"cancelling": [], "listed": False}
 
 
 async def test_what_earlier_scripts_would_misread_is_refused(node: DirectNode) -> None:

@@ -1,8 +1,12 @@
 """How full a Redis may be before publishes and puts are refused, and when they are taken again."""
 
+import asyncio
+
 import pytest
 
+from simpul_server.api.memory_classes import Level
 from simpul_server.error_registry import StoreNearlyFull
+from simpul_server.store.connection import memory_limit
 from simpul_server.store.connection.memory_limit import MemoryLimit
 
 
@@ -46,18 +50,68 @@ def test_a_fast_publisher_is_looked_at_sooner_and_refused_even_before_redis_answ
         limit.take(1)
 
 
-@pytest.mark.parametrize(
-    ("percent_max", "used", "excess_bytes", "has_room"),
-    [(85, 750, 0, True), (85, 760, 30, True), (85, 791, 61, False), (85, 900, 170, False), (10, 51, 21, False)],
-)
-def test_evictable_values_give_way_before_publishes_are_refused(
-    percent_max: int, used: int, excess_bytes: int, has_room: bool
-) -> None:
+def with_evictor(used: int, percent_max: int = 85) -> MemoryLimit:
     limit = MemoryLimit(percent_max, lambda: None)
-    limit.update(b"used_memory:%d\r\nmaxmemory:1000\r\n" % used)
-    assert (limit.excess_bytes, limit.has_room_for_evictable(10)) == (excess_bytes, has_room)
-    limit.update(b"used_memory:%d\r\nmaxmemory:0\r\n" % used)
+    limit.on_update = lambda: None
+    limit.update(info(used))
+    return limit
+
+
+@pytest.mark.parametrize(
+    ("used", "cache", "excess_bytes", "has_room"),
+    [
+        pytest.param(740, 700, 0, True, id="below the threshold"),
+        pytest.param(760, 700, 30, True, id="a large cache is evicted"),
+        pytest.param(791, 700, 61, False, id="a large cache outruns eviction"),
+        pytest.param(770, 1, 0, True, id="a tiny cache stays"),
+        pytest.param(830, 40, 0, True, id="a tiny cache stays near the limit"),
+        pytest.param(830, 80, 50, True, id="a cache shrinks to a few points"),
+        pytest.param(851, 1, 21, False, id="a tiny cache goes before new work is refused"),
+    ],
+)
+def test_evictable_values_give_way_before_new_work(used: int, cache: int, excess_bytes: int, has_room: bool) -> None:
+    limit = with_evictor(used)
+    limit.update_cache_size(cache)
+    assert (limit.excess_bytes, limit.has_room_for_evictable(10), limit.refusal) == (excess_bytes, has_room, None)
+    assert limit.is_eviction_exhausted == (used - cache > 750)
+    limit.update(info(used, maxmemory=0))
     assert (limit.excess_bytes, limit.has_room_for_evictable(10), limit.points_above) == (0, True, None)
+
+
+def test_eviction_begins_at_half_of_a_very_low_limit() -> None:
+    assert [with_evictor(used, percent_max=10).excess_bytes for used in (49, 51)] == [0, 21]
+
+
+@pytest.mark.parametrize("has_made_room", [True, False])
+async def test_new_work_at_the_limit_waits_for_the_outcome_of_eviction(has_made_room: bool) -> None:
+    limit = with_evictor(900)
+    write = asyncio.create_task(limit.take_at_limit(1, Level.LIMIT))
+    for used in (880, 860):
+        await asyncio.sleep(0)
+        limit.update(info(used))
+        assert (write.done(), limit.level) == (False, Level.NORMAL)
+    if has_made_room:
+        limit.update(info(849))
+        await write
+    else:
+        limit.give_up_eviction()
+        with pytest.raises(StoreNearlyFull):
+            await write
+
+
+async def test_new_work_is_refused_when_eviction_takes_too_long(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(memory_limit, "EVICTION_WAIT_S", 0)
+    with pytest.raises(StoreNearlyFull):
+        await with_evictor(860).take_at_limit(1, Level.LIMIT)
+
+
+def test_level_follows_the_memory_use_once_eviction_has_given_up() -> None:
+    limit, seen = with_evictor(850), []
+    limit.give_up_eviction()
+    for used in (899, 900, 950, 1_000, 949, 800, 799, 999):
+        limit.update(info(used))
+        seen.append(limit.level.name)
+    assert seen == ["LIMIT", "SHORT", "CRITICAL", "FULL", "SHORT", "LIMIT", "NORMAL", "NORMAL"]
 
 
 def test_evictable_writes_in_flight_count_although_a_poll_does_not_show_them() -> None:

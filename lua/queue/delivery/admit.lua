@@ -1,0 +1,48 @@
+--- queue.admit: decide whether a delivered job may begin its steps while memory is short.
+-- Promises: a job that has a step is always admitted. Of the others, each consumer gets one at a time: the next when the last has
+--   left flight, or when the queue has admitted none for a minute, because that job may be waiting for another. With `is_full`,
+--   the whole queue gets one at a time, and the next only when the last has ended. So at most one more journal grows.
+-- KEYS: fence admitted queue
+-- ARGV:
+--   id: of the message
+--   delivery: attempt and time of its delivery
+--   generation: generation of its delivery
+--   is_full=0: 1 = Redis is at maxmemory
+-- Replies:
+--   OK is_admitted: 1 = the job may begin, 0 = it should be postponed
+-- Complexity: O(b) with b bytes in the last page of the journal
+-- Retry: always safe
+--- @use lib/memory, queue/lib/job, queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/receipt
+--- @use queue/lib/record
+local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+if refusal then
+  return refusal
+end
+local id, is_full, messages = ARGV.id, ARGV.is_full == "1", queue.messages
+local code, delivered = look_up_receipt(queue, id, ARGV.delivery, ARGV.generation, generation_of(ARGV.fence))
+if code ~= OK then
+  return { code }
+end
+local journal = open_journal(queue, id)
+if journal.full.steps > 0 or next_entry(journal.last, step_section, 1) then
+  return { OK, 1 }
+end
+
+-- No consumer has an empty name.
+local consumer = is_full and "" or consumer_of(delivered or "")
+local last = redis.call("HGET", KEYS.admitted, consumer) or id
+local is_busy
+if is_full then
+  is_busy = redis.call("HEXISTS", messages, last) == 1 and not is_finished(messages, last)
+else
+  is_busy = redis.call("ZSCORE", queue.inflight, last)
+end
+local is_admitted = last == id or not is_busy
+ignore_maxmemory(messages)
+if is_admitted then
+  redis.call("HSET", KEYS.admitted, consumer, id)
+end
+if is_admitted or is_full then
+  redis.call("PEXPIRE", KEYS.admitted, 60000)
+end
+return { OK, is_admitted and 1 or 0 }

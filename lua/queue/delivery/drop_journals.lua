@@ -1,0 +1,34 @@
+--- queue.drop_journals: delete the journals of jobs that are done, to free memory.
+-- Promises: a job that may run again keeps its journal.
+-- KEYS: fence queue
+-- ARGV:
+--   bytes_max: journals of up to this size stay
+--   id+: of a message
+-- Replies:
+--   OK examined: how many of the ids the call has reached
+-- Complexity: O(n + p) with n ids, at most 1000, and p pages of their journals, within the read budget
+-- Retry: always safe
+--- @use lib/memory, queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/read_budget, queue/lib/record
+local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
+if refusal then
+  return refusal
+end
+local messages = queue.messages
+ignore_maxmemory(messages)
+for at = FIRST.id, queue.config.has_jobs and #ARGV or 0 do
+  if not has_read_budget(queue) then
+    return { OK, at - FIRST.id }
+  end
+  local id = ARGV[at]
+  local job = read_packed(messages, job_field .. id)
+  local journal = job.state == "done" and open_journal(queue, id)
+  if journal and journal.full.bytes + #count_read(queue, journal.last) > tonumber(ARGV.bytes_max) then
+    if journal.full.pages > 0 then
+      delete_pages(queue, id, redis.call("HGET", messages, pages_field .. id))
+    end
+    job.is_journal_dropped = true
+    redis.call("HDEL", messages, journal_field .. id)
+    redis.call("HSET", messages, job_field .. id, cmsgpack.pack(job))
+  end
+end
+return { OK, #ARGV - FIRST.id + 1 }

@@ -1,0 +1,28 @@
+"""The journal of a job that is done is optional data. Otherwise kept jobs would keep Redis full after a backlog."""
+
+import logging
+from collections.abc import Iterable
+
+from simpul_server.api.memory_classes import OPTIONAL_BYTES_MAX
+from simpul_server.errors import SimpulError
+from simpul_server.queue.context import QueueContext
+from simpul_server.queue.topics import Topic
+from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.script_call import Script
+
+log = logging.getLogger("simpul.queue")
+
+DROP_JOURNALS = Script("queue.drop_journals", rank=Rank.ENDING)
+
+
+async def drop_journals(queues: QueueContext, topic: Topic, acknowledged_ids: Iterable[str]) -> None:
+    """Call this after an ack while Redis is nearly full. A failure does not concern the ack, which is done."""
+    level, ids = queues.scripts.memory_limit(topic.partition).level, list(acknowledged_ids)
+    try:
+        while level and ids and queues.scripts.has(DROP_JOURNALS):
+            reply = await queues.topics.call_with_all(
+                DROP_JOURNALS, topic, bytes_max=OPTIONAL_BYTES_MAX[level], items=ids
+            )
+            ids = ids[reply.examined :] if reply.is_ok else []
+    except SimpulError as error:
+        log.debug("journals of finished jobs were not dropped: %s", error.detail)

@@ -1,0 +1,117 @@
+"""Durable jobs on a nearly full Redis: a step that has run is stored, and back pressure comes before the first step."""
+
+from collections import Counter
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+
+import pytest
+from simpul import Simpul, current_job
+
+from simpul_server.limits import SMALL_REQUEST_BYTES_MAX
+from tests.client.worker.running import result_of, workers_of
+from tests.cluster.overload.levels import ballasted_node, filled_to
+from tests.harness.support import HttpNode, RedisServer
+
+pytestmark = pytest.mark.slow
+
+HOUR_MS = 3_600_000
+RESULT = "r" * 1_500
+
+
+@pytest.fixture
+def node(tmp_path: Path, server: RedisServer) -> Iterator[HttpNode]:
+    with ballasted_node(tmp_path, server) as started:
+        yield started
+
+
+def deliver(node: HttpNode, consumer: str, *ids: str) -> list[dict[str, str]]:
+    node.ok("/queue/publish", topic="t", messages=[{"id": id_, "data": 1, "keep_finished_ms": HOUR_MS} for id_ in ids])
+    messages = node.ok("/queue/consume", topic="t", consumer=consumer, max=100, visibility_ms=HOUR_MS)["messages"]
+    return [{"topic": "t", "receipt": message["receipt"]} for message in messages]
+
+
+def may_begin(node: HttpNode, *deliveries: dict[str, str]) -> list[bool]:
+    return ["postpone_ms" not in node.ok("/queue/steps", **delivery) for delivery in deliveries]
+
+
+def test_from_95_percent_each_consumer_begins_one_job_at_a_time(server: RedisServer, node: HttpNode) -> None:
+    begun, first, second, third, signalled = deliver(node, "a", "begun", "first", "second", "third", "signalled")
+    (of_another,) = deliver(node, "b", "of another")
+    node.ok("/queue/step", **begun, name="charge", result=RESULT)
+    node.ok("/queue/signal", topic="t", id="signalled", name="early")
+    with filled_to(server, node, 93):
+        assert may_begin(node, first, second) == [True, True]
+    with filled_to(server, node, 97):
+        assert may_begin(node, first, second, signalled, begun, of_another) == [True, False, False, True, True]
+        assert may_begin(node, first) == [True], "a retry gets the same response"
+        node.ok("/queue/suspend", **first, name="members", kind="wait")
+        assert may_begin(node, second, third) == [True, False], "a job that waits holds nobody back"
+        node.ok("/queue/step", **third, name="charge", result=RESULT)  # a worker of 0.5.0 ignores postpone_ms
+
+
+def test_above_maxmemory_a_topic_begins_a_job_only_when_the_last_has_ended(server: RedisServer, node: HttpNode) -> None:
+    (first,), (second,), (third,) = (deliver(node, name, name) for name in "abc")
+    with filled_to(server, node, 110):
+        assert may_begin(node, first, second) == [True, False]
+        node.ok("/queue/ack", **first)
+        assert may_begin(node, second, third) == [True, False]
+        node.ok("/queue/suspend", **second, name="go", kind="wait")
+        assert may_begin(node, third) == [False], "journals of sleeping jobs would grow without a bound"
+
+
+@pytest.mark.parametrize(
+    ("percent", "small", "large"),
+    [(87, None, None), (97, None, "store_nearly_full"), (110, "store_out_of_memory", "store_nearly_full")],
+)
+def test_publish_from_a_step_is_a_follow_up(
+    server: RedisServer, node: HttpNode, percent: int, small: str | None, large: str | None
+) -> None:
+    def refusal(data: str, **headers: str) -> Any:
+        return node.post("/queue/publish", {"topic": "t", "data": data}, **headers).json.get("code")
+
+    with filled_to(server, node, percent):
+        assert refusal("x", Simpul_In_Step="1") == small
+        assert refusal("x" * SMALL_REQUEST_BYTES_MAX, Simpul_In_Step="1") == large
+        assert refusal("x") == "store_nearly_full"
+
+
+@pytest.mark.parametrize(("percent", "kept"), [(50, ["large", "small"]), (87, ["small"]), (110, [])])
+def test_journal_is_optional_only_when_its_job_is_done(
+    server: RedisServer, node: HttpNode, percent: int, kept: list[str]
+) -> None:
+    results = {"large": RESULT, "small": "r" * 100, "grouped": RESULT, "followed": RESULT, "dead": RESULT}
+    deliveries = dict(zip(results, deliver(node, "a", *results), strict=True))
+    with filled_to(server, node, percent):
+        for name, result in results.items():
+            node.ok("/queue/step", **deliveries[name], name="charge", result=result)
+        node.ok("/queue/bury", **deliveries["dead"])
+        node.ok("/queue/ack", topic="t", receipts=[deliveries[name]["receipt"] for name in ("large", "small", "dead")])
+        node.ok("/queue/ack", **deliveries["followed"], then="consume")
+        node.ok("/atomic", operations=[{"op": "queue.ack", **deliveries["grouped"]}])
+    expected = [*kept, *(("grouped", "followed") if "large" in kept else ()), "dead"]
+    found = {name: node.ok("/queue/find", topic="t", id=name) for name in results}
+    assert [name for name, job in found.items() if "journal" in job] == expected
+    assert [name for name, job in found.items() if not job.get("journal_dropped")] == expected
+
+
+@pytest.mark.parametrize("percent", [87, 97])
+async def test_worker_drains_a_backlog_and_pays_once(server: RedisServer, node: HttpNode, percent: int) -> None:
+    payments: Counter[int] = Counter()
+    with Simpul(node.url) as sp:
+
+        def pay(order: int) -> str:
+            payments[order] += 1
+            sp.topic("receipts").publish(order)
+            return RESULT
+
+        @sp.task("orders", keep=3600, concurrency=4)
+        def fulfil(order: int) -> int:
+            current_job().step("pay", pay, order)
+            return current_job().attempt
+
+        jobs = [fulfil.enqueue(order) for order in range(8)]
+        with filled_to(server, node, percent):
+            async with workers_of(sp):
+                assert [await result_of(job) for job in jobs] == [1] * len(jobs)
+    assert payments == dict.fromkeys(range(len(jobs)), 1)
