@@ -20,9 +20,7 @@ async def drop_journals(queues: QueueContext, topic: Topic, acknowledged_ids: It
     level, ids = queues.scripts.memory_limit(topic.partition).level, list(acknowledged_ids)
     try:
         while level and ids and queues.scripts.has(DROP_JOURNALS):
-            reply = await queues.topics.call_with_all(
-                DROP_JOURNALS, topic, bytes_max=OPTIONAL_BYTES_MAX[level], items=ids
-            )
+            reply = await queues.topics.call(DROP_JOURNALS, topic, bytes_max=OPTIONAL_BYTES_MAX[level], items=ids)
             ids = ids[reply.examined :] if reply.is_ok else []
     except SimpulError as error:
         log.debug("journals of finished jobs were not dropped: %s", error.detail)

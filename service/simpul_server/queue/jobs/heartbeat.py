@@ -154,7 +154,7 @@ async def _register(queues: QueueContext, topic: Topic, consumer: bytes, request
 
 
 async def _cancelling(queues: QueueContext, topics: list[Topic], consumer: bytes) -> list[MessageName]:
-    calls = (queues.topics.call_with_all(CANCELLING, topic, consumer=consumer) for topic in topics)
+    calls = (queues.topics.call(CANCELLING, topic, consumer=consumer) for topic in topics)
     replies = await few_at_a_time(calls, HEARTBEAT_TOPICS_MAX)
     return [
         MessageName(topic.name, message_id)

@@ -45,7 +45,6 @@ class _Call:
     request: Request
     keys: Sequence[bytes]
     items: Sequence[Any]
-    plain: bool
     arguments: dict[str, Any]
     commands: Commands
     """Those of the script to which it was last sent. Another one may be active when the reply arrives."""
@@ -151,8 +150,8 @@ class Scripts:
         """Run a script on a place, with its arguments by the names in its header. Fence, channels and the values of the
         request are added here.
 
-        There are three further arguments. `keys` and `items` are lists of the repeated keys and arguments in the
-        header, one after the other. `plain=True` leaves out the keys that only some topics need.
+        There are two further arguments. `keys` and `items` are lists of the repeated keys and arguments in the
+        header, one after the other.
 
         Returns the reply, with its values by their names in the header. Raises the registry's store and fence errors;
         StoreNearlyFull for a call that needs memory; ScriptAbsent when the active set cannot do this; OutcomeUnknown
@@ -161,13 +160,13 @@ class Scripts:
         since, or a slot that is elsewhere or is moving.
         """
         # If these were parameters, Python would compare every argument with each of them.
-        keys, items, plain = arguments.pop("keys", ()), arguments.pop("items", ()), arguments.pop("plain", False)
+        keys, items = arguments.pop("keys", ()), arguments.pop("items", ())
         name, of = script.name, place.partition
         link = self._links[of.number]
         started = perf_counter()
         try:  # the same as `_packed`, but without the cost of calling it
             commands = self._commands.get(name) or self._commands_of(name)
-            make = commands.with_plain_keys if plain else commands.with_all_keys
+            make = commands.with_all_keys
             packed = hiredis.pack_command(
                 make(of, place.name_in_keys, request, self._cluster, self._fence, keys, items, **arguments)
             )
@@ -192,13 +191,13 @@ class Scripts:
             if link.barrier is not None and (commands.writes or script.is_relied_on):
                 await link.barrier.passed()
             return read(reply)
-        return await self._recover(_Call(script, place, request, keys, items, plain, arguments, commands), link, reply)
+        return await self._recover(_Call(script, place, request, keys, items, arguments, commands), link, reply)
 
     def _packed(self, call: _Call) -> bytes:
         name, place = call.script.name, call.place
         try:
             commands = self._commands.get(name) or self._commands_of(name)
-            make = commands.with_plain_keys if call.plain else commands.with_all_keys
+            make = commands.with_all_keys
             known = (place.partition, place.name_in_keys, call.request, self._cluster, self._fence)
             packed: bytes = hiredis.pack_command(make(*known, call.keys, call.items, **call.arguments))
             call.commands = commands
