@@ -50,7 +50,7 @@ class RateVerdict(msgspec.Struct):
 @operation(
     ADMITTED,
     name="rateLimit",
-    memory=NEW_WORK.unless("a count that exists, or `per_ms` of up to 60 s", BEGUN),
+    memory=NEW_WORK.unless("for a count that exists, or with `per_ms` of up to a minute", BEGUN),
     needs=(Need("cache:write", "key"),),
     errors=(StoreNearlyFull,),
     examples=(Example({"key": "api:ada", "limit": 100, "per_ms": 60_000}, RateVerdict(True, 99, 0)),),

@@ -38,7 +38,7 @@ def _requests_of(memory: MemoryClass) -> Iterator[str]:
                 has_decisions = True
             else:
                 yield link
-        yield from (f"{link} with {condition}" for condition, other in operation.memory.exceptions if other is memory)
+        yield from (f"{link} ({condition})" for condition, other in operation.memory.exceptions if other is memory)
     if has_decisions:
         yield "the decisions of the cluster; every GET"
 
