@@ -1,12 +1,11 @@
 """Acts as the user of the jobs: enqueues them, sends their signals, redrives dead letters, and reads the results."""
 
 import sqlite3
-from contextlib import closing, suppress
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
 from simpul import AsyncSimpul, MessageUnknown
-from simpul.errors import StoreNearlyFull, StoreOutOfMemory
 
 from tests.job_programs.history import History
 from tests.job_programs.scenario import Job, Scenario, walk
@@ -19,9 +18,13 @@ class Driver:
     def __init__(self, scenario: Scenario, history: History, sp: AsyncSimpul, topic: str, database: Path) -> None:
         self.topic = sp.topic(topic)
         self._scenario, self._history, self._sp, self._database = scenario, history, sp, database
-        self.unpublished = [job for job in scenario.jobs if not job.outbox]
+        self._unpublished = [job for job in scenario.jobs if not job.outbox]
         self.pending: dict[str, Job] = {}
         """The jobs that have not ended, by id."""
+        self.is_redis_full = False
+        """New jobs wait meanwhile."""
+        self._ids: dict[str, str] = {}
+        """A lost job is enqueued again with its id, to which its batch sends a signal."""
         self._ended: dict[str, Job] = {}
         self._sent_signals: set[tuple[str, str]] = set()
 
@@ -43,28 +46,27 @@ class Driver:
         """Does what is due."""
         for job_id, job in list(self.pending.items()):
             await self._check(job_id, job)
-        for job in list(self.unpublished):
+        for job in list(self._unpublished):
             # The job that it follows never begins if it was replaced.
-            if job.after is None or self._history.find("run", job=job.after) or not self.pending:
-                with suppress(StoreNearlyFull, StoreOutOfMemory):
-                    await self._enqueue(job)
+            is_due = job.after is None or self._history.find("run", job=job.after) or not self.pending
+            if is_due and not self.is_redis_full:
+                await self._enqueue(job)
         if (await self.topic.status()).dead:
             for dead in await self.topic.peek("dead"):
                 self._history.add("dead", id=dead.id, reason=dead.reason)
                 await self.topic.redrive(ids=[dead.id])
 
     async def is_drained(self) -> bool:
-        if self.pending or self.unpublished or self._outbox_rows():
+        if self.pending or self._unpublished or self._outbox_rows():
             return False
         status = await self.topic.status()
         return not (status.ready or status.delayed or status.inflight or status.waiting or status.dead)
 
-    async def _enqueue(self, job: Job, job_id: str | None = None) -> None:
-        options: dict[str, Any] = {"coalesce": True} if job.coalesce else {"id": job_id or job.name}
+    async def _enqueue(self, job: Job) -> None:
+        options: dict[str, Any] = {"coalesce": True} if job.coalesce else {"id": self._ids.get(job.name, job.name)}
         enqueued = await self._sp.enqueue(self.topic, TASK, [job.argument], key=job.key, keep=3600, **options)
         self._history.add("enqueued", id=enqueued.id, job=job.name)
-        if job in self.unpublished:
-            self.unpublished.remove(job)
+        self._unpublished.remove(job)
         self.pending[enqueued.id] = job
         await self._send_signals(enqueued.id, job, "ready")
 
@@ -74,20 +76,16 @@ class Driver:
             status = await self._sp.job(self.topic, job_id).status()
         except MessageUnknown:
             if not has_row:
-                with suppress(StoreNearlyFull, StoreOutOfMemory):
-                    await self._replace_lost(job_id, job)
+                self._history.add("lost", id=job_id, job=job.name, outbox=job.outbox)
+                del self.pending[job_id]
+                self._unpublished.append(job)
+                self._ids[job.name] = job_id
             return
         if status.state in ("done", "cancelled"):
             self._history.add("ended", id=job_id, job=job.name, state=status.state, result=status.result)
             self._ended[job_id] = self.pending.pop(job_id)
         else:
             await self._send_signals(job_id, job, status.state)
-
-    async def _replace_lost(self, job_id: str, job: Job) -> None:
-        self._history.add("lost", id=job_id, job=job.name, outbox=job.outbox)
-        await self._enqueue(job, job_id)
-        if job.coalesce:  # it has a new id
-            del self.pending[job_id]
 
     async def _send_signals(self, job_id: str, job: Job, state: str) -> None:
         for wait in walk(job.program):

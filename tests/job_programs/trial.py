@@ -237,6 +237,7 @@ class Trial:
     async def _full(self, fault: Fault, _port: int, run: Event | None) -> None:
         """The filler keeps the jobs from changing the share."""
         async with self._proxy.exclusive:
+            self._driver.is_redis_full = True
             self._redis.setrange(_FILLER, 20_000_000, "x")
             self._redis.config_set("maxmemory", self._redis.info("memory")["used_memory"] * 100 // fault.percent)
         await eventually(lambda: self._memory_ratio() > 0.85 or not self._redis.exists(_FILLER), "a full Redis", HANG_S)
@@ -256,7 +257,7 @@ class Trial:
         self._redis.config_set("maxmemory", 0)
         if self._redis.delete(_FILLER):
             self._history.add("room")
-        self._full_since = None
+        self._full_since, self._driver.is_redis_full = None, False
 
     async def _wait_for_room(self) -> None:
         self._make_room()
