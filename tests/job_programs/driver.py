@@ -12,6 +12,7 @@ from tests.job_programs.scenario import Job, Scenario, walk
 
 TASK = "tests.job_programs.workers.with_django.interpret"
 """Django finds a task by its path, so all workers use this name."""
+_OUTBOX_TABLES = {"django": "simpul_outbox_outboxtask", "sqlalchemy": "simpul_outbox"}
 
 
 class Driver:
@@ -102,8 +103,9 @@ class Driver:
 
     def _outbox_rows(self) -> list[str]:
         """Their ids. It also makes all rows due, which saves the relay's first wait."""
-        if not self._database.exists():
+        if not self._scenario.outbox:
             return []
+        table = _OUTBOX_TABLES[self._scenario.outbox]
         with closing(sqlite3.connect(self._database, timeout=60)) as database, database:
-            database.execute("UPDATE simpul_outbox_outboxtask SET check_at = 0 WHERE check_at > 0")
-            return [job_id for (job_id,) in database.execute("SELECT id FROM simpul_outbox_outboxtask")]
+            database.execute(f"UPDATE {table} SET check_at = 0 WHERE check_at > 0")  # noqa: S608
+            return [job_id for (job_id,) in database.execute(f"SELECT id FROM {table}")]  # noqa: S608

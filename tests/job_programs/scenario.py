@@ -22,8 +22,8 @@ Program = list[Operation]
 RELEASE = "3c2a413c"
 """0.5.0, whose workers run beside new ones."""
 PYTHON_WORKERS = ("async", "threads", "processes", "async-processes")
-FEATURES = frozenset({"group", "pause_in_lock", "batch", "wait_any", "outbox", "typescript", "full"})
-OF_RELEASE = FEATURES - {"batch", "wait_any", "typescript", "full"}
+FEATURES = frozenset({"group", "pause_in_lock", "batch", "wait_any", "django", "sqlalchemy", "typescript", "full"})
+OF_RELEASE = FEATURES - {"batch", "wait_any", "sqlalchemy", "typescript", "full"}
 """What the workers of 0.5.0 can run. Its TypeScript client would have to be built first."""
 _OF_MIXED = frozenset({"typescript"})
 """What avoids the known bugs of 0.5.0, so that its workers and new ones must pass together."""
@@ -101,7 +101,9 @@ class Scenario:
     jobs: list[Job]
     workers: list[Worker]
     faults: list[Fault]
-    outbox_caller_crashes: bool
+    outbox: str | None = None
+    """The ORM. The first worker runs its relay."""
+    outbox_caller_crashes: bool = False
 
     @property
     def lease_s(self) -> float:
@@ -140,12 +142,12 @@ def generate(seed: int, *, on_release: bool = False) -> Scenario:
     """With `on_release`, all workers are old. Otherwise every eighth scenario has an old worker beside a new one."""
     is_mixed = not on_release and seed % 8 == 0
     generator = _Generator(seed, OF_RELEASE if on_release else _OF_MIXED if is_mixed else FEATURES)
-    kinds = generator.worker_kinds(2 if is_mixed else generator.random.choice((1, 1, 2)))
-    workers = [Worker(kind, on_release) for kind in kinds]
+    outbox = generator.outbox()
+    workers = [Worker(kind, on_release) for kind in generator.worker_kinds(outbox)]
     if is_mixed:
-        workers[0] = Worker(generator.random.choice(PYTHON_WORKERS), is_old=True)
-    jobs = generator.jobs(has_outbox=kinds[0].startswith("django"))
-    return Scenario(seed, jobs, workers, generator.faults(jobs, workers), generator.chance(0.3))
+        workers[1:] = [Worker(generator.random.choice(PYTHON_WORKERS), is_old=True)]
+    jobs = generator.jobs(has_outbox=outbox is not None)
+    return Scenario(seed, jobs, workers, generator.faults(jobs, workers), outbox, generator.chance(0.3))
 
 
 def replay_command(seed: int, release: str | None = None) -> str:
@@ -161,12 +163,14 @@ class _Generator:
     def chance(self, probability: float) -> bool:
         return self.random.random() < probability
 
-    def worker_kinds(self, count: int) -> list[str]:
-        kinds = [*PYTHON_WORKERS, "async", *["typescript"] * 3 * ("typescript" in self._features)]
-        chosen = self.random.choices(kinds, k=count)
-        if "outbox" in self._features and self.chance(0.2):
-            chosen[0] = self.random.choice(("django", "django", "django-processes"))
-        return chosen
+    def outbox(self) -> str | None:
+        orm = self.random.choice(("django", "sqlalchemy"))
+        return orm if self._has(orm) and self.chance(0.25) else None
+
+    def worker_kinds(self, outbox: str | None) -> list[str]:
+        kinds = (*PYTHON_WORKERS, "async", *["typescript"] * 3 * self._has("typescript"))
+        first = {"django": ("django", "django", "django-processes"), "sqlalchemy": PYTHON_WORKERS, None: kinds}[outbox]
+        return [self.random.choice(first), *self.random.choices(kinds, k=self.random.choice((0, 0, 1)))]
 
     def jobs(self, *, has_outbox: bool) -> list[Job]:
         jobs: list[Job] = []

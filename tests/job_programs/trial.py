@@ -33,14 +33,17 @@ _POLL_S = 0.05
 _FILLER = "job-programs-filler"
 _PACKAGE = "tests.job_programs.workers"
 _SIMPUL_WORKER = (sys.executable, "-P", "-m", "simpul", "worker")
-_DJANGO = (sys.executable, "-P", "-c", f"from {_PACKAGE}.with_django import main; main()")
+_WITH_ORM = {
+    orm: (sys.executable, "-P", "-c", f"from {_PACKAGE}.with_{orm} import main; main()")
+    for orm in ("django", "sqlalchemy")
+}
 _COMMANDS = {
     "async": (*_SIMPUL_WORKER, f"{_PACKAGE}.aio"),
     "threads": (*_SIMPUL_WORKER, f"{_PACKAGE}.blocking"),
     "processes": (*_SIMPUL_WORKER, f"{_PACKAGE}.blocking", "--processes", "2"),
     "async-processes": (*_SIMPUL_WORKER, f"{_PACKAGE}.aio", "--processes", "2"),
-    "django": (*_DJANGO, "simpul_worker", "--concurrency", "3"),
-    "django-processes": (*_DJANGO, "simpul_worker", "--processes", "2"),
+    "django": (*_WITH_ORM["django"], "simpul_worker", "--concurrency", "3"),
+    "django-processes": (*_WITH_ORM["django"], "simpul_worker", "--processes", "2"),
     "typescript": ("node", str(Path(__file__).parent / "workers" / "interpreter.mjs")),
 }
 
@@ -148,6 +151,7 @@ class Trial:
             "lease_s": self._scenario.lease_s,
             "timeout_s": 2 * HANG_S,
             "history": str(self._history.path),
+            "outbox": self._scenario.outbox,
             "database": str(self._database),
         }
         client = (self._servers.release.tree if worker.is_old else ROOT) / "client"
@@ -159,10 +163,12 @@ class Trial:
         return port
 
     async def _fill_outbox(self) -> None:
-        if self._scenario.workers[0].kind.startswith("django"):
+        if self._scenario.outbox:
             jobs = json.dumps([job.argument for job in self._scenario.jobs if job.outbox])
             crash = ["crash"] * self._scenario.outbox_caller_crashes
-            port = await self._start(self._scenario.workers[0], *_DJANGO, "enqueue", jobs, *crash)
+            port = await self._start(
+                self._scenario.workers[0], *_WITH_ORM[self._scenario.outbox], "enqueue", jobs, *crash
+            )
             self._retired.add(port)
             _, caller = self._workers[port]
             await eventually(lambda: caller.poll() is not None, "the caller of the outbox", HANG_S)

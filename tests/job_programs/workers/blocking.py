@@ -12,6 +12,10 @@ from tests.job_programs.workers.reporting import SETTINGS, Run, Values, merged, 
 
 sp = Simpul(SETTINGS["url"], timeout=SETTINGS["timeout_s"])
 topic = sp.topic(SETTINGS["topic"], visibility=SETTINGS["lease_s"])
+if SETTINGS["outbox"] == "sqlalchemy":
+    from tests.job_programs.workers.with_sqlalchemy import add_outbox
+
+    add_outbox(sp)
 
 
 @sp.task(topic, name=SETTINGS["task"], keep=3600, time_limit=SETTINGS["time_limit_s"], concurrency=3)
