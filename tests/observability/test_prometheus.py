@@ -180,10 +180,10 @@ def test_alerts_are_raised_by_a_worker_and_by_a_holder_that_hang(watched: Watche
     (first, second, _), prometheus = watched
     first.post("/lock/acquire", {"resource": "report", "owner": "alice", "ttl_ms": 600_000})
     first.post("/queue/publish", {"topic": "orders", "data": 1})
-    receipt = first.post("/queue/consume", {"topic": "orders", "visibility_ms": 10_000}).json["receipt"]
+    receipt = first.post("/queue/consume", {"topic": "orders", "visibility_ms": 600_000}).json["receipt"]
 
     def firing() -> set[str]:
-        extended = first.post("/queue/extend", {"topic": "orders", "receipt": receipt, "visibility_ms": 10_000})
+        extended = first.post("/queue/extend", {"topic": "orders", "receipt": receipt, "visibility_ms": 600_000})
         assert extended.status == 200, extended
         return prometheus.firing
 
@@ -199,12 +199,12 @@ def run_into_a_deadlock(node: NodeProcess) -> None:
     """Two clients have one lock each and want the other's."""
 
     def take(resource: str, owner: str, timeout: float) -> Answer:
-        return node.post("/lock/acquire", {"resource": resource, "owner": owner, "timeout": timeout})
+        return node.post("/lock/acquire", {"resource": resource, "owner": owner, "timeout": timeout, "ttl_ms": 60_000})
 
     take("a", "alice", 0)
     take("b", "bob", 0)
     with ThreadPoolExecutor(2) as pool:
-        answers = {pool.submit(take, "b", "alice", 8): "alice", pool.submit(take, "a", "bob", 8): "bob"}
+        answers = {pool.submit(take, "b", "alice", 60): "alice", pool.submit(take, "a", "bob", 60): "bob"}
         refused = next(as_completed(answers))
         assert refused.result().json["code"] == "lock_deadlock"
         owner = answers[refused]

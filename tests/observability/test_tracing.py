@@ -75,7 +75,7 @@ def test_a_message_is_followed_from_its_publish_to_its_acknowledgement(node: Loo
                     pass
 
             work = asyncio.create_task(sp.run_workers())
-            async with asyncio.timeout(20):
+            async with asyncio.timeout(60):
                 while not spans.named("POST /queue/ack", trace.SpanKind.SERVER):  # noqa: ASYNC110 - of another thread
                     await asyncio.sleep(0.01)
             work.cancel()

@@ -132,8 +132,8 @@ def _memory_warnings(primaries: Primaries) -> Iterator[EarlyWarning]:
         if link.is_up and memory.points_above is not None and (memory.is_eviction_exhausted or memory.refusal):
             yield _warning(
                 "memory",
-                f"Redis at {link.address} uses {memory.percent_max + memory.points_above:.0f} % of maxmemory for data "
-                f"that cannot be evicted. Publishes and puts are refused from {memory.percent_max} %.",
+                f"Redis at {link.address} uses {memory.percent_max + memory.points_above:.0f} % of maxmemory, nearly "
+                f"all for data that cannot be evicted. Publishes and puts are refused from {memory.percent_max} %.",
             )
 
 

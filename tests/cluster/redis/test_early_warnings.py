@@ -56,7 +56,7 @@ def test_memory_warning_is_raised_by_messages_and_not_by_a_full_cache(tmp_path: 
         assert not details(node, "memory")
 
         def publish_until_warned() -> bool:
-            if used() < 0.78:
+            if used() < 0.82:  # a few points of it stay evictable
                 assert node.post("/queue/publish", {"topic": "t", "data": value}).status == 200
             return bool(details(node, "memory"))
 
@@ -73,7 +73,7 @@ def test_slow_replica_and_lost_sentinels_and_replicas_are_warned_of(tmp_path: Pa
     options = ("--min-replicas-to-write", "1")
     with watched(tmp_path / "redis", DEFAULT_FLAVOUR, 2, options) as redis, cluster(tmp_path, redis.url, 1) as (node,):
         wait_until(lambda: status_text(node).startswith("fine"), "a status without warnings")
-        assert not raised_in_metrics(node)
+        wait_until(lambda: not raised_in_metrics(node), "metrics without warnings")
 
         redis.replica.pause()
         wait_until(lambda: f":{redis.replica.port} " in details(node, "slow_replica"), "the slow replica")
@@ -82,13 +82,13 @@ def test_slow_replica_and_lost_sentinels_and_replicas_are_warned_of(tmp_path: Pa
         wait_until(lambda: not raised_in_metrics(node), "the replica to catch up")
 
         redis.sentinels[0].kill()
-        assert not details(node, "no_failover")
+        wait_until(lambda: not details(node, "no_failover"), "two sentinels to be enough")
         redis.sentinels[1].kill()
         redis.replica.kill()
         wait_until(lambda: "would not restore writes" in details(node, "no_failover"), "the lost replica")
         wait_until(lambda: not node.get("/cluster").json["wrong"], "the replica to leave the in-sync set")
-        text = status_text(node)
-        assert text.startswith("warning No failover is possible: too few sentinels are available (1, and it needs 2)")
+        too_few = "warning No failover is possible: too few sentinels are available (1, and it needs 2)"
+        text = wait_until(lambda: (found := status_text(node)).startswith(too_few) and found, "the lost sentinels")
         assert f"127.0.0.1:{redis.sentinels[1].port}" in text
         assert "no_failover" in raised_in_metrics(node)
 

@@ -10,6 +10,7 @@ from simpul.cli.main import cli
 
 from simpul_server.tls import certificates
 from simpul_server.tls.certificates import CertificateError, Certificates
+from tests.harness.support import eventually
 
 
 def make(folder: Path, *hosts: str) -> None:
@@ -51,7 +52,7 @@ async def test_nodes_show_each_other_certificates_of_their_authority_and_take_no
 
 
 async def test_a_new_certificate_is_taken_up_and_a_broken_one_is_not(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     monkeypatch.setattr(certificates, "POLL_EVERY_S", 0.02)
     make(tmp_path, "n1")
@@ -63,12 +64,11 @@ async def test_a_new_certificate_is_taken_up_and_a_broken_one_is_not(
     first = await serial_seen(port, trusting)
     reader, writer = await asyncio.open_connection("127.0.0.1", port, ssl=trusting, server_hostname="n1")
     (tmp_path / "n1.pem").write_text("half a certif")
-    await asyncio.sleep(0.1)
+    await eventually(lambda: "keeping the previous certificate" in caplog.text, "the warning")
     assert await serial_seen(port, trusting) == first
     make(tmp_path, "n1")
-    async with asyncio.timeout(10):
-        while await serial_seen(port, trusting) == first:
-            pass
+    await eventually(lambda: own.load_count == 2, "the new certificate")
+    assert await serial_seen(port, trusting) != first
     writer.write(b"still here\n")
     assert await reader.readline() == b"still here\n"
     writer.close()
