@@ -8,7 +8,6 @@ import logging
 from collections.abc import Iterator
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import NamedTuple
 
 import msgspec
 from prometheus_client.core import Metric
@@ -37,7 +36,7 @@ KINDS = ("certificate", "lease_file", "backup")
 _CERTIFICATE_NAMES = {"node": "certificate", "ca": "certificate authority"}
 
 
-class Finding(NamedTuple):
+class Finding(msgspec.Struct, frozen=True):
     kind: str
     """One of KINDS. A node of a later release may send others."""
     detail: str
