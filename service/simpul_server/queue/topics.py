@@ -73,5 +73,3 @@ class Topics:
         if reply.code == "subscription_unknown":
             raise SubscriptionUnknown(topic=topic.name, subscription=topic.subscription)
         return reply
-
-    call_with_all = call

@@ -58,9 +58,9 @@ UNPACKED_WHOLE = {
 """What is unpacked without saying from where to where; anything else says so, and at most 1000 values."""
 
 CALLS = {
-    *("call", "_call", "call_with_all", "call_and_record_leases", "call_on_delivery", "call_on_tagged", "ask", "_ask"),
+    *("call", "_call", "call_and_record_leases", "call_on_delivery", "call_on_tagged", "ask", "_ask"),
 }
-OF_THE_CALL = {"keys", "items", "plain", "read", "undo", "before_check", "rounds", "has_new_token", "may_prove"}
+OF_THE_CALL = {"keys", "items", "read", "undo", "before_check", "rounds", "has_new_token", "may_prove"}
 """What a call takes beside the arguments of the script."""
 
 
