@@ -5,7 +5,7 @@ from typing import Annotated
 import msgspec
 from msgspec import Meta
 
-from simpul_server.api.memory_classes import BEGUN, NEW_WORK
+from simpul_server.api.memory_classes import BEGUN, NEW_WORK, REFUSED_FROM
 from simpul_server.api.names import Name, RequestId, encode_name, identity_of
 from simpul_server.api.operation import Example, operation
 from simpul_server.api.response_guarantees import ADMITTED
@@ -63,7 +63,8 @@ async def rate_limit(caches: CacheContext, request: RateLimitRequest) -> RateVer
     place = Place(caches.keys.partition_of(name), b"%d:%b" % (request.per_ms, name))
     memory = caches.scripts.memory_limit(place.partition)
     # A short window frees its memory soon, as a short lease does.
-    memory_refusal = memory.refusal if request.per_ms > LEASE_MS_SHORT else None
+    refused_from = REFUSED_FROM.get() if request.per_ms > LEASE_MS_SHORT else None
+    memory_refusal = memory.refusal if refused_from and memory.level >= refused_from else None
     reply = await caches.scripts.call(
         RATE_LIMIT,
         place,
