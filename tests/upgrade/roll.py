@@ -129,13 +129,14 @@ class FullLoad(Load):
     def judge(self) -> None:
         """Call this when the clients have stopped."""
         assert not self.failures, self.failures
+        # These come first, because nobody renews them any more.
+        self.ask("/lock/release", **self._kept)
+        self.ask("/queue/ack", topic="kept", receipt=self._receipt)
         self.judge_queue()
         for name, received in self._received.items():
             for _ in range(len(self._sent) - len(received) + 1):
                 self._consume(name, {})
             assert received == self._sent, f"{name} lost, repeated or reordered messages"
-        self.ask("/queue/ack", topic="kept", receipt=self._receipt)
-        self.ask("/lock/release", **self._kept)
 
 
 class Roll:
