@@ -30,7 +30,8 @@ from simpul.common.seconds import to_ms
 from simpul.common.value_changes import warn_of_change
 from simpul.error import SimpulError
 from simpul.errors import FieldInvalid, FieldUnknown, JournalFull, ScriptAbsent
-from simpul.queue.failure import Reject
+from simpul.queue import settling
+from simpul.queue.failure import Failure, Reject
 from simpul.queue.flow import Flow, Shielded, Wait
 from simpul.queue.run import Activity, Run
 from simpul.queue.tasks import TaskFunction
@@ -136,7 +137,13 @@ class Journal:
         return step
 
     def _load(self) -> Flow[None]:
-        stored = msgspec.json.decode((yield call(StepsRequest(**self._delivery))).body, type=api_types.Journal)
+        stored = msgspec.json.decode((yield call(StepsRequest(**self._delivery))).body, type=api_types.RunJournal)
+        if stored.postpone_ms is not None:
+            # Redis is nearly full. Refusing the first step's result instead would repeat that step.
+            postponement = Failure("", delay=stored.postpone_ms / 1000, count_attempt=False)
+            request = settling.nack(self._run.attempt.message, postponement).with_reused_id()
+            yield from self._write(request, "the job cannot be postponed")
+            raise self._run.suspend()
         self._steps = {step.name: step for step in stored.steps}
         self._signals = {signal.name: signal.data for signal in stored.signals}
         self._is_loaded = True

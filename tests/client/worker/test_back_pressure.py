@@ -1,0 +1,123 @@
+"""Durable jobs on a nearly full Redis: back pressure comes before the first step, and uses no attempt."""
+
+import asyncio
+import threading
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, ExitStack, suppress
+from functools import partial
+from typing import Any
+
+import pytest
+from simpul import AsyncSimpul, Simpul, current_job
+from simpul.errors import StoreNearlyFull
+from simpul.queue import run
+
+from tests.client.worker.running import result_of, until, warnings_of, workers_of
+from tests.cluster.overload import levels
+from tests.cluster.overload.levels import ballasted_node
+from tests.harness.support import DEADLINE_S, redis_server
+
+pytestmark = pytest.mark.slow
+RECEIPT = "x" * 1500
+
+
+FilledTo = Callable[[int], AbstractContextManager[None]]
+
+
+@pytest.fixture(scope="module")
+def store(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[str, FilledTo]]:
+    """The URL of a node, and what sets the level of its Redis."""
+    folder = tmp_path_factory.mktemp("full")
+    with redis_server(folder) as server, ballasted_node(folder, server) as node:
+        yield node.url, partial(levels.filled_to, server, node)
+
+
+async def test_jobs_that_have_filled_redis_make_each_payment_once(
+    store: tuple[str, FilledTo], name: Callable[[], str]
+) -> None:
+    (url, filled_to), payments, topic, jobs = store, list[str](), name(), []
+
+    def pay() -> str:
+        payments.append(current_job().id)
+        return RECEIPT
+
+    with Simpul(url) as sp, filled_to(82):
+
+        @sp.task(topic, concurrency=4, keep=3600)
+        def fulfil(padding: str) -> None:
+            current_job().step("pay", pay)
+
+        with suppress(StoreNearlyFull):
+            while True:
+                jobs.append(fulfil.enqueue("x" * 100_000))
+        async with workers_of(sp):
+            for job in jobs:
+                await result_of(job)
+        assert jobs
+        assert sorted(payments) == sorted(job.id for job in jobs)
+        assert {job.status().attempts for job in jobs} == {1}
+
+
+@pytest.mark.parametrize("kind", [Simpul, AsyncSimpul])
+async def test_job_is_postponed_before_its_first_step_while_another_one_begins(
+    store: tuple[str, FilledTo], name: Callable[[], str], caplog: pytest.LogCaptureFixture, kind: Any
+) -> None:
+    url, filled_to = store
+    client, topic, payments, was_postponed = kind(url, timeout=DEADLINE_S), name(), list[str](), threading.Event()
+
+    def pay(id: str) -> str:
+        payments.append(id)
+        assert was_postponed.wait(DEADLINE_S)
+        return RECEIPT
+
+    def fulfil() -> None:
+        try:
+            current_job().step("pay", pay, current_job().id)
+        except run.Suspended:
+            was_postponed.set()
+            raise
+
+    async def fulfil_async() -> None:
+        job = current_job()
+        try:
+            await asyncio.gather(job.astep("pay", asyncio.to_thread, pay, job.id), job.astep("log", asyncio.sleep, 0))
+        except run.Suspended:
+            was_postponed.set()
+            raise
+
+    client.task(topic, name="fulfil", concurrency=3)(fulfil if kind is Simpul else fulfil_async)
+    with Simpul(url, timeout=DEADLINE_S) as sp:
+        jobs = [sp.enqueue(topic, "fulfil", keep=3600) for _ in range(3)]
+        with filled_to(97):
+            async with workers_of(client):
+                for job in jobs:
+                    await result_of(job)
+        assert sorted(payments) == sorted(job.id for job in jobs)
+        assert [(job.status().attempts, warnings_of(job, caplog)) for job in jobs] == [(1, [])] * 3
+
+
+async def test_publish_inside_a_step_passes_or_waits_without_using_an_attempt(
+    store: tuple[str, FilledTo],
+    name: Callable[[], str],
+    caplog: pytest.LogCaptureFixture,
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    monkeypatch.setattr(run, "MEMORY_RETRY_S", 0.01)
+    (url, filled_to), large = store, "x" * 10_000
+    with Simpul(url) as sp:
+        target = sp.topic(name())
+
+        @sp.task(sp.topic(name(), max_deliveries=1), keep=3600)
+        def forward() -> None:
+            current_job().step("small", target.publish, "small")
+            current_job().step("large", target.publish, large)
+
+        job = forward.enqueue()
+        with ExitStack() as full:
+            full.enter_context(filled_to(97))
+            async with workers_of(sp):
+                await until(lambda: "runs its step 'large' again" in caplog.text, "the refusal")
+                assert [message.data for message in target.peek()] == ["small"]
+                await asyncio.to_thread(full.close)
+                await result_of(job)
+        assert ([message.data for message in target.peek()], job.status().attempts) == (["small", large], 1)
