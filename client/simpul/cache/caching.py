@@ -10,6 +10,8 @@ from dataclasses import dataclass
 from functools import cached_property, partial
 from typing import Any, get_type_hints
 
+import msgspec
+
 from simpul.api_types import FILL_S_MAX, PutRequest
 from simpul.cache import cache_calls
 from simpul.cache.cache_calls import Entry
@@ -153,7 +155,7 @@ class CachedFunction:
         request = cache_calls.put_request(
             key, value, ttl=options.ttl, stale=options.stale, tags=tags, fill_token=found.fill_token
         )
-        if not self._has_warned:
+        if not self._has_warned and isinstance(request.value, msgspec.Raw):
             name = getattr(self._function, "__qualname__", key)
             self._has_warned = warn_of_change(name, value, request.value, self._kind)
         return self._write(request)

@@ -6,12 +6,12 @@ import json
 import math
 import re
 import sys
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Hashable, Iterable
 from enum import Enum
 from functools import lru_cache
 from pathlib import PurePath
 from types import GenericAlias
-from typing import TYPE_CHECKING, Any, TypeVar, get_args, get_origin
+from typing import TYPE_CHECKING, Any, TypeVar, cast, get_args, get_origin
 
 import msgspec
 
@@ -127,7 +127,7 @@ def _from_json(kind: type[Any], value: Any) -> Any:
         return kind(value)
     if not hasattr(kind, "model_validate_json"):
         raise TypeError(f"{kind.__name__} cannot be made from JSON")
-    return _model_decoder(kind)(msgspec.json.encode(value))
+    return _model_decoder(cast(Hashable, kind))(msgspec.json.encode(value))
 
 
 @lru_cache

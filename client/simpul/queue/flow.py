@@ -14,7 +14,6 @@ import time
 from collections.abc import Callable, Generator
 from contextlib import suppress
 from contextvars import copy_context
-from functools import cache
 from typing import Any, NamedTuple, TypeVar, cast
 
 from simpul.common.clock import steady_s
@@ -49,25 +48,23 @@ class Shielded(NamedTuple):
 Flow = Generator[Call | Wait | LetOthersRun | Shielded, Any, Result]
 
 
-@cache
-def _is_async(client_type: Any) -> bool:
-    return inspect.iscoroutinefunction(client_type._run)
-
-
 class Driver:
     """Runs flows that share state, in any threads and event loops. The client may be blocking or async."""
 
-    __slots__ = ("_client", "_shielded", "_waiters")
+    __slots__ = ("_client", "_is_async", "_shielded", "_waiters")
 
     def __init__(self, client: Any) -> None:
         self._client = client
+        self._is_async: bool | None = None
         self._waiters: list[Callable[[], None]] = []
         self._shielded: set[asyncio.Future[Any]] = set()
         """An event loop has only weak references to its tasks."""
 
     @property
     def has_async_client(self) -> bool:
-        return _is_async(type(self._client))
+        if self._is_async is None:  # most jobs have no steps, and never ask
+            self._is_async = inspect.iscoroutinefunction(self._client._run)
+        return self._is_async
 
     def notify(self) -> None:
         for wake in self._waiters.copy():

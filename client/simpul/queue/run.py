@@ -228,9 +228,8 @@ class Run:
 
     def _warn_of_race(self, first: Activity, second: Activity) -> None:
         message = self.attempt.message
-        if {first.kind, second.kind} != {"sleep"} and (
-            key := (message.topic, task_name_of(message))
-        ) not in _warned_of_races:
+        key = message.topic, task_name_of(message)
+        if {first.kind, second.kind} != {"sleep"} and key not in _warned_of_races:
             _warned_of_races.add(key)
             _log.warning(
                 "%s waits for %r and %r concurrently, and wakes only for one at a time. That is correct if it needs "

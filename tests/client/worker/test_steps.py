@@ -23,8 +23,8 @@ class Payment:
 def sp(urls: list[str], monkeypatch: pytest.MonkeyPatch) -> Iterator[SimpulFixture]:
     """Its `drain` sees only the workers of this test."""
     with SimpulFixture(urls) as client:
-        monkeypatch.setattr("simpul.testing.clients", [client])
-        monkeypatch.setattr("simpul.testing.async_clients", [])
+        monkeypatch.setattr("simpul.testing.draining.clients", [client])
+        monkeypatch.setattr("simpul.testing.draining.async_clients", [])
         yield client
 
 
@@ -97,7 +97,7 @@ async def test_async_job_is_suspended_inside_a_task_group(
     sp: Simpul, urls: list[str], name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     asp, topic, calls = AsyncSimpul(urls), name(), list[int]()
-    monkeypatch.setattr("simpul.testing.async_clients", [asp])
+    monkeypatch.setattr("simpul.testing.draining.async_clients", [asp])
 
     async def charge() -> Payment:
         calls.append(1)
