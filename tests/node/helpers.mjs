@@ -6,6 +6,49 @@ import { createRequire } from "node:module";
 import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
+
+import { currentJob, Simpul } from "simpul";
+
+/** Only a hang takes this long. */
+export const HANG_MS = 60_000;
+export const NEVER = new Promise(() => {});
+export const KEEP = { keepMs: 600_000 };
+
+/** The client's timeouts for slow nodes, which a busy machine would reach. `withRealTimeouts` restores them. */
+const TIMEOUTS = [
+  ["transport/attempt", "CONNECT_MS"],
+  ["transport/retry-policy", "INACTIVITY_MS"],
+  ["transport/transport", "CLEANUP_TIMEOUT_MS"],
+].map(([file, name]) => [file, name, internals(file)[name]]);
+for (const [file, name] of TIMEOUTS) internals(file)[name] = HANG_MS;
+internals("queue/fetcher").LAST_RESPONSE_MS = 0; // each worker would wait for it when it stops
+
+export function withRealTimeouts(t) {
+  for (const timeout of TIMEOUTS) shorten(t, ...timeout);
+}
+
+/** Moves the clock by which the client measures leases, but not that of the nodes. */
+export function advanceLeases(ms) {
+  internals("clock").advanced.ms += ms;
+}
+
+const clients = new Set();
+
+async function closeClients() {
+  await Promise.all([...clients].map((sp) => sp.close({ timeoutMs: 0 })));
+  clients.clear();
+}
+
+/** A client that is closed after the test, and its log. */
+export function client(t, options = {}) {
+  const log = recordingLog();
+  const sp = new Simpul({ log, timeoutMs: HANG_MS, ...options });
+  clients.add(sp);
+  t.after(closeClients);
+  return { sp, log };
+}
 
 export function gate() {
   let open;
@@ -14,7 +57,7 @@ export function gate() {
 }
 
 export async function until(condition) {
-  for (const deadline = performance.now() + 30_000; !(await condition()); await sleep(20)) {
+  for (const deadline = performance.now() + HANG_MS; !(await condition()); await sleep(20)) {
     if (performance.now() > deadline) throw new Error(`timed out waiting for ${condition}`);
   }
 }
@@ -50,15 +93,20 @@ export async function listen(t, server) {
   const sockets = [];
   server.on("connection", (socket) => sockets.push(socket.on("error", () => {})));
   await once(server.listen(0, "127.0.0.1"), "listening");
-  t.after(() => server.close() && sockets.forEach((socket) => socket.destroy()));
+  t.after(async () => {
+    await closeClients(); // first, because they would retry
+    server.close();
+    sockets.forEach((socket) => socket.destroy());
+  });
   return `127.0.0.1:${server.address().port}`;
 }
 
 /** An address at which a server of ours has just stopped listening. */
 export async function closedAddress() {
-  let close;
-  const address = await listen({ after: (callback) => (close = callback) }, createServer());
-  close();
+  const server = createServer();
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const address = `127.0.0.1:${server.address().port}`;
+  await once(server.close(), "close");
   return address;
 }
 
@@ -69,12 +117,51 @@ export async function mockNode(t, respond, get = () => ({})) {
     const { url: path, headers, socket } = incoming;
     const body = JSON.parse((await text(incoming)) || "null");
     if (!body) return response.writeHead(200).end(JSON.stringify(get(path)));
-    const request = { path, body, socket, port: socket.remotePort, authorization: headers.authorization };
+    const request = { path, body, headers, socket, port: socket.remotePort, authorization: headers.authorization };
     requests.push(request);
     const [status, result] = await respond(request);
     response.writeHead(status).end(typeof result === "string" ? result : JSON.stringify(result));
   });
   return { address: await listen(t, server), requests };
+}
+
+/** A worker that gets one message from a mock node. `responses` may return a status and a body, by path. */
+export async function mockWorker(t, handle, responses = {}, options = {}) {
+  const deliveries = [[200, { id: "a", receipt: "r", attempt: 1, message: { data: 1 } }]];
+  const { address, requests } = await mockNode(t, async ({ path, body }) => {
+    const response = path === "/queue/consume" ? deliveries.pop() : await responses[path]?.(body);
+    const step = { name: body.name, state: "done" };
+    const success = { ...step, step, suspended: true, steps: [], signals: [], refused: [] };
+    return response ?? (body.wait_ms ? NEVER : [200, success]);
+  });
+  const { sp, log } = client(t, { urls: address });
+  const sent = async (path) => {
+    await until(() => requests.some((request) => request.path === path));
+    return requests.find((request) => request.path === path);
+  };
+  return { sp, log, requests, sent, worker: sp.topic("t").worker(handle, options) };
+}
+
+let topics = 0;
+
+/** One job that runs `run` on a real node, and is retried at once. It starts after this has returned. */
+export async function durable(t, run) {
+  const { sp, log } = client(t);
+  const tasks = sp.tasks(`durable ${process.pid} ${++topics}`, KEEP);
+  await tasks.topic.configure({ backoff_ms: 1 });
+  const job = await tasks.enqueue("run", []);
+  const worker = tasks.worker({ run: () => run(currentJob()) }, { visibilityMs: 600_000 });
+  const statesOf = ({ journal }) => Object.fromEntries(journal?.steps.map(({ name, state }) => [name, state]) ?? []);
+  const steps = async () => statesOf(await job.status());
+  const stopsAt = (name) => until(async () => (await steps())[name] === "waiting");
+  return { sp, log, tasks, job, worker, steps, stopsAt, events: [] };
+}
+
+/** Waits until the garbage collector has freed the target of a WeakRef. */
+export function collected(reference) {
+  setFlagsFromString("--expose-gc");
+  const gc = runInNewContext("gc");
+  return until(() => (gc(), reference.deref() === undefined));
 }
 
 export function scripted(...responses) {
@@ -83,5 +170,5 @@ export function scripted(...responses) {
 
 /** What a CommonJS program prints. It must exit by itself, with status 0. */
 export async function output(source) {
-  return (await promisify(execFile)(process.execPath, ["-e", source], { timeout: 40_000 })).stdout.trim();
+  return (await promisify(execFile)(process.execPath, ["-e", source], { timeout: HANG_MS })).stdout.trim();
 }

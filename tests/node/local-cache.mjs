@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { Simpul } from "simpul";
 
-import { gate, mockNode, shorten, until } from "./helpers.mjs";
+import { advanceLeases, client, gate, mockNode, shorten, until } from "./helpers.mjs";
 
 const found = (fresh_ms = 60_000) => [200, { value: [1], found: true, version: 1, source: "redis", fresh_ms }];
 
@@ -14,18 +14,28 @@ async function clientOf(t, respond = () => found(), localCache = 2) {
   const { address } = await mockNode(t, ({ path, body }) =>
     path === "/cache/get" ? reads.push(body) && respond(body) : [200, { version: 2, invalidated: 1, value: 2 }],
   );
-  const sp = new Simpul({ urls: address, localCache });
-  t.after(() => sp.close());
+  const { sp } = client(t, { urls: address, localCache });
   return { sp, cache: sp.cache, reads };
 }
 
 test("a real node allows a copy, and the client sees its own write", async (t) => {
-  shorten(t, "clock", "now", ((time) => () => (time += 0.001))(0));
-  const [sp, other] = [new Simpul({ localCache: 10 }), new Simpul()];
-  t.after(() => Promise.all([sp.close(), other.close()]));
-  await other.cache.put("local/1", 1);
-  assert.equal(await sp.cache.get("local/1"), 1);
-  await other.cache.put("local/1", 2);
+  shorten(
+    t,
+    "clock",
+    "leaseNow",
+    (
+      (time) => () =>
+        (time += 0.001)
+    )(0),
+  );
+  const [{ sp }, { sp: other }] = [client(t, { localCache: 10 }), client(t)];
+  // A node that was slow to read the value allows no copy.
+  await until(async () => {
+    await sp.cache.put("local/1", 1);
+    assert.equal(await sp.cache.get("local/1"), 1);
+    await other.cache.put("local/1", 2);
+    return sp.localCache.get("local/1");
+  });
   assert.deepEqual([await sp.cache.get("local/1"), await sp.cache.get("local/1", { strong: true })], [1, 2]);
   await sp.cache.increment("local/1");
   assert.equal(await sp.cache.get("local/1"), 3);
@@ -39,8 +49,11 @@ test("each caller gets its own value, and the oldest copy is evicted", async (t)
 });
 
 test("a copy ends when the node's time is over", async (t) => {
-  const { cache, reads } = await clientOf(t, () => found(20));
-  await until(async () => (await cache.get("a")) && reads.length > 1);
+  const { cache, reads } = await clientOf(t);
+  await cache.get("a");
+  advanceLeases(60_000);
+  await cache.get("a");
+  assert.equal(reads.length, 2);
 });
 
 const WRITES = {

@@ -5,19 +5,11 @@ import { once } from "node:events";
 import { test } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 
-import { currentJob, Reject, Simpul } from "simpul";
+import { currentJob, Reject } from "simpul";
 
-import { block, gate, internals, mockNode, range, recordingLog, shorten, until } from "./helpers.mjs";
+import { block, client, gate, internals, KEEP, mockNode, range, shorten, until, withRealTimeouts } from "./helpers.mjs";
 
-const KEEP = { keepMs: 600_000 };
 const EMPTY = { ready: 0, delayed: 0, inflight: 0, waiting: 0, dead: 0 };
-
-function client(t, options = {}) {
-  const log = recordingLog();
-  const sp = new Simpul({ log, timeoutMs: 60_000, ...options });
-  t.after(() => sp.close());
-  return { sp, log };
-}
 
 async function consumeAll(sp, topic) {
   return (await sp.call("/queue/consume", { topic, max: 1000 })).messages;
@@ -341,7 +333,7 @@ test("stop with a time limit aborts a job that hangs, and requeues it without co
   assert.equal((await consumeAll(sp, "hanging"))[0].attempt, 1);
 });
 
-test("stop with a time limit does not wait for a node that hangs", { timeout: 20_000 }, async (t) => {
+test("stop with a time limit does not wait for a node that hangs", async (t) => {
   const deliveries = [[200, { id: "a", receipt: "r", attempt: 1, message: { data: 1 } }]];
   const { address, requests } = await mockNode(
     t,
@@ -350,6 +342,7 @@ test("stop with a time limit does not wait for a node that hangs", { timeout: 20
   const { sp, log } = client(t, { urls: address });
   sp.topic("t").worker(() => {});
   await until(() => requests.some(({ path }) => path === "/queue/ack"));
+  withRealTimeouts(t);
   await sp.close({ timeoutMs: 10 });
   assert.match(log.warnings.join(), /Message a of t may be delivered again/);
 });

@@ -1,54 +1,348 @@
-// Durable jobs. test_package.py runs this beside the installed package, with a real node.
+// Durable jobs: steps, and the end of a run. test_package.py runs this beside the installed package, with a real node.
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { test } from "node:test";
-import { setTimeout as delay } from "node:timers/promises";
+import { setImmediate as nextIteration } from "node:timers/promises";
 
-import { currentJob, Simpul } from "simpul";
+import { client, collected, durable, gate, mockWorker, NEVER, shorten, until } from "./helpers.mjs";
 
-test("a durable job skips stored steps, and its suspension passes catch and uses no attempt", async (t) => {
-  const sp = new Simpul({ timeoutMs: 60_000 });
-  t.after(() => sp.close());
-  const events = [];
-  const tasks = sp.tasks("durable");
-  const job = await tasks.enqueue("fulfil", [], { keepMs: 600_000 });
-  tasks.worker({
-    async fulfil() {
-      const { step, sleep, waitFor, attempt } = currentJob();
-      const charged = await step("charge", () => (events.push("charge"), new Date(0)));
-      const twice = await step("charge", () => 0).catch(({ message }) => /used twice/.test(message));
-      await sleep("nap", 20).catch(() => events.push("caught"));
-      const timeout = await waitFor("never", { timeoutMs: 20 }).catch(({ code }) => code);
-      return [charged, twice, timeout, await waitFor("approved"), attempt];
-    },
+/** Long enough for the run to end, if it did not wait for the caller: it needs only one request for that. */
+async function roundTrips({ sp }) {
+  for (let count = 0; count < 3; count++) await sp.cache.get("round trip", { strong: true });
+}
+
+const isFree = (sp, name) => sp.withLock(name, { waitMs: 0 }, () => true).catch(() => false);
+
+test("a job skips stored steps, and its suspension passes catch and uses no attempt", async (t) => {
+  const { job, events, stopsAt } = await durable(t, async ({ step, sleep, waitFor, attempt }) => {
+    const charged = await step("charge\ud800", () => (events.push("charge"), 7));
+    const twice = await step("charge\ud800", () => 0).catch(({ message }) => /used twice/.test(message));
+    await sleep("nap", 20).catch(() => events.push("caught"));
+    const timeout = await waitFor("never", { timeoutMs: 20 }).catch(({ code }) => code);
+    return [charged, twice, timeout, await waitFor("approved"), attempt];
   });
-  while ((await job.status()).journal?.steps.at(-1)?.name !== "approved") await delay(10);
+  await stopsAt("approved");
   assert.deepEqual([await job.signal("never"), await job.signal("approved", { by: "ops" })], [false, true]);
-  assert.deepEqual(await job.result(), ["1970-01-01T00:00:00.000Z", true, "signal_timeout", { by: "ops" }, 1]);
+  assert.deepEqual(await job.result(), [7, true, "signal_timeout", { by: "ops" }, 1]);
   assert.deepEqual(events, ["charge"]);
 });
 
 test("a run that could not store a step begins no other", async (t) => {
-  const sp = new Simpul({ timeoutMs: 60_000 });
-  t.after(() => sp.close());
-  const events = [];
-  const tasks = sp.tasks("replaced");
-  const job = await tasks.enqueue("fulfil", [], { keepMs: 600_000 });
-  let endFirstRun;
-  const firstRun = new Promise((resolve) => (endFirstRun = resolve));
-  tasks.worker({
-    async fulfil() {
-      const { step, attempt, receipt } = currentJob();
-      const charge = async () => {
-        events.push("charge");
-        // As if the visibility timeout had passed.
-        if (attempt === 1) await sp.call("/queue/nack", { topic: "replaced", receipt });
-      };
-      if (attempt > 1) await firstRun;
-      await step("charge", charge)
-        .catch(() => step("refund", () => events.push("refund")))
-        .finally(endFirstRun);
-    },
+  const firstRun = gate();
+  const { sp, job, events } = await durable(t, async ({ step, attempt, receipt, topic }) => {
+    const charge = async () => {
+      events.push("charge");
+      // As if the visibility timeout had passed.
+      if (attempt === 1) await sp.call("/queue/nack", { topic, receipt });
+    };
+    if (attempt > 1) await firstRun.opened;
+    await step("charge", charge)
+      .catch(() => step("refund", () => events.push("refund")))
+      .finally(firstRun.open);
   });
   await job.result();
   assert.deepEqual(events, ["charge", "charge"]);
+});
+
+test("a failed run stores its running steps and their nested ones first, and begins no other", async (t) => {
+  const context = await durable(t, async ({ step, attempt }) => {
+    const pay = async () => {
+      await roundTrips(context);
+      await step("nested", () => events.push("nested"));
+      events.push(`pay ${attempt}`);
+    };
+    await Promise.all([
+      step("check", () => assert.ok(attempt > 1)),
+      step("pay", pay).then(() => step("ship", () => events.push(`ship ${attempt}`))),
+    ]);
+  });
+  const { job, events, sp } = context;
+  sp.aroundJob(async (_, run) => (await run().catch(() => {}), events.push("hook")));
+  await job.result();
+  assert.deepEqual(events, ["nested", "pay 1", "hook", "ship 2", "hook"]);
+});
+
+test("a job that returns stores the step that it did not await, and reports the one that it cannot run", async (t) => {
+  const context = await durable(t, ({ step }) => {
+    void step("first", () => roundTrips(context)).then(() => step("second", assert.fail));
+    return 1;
+  });
+  assert.equal(await context.job.result(), 1);
+  assert.deepEqual(await context.steps(), { first: "done" });
+  assert.match(context.log.warnings.join(), /step "second" did not run, because the job's function had returned/);
+});
+
+test("a failed run whose last step cannot be stored is not retried", async (t) => {
+  const context = await durable(t, ({ step }) =>
+    Promise.all([step("check", assert.fail), step("pay", () => roundTrips(context).then(() => 1n))]),
+  );
+  await assert.rejects(context.job.result(), /after 1 attempt\(s\): result of step pay cannot be stored/);
+});
+
+test("a wait lets a chain of steps beside it finish, also under a lock", async (t) => {
+  const context = await durable(t, ({ step, waitFor }) => {
+    const effect = (name) => step(name, () => (events.push(name), roundTrips(context)));
+    const chain = () => effect("prepare").then(() => sp.withLock("beside a wait", () => effect("ask")));
+    return Promise.all([waitFor("approved"), chain()]);
+  });
+  const { sp, job, events, log } = context;
+  await context.stopsAt("approved");
+  assert.deepEqual(await context.steps(), { prepare: "done", ask: "done", approved: "waiting" });
+  await job.signal("approved");
+  await job.result();
+  assert.deepEqual([events, log.warnings], [["prepare", "ask"], []]);
+});
+
+test("sleeps inside concurrent steps wait for neither of them", async (t) => {
+  const { job, log } = await durable(t, ({ step, sleep }) =>
+    Promise.all(["a", "b"].map((name) => step(name, () => sleep(`in ${name}`, 1).then(() => name)))),
+  );
+  assert.deepEqual([await job.result(), log.warnings], [["a", "b"], []]);
+});
+
+test("a run that fails does not sleep", async (t) => {
+  const { job, steps } = await durable(t, async ({ step, sleep, attempt }) => {
+    if (attempt === 1) await Promise.all([sleep("nap", 3_600_000), step("check", assert.fail)]);
+  });
+  await job.result();
+  assert.deepEqual(await steps(), {});
+});
+
+test("a step that begins during a suspension runs only if the job continues", async (t) => {
+  for (const suspended of [true, false]) {
+    const [requested, events] = [gate(), []];
+    const handle = ({ step, waitFor }) =>
+      Promise.all([waitFor("go"), requested.opened.then(() => step("late", () => events.push("late")))]);
+    const { worker } = await mockWorker(t, handle, {
+      "/queue/suspend": async () => {
+        requested.open();
+        await nextIteration();
+        events.push("response");
+        return [200, { suspended, step: { name: "go", state: "received" } }];
+      },
+    });
+    await requested.opened;
+    await worker.stop();
+    assert.deepEqual(events, suspended ? ["response"] : ["response", "late"]);
+  }
+});
+
+for (const ending of ["returns", "sleeps"]) {
+  test(`a job that abandons a hung step and ${ending} goes on, and names the step`, async (t) => {
+    const handle = async ({ step, sleep }) => {
+      const begun = gate();
+      await Promise.race([step("hangs", () => (begun.open(), NEVER)), begun.opened]);
+      if (ending === "sleeps") await sleep("nap", 1);
+    };
+    shorten(t, "queue/run", "STEP_WAIT_MS_MIN", 1);
+    const { log, sent } = await mockWorker(t, handle, {}, { visibilityMs: 100 });
+    await sent(ending === "sleeps" ? "/queue/suspend" : "/queue/ack");
+    assert.equal(log.warnings.filter((line) => /has waited \d+ s for step "hangs"/.test(line)).length, 1);
+  });
+}
+
+test("a cancel aborts the signal of a step that has outlasted its function, and ends the wait for it", async (t) => {
+  shorten(t, "queue/run", "UNWIND_MS", 1);
+  const begun = gate();
+  const { job } = await durable(t, ({ step, signal }) =>
+    Promise.all([step("hangs", () => (begun.open(signal), NEVER)), step("check", assert.fail)]),
+  );
+  const signal = await begun.opened;
+  await Promise.all([once(signal, "abort"), job.cancel()]);
+  await assert.rejects(job.result(), { code: "job_cancelled" });
+});
+
+test("a step is stored after an outage, and does not run again", async (t) => {
+  const responses = [[507, { code: "store_nearly_full", retry: "later" }]];
+  const { sent, requests } = await mockWorker(t, ({ step }) => step("pay", () => 1), {
+    "/queue/step": () => responses.pop(),
+  });
+  await sent("/queue/ack");
+  assert.equal(requests.filter(({ path }) => path === "/queue/step").length, 2);
+});
+
+test("a suspension releases the locks of withLock after their steps, but no lock of acquire", async (t) => {
+  let kept;
+  const context = await durable(t, async ({ step, waitFor }) => {
+    kept = await sp.acquire("acquired");
+    const approval = waitFor("approved");
+    await sp.withLock("outer", () =>
+      sp.withLock(["inner 1", "inner 2"], async (held) => {
+        held.signal.addEventListener("abort", () => events.push(held.signal.reason.code));
+        const pay = step("pay", () => roundTrips(context).then(() => events.push(held.leftMs > 0)));
+        await Promise.all([pay, approval, waitFor("shipped")]);
+      }),
+    );
+  });
+  const { sp, events, worker } = context;
+  await context.stopsAt("approved");
+  await worker.stop();
+  assert.deepEqual(events, [true, "lock_lost"]);
+  assert.deepEqual([await isFree(sp, ["outer", "inner 1", "inner 2"]), await isFree(sp, "acquired")], [true, false]);
+  await kept.release();
+});
+
+test("branches that sleep under the same lock do not wait for each other", async (t) => {
+  const { sp, job, log } = await durable(t, ({ sleep, attempt }) =>
+    Promise.all(["a", "b"].map((name) => sp.withLock("same", { waitMs: Infinity }, () => sleep(name, 1)))).then(
+      () => attempt,
+    ),
+  );
+  assert.deepEqual([await job.result(), log.warnings], [1, []]);
+});
+
+test("a lock that is granted after the suspension is released, and its function does not run", async (t) => {
+  const { sp } = client(t);
+  const busy = await sp.acquire("busy at the suspension");
+  const { events, worker, stopsAt } = await durable(t, ({ waitFor }) =>
+    Promise.all([
+      sp.withLock("held at the suspension", () => waitFor("go")),
+      sp.withLock(busy.name, { waitMs: Infinity }, () => (events.push("ran"), NEVER)),
+    ]),
+  );
+  await stopsAt("go");
+  await worker.stop();
+  await until(async () => (await sp.context.transport.get(`/lock/${encodeURIComponent(busy.name)}`)).waiters.length);
+  await busy.release();
+  await until(() => isFree(sp, busy.name));
+  assert.deepEqual(events, []);
+});
+
+test("a failed run releases the lock of a branch that it has stopped", async (t) => {
+  const context = await durable(t, async ({ step, attempt }) => {
+    if (attempt > 1) return isFree(context.sp, "branch");
+    const paying = gate();
+    const branch = async () => {
+      await step("pay", () => (paying.open(), roundTrips(context)));
+      await step("ship", assert.fail);
+    };
+    await Promise.all([context.sp.withLock("branch", branch), paying.opened.then(assert.fail)]);
+  });
+  assert.equal(await context.job.result(), true);
+});
+
+test("locks around a worker, in its hooks, and in a job's background work stay with their functions", async (t) => {
+  const [background, { sp }] = [gate(), client(t)];
+  let outlasting;
+  await sp.withLock("leader", async (leader) => {
+    const context = await durable(t, async ({ waitFor }) => {
+      await waitFor("go");
+      outlasting = sp.withLock("background", () => background.opened);
+    });
+    context.sp.aroundJob(async ({ step }, run) => {
+      await step("before", () => 1);
+      await sp.withLock("hook", run);
+      context.events.push("hook");
+    });
+    await context.stopsAt("go");
+    await context.job.signal("go");
+    await context.job.result();
+    assert.deepEqual([context.events, context.log.warnings], [["hook", "hook"], []]);
+    leader.check();
+  });
+  background.open();
+  await outlasting;
+});
+
+test("a hook may sleep before the function, and run a step after it", async (t) => {
+  const { sp, job, steps } = await durable(t, ({ step }) => step("work", () => 1));
+  sp.aroundJob(async ({ step, sleep }, run) => (await sleep("before", 1), await run(), step("after", () => 2)));
+  assert.deepEqual([await job.result(), await steps()], [1, { before: "slept", work: "done", after: "done" }]);
+});
+
+test("Promise.all of waits gets every signal, and concurrent waits log one warning that names waitForAny", async (t) => {
+  const { job, log, stopsAt } = await durable(t, ({ waitFor }) =>
+    Promise.all(["a", "b", "c"].map((name) => waitFor(name))),
+  );
+  await stopsAt("a");
+  await job.signal("c", 3);
+  await job.signal("a", 1);
+  await stopsAt("b");
+  await job.signal("b", 2);
+  assert.deepEqual(await job.result(), [1, 2, 3]);
+  assert.equal(log.warnings.length, 1);
+  assert.match(log.warnings[0], /waits for "a" and "b" concurrently.*waitForAny/);
+});
+
+test("waitForAny gives every run the signal that came first, and its timeout is final", async (t) => {
+  const { job, events, stopsAt } = await durable(t, async ({ waitForAny, waitFor }) => {
+    const decision = ["rejected", "approved", "rejected"];
+    events.push(await waitForAny(decision, { timeoutMs: 1, name: "quick" }).catch(({ code }) => code));
+    events.push(await waitForAny(decision));
+    await assert.rejects(waitForAny(decision), /used twice.*`name`/);
+    await assert.rejects(waitForAny("approved"), TypeError);
+    await waitFor("end");
+    return waitForAny(["x".repeat(512), "approved"]);
+  });
+  await stopsAt('any:["approved","rejected"]');
+  await job.signal("rejected", { by: "ops" });
+  await stopsAt("end");
+  await job.signal("approved", 1);
+  await job.signal("end");
+  assert.deepEqual(await job.result(), { name: "approved", data: 1 });
+  const run = ["signal_timeout", { name: "rejected", data: { by: "ops" } }];
+  assert.deepEqual(events.slice(-4), [...run, ...run]);
+});
+
+test("waitForAny fails the attempt on an older node, and says what it needs", async (t) => {
+  const { sent } = await mockWorker(t, ({ waitForAny }) => waitForAny(["a"]), {
+    "/queue/suspend": () => [422, { code: "field_unknown", field: "signals", retry: "no" }],
+  });
+  assert.match((await sent("/queue/nack")).body.error, /waitForAny needs release 0\.6\.0/);
+});
+
+for (const [ending, end] of Object.entries({
+  sleeps: ({ sleep }) => sleep("nap", 3_600_000),
+  fails: () => Promise.reject(new Error("declined")),
+})) {
+  test(`the variables of a job that ${ending} are freed, although its async context lives on`, async (t) => {
+    let reference;
+    // In place of a socket in the pool of a database driver.
+    const connect = () => t.after(clearInterval.bind(null, setInterval(Date.now, 60_000)));
+    const { sp, job } = await durable(t, async (job) => {
+      if (reference) return;
+      const large = [];
+      reference = new WeakRef(large);
+      connect();
+      job.signal.addEventListener("abort", () => large.push(1));
+      await sp.withLock("memory", async ({ signal }) => {
+        signal.addEventListener("abort", () => large.push(2));
+        await job.step("load", () => large.length);
+        await end(job);
+      });
+    });
+    await until(async () => reference && (await job.status()).state !== "inflight");
+    await collected(reference);
+  });
+}
+
+test("a job that may not begin is postponed without an attempt, and runs no step", async (t) => {
+  const events = [];
+  const handle = ({ step }) =>
+    Promise.all(["a", "b"].map((name) => step(name, () => events.push(name)))).catch(() => events.push("caught"));
+  const { sent, log } = await mockWorker(t, handle, {
+    "/queue/steps": () => [200, { steps: [], signals: [], postpone_ms: 1234 }],
+  });
+  const { body } = await sent("/queue/nack");
+  assert.deepEqual([body.delay_ms, body.count_attempt, body.error], [1234, false, undefined]);
+  assert.deepEqual([events, log.warnings], [[], []]);
+});
+
+test("only the writes of a step are marked as begun work, and only their refusal uses no attempt", async (t) => {
+  const full = { "/queue/publish": () => [507, { code: "store_nearly_full", retry: "later" }] };
+  for (const inStep of [true, false]) {
+    const publish = () => sp.topic("other").publish(1);
+    const handle = async ({ step }) => {
+      await step("put", () => sp.cache.put("a", 1));
+      await (inStep ? step("publish", publish) : publish()).catch((cause) => assert.fail(new Error("no", { cause })));
+    };
+    const { sp, sent } = await mockWorker(t, handle, full);
+    const { body } = await sent("/queue/nack");
+    assert.deepEqual([body.count_attempt, body.delay_ms], inStep ? [false, 10_000] : [undefined, undefined]);
+    const marks = await Promise.all(["/cache/put", "/queue/publish"].map(sent));
+    assert.deepEqual(
+      marks.map(({ headers }) => headers["simpul-in-step"]),
+      ["1", inStep ? "1" : undefined],
+    );
+  }
 });

@@ -8,11 +8,23 @@ import { after, test } from "node:test";
 
 import { currentJob, Reject, Retry, Simpul, SimpulError } from "simpul";
 
-import { closedAddress, gate, mockNode, recordingLog, scripted, until } from "./helpers.mjs";
+import {
+  advanceLeases,
+  client,
+  closedAddress,
+  gate,
+  HANG_MS,
+  KEEP,
+  mockNode,
+  mockWorker,
+  range,
+  scripted,
+  until,
+} from "./helpers.mjs";
 
 const require = createRequire(import.meta.url);
 const log = { warn() {} };
-const sp = new Simpul({ log });
+const sp = new Simpul({ log, timeoutMs: HANG_MS });
 after(() => sp.close());
 
 /** A client that was created while these variables were set. */
@@ -20,7 +32,7 @@ function clientWith(variables, options = {}) {
   const before = process.env;
   process.env = { ...before, ...variables };
   try {
-    return new Simpul({ log, ...options });
+    return new Simpul({ log, timeoutMs: HANG_MS, ...options });
   } finally {
     process.env = before;
   }
@@ -28,13 +40,6 @@ function clientWith(variables, options = {}) {
 
 test("require and import give the same classes", () => {
   assert.equal(require("simpul").SimpulError, SimpulError);
-});
-
-test("a private authority is trusted only if it is named", async () => {
-  const without = { SSL_CERT_FILE: "" };
-  const refused = { code: "no_answer", retry: "later", message: /certificate is not accepted.*Nothing was sent/ };
-  await assert.rejects(clientWith(without, { timeoutMs: 1000 }).cache.get("a"), refused);
-  assert.equal(await clientWith(without, { ca: process.env.SSL_CERT_FILE }).cache.get("a"), undefined);
 });
 
 test("the key comes from a variable or a file, and is never shown", async (t) => {
@@ -58,11 +63,11 @@ test("after a proxy's page or a 503, the only address is retried on a new connec
     t,
     scripted([502, "<html>"], [503, busy], [200, { version: 1 }], [404, "no"]),
   );
-  const client = new Simpul({ urls: ` me:p%2Fw@${address}/, `, log });
-  assert.equal(await client.cache.put("a", 1), 1);
+  const { cache } = client(t, { urls: ` me:p%2Fw@${address}/, ` }).sp;
+  assert.equal(await cache.put("a", 1), 1);
   assert.notEqual(requests[2].port, requests[1].port);
   assert.equal(requests[0].authorization, `Basic ${btoa("me:p/w")}`);
-  await assert.rejects(client.cache.get("a"), { code: "not_a_node", message: new RegExp(`^http://${address} `) });
+  await assert.rejects(cache.get("a"), { code: "not_a_node", message: new RegExp(`^http://${address} `) });
 });
 
 test("what would be misread is refused before anything is sent", async () => {
@@ -79,6 +84,7 @@ test("what would be misread is refused before anything is sent", async () => {
     [() => sp.tasks("refused").enqueue("send", { to: "a" }), /must be an array/],
     [() => sp.cache.put("a", undefined), /Store null/],
     [() => sp.cache.put("a", 1, { evictable: true }), /evictable needs ttlMs/],
+    [() => sp.rateLimit("a", { limit: 1 }), /perMs: undefined is not a finite time/],
     [() => sp.acquire([]), /list of locks is empty/],
     [() => sp.acquire(["a", "b"], { limit: 2 }), /need a single lock/],
     [() => topic.publishMany([1]), /objects with data/],
@@ -94,10 +100,10 @@ test("what would be misread is refused before anything is sent", async () => {
 
 test("a lone surrogate becomes U+FFFD, and costs no job", async () => {
   const half = "😀".slice(0, 1);
-  const tasks = sp.tasks("halves", { keepMs: 60_000 });
+  const tasks = sp.tasks("halves", KEEP);
   const worker = tasks.worker({ cut: (text) => ({ [half]: [text.slice(0, 1), text, "\\ud83d"] }) });
   const job = await tasks.enqueue("cut", ["😀"]);
-  const result = await job.result({ waitMs: 30_000 }).finally(() => worker.stop());
+  const result = await job.result().finally(() => worker.stop());
   assert.deepEqual(result, { "\ufffd": ["\ufffd", "😀", "\\ud83d"] });
 });
 
@@ -112,35 +118,41 @@ test("a lock keeps others out, is given up with a signal, and is released whatev
   const first = await sp.withLock("one", async ({ token, owner }) => {
     const refusal = await sp.withLock("one", { waitMs: 0 }, assert.fail).catch((error) => error);
     assert.deepEqual([refusal.code, refusal.status, refusal.fields.holders[0].owner], ["lock_held", 409, owner]);
-    const options = { waitMs: Infinity, signal: AbortSignal.timeout(50) };
-    await assert.rejects(sp.withLock("one", options, assert.fail), { name: "TimeoutError" });
+    const waiting = new AbortController();
+    const waiter = sp.withLock("one", { waitMs: Infinity, signal: waiting.signal }, assert.fail);
+    await until(async () => (await sp.context.transport.get("/lock/one")).waiters.length === 1);
+    waiting.abort();
+    await assert.rejects(waiter, { name: "AbortError" });
     return token;
   });
   await assert.rejects(
-    sp.withLock("one", () => Promise.reject(new RangeError())),
+    sp.withLock("one", { waitMs: HANG_MS }, () => Promise.reject(new RangeError())),
     RangeError,
   );
-  assert.ok((await sp.withLock("one", { waitMs: 0 }, (held) => held.token)) > first);
+  assert.ok((await sp.withLock("one", { waitMs: HANG_MS }, (held) => held.token)) > first);
   for (const options of [{ shared: true }, { limit: 2 }]) {
     await sp.withLock("two", options, () => sp.withLock("two", options, (held) => held.check()));
   }
 });
 
-test("acquire holds several locks beyond their lease until release", async () => {
-  const held = await sp.acquire(["from", "to"], { ttlMs: 3000 });
+test("acquire holds and renews several locks until release", async () => {
+  const held = await sp.acquire(["from", "to"], { ttlMs: 600_000 });
   assert.deepEqual(
     [held.name, held.token, Object.keys(held.tokens).sort()],
     ["from", held.tokens.from, ["from", "to"]],
   );
-  await assert.rejects(sp.withLock(["other", "to"], { waitMs: 3100 }, assert.fail), { code: "lock_held" });
+  advanceLeases(300_000);
+  await until(() => held.leftMs > 300_000);
+  await assert.rejects(sp.withLock(["other", "to"], { waitMs: 0 }, assert.fail), { code: "lock_held" });
   await held[Symbol.asyncDispose]();
   await held.release();
   await sp.withLock(["other", "to", "from"], { waitMs: 0 }, ({ tokens }) => assert.ok(tokens.to > held.tokens.to));
 });
 
 test("release throws if one of the locks was lost, and frees the others", async () => {
-  const held = await sp.acquire(["kept", "taken"], { ttlMs: 4000 });
+  const held = await sp.acquire(["kept", "taken"], { ttlMs: 600_000 });
   await sp.call("/lock/force-release", { resource: "taken", reason: "it hangs" });
+  advanceLeases(300_000);
   await until(() => held.signal.aborted);
   await assert.rejects(held.release(), { code: "lock_lost" });
   await sp.withLock("kept", { waitMs: 0 }, () => {});
@@ -148,11 +160,11 @@ test("release throws if one of the locks was lost, and frees the others", async 
 
 test("a function that blocks the event loop learns of the loss from check()", async () => {
   const work = (held) => {
-    while (held.leftMs > 150);
+    advanceLeases(500_000);
     assert.equal(held.signal.aborted, false);
     held.check();
   };
-  await assert.rejects(sp.withLock("busy", { ttlMs: 1000 }, work), { code: "lock_lost" });
+  await assert.rejects(sp.withLock("busy", { ttlMs: 600_000 }, work), { code: "lock_lost" });
 });
 
 test("the cache stores, compares, counts and removes", async () => {
@@ -172,7 +184,10 @@ test("a missing value is computed once, and not stored if that failed or it was 
   );
   assert.equal(await cache.getOrPut("v", {}, () => cache.invalidate("v").then(() => "old")), "old");
   let runs = 0;
-  assert.deepEqual(await Promise.all([1, 2, 3].map(() => cache.getOrPut("v", {}, () => ++runs))), [1, 1, 1]);
+  assert.deepEqual(
+    await Promise.all([1, 2, 3].map(() => cache.getOrPut("v", { computeMs: HANG_MS }, () => ++runs))),
+    [1, 1, 1],
+  );
 });
 
 test("getOrPut returns the same form on a miss, on a hit, and without the cache", async () => {
@@ -183,10 +198,12 @@ test("getOrPut returns the same form on a miss, on a hit, and without the cache"
   }
 });
 
-test("callers of getOrPut do not wait for each other's value that is too large to store", async () => {
-  const log = recordingLog();
-  const { cache } = new Simpul({ log });
-  await cache.getOrPut("large", {}, () => "x".repeat(2 ** 20));
+test("callers of getOrPut do not wait for each other's value that is too large to store", async (t) => {
+  const {
+    sp: { cache },
+    log,
+  } = client(t);
+  await cache.getOrPut("large", { computeMs: HANG_MS }, () => "x".repeat(2 ** 20));
   assert.match(log.warnings.join(), /large is computed without the cache/);
   const nested = () => cache.getOrPut("large", { computeMs: 60_000 }, () => "inner");
   assert.equal(await cache.getOrPut("large", { computeMs: 60_000 }, nested), "inner");
@@ -206,6 +223,46 @@ test("evictable is sent, and omitted with the same request id for a node that do
     [true, undefined, undefined],
   );
   assert.equal(requests[0].body.request_id, requests[1].body.request_id);
+});
+
+test("skipped values log one warning", async (t) => {
+  const { address } = await mockNode(t, () => [200, { version: 0, skipped: true }]);
+  const { sp, log } = client(t, { urls: address });
+  for (const key of "ab") assert.equal(await sp.cache.put(key, 1, { ttlMs: 1, evictable: true }), 0);
+  assert.match(log.warnings.join("\n"), /^a was not stored, because Redis is nearly full.*$/);
+});
+
+test("a rate limit admits its limit to concurrent callers, and counts a request id once", async () => {
+  const hourly = { limit: 3, perMs: 3_600_000 };
+  const verdicts = await Promise.all(range(5).map(() => sp.rateLimit("api:ada", hourly)));
+  const [allowed, refused] = [true, false].map((is) => verdicts.filter(({ allowed }) => allowed === is));
+  assert.deepEqual(allowed.map(({ remaining, retryAfterMs }) => remaining + retryAfterMs).sort(), [0, 1, 2]);
+  assert.ok(refused.every(({ retryAfterMs }) => retryAfterMs > 3_000_000));
+  const repeated = () => sp.rateLimit("api:ada", { ...hourly, limit: 10, cost: 2, requestId: "once" });
+  assert.deepEqual(
+    [await repeated(), await repeated()],
+    Array(2).fill({ allowed: true, remaining: 5, retryAfterMs: 0 }),
+  );
+});
+
+test("a request says for how long its id is needed, unless the user chose it or a worker may repeat it at any time", async (t) => {
+  const { sp, sent } = await mockWorker(t, assert.fail, {}, { visibilityMs: 600_000 });
+  await sp.topic("t").publish(1);
+  await sp.call("/queue/cancel", { topic: "t", id: "a" });
+  await sp.call("/queue/signal", { topic: "t", id: "a", name: "go", request_id: "mine" });
+  await sp.rateLimit("a", { limit: 1, perMs: 1, requestId: "mine" });
+  const paths = [
+    "/queue/publish",
+    "/queue/cancel",
+    "/queue/nack",
+    "/queue/signal",
+    "/cache/rate-limit",
+    "/queue/consume",
+  ];
+  assert.deepEqual(
+    (await Promise.all(paths.map(sent))).map(({ headers }) => headers["simpul-request-id-ttl-ms"]),
+    ["120000", "120000", undefined, undefined, undefined, "660000"],
+  );
 });
 
 test("a worker runs as many functions at once as its concurrency allows, each with its own message", async () => {
@@ -238,11 +295,11 @@ test("a message that arrives while its worker stops is requeued, and that attemp
   const worker = topic.worker(assert.fail);
   await sp.cache.get("a");
   await Promise.all([worker.stop(), topic.publish(1)]);
-  assert.equal((await sp.call("/queue/consume", { topic: "stopping" })).attempt, 1);
+  assert.equal((await sp.call("/queue/consume", { topic: "stopping", wait_ms: HANG_MS })).attempt, 1);
 });
 
 test("a job that cannot end well says why", async () => {
-  const tasks = sp.tasks("bad", { keepMs: 60_000 });
+  const tasks = sp.tasks("bad", KEEP);
   await tasks.topic.configure({ max_deliveries: 1 });
   const functions = {
     throws: () => JSON.parse("{"),
@@ -264,15 +321,15 @@ test("a job that cannot end well says why", async () => {
     await assert.rejects(job.result(), { code: "job_failed", message });
     if (task === "throws") assert.match((await job.status()).traceback, /suite\.mjs/);
   }
-  const { id } = await tasks.topic.publish(7, { keepMs: 60_000 });
+  const { id } = await tasks.topic.publish(7, KEEP);
   await assert.rejects(sp.job("bad", id).result(), { message: /not a job: / });
-  const later = await tasks.enqueue("throws", [], { at: new Date(Date.now() + 60_000) });
+  const later = await tasks.enqueue("throws", [], { at: new Date(Date.now() + 3_600_000) });
   await assert.rejects(later.result({ waitMs: 1 }), { code: "job_pending", fields: { state: "delayed" } });
   await worker.stop();
 });
 
 test("Retry need not count, and the time limit ends an attempt", async () => {
-  const tasks = sp.tasks("slow", { keepMs: 60_000 });
+  const tasks = sp.tasks("slow", KEEP);
   await tasks.topic.configure({ max_deliveries: 1 });
   const aborted = gate();
   let runs = 0;

@@ -1,4 +1,4 @@
-"""The package as a program outside the checkout has it: installed from `npm pack`, with TLS and a key."""
+"""The package as a program outside the checkout has it: installed from `npm pack`."""
 
 import json
 import os
@@ -15,20 +15,33 @@ import pytest
 
 from simpul_server import __version__
 from tests.harness.certificates import make_certificates, settings_of, trusting
-from tests.harness.support import ROOT, NodeProcess, free_port, redis_server, running, wait_until
-from tests.node.package import SOURCES, built, install, run
+from tests.harness.support import ROOT, NodeProcess, free_port, redis_server, running, shared_cluster, wait_until
+from tests.node.package import SOURCES, built, compile_strictly, install, run
+
+PATH = os.pathsep.join((str(Path(sys.executable).parent), os.environ["PATH"]))
+"""It has the program `simpul`."""
 
 
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
     made = tmp_path_factory.mktemp("program")
     install(made)
+    for pattern in ("*.mjs", "*.ts"):
+        for source in Path(__file__).parent.glob(pattern):
+            shutil.copy(source, made)
     return made
 
 
 @pytest.fixture(scope="module")
 def env(folder: Path) -> Iterator[dict[str, str]]:
+    with redis_server(folder / "redis") as redis, shared_cluster(folder, redis.url, 1) as (node,):
+        yield {"PATH": PATH, "SIMPUL_URL": node.url}
+
+
+@pytest.fixture(scope="module")
+def tls_env(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, str]]:
     """The environment of a program whose node has a certificate of a private authority."""
+    folder = tmp_path_factory.mktemp("tls")
     make_certificates(certs := folder / "certs", "127.0.0.1")
     port = free_port()
     url = f"https://127.0.0.1:{port}"
@@ -36,22 +49,36 @@ def env(folder: Path) -> Iterator[dict[str, str]]:
         node = NodeProcess(folder, redis.url, HTTP_PORT=str(port), SELF_URL=url, **settings_of(certs, "127.0.0.1"))
         node.tls = trusting(certs)
         with running([node]):
-            yield {"PATH": os.environ["PATH"], "SIMPUL_URL": url, "SSL_CERT_FILE": str(certs / "ca.pem")}
+            yield {"PATH": PATH, "SIMPUL_URL": url, "SSL_CERT_FILE": str(certs / "ca.pem")}
 
 
-@pytest.mark.parametrize(
-    "suite",
-    [
-        "suite.mjs",
-        "local-cache.mjs",
-        *(pytest.param(name, marks=pytest.mark.slow) for name in ("queue.mjs", "steps.mjs", "transport.mjs")),
-    ],
-)
-def test_the_suite_in_javascript_passes(suite: str, folder: Path, env: dict[str, str]) -> None:
-    """The program exits by itself, so nothing of the client keeps it alive."""
-    for name in (suite, "helpers.mjs"):
-        shutil.copy(Path(__file__).with_name(name), folder)
+def run_suite(suite: str, folder: Path, env: dict[str, str]) -> None:
+    """The program must exit by itself, so nothing of the client keeps it alive."""
     assert "# fail 0" in run("node", "--test-reporter=tap", suite, cwd=folder, env=env)
+
+
+@pytest.mark.parametrize("suite", ["suite.mjs", "local-cache.mjs", "steps.mjs", "values.mjs"])
+def test_the_suite_in_javascript_passes(suite: str, folder: Path, env: dict[str, str]) -> None:
+    run_suite(suite, folder, env)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("suite", ["queue.mjs", "transport.mjs", "testing.mjs"])
+def test_the_slow_suite_in_javascript_passes_with_tls(suite: str, folder: Path, tls_env: dict[str, str]) -> None:
+    run_suite(suite, folder, tls_env)
+
+
+@pytest.mark.slow
+def test_the_exported_types_describe_the_values(folder: Path) -> None:
+    compile_strictly(folder, "types.ts")
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(not shutil.which("bun"), reason="no Bun on this machine: see docs/contributing.md")
+@pytest.mark.parametrize("environment", ["env", "tls_env"])
+def test_a_worker_runs_a_durable_job_under_bun(environment: str, folder: Path, request: pytest.FixtureRequest) -> None:
+    env = {**request.getfixturevalue(environment), "DO_NOT_TRACK": "1"}
+    assert run("bun", "--no-install", "bun.mjs", cwd=folder, env=env).split() == ["stopped"]
 
 
 @pytest.mark.slow
@@ -90,13 +117,12 @@ def test_a_throw_away_server_is_removed_by_stop_and_when_its_program_is_killed(f
         console.log(readdirSync(process.env.TMPDIR).length, new URL(servers[1].url).port);
         process.kill(process.pid, "SIGKILL");
     """)
-    path = os.pathsep.join((str(Path(sys.executable).parent), os.environ["PATH"]))
-    env = {**os.environ, "PATH": path, "TMPDIR": str(tmp_path)}
+    env = {**os.environ, "PATH": PATH, "TMPDIR": str(tmp_path)}
     ran = subprocess.run(["node", "throw-away.js"], cwd=folder, env=env, capture_output=True, text=True, check=False)
     assert ran.returncode == -signal.SIGKILL, ran.stderr
     folders, port = map(int, ran.stdout.split())
     assert folders == 1
-    wait_until(lambda: not any(tmp_path.iterdir()), "the data to be removed", 30)
+    wait_until(lambda: not any(tmp_path.iterdir()), "the data to be removed")
     with socket.socket() as probe:
         assert probe.connect_ex(("127.0.0.1", port)) != 0
 

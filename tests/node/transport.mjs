@@ -9,11 +9,35 @@ import { inspect } from "node:util";
 
 import { Simpul } from "simpul";
 
-import { block, gate, listen, mockNode, output, range, recordingLog, shorten, until } from "./helpers.mjs";
+import {
+  block,
+  client,
+  gate,
+  HANG_MS,
+  internals,
+  listen,
+  mockNode,
+  NEVER,
+  output,
+  range,
+  recordingLog,
+  shorten,
+  until,
+  withRealTimeouts,
+} from "./helpers.mjs";
 
 const log = recordingLog();
-const NEVER = new Promise(() => {});
 const GRANT = { resource: "a", owner: "me", token: 1, ttl_ms: 60_000, waited_ms: 0 };
+
+test("a private authority is trusted only if it is named", async (t) => {
+  const ca = process.env.SSL_CERT_FILE;
+  delete process.env.SSL_CERT_FILE;
+  const [without, named] = [client(t), client(t, { ca })];
+  process.env.SSL_CERT_FILE = ca;
+  await without.sp.cache.getOrPut("a", {}, () => 1);
+  assert.match(without.log.warnings.join(), /certificate is not accepted.*Nothing was sent/);
+  assert.equal(await named.sp.cache.get("a"), undefined);
+});
 
 test("no object of the client shows the key or a password", async (t) => {
   const { address } = await mockNode(t, ({ body }) =>
@@ -72,6 +96,7 @@ test("waits for many results share connections, and a finished job is not stuck 
 });
 
 test("a program that blocks before its request is written does not blame the node", async (t) => {
+  withRealTimeouts(t);
   const { address, requests } = await mockNode(t, () => [200, { version: 1 }]);
   const put = new Simpul({ urls: address, timeoutMs: 20_000, log }).cache.put("a", 1);
   block(3100);
@@ -79,6 +104,7 @@ test("a program that blocks before its request is written does not blame the nod
 });
 
 test("a slow upload or download is not inactivity, but timeoutMs still ends it", async (t) => {
+  withRealTimeouts(t);
   let connections = 0;
   const server = createServer(async (socket) => {
     connections++;
@@ -96,6 +122,20 @@ test("a slow upload or download is not inactivity, but timeoutMs still ends it",
   assert.deepEqual(await Promise.all([cache.put("a", "x".repeat(900_000)), cache.get("a")]), [1, 2]);
   await tooSlow;
   assert.equal(connections, 3);
+});
+
+test("a request that may have been executed is not repeated when its id may be forgotten", async (t) => {
+  const { now } = internals("clock");
+  const { address, requests } = await mockNode(t, ({ socket }) => {
+    if (requests.length === 1) return [200, {}];
+    shorten(t, "clock", "now", () => now() + 3 * HANG_MS); // as after a blocked event loop
+    socket.destroy();
+    return NEVER;
+  });
+  const { sp } = client(t, { urls: address });
+  await sp.cache.get("opens the connection");
+  await assert.rejects(sp.cache.increment("a"), { code: "no_answer", retry: "same-id" });
+  assert.equal(requests.length, 2);
 });
 
 test("an idle connection is closed", async (t) => {
@@ -118,7 +158,9 @@ test("a proxy may have a path, and send interim, split and chunked responses", a
   });
   const address = await listen(t, server);
   assert.equal(await new Simpul(`${address}/simpul/`).cache.get("a"), "é😀");
-  await assert.rejects(new Simpul({ urls: address, timeoutMs: 1500, log }).cache.get("a"), /not valid HTTP/);
+  const other = client(t, { urls: address });
+  await other.sp.cache.getOrPut("a", {}, () => 1);
+  assert.match(other.log.warnings.join(), /not valid HTTP/);
 });
 
 test("a program that intercepts node:https, for a proxy or for tracing, sees the requests", async (t) => {

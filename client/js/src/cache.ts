@@ -1,10 +1,11 @@
 /** The cache: JSON values by key. */
 
 import type { Answer, Schemas } from "./api";
-import { now } from "./clock";
+import { leaseNow, now } from "./clock";
 import { asSimpulError, type SimpulError } from "./errors";
 import { hide } from "./hide";
 import { toJson, withMembers } from "./json";
+import { resultToJson } from "./jsonified";
 import { AGE_MS_MAX, type LocalCache } from "./local-cache";
 import { newRequestId } from "./names";
 import { checkOptions, wholeMs } from "./options";
@@ -17,6 +18,9 @@ const BYPASS_MS = 5_000;
 const OMIT_FIELD_MS = 10_000;
 /** For how long callers compute a value in parallel after it was refused, unless its `ttlMs` is shorter. */
 const UNCACHEABLE_MS = 60_000;
+/** The same after a caller has waited for another, and then found nothing either. */
+const NOT_FOUND_MS = 1_000;
+const SKIP_WARNING_EVERY_MS = 60_000;
 
 export interface CacheEntry<Value> {
   value: Value;
@@ -46,7 +50,7 @@ export interface GetOrPutOptions extends GetOptions, Omit<PutOptions, "ifVersion
 }
 
 export class Cache {
-  private readonly until = { bypass: 0, nextWarning: 0, omitEvictable: 0, omitMaxAge: 0 };
+  private readonly until = { bypass: 0, nextWarning: 0, nextSkipWarning: 0, omitEvictable: 0, omitMaxAge: 0 };
 
   /** @internal */
   constructor(
@@ -78,7 +82,8 @@ export class Cache {
 
   /**
    * The value. If there is none, one caller in the cluster computes and stores it, and the others wait for that.
-   * All get it as decoded JSON. If the cache fails, this logs a warning and returns the computed value.
+   * All get it as decoded JSON: see `Jsonified`. `undefined` is returned, but not stored. If the cache fails, this logs
+   * a warning and returns the computed value.
    */
   async getOrPut<Value>(key: string, options: GetOrPutOptions, compute: () => Value): Promise<Awaited<Value>> {
     checkOptions(options, ["ttlMs", "tags", "strong", "computeMs", "evictable"]);
@@ -88,12 +93,18 @@ export class Cache {
     const read = await this.readOrLease(key, options);
     const fill_token = read?.fill_token;
     if (read?.found && !fill_token) return read.value as Awaited<Value>;
-    let json: string;
+    let json: string | undefined;
     try {
-      json = this.encode(key, await compute());
+      const value = await compute();
+      if (value !== undefined) json = resultToJson(value, this.transport.log, "getOrPut", `The value of ${key}`);
     } catch (error) {
       if (fill_token) await this.releaseLease(key, fill_token);
       throw error;
+    }
+    if (json === undefined) {
+      if (fill_token && read.hasWaited) await this.markUncacheable(key, options, fill_token, NOT_FOUND_MS);
+      else if (fill_token) await this.releaseLease(key, fill_token);
+      return undefined as Awaited<Value>;
     }
     // Without the token, an invalidation during the computation would go unnoticed.
     if (fill_token) await this.local.writing([key], this.fill(key, json, options, fill_token));
@@ -136,9 +147,9 @@ export class Cache {
     const send = (more?: Partial<typeof request>) =>
       this.transport.post("/cache/get", { ...request, ...more }, options);
     if (this.local.entriesMax === 0 || request.consistency === "strong") return send();
-    const beganAt = now();
+    const beganAt = leaseNow();
     const max_age_ms = this.local.maxAgeMs(request.key);
-    if (beganAt >= this.until.omitMaxAge) {
+    if (now() >= this.until.omitMaxAge) {
       try {
         const read = await send({ max_age_ms });
         if ("version" in read) this.local.keep(request.key, read, beganAt);
@@ -168,7 +179,9 @@ export class Cache {
     const body = withMembers(toJson(fields, this.transport.log, "A put"), `"value":${json}`);
     if (evictable && now() >= this.until.omitEvictable) {
       try {
-        return (await this.transport.postJson("/cache/put", withMembers(body, '"evictable":true'), options)).version;
+        const stored = await this.transport.postJson("/cache/put", withMembers(body, '"evictable":true'), options);
+        if (stored.skipped) this.warnOfSkip(key);
+        return stored.version;
       } catch (thrown) {
         if (!isUnknownField(thrown, "evictable")) throw thrown;
         this.until.omitEvictable = now() + OMIT_FIELD_MS;
@@ -186,7 +199,8 @@ export class Cache {
     try {
       // Only the second read waits, so that a slow response to the first one means that the node hangs.
       const first = await read(0);
-      return "filling_ms" in first ? await read(fill_ms) : first;
+      const hasWaited = "filling_ms" in first;
+      return { ...(hasWaited ? await read(fill_ms) : first), hasWaited };
     } catch (error) {
       this.onCacheFailure(key, asSimpulError(error));
       return undefined;
@@ -200,7 +214,7 @@ export class Cache {
       const error = asSimpulError(thrown);
       if (error.code === "fill_superseded") return;
       this.onCacheFailure(key, error);
-      if (error.status === 413) await this.markUncacheable(key, options, fill_token);
+      if (error.status === 413) await this.markUncacheable(key, options, fill_token, UNCACHEABLE_MS);
       else if (error.code !== "no_answer") await this.releaseLease(key, fill_token);
     }
   }
@@ -212,10 +226,21 @@ export class Cache {
   }
 
   /** Records that no value will come. Otherwise callers would wait for each other, and then each compute it. */
-  private async markUncacheable(key: string, { ttlMs, tags }: PutOptions, fill_token: string): Promise<void> {
-    const negative_ttl_ms = wholeMs(Math.min(ttlMs ?? Infinity, UNCACHEABLE_MS));
+  private async markUncacheable(
+    key: string,
+    { ttlMs, tags }: PutOptions,
+    fill_token: string,
+    ms: number,
+  ): Promise<void> {
+    const negative_ttl_ms = wholeMs(Math.min(ttlMs ?? Infinity, ms));
     const request = { key, negative_ttl_ms, tags, fill_token, request_id: newRequestId() };
     await this.transport.post("/cache/put", request, { failFast: true }).catch(asSimpulError);
+  }
+
+  private warnOfSkip(key: string): void {
+    if (now() < this.until.nextSkipWarning) return;
+    this.until.nextSkipWarning = now() + SKIP_WARNING_EVERY_MS;
+    this.transport.log.warn(`${key} was not stored, because Redis is nearly full. Other values may be skipped, too.`);
   }
 
   private onCacheFailure(key: string, error: SimpulError): void {

@@ -16,6 +16,7 @@ import { Job } from "./queue/job";
 import { type AnyFunctions, type Functions, type MethodsOf, Tasks } from "./queue/tasks";
 import { Topic } from "./queue/topic";
 import { type StopOptions, stopTimeout } from "./queue/worker";
+import { rateLimit, type RateLimitOptions, type RateLimitVerdict } from "./rate-limit";
 import { findAddresses, findCertificateAuthority, findKey, type Urls } from "./transport/settings";
 import { Transport } from "./transport/transport";
 
@@ -90,6 +91,11 @@ export class Simpul {
     return hold;
   }
 
+  /** Counts a call against a limit that all programs share. A refusal is a result, and not an error. */
+  rateLimit(key: string, options: RateLimitOptions): Promise<RateLimitVerdict> {
+    return rateLimit(this.context.transport, key, options);
+  }
+
   /** A topic of messages. Its workers consume `subscription`, if one is given. */
   topic<Data = unknown>(name: string, options: { subscription?: string } = {}): Topic<Data> {
     checkOptions(options, ["subscription"]);
@@ -125,7 +131,12 @@ export class Simpul {
     checkOptions(options, ["signal"]);
     const fields = this.context.hooks.applyToRequest(path, request as object) as { request_id?: string };
     const request_id = fields.request_id ?? (WITH_REQUEST_ID.has(path) ? newRequestId() : undefined);
-    const sent = this.context.transport.post(encodeURI(path) as P, { ...fields, request_id } as Request<P>, options);
+    const sendOptions = { ...options, idReusedForMs: fields.request_id ? Infinity : 0 };
+    const sent = this.context.transport.post(
+      encodeURI(path) as P,
+      { ...fields, request_id } as Request<P>,
+      sendOptions,
+    );
     return writesValues(path) ? this.localCache.writing("any", sent) : sent;
   }
 

@@ -4,6 +4,8 @@ import { uptime } from "node:os";
 import { performance } from "node:perf_hooks";
 import timers from "node:timers";
 
+import { shared } from "./shared";
+
 /** The real timers. A test's fake timers would stop retries, renewals and `close()`, but not the nodes' clocks. */
 export const { clearInterval, clearTimeout, setImmediate, setInterval, setTimeout } = timers;
 
@@ -25,6 +27,14 @@ export function now(): number {
     suspendedMs = Math.max(suspendedMs, sinceBoot() - sinceBootAtStart);
   }
   return monotonic + suspendedMs;
+}
+
+/** How far tests have moved the time of their servers. */
+export const advanced = shared("advancedTime", () => ({ ms: 0 }));
+
+/** The clock for times that a node grants, such as leases. Unlike timeouts of requests, they follow a test's server. */
+export function leaseNow(): number {
+  return now() + advanced.ms;
 }
 
 /** A timer for any delay, also a negative or an infinite one. */

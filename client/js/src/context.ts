@@ -5,7 +5,6 @@ import type { Logger } from "./log";
 import { Declarations } from "./queue/declarations";
 import { Publishers } from "./queue/publisher";
 import { Schedules } from "./queue/schedules";
-import type { Worker } from "./queue/worker";
 import { Limiter } from "./transport/limiter";
 import type { Transport } from "./transport/transport";
 
@@ -14,7 +13,7 @@ const RESULT_POLLS = 128;
 export class Context {
   readonly log: Logger;
   readonly hooks = new Hooks();
-  readonly workers = new Set<Worker>();
+  readonly workers = new Set<{ stop(options: { timeoutMs?: number }): Promise<void> }>();
   readonly publishers: Publishers;
   readonly declarations: Declarations;
   readonly schedules: Schedules;

@@ -16,19 +16,37 @@ export function errorSummary(error: unknown): string {
   return `${typeof name === "string" ? name : "Error"}: ${message}`;
 }
 
-/** The stack of the error, followed by those of its causes and of the members of an AggregateError. */
-export function errorTrace(error: unknown): string {
+/** The error, its causes, and the members of an AggregateError. */
+export function causesOf(error: unknown): unknown[] {
   const found = new Set([error]);
-  const traces: string[] = [];
   for (const next of found) {
-    const { stack, message, cause, errors } = (next ?? {}) as Thrown;
-    const summary = errorSummary(next);
-    // A stack has the message that the error was created with, which a program may have replaced since.
-    if (typeof stack !== "string") traces.push(summary);
-    else traces.push(typeof message === "string" && stack.includes(message) ? stack : `${summary}\n${stack}`);
+    const { cause, errors } = (next ?? {}) as Thrown;
     for (const inner of [cause, ...(Array.isArray(errors) ? (errors as unknown[]) : [])]) {
       if (inner !== undefined && found.size < ERRORS_MAX) found.add(inner);
     }
   }
-  return traces.join("\nCaused by: ");
+  return [...found];
+}
+
+/** The stacks of the error and of its causes. */
+export function errorTrace(error: unknown): string {
+  return causesOf(error).map(stackOf).join("\nCaused by: ");
+}
+
+/** The lines of `errorTrace`, for a log. The line breaks in a message may be users' text, so they begin no line. */
+export function traceLines(error: unknown): string[] {
+  return causesOf(error).flatMap((cause, index) => {
+    const stack = stackOf(cause);
+    const { message } = (cause ?? {}) as Thrown;
+    const messageEnd = typeof message === "string" ? stack.indexOf(message) + message.length : stack.length;
+    const [rest, ...frames] = stack.slice(messageEnd).split("\n");
+    return [`${index > 0 ? "Caused by: " : ""}${stack.slice(0, messageEnd)}${rest}`, ...frames];
+  });
+}
+
+function stackOf(error: unknown): string {
+  const { stack, message } = (error ?? {}) as Thrown;
+  if (typeof stack !== "string") return errorSummary(error);
+  // A stack has the message that the error was created with, which a program may have replaced since.
+  return typeof message === "string" && stack.includes(message) ? stack : `${errorSummary(error)}\n${stack}`;
 }

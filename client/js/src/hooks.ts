@@ -1,6 +1,6 @@
 /** The hooks of a client: one before each publish, and one around each job. */
 
-import type { Message } from "./queue/delivery";
+import type { Message } from "./queue/message";
 
 type Headers = Record<string, string>;
 

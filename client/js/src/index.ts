@@ -5,14 +5,16 @@ export type { Cache, CacheEntry, GetOptions, GetOrPutOptions, PutOptions } from 
 export { Simpul, type SimpulOptions } from "./client";
 export { Reject, Retry, SimpulError } from "./errors";
 export type { AroundJob, BeforePublish } from "./hooks";
+export type { Jsonified } from "./jsonified";
 export type { LockOptions } from "./lock/acquire";
 export type { AcquiredLock, Held, HeldLocks } from "./lock/hold";
 export type { Log } from "./log";
-export { currentJob, type Message } from "./queue/delivery";
 export type { Job, JobStatus } from "./queue/job";
+export { currentJob, type Message, type ReceivedSignal } from "./queue/message";
 export type { Published, PublishOptions } from "./queue/outgoing";
 export type { ScheduleOptions } from "./queue/schedules";
 export type { WorkerEvents } from "./queue/settler";
 export type { EnqueueOptions, Tasks } from "./queue/tasks";
 export type { Topic, TopicCounts } from "./queue/topic";
 export type { StopOptions, Worker, WorkerOptions } from "./queue/worker";
+export type { RateLimitOptions, RateLimitVerdict } from "./rate-limit";

@@ -15,7 +15,7 @@ const SIMPLE_DEPTH_MAX = 16;
  * A lone surrogate, which `slice` may leave, becomes U+FFFD as in all UTF-8 that Node writes. A node would refuse it.
  */
 export function toJson(value: unknown, log: Logger, subject: string): string {
-  const text = isSimple(value, SIMPLE_DEPTH_MAX) ? JSON.stringify(value) : stringifyChecked(value, log, subject);
+  const text = isSimple(value) ? JSON.stringify(value) : stringifyChecked(value, log, subject);
   if (text === undefined) return "null"; // toJSON() returned nothing
   return text.includes("\\ud") ? text.replace(ESCAPE, (escape) => (escape === "\\\\" ? escape : "\ufffd")) : text;
 }
@@ -25,13 +25,16 @@ export function withMembers(object: string, members: string): string {
   return object === "{}" ? `{${members}}` : `${object.slice(0, -1)},${members}}`;
 }
 
-/** Whether it consists only of primitives, arrays and object literals. These need no replacer, which is slow. */
-function isSimple(value: unknown, depth: number): boolean {
+/** Whether it has only primitives, arrays and object literals that JSON keeps. These need no replacer, which is slow. */
+export function isSimple(value: unknown, depth = SIMPLE_DEPTH_MAX): boolean {
   if (typeof value === "string" || typeof value === "boolean" || value === undefined || value === null) return true;
   if (typeof value !== "object") return Number.isFinite(value);
   if (depth === 0) return false;
   const prototype: unknown = Object.getPrototypeOf(value);
-  if (prototype === Array.prototype) return (value as unknown[]).every((item) => isSimple(item, depth - 1));
+  if (prototype === Array.prototype) {
+    for (const item of value as unknown[]) if (item === undefined || !isSimple(item, depth - 1)) return false;
+    return true;
+  }
   if (prototype !== Object.prototype) return false;
   for (const key in value) if (!isSimple((value as Record<string, unknown>)[key], depth - 1)) return false;
   return true;
@@ -49,7 +52,7 @@ function stringifyChecked(value: unknown, log: Logger, subject: string): string 
   });
 }
 
-function isPlain(value: object): boolean {
+export function isPlain(value: object): boolean {
   const prototype = Object.getPrototypeOf(value) as object | null;
   // Jest runs tests in a realm that has its own Object.prototype.
   return Array.isArray(value) || prototype === null || Object.getPrototypeOf(prototype) === null;

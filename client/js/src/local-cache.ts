@@ -7,7 +7,7 @@
  * * A later read says how long ago the write ended, and a node whose copy is older than that asks Redis.
  */
 
-import { now } from "./clock";
+import { leaseNow } from "./clock";
 
 /** The limit for the keys and the JSON of all copies together, in UTF-8. */
 const BYTES_MAX = 64 * 2 ** 20;
@@ -46,12 +46,12 @@ export class LocalCache {
 
   get(key: string): Found | undefined {
     const copy = this.copies.get(key);
-    return copy && now() < copy.endsAt ? { value: JSON.parse(copy.json), version: copy.version } : undefined;
+    return copy && leaseNow() < copy.endsAt ? { value: JSON.parse(copy.json), version: copy.version } : undefined;
   }
 
   /** How old a node's copy of this key may be, if it must reflect this client's writes. */
   maxAgeMs(key: string): number {
-    return Math.floor(Math.min((now() - this.lastWriteAt(key)) * DRIFT_FACTOR, AGE_MS_MAX));
+    return Math.floor(Math.min((leaseNow() - this.lastWriteAt(key)) * DRIFT_FACTOR, AGE_MS_MAX));
   }
 
   /** Keeps a value if the node allows it. `beganAt` is a time before `maxAgeMs` was called for the read. */
@@ -79,7 +79,7 @@ export class LocalCache {
   }
 
   private clear(): void {
-    this.allWrittenAt = now();
+    this.allWrittenAt = leaseNow();
     this.writtenAt.clear();
     this.copies.clear();
     this.bytes = 0;
@@ -88,7 +88,7 @@ export class LocalCache {
   private recordWrite(key: string): void {
     this.drop(key);
     this.writtenAt.delete(key);
-    this.writtenAt.set(key, now());
+    this.writtenAt.set(key, leaseNow());
     for (const [oldest, at] of this.writtenAt) {
       if (this.writtenAt.size <= WRITES_MAX) break;
       this.writtenAt.delete(oldest);
@@ -108,5 +108,5 @@ export class LocalCache {
 
 /** Whether a request to this path of the HTTP API may change values. */
 export function writesValues(path: string): boolean {
-  return path === "/atomic" || /^\/cache\/(?!(get|mget|wait|touch)$)/.test(path);
+  return path === "/atomic" || /^\/cache\/(?!(get|mget|wait|touch|rate-limit)$)/.test(path);
 }

@@ -13,29 +13,55 @@ export const consoleLog: Log = {
 };
 
 const REMEMBERED_MAX = 1_000;
+const CASES_MAX = 50;
+/** Control characters, line separators, and the characters that reverse the direction of text. */
+const UNPRINTABLE = /[\p{Cc}\u2028\u2029\u202a-\u202e\u2066-\u2069]/gu;
+const ESCAPES: Record<string, string> = { "\n": "\\n", "\r": "\\r", "\t": "\\t" };
 
+/**
+ * Messages contain users' text, such as ids, keys and names of tasks. So each is written as one line of printable
+ * characters. It ends with the first of `traceLines`, and the others follow, indented.
+ */
 export class Logger {
   readonly #log: Log;
-  readonly #warned = new Set<string>();
+  /** The cases that were reported, by kind of mistake. */
+  readonly #reported = new Map<string, Set<string>>();
 
   constructor(log: Log) {
     this.#log = log;
   }
 
-  warn(message: string): void {
-    this.#log.warn(message);
+  warn(message: string, traceLines: string[] = []): void {
+    this.#log.warn(entry(message, traceLines));
   }
 
   /** For a mistake that the program would repeat with every call. */
-  warnOnce(message: string): void {
-    if (this.#warned.has(message)) return;
-    if (this.#warned.size >= REMEMBERED_MAX) this.#warned.clear();
-    this.#warned.add(message);
-    this.warn(message);
+  warnOnce(message: string, mistake = message): void {
+    if (this.isFirst(mistake, "")) this.warn(message);
   }
 
-  error(message: string): void {
-    if (this.#log.error) this.#log.error(message);
-    else this.warn(message);
+  /** Whether this case of a mistake is new, and should be reported. After many cases, none is. */
+  isFirst(mistake: string, which: string): boolean {
+    let cases = this.#reported.get(mistake);
+    if (!cases) {
+      if (this.#reported.size >= REMEMBERED_MAX) this.#reported.clear();
+      this.#reported.set(mistake, (cases = new Set()));
+    }
+    if (cases.has(which) || cases.size >= CASES_MAX) return false;
+    cases.add(which);
+    return true;
   }
+
+  error(message: string, traceLines: string[] = []): void {
+    if (this.#log.error) this.#log.error(entry(message, traceLines));
+    else this.warn(message, traceLines);
+  }
+}
+
+function entry(message: string, [summary, ...frames]: string[]): string {
+  return [summary === undefined ? message : `${message} ${summary}`, ...frames].map(printable).join("\n  ");
+}
+
+function printable(text: string): string {
+  return text.replace(UNPRINTABLE, (char) => ESCAPES[char] ?? `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }

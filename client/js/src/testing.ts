@@ -2,18 +2,31 @@
 
 import { spawn } from "node:child_process";
 import { randomInt } from "node:crypto";
+import { once } from "node:events";
 import { mkdtemp } from "node:fs/promises";
+import { type IncomingMessage, request } from "node:http";
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { inspect, types } from "node:util";
 
+import { advanced, sleep } from "./clock";
+import { consoleLog, Logger } from "./log";
 import { checkOptions } from "./options";
+import { readTopic } from "./queue/settings";
+import { refusalOf } from "./transport/refusals";
+import { findAddresses } from "./transport/settings";
+import { Transport } from "./transport/transport";
 
 /** Below the range for outgoing connections, and so is a node's second port, which is 10 000 higher. */
 const PORTS = [12_000, 22_000] as const;
 const PEER_PORT_OFFSET = 10_000;
 const ATTEMPTS = 3;
 const NOT_FOUND = 127;
+const ADVANCE_MS_MAX = 100 * 365 * 86_400_000;
+const POLL_MS = 10;
+const TIMEOUT_MS = 60_000;
 
 /** Runs the server, and removes it with its folder when stdin closes. That also happens if the tests are killed. */
 const SUPERVISOR = `
@@ -35,6 +48,15 @@ export interface ServerOptions {
 export interface TestServer extends AsyncDisposable {
   /** For `new Simpul(url)`. */
   readonly url: string;
+  /**
+   * Moves the time forward at once, by milliseconds or to a moment: delays and sleeps end, schedules fire, leases and
+   * values expire. Nothing is renewed meanwhile, so a lock with a shorter lease is lost. `Date.now()` does not change.
+   */
+  advance(by: number | Date): Promise<void>;
+  /** What time it is for the server. */
+  now(): Promise<Date>;
+  /** Resolves when no message of the topic is ready or running: each has ended, sleeps, or waits. It needs a worker. */
+  idle(topic: string, options?: { subscription?: string }): Promise<void>;
   /** Stops the node and its Redis, and deletes their data. This also happens when the process ends. */
   stop(): Promise<void>;
 }
@@ -62,7 +84,7 @@ async function start(command: string, port: number): Promise<TestServer | { code
   const args = ["up", "--nodes", "1", "--port", String(port), "--metrics-port", "0", "--data", join(folder, "data")];
   // The settings of the program under test apply neither to the server nor to its supervisor.
   const inherited = Object.entries(process.env).filter(([name]) => !/^(SIMPUL_|NODE_OPTIONS$)/.test(name));
-  const env = { ...Object.fromEntries(inherited), XDG_STATE_HOME: folder };
+  const env = { ...Object.fromEntries(inherited), XDG_STATE_HOME: folder, SIMPUL_MOVABLE_TIME: "1" };
   const supervisor = spawn(process.execPath, ["-e", SUPERVISOR, folder, command, ...args], { env, detached: true });
   let log = "";
   supervisor.stderr.on("data", (chunk: Buffer) => (log = (log + chunk.toString()).slice(-2000)));
@@ -71,14 +93,55 @@ async function start(command: string, port: number): Promise<TestServer | { code
   const ready = new Promise<"ready">((resolve) => supervisor.stdout.on("data", () => resolve("ready")));
   const code = await Promise.race([ready, closed]);
   if (code !== "ready") return { code, log };
-  const handles = [supervisor, ...supervisor.stdio] as unknown as { ref(): void; unref(): void }[];
-  handles.forEach((handle) => handle.unref());
+  const handles = [supervisor, ...supervisor.stdio] as { ref?(): void; unref?(): void }[];
+  handles.forEach((handle) => handle.unref?.()); // in Bun, not every pipe has these methods
   const stop = async () => {
-    handles.forEach((handle) => handle.ref());
+    handles.forEach((handle) => handle.ref?.());
     supervisor.stdin.destroy();
     await closed;
   };
-  return { url: `http://127.0.0.1:${port}`, stop, [Symbol.asyncDispose]: stop };
+  const url = `http://127.0.0.1:${port}`;
+  return { url, ...timeControls(url), stop, [Symbol.asyncDispose]: stop };
+}
+
+function timeControls(url: string): Pick<TestServer, "advance" | "now" | "idle"> {
+  const transport = new Transport({
+    addresses: findAddresses(url),
+    credentials: { key: undefined, logins: new Map(), ca: undefined },
+    timeoutMs: TIMEOUT_MS,
+    maxConnections: 8,
+    log: new Logger(consoleLog),
+  });
+  const now = async () => new Date((await move(url, 0)).now_ms);
+  return {
+    now,
+    async advance(by) {
+      const ms = types.isDate(by) ? by.getTime() - (await now()).getTime() : by;
+      if (typeof ms !== "number" || !(ms >= 0 && ms <= ADVANCE_MS_MAX)) {
+        throw new TypeError(`advance takes milliseconds from 0 to 100 years, or a later Date, and not ${inspect(by)}`);
+      }
+      advanced.ms += ms; // first, because the jobs that become due may take locks
+      if ((await move(url, Math.ceil(ms))).is_done) return;
+      throw new Error("The time has moved, but the server has not finished the work that is due. Take smaller steps.");
+    },
+    async idle(topic, options = {}) {
+      checkOptions(options, ["subscription"]);
+      for (;;) {
+        const state = await readTopic(transport, { topic, ...options });
+        if (state.ready + state.inflight === 0) return;
+        await sleep(POLL_MS);
+      }
+    },
+  };
+}
+
+/** It is sent once, because a repeat would move the time again. */
+async function move(url: string, ms: number): Promise<{ now_ms: number; is_done: boolean }> {
+  const sent = request(`${url}/test/advance`, { method: "POST", agent: false }).end(JSON.stringify({ ms }));
+  const [response] = (await once(sent, "response")) as [IncomingMessage];
+  const body = await text(response);
+  if (response.statusCode !== 200) throw refusalOf(response.statusCode ?? 0, body, url);
+  return JSON.parse(body) as { now_ms: number; is_done: boolean };
 }
 
 async function freePort(): Promise<number> {

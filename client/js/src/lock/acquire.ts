@@ -5,6 +5,7 @@ import { now } from "../clock";
 import { asSimpulError, clientClosed } from "../errors";
 import { newName, newRequestId } from "../names";
 import { checkOptions } from "../options";
+import { currentScope, type Scope } from "../scope";
 import { CLEANUP_TIMEOUT_MS, type SendOptions, type Transport } from "../transport/transport";
 import { type HeldLocks, Hold } from "./hold";
 
@@ -38,7 +39,17 @@ export async function withLock<Result>(
   work: (held: HeldLocks) => Result,
 ): Promise<Awaited<Result>> {
   if (typeof work !== "function") throw new TypeError("withLock needs the function to run as its last argument");
-  const hold = await acquire(transport, names, options);
+  const run = async (scope?: Scope): Promise<Awaited<Result>> => {
+    const hold = await acquire(transport, names, options);
+    // In a job, `work` never ends if the job is suspended in it, and does not begin if it was suspended meanwhile.
+    if (scope?.isClosed) await hold.end().then(() => new Promise(() => {}));
+    if (scope) scope.release = () => hold.revoke("its job was suspended or has ended");
+    return await runUnder(hold, work);
+  };
+  return await (currentScope()?.child("lock", String(names), run) ?? run());
+}
+
+async function runUnder<Result>(hold: Hold, work: (held: HeldLocks) => Result): Promise<Awaited<Result>> {
   hold.startRenewing(true);
   let result: Awaited<Result>;
   try {

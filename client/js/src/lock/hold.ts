@@ -1,7 +1,7 @@
 /** A lock that is held: its renewal, and the signal that stops the work before the lease ends. */
 
 import type { Schemas } from "../api";
-import { now, sleep } from "../clock";
+import { leaseNow, sleep } from "../clock";
 import { asSimpulError, SimpulError } from "../errors";
 import { hide } from "../hide";
 import { CLEANUP_TIMEOUT_MS, type Timed, type Transport } from "../transport/transport";
@@ -80,12 +80,12 @@ export class Hold implements AcquiredLock {
   }
 
   get leftMs(): number {
-    return this.ended.signal.aborted ? 0 : Math.max(this.expiresAt - now(), 0);
+    return this.ended.signal.aborted ? 0 : Math.max(this.expiresAt - leaseNow(), 0);
   }
 
   /** Whether the lease is so near its end that nobody may work under it. */
   get isExpiring(): boolean {
-    return now() >= this.stopAt;
+    return leaseNow() >= this.stopAt;
   }
 
   check(): void {
@@ -114,8 +114,16 @@ export class Hold implements AcquiredLock {
     return (this.releasing ??= this.sendRelease());
   }
 
+  /** Releases the lock while its function has not ended, and aborts `signal`. */
+  revoke(reason: string): Promise<void> {
+    if (this.releasing) return this.releasing;
+    const released = this.end();
+    this.lose(`${this.label} was released, because ${reason}.`);
+    return released;
+  }
+
   private async sendRelease(): Promise<void> {
-    const leftMs = this.expiresAt - now();
+    const leftMs = this.expiresAt - leaseNow();
     if (leftMs <= 0) this.loseByTimeout(); // the event loop was blocked, so no timer has noticed
     if (this.signal.aborted) {
       // If one of several locks was lost, the others may still be held. If this fails, they expire.
@@ -148,7 +156,7 @@ export class Hold implements AcquiredLock {
   private async watch(ref: boolean): Promise<void> {
     while (!this.ended.signal.aborted) {
       if (this.isExpiring) this.loseByTimeout();
-      await sleep(Math.min(this.stopAt - now(), CHECK_EVERY_MS), this.ended.signal, ref);
+      await sleep(Math.min(this.stopAt - leaseNow(), CHECK_EVERY_MS), this.ended.signal, ref);
     }
   }
 
@@ -156,12 +164,15 @@ export class Hold implements AcquiredLock {
     const { signal } = this.ended;
     while (!signal.aborted) {
       // Jitter, so that locks that were acquired together are not all renewed at the same time.
-      const renewAt = this.expiresAt - this.ttlMs * (1 - RENEW_AFTER + Math.random() / 10);
-      await sleep(Math.max(renewAt - now(), this.ttlMs * RETRY_DELAY), signal, false);
+      const dueAt = this.expiresAt - this.ttlMs * (1 - RENEW_AFTER + Math.random() / 10);
+      const renewAt = Math.max(dueAt, leaseNow() + this.ttlMs * RETRY_DELAY);
+      while (!signal.aborted && leaseNow() < renewAt) {
+        await sleep(Math.min(renewAt - leaseNow(), CHECK_EVERY_MS), signal, false);
+      }
       if (signal.aborted) return;
       try {
         // A node that hangs must leave time to try another one.
-        const timeoutMs = Math.max((this.stopAt - now()) / 3, RENEWAL_TIMEOUT_MS_MIN);
+        const timeoutMs = Math.max((this.stopAt - leaseNow()) / 3, RENEWAL_TIMEOUT_MS_MIN);
         const request = { ...this.identity, ttl_ms: this.ttlMs };
         const { response, sentAt } = await this.transport.postTimed("/lock/renew", request, { timeoutMs, signal });
         this.expiresAt = Math.max(this.expiresAt, sentAt + response.ttl_ms);

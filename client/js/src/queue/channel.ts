@@ -55,7 +55,7 @@ export class Channel {
     for (;;) {
       const deadline = now() + (given.timeoutMs ?? Infinity);
       try {
-        return await post({ signal: this.signal, ...given });
+        return await post({ signal: this.signal, idReusedForMs: Infinity, ...given });
       } catch (error) {
         if (asSimpulError(error).code !== "no_answer" || now() < deadline + BLOCKED_MS) throw error;
       }

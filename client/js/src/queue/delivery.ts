@@ -1,59 +1,14 @@
 /** One delivery of a message to a worker, from its fetch until it is settled. */
 
-import { AsyncLocalStorage } from "node:async_hooks";
-
 import type { Schemas } from "../api";
 import { SimpulError } from "../errors";
 import { toJson } from "../json";
 import type { Channel } from "./channel";
-import { Journal } from "./journal";
+import type { Message } from "./message";
+import { Run, type RunSettings, type Suspension } from "./run";
+import { Steps } from "./steps";
 
 const PROGRESS_BYTES_MAX = 16 * 1024;
-
-/** What the function of a worker receives. */
-export interface Message<Data = unknown> {
-  readonly topic: string;
-  readonly id: string;
-  readonly data: Data;
-  /** The name of the task, if the message is a job. */
-  readonly task?: string;
-  /** 1 for the first delivery. */
-  readonly attempt: number;
-  readonly key: string | undefined;
-  readonly headers: Readonly<Record<string, string>>;
-  /** Identifies this delivery, for an ack in `/atomic`. */
-  readonly receipt: string;
-  /** Aborted with `job_cancelled`, `time_limit_exceeded`, `worker_stopped`, `job_suspended`, or another error. */
-  readonly signal: AbortSignal;
-  /** Reports progress, as any JSON. The latest value is sent in the background. Throws once `signal` is aborted. */
-  progress(value: unknown): void;
-  /**
-   * Calls `run` and stores its result, unless an earlier attempt has stored a step of this name. Returns the result as
-   * JSON has it, on the first run too. A step that is interrupted before it is stored runs again.
-   */
-  step<Result>(name: string, run: () => Result): Promise<Awaited<Result>>;
-  /**
-   * Stops here, and runs the job again after `ms`. Meanwhile it needs no worker and uses no attempt. The promise of the
-   * stopped run never settles, so neither `catch` nor `finally` runs: hold no lock across it.
-   */
-  sleep(name: string, ms: number): Promise<void>;
-  /** The data of the signal with this name. Until it is sent, the job stops as in `sleep`. Throws `signal_timeout`. */
-  waitFor<Signal = unknown>(name: string, options?: { timeoutMs?: number }): Promise<Signal>;
-}
-
-/** Its result is that of the job. */
-export type Handler = (message: Message) => unknown;
-
-/** @internal A program may load two copies of this package. They share the current job. */
-export const jobStorage = ((globalThis as Record<symbol, unknown>)[Symbol.for("simpul.currentJob")] ??=
-  new AsyncLocalStorage()) as AsyncLocalStorage<Message>;
-
-/** The job or message that this code runs for. */
-export function currentJob(): Message {
-  const message = jobStorage.getStore();
-  if (!message) throw new Error("There is no current job: this function was not called by a worker. Use enqueue().");
-  return message;
-}
 
 /** @internal */
 export class Delivery {
@@ -64,11 +19,9 @@ export class Delivery {
   interruption: SimpulError | undefined;
   /** As JSON. */
   unsentProgress: string | undefined;
-  /** Whether it sleeps or waits for a signal. The delivery has then ended. */
-  isSuspended = false;
-  private onSuspended: ((result: undefined) => void) | undefined;
-  private startedJournal: Journal | undefined;
-  /** Created on demand, because it costs more than an empty job. */
+  private run: Run | undefined;
+  /** These two are created on demand, because they cost more than an empty job. */
+  private startedSteps: Steps | undefined;
   private controller: AbortController | undefined;
 
   constructor(
@@ -92,9 +45,10 @@ export class Delivery {
         return getSignal();
       },
       progress: (value) => this.setProgress(value),
-      step: (name, run) => this.journal.step(name, run),
-      sleep: (name, ms) => this.journal.sleep(name, ms),
-      waitFor: (name, options) => this.journal.waitFor(name, options),
+      step: (name, run) => this.steps.step(name, run),
+      sleep: (name, ms) => this.steps.sleep(name, ms),
+      waitFor: (name, options) => this.steps.waitFor(name, options),
+      waitForAny: (names, options) => this.steps.waitForAny(names, options) as Promise<never>,
     };
   }
 
@@ -107,18 +61,23 @@ export class Delivery {
     return this.interruption?.code === "job_cancelled";
   }
 
-  /** Settles with the handler, or resolves when the job is suspended. */
-  run(handler: Handler): Promise<unknown> {
-    return new Promise((resolve, reject) => {
-      this.onSuspended = resolve;
-      Promise.resolve(handler(this.message)).then(resolve, reject);
-    });
+  get suspension(): Suspension | undefined {
+    return this.run?.suspension;
   }
 
-  suspend(): void {
-    this.isSuspended = true;
-    this.interrupt(new SimpulError("job_suspended", `${this.label} sleeps or waits for a signal.`, "Stop its work."));
-    this.onSuspended?.(undefined);
+  /** Settles with the handler, or resolves when the job is suspended. */
+  start(settings: RunSettings): Promise<unknown> {
+    this.run = new Run(this, settings, this.channel.log);
+    return this.run.execute();
+  }
+
+  /**
+   * Call this when the run is over. Every socket and timer that the job has created keeps the delivery alive through
+   * its async context, so the delivery must not keep the job's results, or its variables through a signal's listeners.
+   */
+  forgetRun(): void {
+    this.startedSteps = undefined;
+    if (!this.run?.hasAbandonedSteps || this.interruption) this.controller = undefined;
   }
 
   cancel(): void {
@@ -126,12 +85,14 @@ export class Delivery {
   }
 
   interrupt(reason: SimpulError): void {
+    void reason.stack; // until its stack is formatted, an error keeps the functions on it, with their variables
     this.interruption ??= reason;
+    this.run?.onInterrupted();
     this.controller?.abort(reason);
   }
 
-  private get journal(): Journal {
-    return (this.startedJournal ??= new Journal(this.channel, this));
+  private get steps(): Steps {
+    return (this.startedSteps ??= new Steps(this.channel, this.run!));
   }
 
   private get signal(): AbortSignal {

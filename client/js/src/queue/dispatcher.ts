@@ -5,16 +5,18 @@
 
 import { AsyncResource } from "node:async_hooks";
 
-import { after, clearInterval, clearTimeout, nextIteration, now, setInterval, waitAtMost } from "../clock";
+import { after, clearInterval, nextIteration, now, setInterval, waitAtMost } from "../clock";
 import { Condition } from "../condition";
 import { SimpulError } from "../errors";
 import { CLEANUP_TIMEOUT_MS } from "../transport/transport";
 import type { Channel } from "./channel";
-import { Delivery, jobStorage } from "./delivery";
+import { Delivery } from "./delivery";
 import { type Fetched, Fetcher } from "./fetcher";
 import { sendHeartbeats } from "./heartbeat";
 import { Leases } from "./leases";
+import { jobStorage } from "./message";
 import { Prefetch } from "./prefetch";
+import type { RunSettings } from "./run";
 import { type Emit, Settler } from "./settler";
 import { StallGuard } from "./stall-guard";
 
@@ -29,23 +31,16 @@ const STALLED_AFTER = 1 / 6;
 /** Fetching pauses while this many finished deliveries are not settled yet. */
 const UNSETTLED_MAX = 2_000;
 
-export interface DispatcherSettings {
+export interface DispatcherSettings extends RunSettings {
   name: string;
   concurrency: number;
-  visibilityMs: number;
-  timeLimitMs: number;
-  run: (delivery: Delivery) => Promise<unknown>;
   emit: Emit;
-}
-
-interface Run {
-  startedAt: number;
-  timeLimit: NodeJS.Timeout | undefined;
 }
 
 export class Dispatcher {
   private readonly buffer: Delivery[] = [];
-  private readonly running = new Map<Delivery, Run>();
+  /** With the time at which each was started. */
+  private readonly running = new Map<Delivery, number>();
   private readonly changed = new Condition();
   private readonly stopping = new AbortController();
   private readonly prefetch = new Prefetch();
@@ -193,44 +188,37 @@ export class Dispatcher {
   private start(delivery: Delivery): void {
     // It was cancelled, or its lease was lost, while it waited.
     if (delivery.interruption) return void this.settler.requeue([delivery]);
-    const { run, timeLimitMs } = this.settings;
-    const timeLimit = timeLimitMs < Infinity ? after(timeLimitMs, () => this.exceedTimeLimit(delivery)) : undefined;
-    this.running.set(delivery, { startedAt: now(), timeLimit });
+    this.running.set(delivery, now());
     this.stallGuard.enable();
     // A resource of its own keeps what one job sets with `enterWith` from leaking into the next.
     new AsyncResource("SimpulJob")
-      .runInAsyncScope(() => jobStorage.run(delivery.message, run, delivery))
+      .runInAsyncScope(() => jobStorage.run(delivery.message, () => delivery.start(this.settings)))
       .then(
         (result) => this.settle(delivery, () => this.settler.complete(delivery, result, this.buffer.length > 0)),
         (error) => this.settle(delivery, () => void this.settler.fail(delivery, error)),
       );
   }
 
-  private exceedTimeLimit(delivery: Delivery): void {
-    const detail = `The function ran for more than ${this.settings.timeLimitMs} ms.`;
-    const error = new SimpulError("time_limit_exceeded", detail, "");
-    this.settle(delivery, () => void this.settler.fail(delivery, error));
-    delivery.interrupt(error);
-  }
-
   private settle(delivery: Delivery, report: () => void): void {
+    delivery.forgetRun();
     if (!this.finish(delivery)) return;
-    if (delivery.isSuspended) return this.leases.delete(delivery);
+    const { suspension } = delivery;
+    if (suspension?.postponeMs) return void this.settler.postpone(delivery, suspension.postponeMs);
+    if (suspension) return this.leases.delete(delivery);
     const progress = this.leases.flushProgress(delivery);
     if (progress) void waitAtMost(CLEANUP_TIMEOUT_MS, progress).then(report);
     else report();
   }
 
-  /** Frees the slot of a delivery. False if a time limit has already done so. */
+  /** Frees the slot of a delivery. False if `abandon` has already done so. */
   private finish(delivery: Delivery): boolean {
-    const run = this.running.get(delivery);
-    if (!run) return false;
+    const startedAt = this.running.get(delivery);
+    if (startedAt === undefined) return false;
     this.running.delete(delivery);
-    clearTimeout(run.timeLimit);
     const time = now();
     // Functions that wait overlap, but those that block the event loop run one after the other.
-    const exclusiveMs = time - Math.max(run.startedAt, this.lastFinishedAt);
-    this.prefetch.onFinished(Math.max((time - run.startedAt) / this.settings.concurrency, exclusiveMs));
+    const exclusiveMs = time - Math.max(startedAt, this.lastFinishedAt);
+    this.prefetch.onFinished(Math.max((time - startedAt) / this.settings.concurrency, exclusiveMs));
     this.lastFinishedAt = time;
     this.changed.notify();
     return true;

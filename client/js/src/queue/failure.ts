@@ -5,7 +5,7 @@ import { asSimpulError, Reject, Retry, SimpulError } from "../errors";
 import { newRequestId } from "../names";
 import { wholeMs } from "../options";
 import type { Channel } from "./channel";
-import type { Message } from "./delivery";
+import type { Message } from "./message";
 
 /** The delay after the first failure, unless the topic has a backoff. It doubles up to about an hour. */
 const RETRY_MS = 1_000;

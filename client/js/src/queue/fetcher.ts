@@ -1,7 +1,7 @@
 /** Requests messages for a worker, so that none is lost with a response. */
 
 import type { Schemas } from "../api";
-import { after, now, sleep } from "../clock";
+import { after, leaseNow, sleep } from "../clock";
 import { asSimpulError } from "../errors";
 import { newRequestId } from "../names";
 import { CLEANUP_TIMEOUT_MS, type SendOptions } from "../transport/transport";
@@ -12,7 +12,7 @@ const BATCH_MAX = 1_000;
 /** The delay before a refused request is retried, because the retry may be refused, too. */
 const RETRY_DELAY_MS = 1_000;
 /** For how long a stopping worker waits for the response to its last request, which may still bring messages. */
-const LAST_RESPONSE_MS = 500;
+export const LAST_RESPONSE_MS = 500;
 
 export interface Fetched {
   deliveries: Schemas["Delivery"][];
@@ -38,7 +38,7 @@ export class Fetcher {
 
   /** Waits for up to `count` messages. Undefined after an error, which it logs. */
   async fetch(count: number): Promise<Fetched | undefined> {
-    this.pending ??= { max: Math.min(count, BATCH_MAX), request_id: newRequestId(), requestedAt: now() };
+    this.pending ??= { max: Math.min(count, BATCH_MAX), request_id: newRequestId(), requestedAt: leaseNow() };
     try {
       const fetched = await this.send(WAIT_MS, { signal: this.abandoned.signal, lane: "unlimited" });
       this.lastErrorCode = "";
@@ -65,9 +65,18 @@ export class Fetcher {
     );
   }
 
+  /** A repeat is useful for as long as the messages of the request are hidden. */
+  private get idReusedForMs(): number {
+    return Math.max(this.consumer.visibility_ms - WAIT_MS - this.channel.transport.timeoutMs, 0);
+  }
+
   private async send(wait_ms: number, options: SendOptions): Promise<Fetched> {
     const { max, request_id, requestedAt } = this.pending!;
-    const response = await this.channel.post("/queue/consume", { ...this.consumer, max, request_id, wait_ms }, options);
+    const request = { ...this.consumer, max, request_id, wait_ms };
+    const response = await this.channel.post("/queue/consume", request, {
+      ...options,
+      idReusedForMs: this.idReusedForMs,
+    });
     this.pending = undefined;
     const deliveries = "messages" in response ? response.messages : "receipt" in response ? [response] : [];
     return { deliveries, requestedAt, isFull: deliveries.length === max };

@@ -1,6 +1,6 @@
 /** Keeps the deliveries of a worker hidden from other consumers, whether they wait, run or are being settled. */
 
-import { now } from "../clock";
+import { leaseNow } from "../clock";
 import { asSimpulError } from "../errors";
 import type { Channel } from "./channel";
 import type { Delivery } from "./delivery";
@@ -34,7 +34,7 @@ export class Leases {
   }
 
   get isDue(): boolean {
-    return now() >= this.nextDueAt;
+    return leaseNow() >= this.nextDueAt;
   }
 
   /** The lease counts from `requestedAt`, because nobody knows for how long the response was in flight. */
@@ -51,7 +51,7 @@ export class Leases {
 
   /** Extends the leases that are due, and sends new progress. Resolves when the due ones have their responses. */
   async extendDue(): Promise<void> {
-    const time = now();
+    const time = leaseNow();
     const due: Promise<void>[] = [];
     this.nextDueAt = Infinity;
     for (const [delivery, lease] of this.leases) {
@@ -107,7 +107,7 @@ export class Leases {
       // Progress that a node refuses is dropped, so that it cannot prevent the extension.
       if (error.code === "no_answer") delivery.unsentProgress ??= json;
       const hasEnded = json === undefined && error.retry === "no" && error.code !== "not_a_node";
-      lease.extendAt = hasEnded ? Infinity : now() + this.visibilityMs * RETRY_DELAY;
+      lease.extendAt = hasEnded ? Infinity : leaseNow() + this.visibilityMs * RETRY_DELAY;
       // The function may have acknowledged it, with `/atomic`.
       if (hasEnded && error.code !== "already_acked") delivery.interrupt(error);
     }

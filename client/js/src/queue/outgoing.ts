@@ -1,7 +1,8 @@
 /** A message that is encoded and ready to be published. */
 
-import type { Context } from "../context";
+import type { Hooks } from "../hooks";
 import { toJson } from "../json";
+import type { Logger } from "../log";
 import { checkOptions, epochMs, wholeMs } from "../options";
 
 export interface PublishOptions {
@@ -47,7 +48,7 @@ export interface Outgoing {
 
 /** @internal */
 export function encodeMessage(
-  { hooks, log }: Context,
+  { hooks, log }: { hooks: Hooks; log: Logger },
   topic: string,
   data: unknown,
   options: PublishOptions,

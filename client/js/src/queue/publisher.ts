@@ -6,6 +6,7 @@ import { Condition } from "../condition";
 import { SimpulError } from "../errors";
 import { toJson, withMembers } from "../json";
 import { newRequestId } from "../names";
+import { isInStep } from "../scope";
 import { noResponse } from "../transport/retry-policy";
 import type { Transport } from "../transport/transport";
 import type { Outgoing, Published } from "./outgoing";
@@ -18,6 +19,7 @@ const EXPIRY_PRECISION_MS = 250;
 /** A message, and the caller that waits for it. */
 interface Entry extends Outgoing {
   deadline: number;
+  inStep: boolean;
   resolve: (published: Published) => void;
   reject: (error: unknown) => void;
 }
@@ -30,7 +32,9 @@ export class Publishers {
 
   publish(topic: string, { id, json }: Outgoing): Promise<Published> {
     const deadline = now() + this.transport.timeoutMs;
-    return new Promise((resolve, reject) => this.of(topic).add({ id, json, deadline, resolve, reject }));
+    return new Promise((resolve, reject) =>
+      this.of(topic).add({ id, json, deadline, inStep: isInStep(), resolve, reject }),
+    );
   }
 
   /** Each batch has its own timeout. After a failed message, later batches are not sent. */
@@ -141,7 +145,8 @@ class TopicPublisher {
     const fields =
       distinct.length === 1 ? distinct[0]!.json : `{"messages":[${distinct.map(({ json }) => json).join()}]}`;
     const body = withMembers(fields, `${this.topicMember},"request_id":"${newRequestId()}"`);
-    const results = resultsOf(await this.transport.postJson("/queue/publish", body, { timeoutMs }));
+    const options = { timeoutMs, inStep: batch.some(({ inStep }) => inStep) };
+    const results = resultsOf(await this.transport.postJson("/queue/publish", body, options));
     distinct.forEach((entry, index) => entry.resolve(results[index]!));
     const dead = results.filter((result) => result.dead).map(({ id }) => id);
     for (const { id, resolve } of repeated) resolve(published(id!, true, dead.includes(id!)));

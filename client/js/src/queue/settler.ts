@@ -3,13 +3,15 @@
 import type { Schemas } from "../api";
 import { nextIteration, waitAtMost } from "../clock";
 import { Condition } from "../condition";
-import { errorSummary, errorTrace } from "../error-text";
+import { errorSummary, traceLines } from "../error-text";
 import { asSimpulError, Reject, Retry, SimpulError } from "../errors";
-import { toJson } from "../json";
+import { resultToJson } from "../jsonified";
+import { newRequestId } from "../names";
 import type { Channel } from "./channel";
-import type { Delivery, Message } from "./delivery";
+import type { Delivery } from "./delivery";
 import { reportFailure } from "./failure";
 import type { Leases } from "./leases";
+import type { Message } from "./message";
 
 const BATCH_MAX = 1_000;
 const RESULT_BYTES_MAX = 1024 * 1024;
@@ -55,7 +57,7 @@ export class Settler {
   complete(delivery: Delivery, result: unknown, mayWait: boolean): void {
     if (result === undefined) return this.enqueue({ delivery, result, json: "null", bytes: 0 }, mayWait);
     try {
-      const json = toJson(result, this.channel.log, `The result of ${delivery.message.task}`);
+      const json = resultToJson(result, this.channel.log, `${delivery.message.task}`);
       const bytes = Buffer.byteLength(json);
       if (bytes > RESULT_BYTES_MAX) throw new RangeError(`${bytes} bytes exceed the limit of ${RESULT_BYTES_MAX}`);
       this.enqueue({ delivery, result, json, bytes }, mayWait);
@@ -72,15 +74,24 @@ export class Settler {
     try {
       const state = await reportFailure(this.channel, message, error, TIMEOUT_MS);
       const dead = state === "dead";
-      if (dead) log.error(`${failed} and is now a dead letter. Redrive it to retry it. ${errorTrace(error)}`);
-      else if (!isExpected) log.warn(`${failed}: ${errorTrace(error)}`);
+      if (dead) log.error(`${failed} and is now a dead letter. Redrive it to retry it.`, traceLines(error));
+      else if (!isExpected) log.warn(`${failed}:`, traceLines(error));
       if (state !== "cancelled") this.emit("failed", message, error, { dead });
     } catch (refusal) {
-      if (!isExpected) log.warn(`${failed}: ${errorTrace(error)}`);
+      if (!isExpected) log.warn(`${failed}:`, traceLines(error));
       this.warnOfRedelivery([delivery], refusal);
     } finally {
       this.leases.delete(delivery);
     }
+  }
+
+  /** The job is delivered again after the delay, and this delivery does not count as an attempt. */
+  async postpone(delivery: Delivery, delay_ms: number): Promise<void> {
+    const request = { receipt: delivery.message.receipt, delay_ms, count_attempt: false, request_id: newRequestId() };
+    await this.channel
+      .post("/queue/nack", request, { timeoutMs: TIMEOUT_MS })
+      .catch((error) => this.warnOfRedelivery([delivery], error));
+    this.leases.delete(delivery);
   }
 
   /** Each message returns to its former place, and this delivery does not count as an attempt. */

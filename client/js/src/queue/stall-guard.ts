@@ -5,7 +5,7 @@
  */
 
 import { performance } from "node:perf_hooks";
-import { promiseHooks } from "node:v8";
+import v8 from "node:v8";
 
 import { setImmediate } from "../clock";
 
@@ -22,11 +22,11 @@ export class StallGuard {
   enable(): void {
     if (this.removeHook) return;
     this.restart();
-    this.removeHook = promiseHooks.onBefore(() => {
+    this.removeHook = beforeEachContinuation(() => {
       if (performance.now() < this.stalledAt) return;
       this.restart();
       this.onStall();
-    }) as () => void;
+    });
   }
 
   /** The hook sees every promise of the process, so it is removed while it is not needed. */
@@ -42,5 +42,14 @@ export class StallGuard {
 
   private restart(): void {
     this.stalledAt = performance.now() + this.stallMs;
+  }
+}
+
+/** Returns a function that removes the hook. Bun and Deno may have no promise hooks: it is then never called. */
+function beforeEachContinuation(hook: () => void): () => void {
+  try {
+    return v8.promiseHooks.onBefore(hook) as () => void;
+  } catch {
+    return () => {};
   }
 }

@@ -3,9 +3,11 @@
 import type { Context } from "../context";
 import { Reject } from "../errors";
 import { hide } from "../hide";
-import type { Message } from "./delivery";
+import { warnOfChangedFields } from "../jsonified";
+import type { Logger } from "../log";
 import { UnknownTask } from "./failure";
 import { Job } from "./job";
+import type { Message } from "./message";
 import type { PublishOptions } from "./outgoing";
 import type { ScheduleOptions } from "./schedules";
 import { Topic } from "./topic";
@@ -44,7 +46,10 @@ export class Tasks<All extends Functions<All> = AnyFunctions> {
     args: Parameters<All[Name]>,
     { kwargs, ...options }: EnqueueOptions = {},
   ): Promise<Job<Awaited<ReturnType<All[Name]>>>> {
-    const { id } = await this.topic.publish(jobData(task, args, kwargs), { keepMs: this.keepMs, ...options });
+    const { id } = await this.topic.publish(jobData(this.context.log, task, args, kwargs), {
+      keepMs: this.keepMs,
+      ...options,
+    });
     return new Job(this.context, this.topic.name, id);
   }
 
@@ -56,7 +61,7 @@ export class Tasks<All extends Functions<All> = AnyFunctions> {
     const messages = Array.from(jobs, ({ args, kwargs, ...options }) => {
       if (!Array.isArray(args))
         throw new TypeError(`Each job needs its arguments: enqueueMany("${task}", [{ args: [first] }])`);
-      return { keepMs: this.keepMs, ...options, data: jobData(task, args, kwargs) };
+      return { keepMs: this.keepMs, ...options, data: jobData(this.context.log, task, args, kwargs) };
     });
     return (await this.topic.publishMany(messages)).map(({ id }) => new Job(this.context, this.topic.name, id));
   }
@@ -68,7 +73,7 @@ export class Tasks<All extends Functions<All> = AnyFunctions> {
     args: Parameters<All[Name]>,
     { kwargs, ...options }: ScheduleOptions & Pick<EnqueueOptions, "kwargs"> = {},
   ): Promise<Date[]> {
-    return await this.topic.schedule(name, jobData(task, args, kwargs), options);
+    return await this.topic.schedule(name, jobData(this.context.log, task, args, kwargs), options);
   }
 
   /** Removes a schedule. False if there was none. */
@@ -88,11 +93,13 @@ export class Tasks<All extends Functions<All> = AnyFunctions> {
   }
 }
 
-function jobData(task: string, args: unknown[], kwargs: EnqueueOptions["kwargs"]) {
+function jobData(log: Logger, task: string, args: unknown[], kwargs: EnqueueOptions["kwargs"]) {
   if (!Array.isArray(args))
     throw new TypeError(`The arguments of ${task} must be an array: enqueue("${task}", [first])`);
   // JSON would turn an omitted argument into null, and the function would not use its default.
-  return { task, args: args.slice(0, args.findLastIndex((arg) => arg !== undefined) + 1), kwargs };
+  const data = { task, args: args.slice(0, args.findLastIndex((arg) => arg !== undefined) + 1), kwargs };
+  warnOfChangedFields(data, log, `the arguments of ${task}`, `A call of ${task}`);
+  return data;
 }
 
 function runTask(functions: object, { data }: Message): unknown {

@@ -3,7 +3,7 @@
 import type { Schemas } from "../api";
 import type { Context } from "../context";
 import { hide } from "../hide";
-import type { Message } from "./delivery";
+import type { Message } from "./message";
 import { encodeMessage, type Published, type PublishOptions } from "./outgoing";
 import type { ScheduleOptions } from "./schedules";
 import { configure, readTopic, type Settings } from "./settings";

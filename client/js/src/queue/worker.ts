@@ -4,14 +4,14 @@ import { EventEmitter } from "node:events";
 
 import { after, clearTimeout } from "../clock";
 import type { Context } from "../context";
-import { errorSummary, errorTrace } from "../error-text";
+import { errorSummary, traceLines } from "../error-text";
 import { hide } from "../hide";
 import type { Logger } from "../log";
 import { newName } from "../names";
 import { checkOptions, checkPositiveInteger } from "../options";
 import { Channel } from "./channel";
-import type { Handler } from "./delivery";
 import { Dispatcher } from "./dispatcher";
+import type { Handler } from "./message";
 import type { Emit, WorkerEvents } from "./settler";
 import type { Source } from "./source";
 
@@ -53,7 +53,8 @@ export class Worker extends EventEmitter<WorkerEvents> {
       concurrency: checkPositiveInteger("concurrency", options.concurrency ?? 1),
       visibilityMs,
       timeLimitMs: options.timeLimitMs ?? Infinity,
-      run: (delivery) => hooks.runJob(delivery.message, () => delivery.run(handler)),
+      hooks,
+      handler,
       emit: this.emitSafely,
     });
     workers.add(this);
@@ -72,7 +73,7 @@ export class Worker extends EventEmitter<WorkerEvents> {
 
   /** A listener that throws affects neither the job nor other listeners. */
   private readonly emitSafely: Emit = (name, ...args) => {
-    const warn = (error: unknown) => this.log.warn(`A listener for "${name}" threw: ${errorTrace(error)}`);
+    const warn = (error: unknown) => this.log.warn(`A listener for "${name}" threw:`, traceLines(error));
     for (const listener of (this as EventEmitter).rawListeners(name)) {
       try {
         const returned: unknown = listener.apply(this, args);

@@ -2,13 +2,14 @@
 
 import { after, clearTimeout, now, setImmediate } from "../clock";
 import type { Connection, Response, ResponseListener } from "./connection";
+import type { RequestHeaders } from "./headers";
 import type { Pool } from "./pool";
 
 export const TIMED_OUT = "timed out";
 export const INTERRUPTED = "interrupted";
 /** A node that hangs closes no connection. So it is probed this often while requests wait for it. */
 export const PROBE_EVERY_MS = 5_000;
-const CONNECT_MS = 2_000;
+export const CONNECT_MS = 2_000;
 /** Inactivity is counted in ticks. A blocked event loop then counts as one tick, and is not blamed on the node. */
 const TICK_MS = 250;
 /** The operating system accepts a large request at once, and does not report its progress. This rate is assumed. */
@@ -55,6 +56,7 @@ export class Attempt implements ResponseListener {
     private readonly pool: Pool,
     private readonly plan: AttemptPlan,
     path: string,
+    headers: RequestHeaders,
     private readonly body: string,
     private readonly hooks: AttemptHooks = {},
   ) {
@@ -62,7 +64,7 @@ export class Attempt implements ResponseListener {
     const idle = pool.takeIdle(plan.node);
     this.wasReused = idle !== undefined;
     this.connection = idle ?? pool.connect(plan.node);
-    this.connection.send(path, body, this);
+    this.connection.send(path, headers, body, this);
     this.scheduleTick();
   }
 

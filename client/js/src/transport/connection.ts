@@ -5,6 +5,8 @@ import tls from "node:tls";
 
 import { HTTPParser } from "http-parser-js";
 
+import type { RequestHeaders } from "./headers";
+
 /** All sockets read into this buffer. What must outlast a read is copied. */
 const readBuffer = Buffer.allocUnsafe(64 * 1024);
 
@@ -35,7 +37,7 @@ export interface Connection {
   /** Whether it can carry another request. */
   readonly isOpen: boolean;
   /** Sends a POST, or a GET if the body is empty. */
-  send(path: string, body: string, listener: ResponseListener): void;
+  send(path: string, headers: RequestHeaders, body: string, listener: ResponseListener): void;
   /** The listener is not called afterwards. */
   destroy(): void;
 }
@@ -76,10 +78,11 @@ export class SocketConnection implements Connection {
     this.#parser[HTTPParser.kOnMessageComplete] = () => this.#onMessageComplete();
   }
 
-  send(path: string, body: string, listener: ResponseListener): void {
+  send(path: string, headers: RequestHeaders, body: string, listener: ResponseListener): void {
     this.#listener = listener;
     this.#parser.initialize("RESPONSE");
-    const head = `${this.#basePath}${path} HTTP/1.1\r\n${this.#commonHeaders}`;
+    let head = `${this.#basePath}${path} HTTP/1.1\r\n${this.#commonHeaders}`;
+    for (const name in headers) head += `${name}: ${headers[name]}\r\n`;
     this.#unsent = body ? `POST ${head}content-length: ${Buffer.byteLength(body)}\r\n\r\n${body}` : `GET ${head}\r\n`;
     if (this.#isConnected) this.#flush();
   }

@@ -7,6 +7,7 @@ import http from "node:http";
 import https from "node:https";
 
 import type { Connection, Endpoint, ResponseListener } from "./connection";
+import type { RequestHeaders } from "./headers";
 
 /** Whether `request` was replaced. That may have happened before this module was loaded, so its source is examined. */
 export function isIntercepted({ url }: Endpoint): boolean {
@@ -27,9 +28,9 @@ export class NodeHttpConnection implements Connection {
     this.#agent = new this.#module.Agent({ keepAlive: true, maxSockets: 1, ca: endpoint.ca });
   }
 
-  send(path: string, body: string, listener: ResponseListener): void {
+  send(path: string, extraHeaders: RequestHeaders, body: string, listener: ResponseListener): void {
     const { url, basePath, authorization } = this.#endpoint;
-    const headers = { "content-type": "application/json", ...(authorization && { authorization }) };
+    const headers = { "content-type": "application/json", ...(authorization && { authorization }), ...extraHeaders };
     const options = { method: body ? "POST" : "GET", headers, agent: this.#agent };
     const request = (this.#request = this.#module.request(url.origin + basePath + path, options));
     const onError = (error: Error) => this.isOpen && listener.onError(error);

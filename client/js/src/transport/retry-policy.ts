@@ -4,6 +4,7 @@ import { now } from "../clock";
 import { SimpulError } from "../errors";
 import { type AttemptPlan, type Failure, INTERRUPTED, TIMED_OUT } from "./attempt";
 import type { Response } from "./connection";
+import { ID_MARGIN_MS } from "./headers";
 import type { Nodes } from "./nodes";
 import { refusalOf } from "./refusals";
 
@@ -60,6 +61,10 @@ export class RetryPolicy {
 
   /** `wasQueued`: the request had to wait for a connection. Like a retry, it then gets only the rest of its wait. */
   nextAttempt(wasQueued: boolean): AttemptPlan & { waitMs: number } {
+    // After a blocked event loop or a suspended machine. The node may have forgotten the request id by now.
+    if (this.mayBeExecuted && now() >= this.deadline + ID_MARGIN_MS / 2) {
+      throw noResponse(`${this.path} timed out while this program was blocked.`, true, "");
+    }
     let { waitMs } = this.limits;
     if (waitMs > 0 && (this.node || wasQueued)) {
       const marginMs = this.node ? Math.min(INACTIVITY_MS, this.limits.timeoutMs) : this.limits.timeoutMs;

@@ -1,13 +1,15 @@
 /** Sends the requests of a client, with retries and failover, over a bounded number of connections. */
 
 import type { Answer, Path, Request, Schemas } from "../api";
-import { now, sleep } from "../clock";
+import { leaseNow, sleep } from "../clock";
 import { Condition } from "../condition";
 import { errorSummary } from "../error-text";
 import { toJson, withMembers } from "../json";
 import type { Logger } from "../log";
+import { isInStep } from "../scope";
 import { Attempt, type AttemptPlan, type Failure, TIMED_OUT } from "./attempt";
 import type { Response } from "./connection";
+import { type RequestHeaders, requestHeaders } from "./headers";
 import { Limiter } from "./limiter";
 import { Nodes } from "./nodes";
 import { Pool } from "./pool";
@@ -46,17 +48,22 @@ export interface SendOptions {
   lane?: Lane;
   /** Try each node once. For a caller that can do without the response. */
   failFast?: boolean;
+  /** For how long the caller may send the request id in further calls. Infinity if that is unknown. Default: 0. */
+  idReusedForMs?: number;
+  /** Whether it is sent for a step of a job. By default, the async context says so. */
+  inStep?: boolean;
 }
 
 export interface Timed<Body> {
   response: Body;
-  /** When the successful attempt was sent. Leases count from then. */
+  /** When the successful attempt was sent, by `leaseNow`. Leases count from then. */
   sentAt: number;
 }
 
 /** A request from its first attempt to its last. */
 interface Pending {
   path: string;
+  headers: RequestHeaders;
   /** The body, for the time that an attempt may still wait. */
   body: (waitMs: number) => string;
   waitMs: number;
@@ -162,11 +169,19 @@ export class Transport {
     path: string,
     body: Pending["body"],
     waitMs: number,
-    { timeoutMs = this.timeoutMs, signal, lane, failFast = false }: SendOptions = {},
+    {
+      timeoutMs = this.timeoutMs,
+      signal,
+      lane,
+      failFast = false,
+      idReusedForMs = 0,
+      inStep = isInStep(),
+    }: SendOptions = {},
   ): Promise<Timed<Body>> {
     lane ??= waitMs > 0 ? "waits" : (LANES[path] ?? "default");
     const policy = new RetryPolicy(this.nodes, path, { waitMs, timeoutMs, failFast }, this.advice);
-    const request: Pending = { path, body, waitMs, lane, policy, signal };
+    const headers = requestHeaders(path, waitMs + timeoutMs + idReusedForMs, inStep);
+    const request: Pending = { path, headers, body, waitMs, lane, policy, signal };
     const interrupt = () => request.attempt?.interrupt();
     signal?.addEventListener("abort", interrupt);
     this.pending.add(request);
@@ -191,7 +206,7 @@ export class Transport {
 
   /** Makes one attempt as soon as the request's lane has room. */
   private async attempt(request: Pending): Promise<{ outcome: Response | Failure; node: string; sentAt: number }> {
-    const { path, body, lane, policy, signal } = request;
+    const { path, headers, body, lane, policy, signal } = request;
     const limiter = this.limiters[lane];
     const isQueued = !limiter.tryAcquire();
     let hasSlot = !isQueued || (await limiter.acquire(policy.deadline, signal));
@@ -203,9 +218,9 @@ export class Transport {
       signal?.throwIfAborted();
       if (!hasSlot) throw policy.timedOutInQueue();
       const plan = policy.nextAttempt(isQueued);
-      const sentAt = now();
+      const sentAt = leaseNow();
       const hooks = { probe: this.probe, onSlow: lane === "waits" ? release : undefined };
-      request.attempt = new Attempt(this.pool, plan, path, body(plan.waitMs), hooks);
+      request.attempt = new Attempt(this.pool, plan, path, headers, body(plan.waitMs), hooks);
       return { outcome: await request.attempt.outcome, node: plan.node, sentAt };
     } finally {
       release();
@@ -232,7 +247,7 @@ export class Transport {
 
   private getInBackground(node: string, path: string): Promise<Response | Failure> {
     const plan: AttemptPlan = { node, inactivityMs: INACTIVITY_MS, deadline: Infinity };
-    const attempt = new Attempt(this.pool, plan, path, "");
+    const attempt = new Attempt(this.pool, plan, path, {}, "");
     this.background.add(attempt);
     return attempt.outcome.finally(() => this.background.delete(attempt));
   }

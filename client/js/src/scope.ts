@@ -1,0 +1,94 @@
+/** What a run of a job has started and not finished: steps, sleeps, waits and `withLock` calls, as a tree. */
+
+import { AsyncLocalStorage } from "node:async_hooks";
+
+import { now } from "./clock";
+import { Condition } from "./condition";
+import { shared } from "./shared";
+
+export type ScopeKind = "run" | "step" | "sleep" | "wait" | "lock";
+
+const storage = shared("currentScope", () => new AsyncLocalStorage<Scope>());
+
+/** The innermost scope of the calling code. Undefined outside of jobs. */
+export function currentScope(): Scope | undefined {
+  return storage.getStore();
+}
+
+/** Whether the caller is the function of a running step. */
+export function isInStep(): boolean {
+  return currentScope()?.step !== undefined;
+}
+
+export class Scope {
+  /** The scopes of the whole run that have not ended, without the run's own. */
+  readonly open: Set<Scope>;
+  /** Notified when a scope of the run ends or becomes blocked. */
+  readonly changed: Condition;
+  /** A nested scope is a part of its step, and has the same time. */
+  readonly startedAt: number;
+  /** The run has stopped waiting for it. */
+  isAbandoned = false;
+  /** For a lock that is held: releases it without waiting for its function. */
+  release: (() => Promise<void>) | undefined;
+  private blockedCalls = 0;
+
+  constructor(
+    readonly kind: ScopeKind,
+    readonly name: string,
+    private readonly parent?: Scope,
+  ) {
+    this.open = parent?.open ?? new Set();
+    this.changed = parent?.changed ?? new Condition();
+    this.startedAt = parent?.step?.startedAt ?? now();
+  }
+
+  /** This scope and those around it, from the inside out. */
+  get path(): Scope[] {
+    return [this, ...(this.parent?.path ?? [])];
+  }
+
+  /** The innermost running step that this scope is, or is in. */
+  get step(): Scope | undefined {
+    return this.kind === "step" && !this.isClosed ? this : this.parent?.step;
+  }
+
+  get isClosed(): boolean {
+    return !this.open.has(this);
+  }
+
+  /** Whether a call in it cannot return before the run has ended or was suspended. Waiting for it would deadlock. */
+  get isBlocked(): boolean {
+    return this.blockedCalls > 0;
+  }
+
+  enter<Result>(work: () => Result): Result {
+    return storage.run(this, work);
+  }
+
+  /** Runs `work` in a new scope inside this one. */
+  async child<Result>(kind: ScopeKind, name: string, work: (scope: Scope) => Promise<Result>): Promise<Result> {
+    const scope = new Scope(kind, name, this);
+    this.open.add(scope);
+    try {
+      return await scope.enter(() => work(scope));
+    } finally {
+      scope.close();
+    }
+  }
+
+  /** Sockets and timers that were created in it keep it alive, so it drops the lock and its signal's listeners. */
+  close(): void {
+    this.release = undefined;
+    this.open.delete(this);
+    this.changed.notify();
+  }
+
+  /** Marks this scope and those around it as blocked. Returns a function that undoes it. */
+  block(): () => void {
+    const { path } = this;
+    path.forEach((scope) => scope.blockedCalls++);
+    this.changed.notify();
+    return () => path.forEach((scope) => scope.blockedCalls--);
+  }
+}

@@ -1,0 +1,23 @@
+/** The headers with which a request tells a node how to use its memory. Nodes of release 0.5.0 ignore them. */
+
+import { WITH_REQUEST_ID } from "../openapi";
+
+export type RequestHeaders = Record<string, string>;
+
+/** A request id is kept for this long after its last retry may be sent. */
+export const ID_MARGIN_MS = 60_000;
+/** Nodes cache parsed request heads, so the value must rarely change. */
+const ID_TTL_STEP_MS = 10_000;
+
+/**
+ * `retryMs`: for how long the request may be repeated with its id. If that is unknown, or for a lock, the node decides.
+ * `isInStep`: a write of a step is work that has begun, which a nearly full Redis still accepts.
+ */
+export function requestHeaders(path: string, retryMs: number, isInStep: boolean): RequestHeaders {
+  const headers: RequestHeaders = {};
+  if (retryMs < 2 ** 31 && WITH_REQUEST_ID.has(path) && !path.startsWith("/lock/")) {
+    headers["simpul-request-id-ttl-ms"] = String(Math.ceil(retryMs / ID_TTL_STEP_MS) * ID_TTL_STEP_MS + ID_MARGIN_MS);
+  }
+  if (isInStep) headers["simpul-in-step"] = "1";
+  return headers;
+}

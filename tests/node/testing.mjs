@@ -1,0 +1,48 @@
+// `simpul/testing`. test_package.py runs this beside the installed package.
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+
+import { currentJob } from "simpul";
+import { startServer } from "simpul/testing";
+
+import { client } from "./helpers.mjs";
+
+const DAY_MS = 86_400_000;
+const server = await startServer();
+after(() => server.stop());
+
+test("advance ends sleeps and timeouts, and idle waits for the runs between them", async (t) => {
+  const { sp, log } = client(t, { urls: server.url });
+  const [tasks, events] = [sp.tasks("orders", { keepMs: 30 * DAY_MS }), []];
+  tasks.worker({
+    async fulfil() {
+      const { step, sleep, waitFor } = currentJob();
+      await sleep("cool-off", DAY_MS);
+      await sp.withLock("stock", () => step("ship", () => events.push("ship")));
+      events.push(await waitFor("paid", { timeoutMs: 7 * DAY_MS }).catch(({ code }) => code));
+    },
+  });
+  await tasks.enqueue("fulfil", []);
+  const seen = [];
+  for (const ms of [DAY_MS / 2, DAY_MS / 2, 7 * DAY_MS]) {
+    await server.idle("orders");
+    await server.advance(ms);
+    await server.idle("orders");
+    seen.push([...events]);
+  }
+  assert.deepEqual([seen, log.warnings], [[[], ["ship"], ["ship", "signal_timeout"]], []]);
+});
+
+test("advance to a moment ends leases, values and their local copies", async (t) => {
+  const { sp } = client(t, { urls: server.url, localCache: 10 });
+  await sp.cache.put("a", 1, { ttlMs: DAY_MS });
+  await sp.cache.get("a");
+  const [short, long] = await Promise.all([600_000, 3_600_000].map((ttlMs) => sp.acquire(`${ttlMs}`, { ttlMs })));
+  await server.advance(1_200_000);
+  await assert.rejects(short.release(), { code: "lock_lost" });
+  await long.release();
+  const moment = new Date((await server.now()).getTime() + DAY_MS);
+  await server.advance(moment);
+  assert.deepEqual([await sp.cache.get("a"), (await server.now()) >= moment], [undefined, true]);
+  for (const invalid of [-1, NaN, "1s", new Date(0)]) await assert.rejects(server.advance(invalid), TypeError);
+});

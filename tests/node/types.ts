@@ -1,0 +1,44 @@
+// The types that the package exports. test_package.py only compiles this.
+import { currentJob, type Jsonified, type Simpul } from "simpul";
+
+type Same<Left, Right> = (<T>() => T extends Left ? 1 : 2) extends <T>() => T extends Right ? 1 : 2 ? true : false;
+const same = <Left, Right>(isSame: Same<Left, Right> & true) => isSame;
+
+declare class Money {
+  cents: number;
+  format(): string;
+}
+interface Row {
+  id: number;
+  paidAt: Date | null;
+  sentAt?: Date;
+  lines: readonly { price: Money; link: URL }[];
+  pair: [Date, undefined];
+  extra: unknown;
+}
+same<
+  Jsonified<Row>,
+  {
+    id: number;
+    paidAt: string | null;
+    sentAt?: string;
+    lines: { price: { cents: number }; link: string }[];
+    pair: [string, null];
+    extra: unknown;
+  }
+>(true);
+same<Jsonified<"a" | void>, "a" | null>(true);
+same<Jsonified<Record<string, Date>>, Record<string, string>>(true);
+same<Jsonified<Map<string, string>>, never>(true);
+
+export async function job(sp: Simpul) {
+  const { step, waitForAny } = currentJob();
+  const untyped = await waitForAny(["approved", "rejected"]);
+  same<typeof untyped.name, "approved" | "rejected">(true);
+  const typed = await waitForAny<{ approved: { by: string }; rejected: string }>(["approved", "rejected"]);
+  const who: string = typed.name === "approved" ? typed.data.by : typed.data;
+  // These keep the signatures of release 0.5.0.
+  const date: Date = await step(who, () => new Date());
+  const row: Row | undefined = await sp.cache.getOrPut("row", {}, async (): Promise<Row | undefined> => undefined);
+  return [date, row];
+}
