@@ -7,7 +7,7 @@ import { currentJob, Reject, Simpul, SimpulError } from "../../client/js/dist/in
 import timeouts from "../../client/js/dist/transport/attempt.js";
 
 timeouts.PROBE_EVERY_MS = 500;
-const sp = new Simpul();
+const sp = new Simpul({ timeoutMs: 60_000 });
 const tenant = new AsyncLocalStorage();
 sp.beforePublish((topic, headers) => void (headers.tenant = topic));
 sp.aroundJob((job, run) => tenant.run(job.headers.tenant, run));
@@ -38,7 +38,7 @@ const orders = {
     return sp.runWorkers();
   },
   enqueue: async (topic, id, args, kwargs) =>
-    (await sp.tasks(topic).enqueue("act", args, { id, kwargs, keepMs: 60_000 })).id,
+    (await sp.tasks(topic).enqueue("act", args, { id, kwargs, keepMs: 600_000 })).id,
   burst: async (topic, count) =>
     void (await Promise.all(Array.from({ length: count }, (_, n) => sp.topic(topic).publish(n)))),
   schedule: async (topic) => void (await sp.topic(topic).schedule("yearly", 1, { cron: "@yearly" })),

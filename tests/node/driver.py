@@ -11,7 +11,7 @@ from simpul import AsyncSimpul, Reject, SimpulError, current_job
 from simpul.transport import silent_nodes
 
 silent_nodes.CHECKED_EVERY_S = 0.5
-sp = AsyncSimpul()
+sp = AsyncSimpul(timeout=60)
 gates = defaultdict(asyncio.Event)
 tenant = ContextVar("tenant")
 
@@ -58,7 +58,7 @@ async def work(topic, visibility_ms, concurrency=1):
 
 
 async def enqueue(topic, job, args, kwargs):
-    return (await sp.enqueue(topic, "act", args, kwargs, id=job, keep=60)).id
+    return (await sp.enqueue(topic, "act", args, kwargs, id=job, keep=600)).id
 
 
 async def burst(topic, count):

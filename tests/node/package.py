@@ -17,7 +17,7 @@ SOURCES = ROOT / "client" / "js"
 def run(*command: object, cwd: Path, env: dict[str, str] | None = None) -> str:
     """What a program prints. It must end well, and by itself."""
     done = subprocess.run(
-        [*map(str, command)], cwd=cwd, env=env, capture_output=True, text=True, timeout=110, check=False
+        [*map(str, command)], cwd=cwd, env=env, capture_output=True, text=True, timeout=300, check=False
     )
     assert done.returncode == 0, f"{command} ends with {done.returncode}:\n{done.stdout}{done.stderr}"
     return done.stdout

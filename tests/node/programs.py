@@ -30,7 +30,7 @@ class Program:
         print(json.dumps(order), file=self.process.stdin, flush=True)
 
     def expect(self, event: str):
-        wait_until(lambda: self.events[event], f"{self.process.args[-1].name} to report {event}", 30)
+        wait_until(lambda: self.events[event], f"{self.process.args[-1].name} to report {event}")
         return self.events[event].pop(0)
 
     def do(self, order: str, *arguments: object):

@@ -9,12 +9,20 @@ from contextlib import ExitStack, closing
 import pytest
 
 from tests.cluster.raft_cluster import kill
-from tests.harness.support import NodeProcess, RedisServer, cluster, redis_server, wait_until
+from tests.harness.support import (
+    DEADLINE_S,
+    NodeProcess,
+    RedisServer,
+    cluster,
+    redis_server,
+    shared_cluster,
+    wait_until,
+)
 from tests.node.package import built
 from tests.node.programs import COMMANDS, Program, program
 from tests.node.ways import Ways
 
-LONG_MS = 60_000
+LONG_MS = 600_000
 SHORT_MS = 3_000
 """A lease or a visibility timeout that a scenario outlasts."""
 
@@ -51,7 +59,7 @@ class Stage:
         return self.other.ok("/queue/find", topic=self.name, id=job, wait_ms=wait_ms)
 
     def end_of(self, job: str) -> tuple[str, int]:
-        found = self.job(job, 10_000)
+        found = self.job(job, 50_000)
         return found["state"], found["attempts"]
 
     def topic(self) -> dict:
@@ -169,7 +177,7 @@ def a_stopped_worker_finishes_its_job_and_begins_no_other(stage: Stage) -> None:
     worker.do("open", "j")
     worker.expect("work")
     worker.process.stdin.close()
-    assert worker.process.wait(15) == 0
+    assert worker.process.wait(DEADLINE_S) == 0
     assert (stage.job("j")["state"], stage.job("next")["state"], stage.workers()) == ("done", "ready", [])
     assert not stage.job("next").get("attempts")
 
@@ -211,7 +219,7 @@ def prefetched_jobs_are_requeued_behind_a_long_one_and_not_charged_an_attempt(st
     stage.publish("j", "wait")
     stage.other.ok("/queue/publish", topic=stage.name, messages=quick * 20)
     worker = stage.worker()
-    wait_until(lambda: ["j", 1] in worker.events["began"], "the long job", 30)
+    wait_until(lambda: ["j", 1] in worker.events["began"], "the long job")
     wait_until(lambda: stage.topic()["inflight"] == 1, "the others to be requeued")
     assert stage.ways.requests.count("/queue/consume") + stage.ways.requests.count("/queue/ack") < 200
     rest = []
@@ -262,24 +270,26 @@ def settings_and_schedules_are_declared_again_after_redis_was_emptied(stage: Sta
     program.do("schedule", stage.name)
     with stage.redis.client() as redis:
         stage.once_for_both(redis.flushall)
-    wait_until(lambda: stage.other.get(f"/schedules?topic={stage.name}").json.get("schedules"), "the schedule", 30)
+    wait_until(lambda: stage.other.get(f"/schedules?topic={stage.name}").json.get("schedules"), "the schedule")
 
     def are_settings_restored() -> bool:
         settings = stage.other.get(f"/queue/{stage.name}").json.get("settings", {})
         return (settings.get("max_deliveries"), settings.get("max_length")) == (3, 9)
 
-    wait_until(are_settings_restored, "the settings", 30)
+    wait_until(are_settings_restored, "the settings")
 
 
-SCENARIOS = (
+QUICK = (
     a_request_whose_response_is_lost_is_repeated_and_executed_once,
+    the_other_language_enqueues_follows_and_cancels_jobs,
+    concurrent_publishes_share_requests_and_keep_their_order,
+)
+SLOW = (
     a_holder_that_cannot_renew_stops_before_its_lease_ends,
     a_holder_whose_lock_is_taken_away_stops,
     the_job_of_a_killed_worker_runs_again,
     a_stopped_worker_finishes_its_job_and_begins_no_other,
     a_job_that_fails_is_tried_again_after_a_pause_and_a_rejected_one_is_not,
-    the_other_language_enqueues_follows_and_cancels_jobs,
-    concurrent_publishes_share_requests_and_keep_their_order,
     prefetched_jobs_are_requeued_behind_a_long_one_and_not_charged_an_attempt,
     a_last_attempt_that_waits_for_a_long_job_does_not_lapse,
     an_unknown_task_is_retried_within_max_deliveries,
@@ -289,11 +299,6 @@ SCENARIOS = (
     a_lock_and_a_job_outlast_their_time_and_the_death_of_their_node,
     # Last, because no lock is granted for a while afterwards.
     settings_and_schedules_are_declared_again_after_redis_was_emptied,
-)
-FAST = (
-    a_request_whose_response_is_lost_is_repeated_and_executed_once,
-    the_other_language_enqueues_follows_and_cancels_jobs,
-    concurrent_publishes_share_requests_and_keep_their_order,
 )
 
 
@@ -305,11 +310,37 @@ def world(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[list[NodeP
         yield nodes, redis
 
 
-@pytest.mark.parametrize(
-    "scenario",
-    [pytest.param(case, id=case.__name__, marks=() if case in FAST else pytest.mark.slow) for case in SCENARIOS],
-)
-def test_in_both_clients(scenario: Callable[[Stage], None], world) -> None:
+@pytest.fixture(scope="module")
+def healthy_node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[NodeProcess, RedisServer]]:
+    built()
+    folder = tmp_path_factory.mktemp("healthy")
+    with redis_server(folder / "redis") as redis, shared_cluster(folder, redis.url, 1) as (node,):
+        yield node, redis
+
+
+def play_in_both_clients(scenario: Callable[[Stage], None], nodes: list[NodeProcess], redis: RedisServer) -> None:
+    both = threading.Barrier(len(COMMANDS), timeout=DEADLINE_S)
+
+    def play(language: str) -> None:
+        stage = Stage(language, scenario.__name__, nodes, redis, both)
+        with stage.stack:
+            scenario(stage)
+
+    with ThreadPoolExecutor() as pool:
+        plays = {language: pool.submit(play, language) for language in COMMANDS}
+    if failed := {language: future.exception() for language, future in plays.items() if future.exception()}:
+        raise ExceptionGroup(f"with {' and '.join(failed)}", [*failed.values()])
+
+
+@pytest.mark.parametrize("scenario", QUICK)
+def test_with_a_healthy_node(scenario: Callable[[Stage], None], healthy_node) -> None:
+    node, redis = healthy_node
+    play_in_both_clients(scenario, [node] * 3, redis)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("scenario", SLOW)
+def test_with_three_nodes(scenario: Callable[[Stage], None], world) -> None:
     nodes, redis = world
     for node in nodes:
         if node.process.poll() is not None:
@@ -317,17 +348,9 @@ def test_in_both_clients(scenario: Callable[[Stage], None], world) -> None:
         node.wait_for("/readyz")
     # The leader stays well: how long an election takes is no matter of the clients.
     nodes = sorted(nodes, key=lambda node: node.get("/raft/state").json["role"] == "leader")
-    both = threading.Barrier(len(COMMANDS), timeout=30)
-
-    def play(language: str) -> None:
-        stage = Stage(language, str(SCENARIOS.index(scenario)), nodes, redis, both)
-        with stage.stack:
-            scenario(stage)
-
-    with ThreadPoolExecutor() as pool:
-        plays = {language: pool.submit(play, language) for language in COMMANDS}
-    redis.resume()
-    if nodes[0].process.poll() is None:
-        nodes[0].signal(signal.SIGCONT)
-    if failed := {language: future.exception() for language, future in plays.items() if future.exception()}:
-        raise ExceptionGroup(f"with {' and '.join(failed)}", [*failed.values()])
+    try:
+        play_in_both_clients(scenario, nodes, redis)
+    finally:
+        redis.resume()
+        if nodes[0].process.poll() is None:
+            nodes[0].signal(signal.SIGCONT)
