@@ -41,7 +41,7 @@ from tests.harness.blocking_redis import BlockingRedis
 _PACKAGES = ("simpul_server.queue", "simpul_server.cache")
 _API: dict[str, Declared] = {one.path: one for package in _PACKAGES for one in operations_in(package)}
 _API |= {one.path: one for package in _PACKAGES for one in reads_in(package)}
-ANSWER_MOST_S = 10.0
+ANSWER_MOST_S = 50.0
 """What is to wait longer than a test waits for ever."""
 GENERATION = 1
 _INSTALL = Script("fence.install")

@@ -43,9 +43,8 @@ DEADLINE_S = 60.0
 """How long a test waits for an event. Only a hang takes this long."""
 START_MOST_S = 180.0
 """The same for a start. Six interpreters may be starting on two cores that others use as well."""
-PATIENT = {f"SIMPUL_{limit}_MS": "60000" for limit in ("ELECTION", "STORE_TIMEOUT", "STORE_WAIT", "HEAD", "BODY")} | {
-    "SIMPUL_DISK_HUNG_MS": "600000"
-}
+_TIMEOUTS = ("ELECTION", "DISK_HUNG", "STORE_TIMEOUT", "STORE_WAIT", "NEAR_STALE", "HEAD", "BODY", "STALL")
+PATIENT = {f"SIMPUL_{name}_MS": "60000" for name in _TIMEOUTS}
 """The settings of a node that does not take a busy machine for a failure."""
 ROOT = Path(__file__).resolve().parents[2]
 SERVERS = ROOT / "build" / "servers"

@@ -19,7 +19,7 @@ from simpul import AsyncSimpul, Simpul
 
 from simpul_server.limits import INVALIDATE_BATCH_MAX, PAYLOAD_BYTES_MAX
 from tests.harness.redis_servers import ask
-from tests.harness.support import NodeProcess, RedisServer, wait_until
+from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, wait_until
 
 Name = Callable[[], str]
 WORKS_S = 30.0
@@ -93,7 +93,7 @@ class Work:
     def run(self) -> int:
         self.begun += 1
         number = self.begun
-        assert self.may_end.wait(20)
+        assert self.may_end.wait(DEADLINE_S)
         return number
 
 
@@ -177,13 +177,13 @@ def test_when_the_function_fails_one_of_those_who_wait_tries_at_once(
 
     def fail() -> int:
         begun.set()
-        assert may_fail.wait(20)
+        assert may_fail.wait(DEADLINE_S)
         raise ZeroDivisionError
 
     failing = programs[0](key, ttl=60, compute=WORKS_S)(fail)
     working = programs[1](key, ttl=60, compute=WORKS_S)(lambda: 7)
     failed = threads.submit(failing)
-    assert begun.wait(10)
+    assert begun.wait(DEADLINE_S)
     others: list[Future[int]] = [threads.submit(working) for _ in range(3)]
     may_fail.set()
     with pytest.raises(ZeroDivisionError):
@@ -198,11 +198,11 @@ def test_a_function_that_fails_leaves_the_value_that_another_caller_stored(
 
     def fail() -> int:
         begun.set()
-        assert may_fail.wait(20)
+        assert may_fail.wait(DEADLINE_S)
         raise ZeroDivisionError
 
     failed = threads.submit(programs[0](key, ttl=60, compute=WORKS_S)(fail))
-    assert begun.wait(10)
+    assert begun.wait(DEADLINE_S)
     sp.invalidate(key)
     assert programs[1](key, ttl=60, compute=WORKS_S)(lambda: 7)() == 7
     may_fail.set()
@@ -440,14 +440,14 @@ def test_an_integer_is_counted_up_and_down(sp: Simpul, name: Name) -> None:
     assert sp.get(key, strong=True) == -2
 
 
-def test_a_value_that_is_touched_outlives_its_first_lifetime(sp: Simpul, name: Name) -> None:
+def test_touch_replaces_the_lifetime_of_a_value(sp: Simpul, name: Name) -> None:
     key = name()
     assert not sp.touch(key, 60)
-    sp.put(key, "ada", ttl=1.5)
-    assert sp.touch(key, 60)
-    sp.put(f"{key}-later", "untouched", ttl=1.5)
-    wait_until(lambda: sp.get(f"{key}-later", strong=True) is None, "the end of a value that was stored later")
+    sp.put(key, "ada", ttl=3600)
+    assert sp.touch(key, 7200)
     assert sp.get(key, strong=True) == "ada"
+    assert sp.touch(key, 0.01)
+    wait_until(lambda: sp.get(key, strong=True) is None, "the end of its new lifetime")
 
 
 async def test_async_programs_count_and_touch_as_well(asp: AsyncSimpul, name: Name) -> None:

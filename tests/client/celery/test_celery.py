@@ -27,7 +27,7 @@ from simpul.celery.revocations import KEPT_S
 from tests.celery.workers import Project, url_of
 from tests.harness.support import free_port, wait_until
 
-WITHIN_S = 30
+WITHIN_S = 60
 KEY = "simpul_secret"
 
 

@@ -18,7 +18,7 @@ from simpul.cli.lock_exits import exit_code_for
 from simpul.errors import FieldInvalid, StoreUnavailable
 
 from tests.harness import forked_nodes
-from tests.harness.support import wait_until
+from tests.harness.support import DEADLINE_S, wait_until
 
 Name = Callable[[], str]
 PROGRAM = str(Path(sys.executable).with_name("simpul"))
@@ -124,7 +124,7 @@ def test_a_command_and_all_it_started_are_gone_before_the_lease_of_a_lost_lock_e
         lease_ends_at = time.monotonic() + 5
         wait_until(lambda: not any(map(runs, started)), "the end of the processes")
         assert time.monotonic() < lease_ends_at
-        assert process.wait(10) != 0
+        assert process.wait(DEADLINE_S) != 0
         assert process.stderr
         assert "is lost" in process.stderr.read()
 
@@ -134,7 +134,7 @@ def test_a_signal_is_passed_on_to_the_command(name: Name) -> None:
     with running("lock", name(), "--", "sh", "-c", script) as process:
         pids(process, 1)
         process.send_signal(signal.SIGTERM)
-        assert process.communicate(timeout=20)[0] == "told\n"
+        assert process.communicate(timeout=DEADLINE_S)[0] == "told\n"
         assert process.returncode == 3
 
 
@@ -148,7 +148,7 @@ def test_only_the_main_thread_receives_the_signals_for_the_command(name: Name) -
         blocked = re.findall(r"SigBlk:\s*(\w+)", (threads / other / "status").read_text())[0]
         process.send_signal(signal.SIGTERM)
         assert int(blocked, 16) & 1 << (signal.SIGTERM - 1)
-        assert process.wait(20) == 128 + signal.SIGTERM
+        assert process.wait(DEADLINE_S) == 128 + signal.SIGTERM
 
 
 @pytest.mark.slow
@@ -163,7 +163,7 @@ def test_a_command_ends_when_one_of_the_two_processes_that_guard_it_is_killed(
         (keeper,) = {int(child) for child in children} - set(started)
         os.kill(process.pid if victim == "the program" else keeper, signal.SIGKILL)
         wait_until(lambda: not any(map(runs, started)), "the end of the processes")
-        assert process.wait(10) != 0
+        assert process.wait(DEADLINE_S) != 0
     sp.lock(lock, wait=5).acquire().release()
 
 

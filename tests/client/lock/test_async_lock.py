@@ -7,6 +7,8 @@ import pytest
 from simpul import AsyncSimpul, LockLost
 from simpul.common.clock import steady_s
 
+from tests.harness.support import DEADLINE_S
+
 Name = Callable[[], str]
 
 
@@ -21,7 +23,7 @@ async def test_a_lock_is_lost_soon_after_the_machine_was_suspended(
     with pytest.raises(LockLost, match="was not renewed in time"):
         async with asp.lock(name(), ttl=60):
             slept_s = 3600
-            async with asyncio.timeout(10):
+            async with asyncio.timeout(DEADLINE_S):
                 await asyncio.Event().wait()
     assert asyncio.current_task().cancelling() == 0, "the task goes on"
 

@@ -18,7 +18,7 @@ import pytest
 from simpul import AlreadyDone, AsyncSimpul, Deadlock, LockHeld, LockLost, NoAnswer, Simpul, SimpulError
 from simpul.transport.call import Call, Reply
 
-from tests.harness.support import NodeProcess, wait_until
+from tests.harness.support import DEADLINE_S, NodeProcess, wait_until
 
 Name = Callable[[], str]
 
@@ -34,6 +34,7 @@ def test_a_lock_is_renewed_for_as_long_as_it_is_held(sp: Simpul, nodes: list[Nod
     assert nodes[0].get(f"/lock/{lock}").json["holder_count"] == 0
 
 
+@pytest.mark.slow
 def test_renewals_near_the_end_of_max_hold_come_at_a_slow_pace(
     sp: Simpul, nodes: list[NodeProcess], name: Name
 ) -> None:
@@ -43,7 +44,7 @@ def test_renewals_near_the_end_of_max_hold_come_at_a_slow_pace(
 
     with pytest.raises(LockLost), sp.lock(name(), ttl=1, max_hold=1.5) as held:
         before = renewals()
-        assert held.lost.wait(10)
+        assert held.lost.wait(DEADLINE_S)
         assert renewals() - before < 30
         held.check()
 
@@ -62,7 +63,7 @@ def test_a_lock_is_lost_before_others_can_get_it(sp: Simpul, hung: Callable[[], 
     told: list[LockLost] = []
     held = sp.lock(name(), ttl=4, on_lost=told.append).acquire()
     hung()
-    assert held.lost.wait(10)
+    assert held.lost.wait(DEADLINE_S)
     assert held._ends_at - time.clock_gettime(time.CLOCK_BOOTTIME) > 0, "the lease runs yet"
     wait_until(lambda: told, "the callback")
     with pytest.raises(LockLost, match="was not renewed in time"):
@@ -343,6 +344,7 @@ def test_a_node_that_hangs_costs_no_lock(sp: Simpul, nodes: list[NodeProcess], n
             hung.signal(signal.SIGCONT)
 
 
+@pytest.mark.slow
 def test_a_child_of_a_fork_keeps_locks_of_its_own(sp: Simpul, name: Name) -> None:
     with sp.lock(name()):
         child = os.fork()

@@ -8,7 +8,7 @@ import pytest
 from simpul import AsyncSimpul, LockLost, Simpul
 from simpul.errors import LeaseUnproven
 
-from tests.harness.support import wait_until
+from tests.harness.support import DEADLINE_S, wait_until
 
 TRIES_MAX = 30
 """In a lease of one second."""
@@ -30,13 +30,14 @@ class Refusing:
         raise error
 
 
+@pytest.mark.slow
 def test_blocking_code_pauses_between_refused_renewals(
     sp: Simpul, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     refusing = Refusing(sp._call)
     monkeypatch.setattr(sp, "_call", refusing)
     held = sp.lock(name(), ttl=1.0).acquire()
-    assert held.lost.wait(10)
+    assert held.lost.wait(DEADLINE_S)
     assert 2 <= refusing.tries <= TRIES_MAX
 
 
@@ -50,9 +51,10 @@ def test_blocking_code_is_told_of_a_loss_after_an_upgrade(
     held = sp.lock(name(), ttl=2, shared=True).acquire()
     wait_until(lambda: refusing.tries, "a refused renewal")
     held.upgrade()
-    assert held.lost.wait(10)
+    assert held.lost.wait(DEADLINE_S)
 
 
+@pytest.mark.slow
 async def test_async_code_pauses_between_refused_renewals(
     asp: AsyncSimpul, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -64,6 +66,7 @@ async def test_async_code_pauses_between_refused_renewals(
     assert 2 <= refusing.tries <= TRIES_MAX
 
 
+@pytest.mark.slow
 def test_an_error_in_the_background_ends_no_other_renewal(sp: Simpul, name: Callable[[], str]) -> None:
     """Such as a system that can start no further thread."""
 
@@ -77,6 +80,7 @@ def test_an_error_in_the_background_ends_no_other_renewal(sp: Simpul, name: Call
         wait_until(lambda: held._ends_at > first_end_at + 1, "renewals")
 
 
+@pytest.mark.slow
 def test_a_page_of_a_proxy_is_no_answer(sp: Simpul, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch) -> None:
     """It stands for a proxy that is restarted, and answers 200 and 404 with pages of its own meanwhile."""
     send, pages = sp._connections.send, [200, 404]

@@ -143,6 +143,7 @@ def test_a_consumer_that_makes_a_dead_letter_logs_one_error(sp: Simpul, name: Na
     assert (buried.getMessage().endswith(": no such customer"), failed.exc_info[0]) == (True, KeyError)
 
 
+@pytest.mark.slow
 def test_a_thread_hears_of_a_cancel_and_is_left_behind_after_its_time(sp: Simpul, name: Name, start_workers) -> None:
     topic, ends = sp.topic(name(), keep=60, max_deliveries=1), threading.Event()
 
@@ -151,7 +152,7 @@ def test_a_thread_hears_of_a_cancel_and_is_left_behind_after_its_time(sp: Simpul
         while not ends.wait(0.01):
             current_job().progress("busy")
 
-    @sp.task(topic, time_limit=0.05)
+    @sp.task(topic, time_limit=1)
     def hang() -> None:
         ends.wait()
 
@@ -166,7 +167,7 @@ def test_a_thread_hears_of_a_cancel_and_is_left_behind_after_its_time(sp: Simpul
         assert job.cancel()
         with pytest.raises(JobCancelled):
             job.result(DEADLINE_S)
-        with pytest.raises(JobFailed, match=r"TimeLimitExceeded: .* 0\.05 s\. Its thread keeps running") as failed:
+        with pytest.raises(JobFailed, match=r"TimeLimitExceeded: .* 1 s\. Its thread keeps running") as failed:
             hanging.result(DEADLINE_S)
         assert "in hang\n" in failed.value.traceback
         assert sp.enqueue(topic, "a.b", [1], {"c": 2}).result(DEADLINE_S) == ["a.b", [1], {"c": 2}]

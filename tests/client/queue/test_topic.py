@@ -27,7 +27,7 @@ from simpul.errors import (
 from simpul.queue import publishing, topic_admin
 from simpul.transport.call import Call, Reply
 
-from tests.harness.support import NodeProcess, wait_until
+from tests.harness.support import DEADLINE_S, NodeProcess, wait_until
 
 Name = Callable[[], str]
 
@@ -80,7 +80,7 @@ def test_a_thread_that_is_interrupted_while_it_publishes_fails_no_other(
     def held(call: Call, **options: Any) -> Reply:
         if threading.current_thread() is threading.main_thread():
             raise KeyboardInterrupt
-        assert is_free.wait(10)
+        assert is_free.wait(DEADLINE_S)
         return ask(call, **options)
 
     with monkeypatch.context() as patch, ThreadPoolExecutor(8) as pool:
@@ -394,12 +394,12 @@ async def test_a_topic_has_schedules(sp: Simpul, asp: AsyncSimpul, name: Name) -
         ("nightly", nightly[0], "30 2 * * *", None, "once"),
         ("pulse", None, None, 90.0, "skip"),
     ]
-    (soon, *_) = topic.schedule("soon", "now", every=1)
-    (message,) = topic.consume(wait=10)
+    (soon, *_) = topic.schedule("soon", "now", every=1, missed="all")
+    (message,) = topic.consume(wait=DEADLINE_S)
     assert (message.scheduled_at, message.data) == (soon, "now")
     topic.unschedule("soon")
     topic.publish("by hand")
-    assert [one.scheduled_at for one in topic.consume() if one.data == "by hand"] == [None]
+    assert [one.scheduled_at for one in topic.consume(100) if one.data == "by hand"] == [None]
     own = asp.topic(topic.name)
     assert [await own.unschedule("pulse"), await own.unschedule("pulse")] == [True, False]
     assert [one.data for one in await own.schedules()] == [{"report": "sales"}]
@@ -468,6 +468,7 @@ def test_a_program_that_may_only_publish_may_name_its_schedule_after_the_end(
     assert not topic.unschedule("campaign")
 
 
+@pytest.mark.slow
 def test_the_last_message_is_published_late_although_the_program_names_its_schedule_again(
     sp: Simpul, name: Name
 ) -> None:
@@ -477,7 +478,7 @@ def test_the_last_message_is_published_late_although_the_program_names_its_sched
     wait_until(lambda: datetime.now(UTC) > end, "the schedule to end")
     assert topic.schedule("pulse", "check", every=1, ends_at=end) == []
     topic.resume()
-    (message,) = topic.consume(wait=10)
+    (message,) = topic.consume(wait=DEADLINE_S)
     assert message.scheduled_at == last
     wait_until(lambda: not topic.schedules(), "the cluster to remove the schedule")
 

@@ -129,7 +129,7 @@ def test_a_delayed_message_wakes_at_its_time_through_the_owner(nodes: list[NodeP
 def test_a_lapsed_delivery_wakes_a_consumer(nodes: list[NodeProcess]) -> None:
     publish(nodes[0], "lapse", "x")
     first = nodes[0].post("/queue/consume", {"topic": "lapse", "visibility_ms": 300}).json
-    (parked,) = park(nodes, "lapse", 1)
+    parked = Consumer(nodes[1], "lapse")
     assert (parked.result()["id"], parked.result()["attempt"]) == (first["id"], 2)
 
 

@@ -7,7 +7,6 @@ import socket
 import subprocess
 import sys
 import threading
-import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import replace
@@ -327,10 +326,10 @@ def test_a_node_that_hangs_delays_a_command_only_for_a_short_while(words: str, m
     monkeypatch.setattr(node_requests, "LIVES_S", 0.1)
     answer = b'HTTP/1.0 200 OK\r\n\r\n{"cluster_id":"c1"}'
     with socket.create_server(("127.0.0.1", 0)) as hung, answering(answer) as url:
-        began_s = time.monotonic()
         hangs = f"http://127.0.0.1:{hung.getsockname()[1]}"
         result = simpul(*words.split(), SIMPUL_URL=f"{hangs},{url}")
-        assert time.monotonic() - began_s < node_requests.TIMEOUT_S / 2
+        with hung.accept()[0] as connection:
+            assert connection.recv(1_000).startswith(b"GET /livez "), "only the short probe waited for it"
     assert f"no node responds at {hangs} (timed out). Trying {url}\n" in result.stderr
 
 

@@ -9,6 +9,7 @@ from simpul_server.decisions.decide import PATH, REQUEST_BYTES_MAX, _Forwarder
 from simpul_server.decisions.replicated.commands import Outcome
 from simpul_server.error_registry import NotCommitted
 from simpul_server.raft.waiting import Unknown
+from tests.harness.support import DEADLINE_S
 from tests.server.raft.peers.local_listener import bound, listen, network
 
 ME = "http://127.0.0.1:1"
@@ -54,7 +55,7 @@ async def test_a_proposal_that_was_given_up_costs_those_with_it_nothing() -> Non
     listener = await listen(at, network(leader, ME), {PATH: say})
     forwarder = _Forwarder(leader, network(ME, leader))
     given_up, other = (asyncio.create_task(forwarder.propose(b"x")) for _ in range(2))
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         await has_come.wait()
         given_up.cancel()
         await asyncio.wait([given_up])

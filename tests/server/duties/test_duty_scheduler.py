@@ -9,6 +9,7 @@ from simpul_server.duties.scheduler import DutyAssignment, DutyScheduler
 from simpul_server.error_registry import DutyStale, StoreLoading
 from simpul_server.errors import SimpulError
 from simpul_server.keys import PARTITIONS, Keys, Partition
+from tests.harness.support import DEADLINE_S
 
 KEYS = Keys("test")
 ME = "http://me"
@@ -32,7 +33,7 @@ class Noted:
         return self.pauses_s.pop(0) if self.pauses_s else None
 
     async def until(self, times: int) -> None:
-        async with asyncio.timeout(10):
+        async with asyncio.timeout(DEADLINE_S):
             while len(self.done) < times:
                 self.again.clear()
                 await self.again.wait()

@@ -4,6 +4,7 @@ import asyncio
 from functools import partial
 
 from simpul_server.runtime.time_slices import StepScheduler
+from tests.harness.support import DEADLINE_S
 
 
 def test_a_turn_has_so_many_steps_and_the_others_follow_in_their_order() -> None:
@@ -25,5 +26,5 @@ async def test_a_task_that_gave_up_keeps_nobody_waiting() -> None:
     first, second = asyncio.create_task(turns.next()), asyncio.create_task(turns.next())
     await asyncio.sleep(0)
     first.cancel()
-    async with asyncio.timeout(5):
+    async with asyncio.timeout(DEADLINE_S):
         await second

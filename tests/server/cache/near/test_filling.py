@@ -9,7 +9,7 @@ from msgspec import UNSET
 
 from simpul_server.cache.get import GetRequest, get
 from simpul_server.cache.value import MissingValue
-from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, eventually
+from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, RedisServer, eventually
 from tests.lua.runner import now_ms
 from tests.server.cache.near.races import KEYS, OTHER, K, Node, connected_node, names
 from tests.server.cache.near.redis_proxy import CALLS, MESSAGES
@@ -50,7 +50,7 @@ async def test_a_reader_that_waits_makes_the_value_if_its_lease_was_lost_with_th
     await eventually(lambda: node.caches.filler.refills_avoided, "it to wait")
     node.elsewhere.redis.delete(_key(OTHER))
     node.caches.begin_anew()
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         found = await waiting
     assert isinstance(found, MissingValue)
     assert found.fill_token
@@ -105,7 +105,7 @@ async def test_a_node_that_stops_answers_waiting_readers(node: Node) -> None:
     waiting = asyncio.create_task(get(node.caches, asks))
     await eventually(lambda: node.caches.filler.parked, "it to wait")
     node.caches.filler.close()
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         told, late = await waiting, await get(node.caches, asks)
     assert isinstance(told, MissingValue)
     assert isinstance(late, MissingValue)
@@ -117,7 +117,7 @@ async def test_who_accepts_that_there_was_no_value_does_not_wait_for_one(node: N
     _store_absent(node, OTHER)
     asks = GetRequest(key=OTHER, fill_ms=LONG_MS, stale_ms=LONG_MS)
     first = await get(node.caches, asks)
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         second = await get(node.caches, asks)
     assert first == MissingValue(absent=True, fill_token=first.fill_token)
     assert first.fill_token
@@ -142,7 +142,7 @@ async def test_nobody_waits_for_a_value_that_could_not_be_stored(node: Node) -> 
     node.elsewhere.redis.config_set("maxmemory", 1)
     try:
         await eventually(lambda: node.caches.scripts.is_nearly_full(KEYS.partition_of(OTHER.encode())), "it to be full")
-        async with asyncio.timeout(10):
+        async with asyncio.timeout(DEADLINE_S):
             assert await get(node.caches, asks) == MissingValue()
     finally:
         node.elsewhere.redis.config_set("maxmemory", 0)

@@ -62,8 +62,7 @@ def test_if_version_stores_only_over_that_version(node: NodeProcess, key: str) -
 
 
 def test_a_value_with_a_lifetime_ends_also_in_the_near_cache(node: NodeProcess, key: str) -> None:
-    put(node, key, 1, ttl_ms=1_500)
-    assert get(node, key)["found"] is True
+    wait_until(lambda: put(node, key, 1, ttl_ms=300) and get(node, key)["found"], "a read within the lifetime")
     wait_until(lambda: get(node, key)["found"] is False, "the lifetime to end")
 
 

@@ -109,7 +109,7 @@ def test_a_hold_that_is_renewed_for_ever_ends_at_its_longest_time(node: NodeProc
         return bool(answer.get("code") in ("lock_hold_exceeded", "lock_lost"))
 
     wait_until(is_over, "the longest time to be over")
-    assert acquire(node, resource, "b", timeout=5)["granted"]
+    assert acquire(node, resource, "b", timeout=50)["granted"]
     assert time.monotonic() - started > 0.4
 
 

@@ -12,7 +12,7 @@ from simpul_server import limits
 from simpul_server.queue.delivery.consume import CONSUME, WITHDRAW
 from simpul_server.queue.delivery.undeliver import UNDELIVER
 from simpul_server.store.scripts.script_call import Script
-from tests.harness.support import eventually, wait_until
+from tests.harness.support import DEADLINE_S, eventually, wait_until
 from tests.server.http.loop_node import LoopNode
 from tests.server.http.wire import HOST, Wire, connected, get, post
 
@@ -57,7 +57,7 @@ def test_long_answers_do_not_let_a_request_pass_another(loop_node: LoopNode, wir
 
 def test_a_slow_request_is_answered_before_those_pipelined_after_it(loop_node: LoopNode, wire: Wire) -> None:
     loop_node.post("/lock/acquire", {"resource": "slow", "owner": "holder", "ttl_ms": 300})
-    wire.send(post("/lock/acquire", {"resource": "slow", "owner": "waiter", "timeout": 10}) + PUT + get("/health"))
+    wire.send(post("/lock/acquire", {"resource": "slow", "owner": "waiter", "timeout": 50}) + PUT + get("/health"))
     assert wire.answer().document["granted"] is True
     assert wire.answer().document["version"]
     assert wire.answer().document["node"]
@@ -159,11 +159,11 @@ def test_a_client_that_leaves_during_a_call_of_its_wait_keeps_no_message_from_ot
     monkeypatch.setattr(scripts, "call", hold_call)
     with connected(loop_node.port) as client:
         client.send(post("/queue/consume", {"topic": topic, "wait_ms": 60_000}))
-        assert calls.wait(10)
+        assert calls.wait(DEADLINE_S)
         if has_message:
             loop_node.post("/queue/publish", {"topic": topic, "data": 1})
     has_left.set()
-    assert is_undone.wait(10)
+    assert is_undone.wait(DEADLINE_S)
     loop_node.post("/queue/publish", {"topic": topic, "data": 2})
     taken = loop_node.post("/queue/consume", {"topic": topic}).json
     assert (taken["message"]["data"], taken["attempt"]) == (1 if has_message else 2, 1)

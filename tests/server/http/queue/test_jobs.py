@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from simpul_server.limits import JOBS_AT_ONCE_MAX, PAYLOAD_BYTES_MAX, TRACEBACK_CHARS_MAX
-from tests.harness.support import NewName, NodeProcess, wait_until
+from tests.harness.support import DEADLINE_S, NewName, NodeProcess, wait_until
 
 KEEP_MS = 60_000
 
@@ -168,7 +168,7 @@ def test_a_worker_is_listed_and_hears_of_a_cancel_while_it_waits(jobs: Jobs, nam
         assert [(one["host"], [job["id"] for job in one["running"]]) for one in listed()] == [("h", ["ours"])]
         jobs.ok("cancel", id="theirs")
         jobs.ok("cancel", id="ours")
-        assert heard.result(5)["cancelling"] == [{"topic": jobs.topic, "id": "ours"}]
+        assert heard.result(DEADLINE_S)["cancelling"] == [{"topic": jobs.topic, "id": "ours"}]
     node.ok("/queue/heartbeat", **worker, leaving=True)
     assert not listed()
 

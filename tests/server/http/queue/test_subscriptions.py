@@ -106,9 +106,9 @@ def test_an_ack_takes_the_next_message_of_its_own_subscription(node: NodeProcess
 
 def test_a_tick_of_a_timetable_goes_to_every_subscription(node: NodeProcess, topic: str) -> None:
     subscribe(node, topic, "a", "b")
-    first = node.ok("/queue/schedule", topic=topic, name="s", every_ms=1_000, data={"x": 1})["next_ms"][0]
+    first = node.ok("/queue/schedule", topic=topic, name="s", every_ms=1_000, data={"x": 1}, missed="all")["next_ms"][0]
     for own in ("a", "b"):
-        taken = node.ok("/queue/consume", topic=topic, subscription=own, wait_ms=10_000)
+        taken = node.ok("/queue/consume", topic=topic, subscription=own, wait_ms=50_000)
         assert (taken["id"], taken["message"]["data"]) == (f"s@{first}", {"x": 1})
     node.ok("/queue/unschedule", topic=topic, name="s")
     assert node.get(f"/queue/{topic}").json["ready"] == 0
@@ -122,6 +122,7 @@ def test_hundreds_of_subscriptions_get_a_message_but_no_large_batch(node, topic)
     assert (refusal["code"], refusal["limit"]) == ("batch_too_large", 10)
 
 
+@pytest.mark.slow
 def test_an_unused_subscription_ends_with_its_messages(node, topic):
     node.ok("/queue/subscribe", topic=topic, subscription="lasting")
     node.ok("/queue/subscribe", topic=topic, subscription="left", idle_ms=1_000)

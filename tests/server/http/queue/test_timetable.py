@@ -21,6 +21,7 @@ def test_a_tick_brings_what_was_said_and_when_it_was_planned(node: NodeProcess, 
         topic=topic,
         name="ä job",
         every_ms=1_000,
+        missed="all",
         data={"x": [1]},
         priority=3,
         key="k",
@@ -28,7 +29,7 @@ def test_a_tick_brings_what_was_said_and_when_it_was_planned(node: NodeProcess, 
     )
     first, second, *_ = said["next_ms"]
     assert second - first == 1_000
-    taken = node.ok("/queue/consume", topic=topic, wait_ms=10_000)
+    taken = node.ok("/queue/consume", topic=topic, wait_ms=50_000)
     assert taken["id"] == f"ä job@{first}"
     assert taken["message"] == {
         **taken["message"],
@@ -143,7 +144,7 @@ def test_schedules_that_a_node_cannot_use_wait_and_the_others_publish(node: Node
             store.zadd(partition.timetable, {member: 1})
     node.ok("/queue/schedule", topic=topic, name="usable", every_ms=1_000, data="tick")
     for _ in range(2):
-        assert node.ok("/queue/consume", topic=topic, wait_ms=10_000)["message"]["data"] == "tick"
+        assert node.ok("/queue/consume", topic=topic, wait_ms=50_000)["message"]["data"] == "tick"
     assert node.log.read_text().count("cannot compute its ticks") == 1
     for one in (*unusable, "usable"):
         node.ok("/queue/unschedule", topic=topic, name=one)

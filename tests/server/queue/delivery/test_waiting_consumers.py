@@ -9,7 +9,7 @@ from simpul_server.api.remote_caller import RemoteCaller
 from simpul_server.error_registry import KeyUnknown, OutcomeUnknown, StoreLoading
 from simpul_server.queue.delivery import waiting_consumers
 from tests.harness.direct_node import DirectNode
-from tests.harness.support import eventually
+from tests.harness.support import DEADLINE_S, eventually
 
 LONG_MS = 20_000
 
@@ -194,7 +194,7 @@ async def test_consumers_look_again_when_redis_has_lost_their_session(
     await publish(node)
     node.scripts.before["queue.renew_session"] = fail_once
     node.queues.waiting_consumers.start()
-    async with asyncio.timeout(10):
+    async with asyncio.timeout(DEADLINE_S):
         assert (await asking)["message"]["data"] == 1
     node.scripts.calls.clear()
     await node.queues.waiting_consumers.stop()

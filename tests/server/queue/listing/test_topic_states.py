@@ -13,7 +13,7 @@ from simpul_server.error_registry import StoreLoading
 from simpul_server.queue.listing import topic_stream
 from simpul_server.queue.listing.topic_stream import WatchedTopics, topic_states
 from tests.harness.direct_node import DirectNode
-from tests.harness.support import eventually
+from tests.harness.support import DEADLINE_S, eventually
 
 
 async def publish(node: DirectNode, topic: str = "t", **more: Any) -> None:
@@ -90,7 +90,7 @@ class Watcher:
 
     async def next(self) -> list[tuple[str, int]]:
         """Topics and their ready messages in the next event."""
-        async with asyncio.timeout(10):
+        async with asyncio.timeout(DEADLINE_S):
             text = await anext(self.stream)
         events = [part.partition(b"data: ")[2] for part in text.split(b"\n\n") if part]
         return [(one["topic"], one["ready"]) for one in map(msgspec.json.decode, events)]

@@ -12,6 +12,7 @@ import uvloop
 
 from simpul_server.settings.redis_url import Server
 from simpul_server.store.connection.dial import DialError, dial
+from tests.harness.support import DEADLINE_S
 
 TRIES = 100
 _NO_LINGER = struct.pack("ii", 1, 0)
@@ -58,7 +59,7 @@ def test_a_connection_that_is_reset_while_it_is_made_is_refused(run: Run, answer
         async with server(answers) as there:
             for _ in range(TRIES):
                 try:
-                    line = await dial(there, client_name="test", timeout_s=5)
+                    line = await dial(there, client_name="test", timeout_s=DEADLINE_S)
                 except DialError:
                     continue
                 line.close()
@@ -69,7 +70,7 @@ def test_a_connection_that_is_reset_while_it_is_made_is_refused(run: Run, answer
 def test_a_connection_that_has_ended_is_not_given_away(run: Run) -> None:
     async def detach() -> None:
         async with server(answers=5) as there:
-            line = await dial(there, client_name="test", timeout_s=5)
+            line = await dial(there, client_name="test", timeout_s=DEADLINE_S)
             with suppress(DialError):
                 while True:
                     await line.execute("PING")
@@ -83,7 +84,7 @@ def test_a_connection_that_has_ended_is_not_given_away(run: Run) -> None:
 def test_a_call_on_a_connection_that_is_closed_is_refused(run: Run) -> None:
     async def call() -> None:
         async with server(answers=5) as there:
-            line = await dial(there, client_name="test", timeout_s=5)
+            line = await dial(there, client_name="test", timeout_s=DEADLINE_S)
             line.detach().abort()
             with pytest.raises(DialError):
                 await line.execute("PING")

@@ -26,7 +26,7 @@ from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.topology.cluster import REDIRECTIONS_MAX
 from simpul_server.store.topology.primaries import Primaries, primaries_of
 from simpul_server.store.topology.sentinel import Sentinels
-from tests.harness.support import eventually
+from tests.harness.support import DEADLINE_S, eventually
 
 KEYS = Keys("simpul")
 PARTITION = KEYS.partitions[0]
@@ -303,7 +303,7 @@ async def test_keys_of_two_slots_are_a_defect_and_not_sent_again() -> None:
 async def test_a_partition_leaves_its_old_primary_only_for_one_that_carries_traffic() -> None:
     async with served(2) as (old, new):
         old.answer = scripted(owned_by(old), OK)
-        async with linked(cluster_url(old), timeout_s=5.0) as primaries:
+        async with linked(cluster_url(old), timeout_s=DEADLINE_S) as primaries:
             scripts = await up(primaries)
             new.role = "slave"
             old.answer = scripted(owned_by(new, epoch=2), error(f"MOVED 1 {new.address}"))
@@ -326,7 +326,7 @@ async def test_a_link_is_closed_only_after_its_last_call_was_answered() -> None:
     async with served(2) as (old, new):
         old.answer = scripted(owned_by(old), HOLD)
         new.answer = scripted(owned_by(new, epoch=2), OK)
-        async with linked(cluster_url(old), timeout_s=5.0) as primaries:
+        async with linked(cluster_url(old), timeout_s=DEADLINE_S) as primaries:
             scripts = await up(primaries)
             slow = asyncio.ensure_future(get(scripts))
 
