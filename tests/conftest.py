@@ -16,7 +16,7 @@ from simpul_server.store.scripts import scripts
 from tests.harness import quick_suite, server_flavours
 from tests.harness.file_order import rank_of
 from tests.harness.script_replies import kept_commands_of
-from tests.harness.support import EXTREMES, FLAVOURS, RedisServer, redis_server, server_binaries
+from tests.harness.support import EXTREMES, RedisServer, ServersByFlavour, redis_server
 
 collect_ignore = ["chaos/self_tests/test_nemeses.py"]
 """It checks the faults of `make chaos`, which runs it."""
@@ -85,15 +85,8 @@ def _commands_are_generated_once() -> Iterator[None]:
 
 @pytest.fixture(scope="session")
 def servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, RedisServer]]:
-    """One running server a flavour found on this machine."""
-    running: dict[str, RedisServer] = {}
-    try:
-        for flavour in server_binaries().keys() & FLAVOURS:
-            running[flavour] = RedisServer(tmp_path_factory.mktemp(flavour), flavour).start()
-        yield running
-    finally:
-        for server in running.values():
-            server.kill()
+    with ServersByFlavour(RedisServer, tmp_path_factory) as started:
+        yield started
 
 
 @pytest.fixture(params=EXTREMES)

@@ -8,6 +8,7 @@ another way, `require_slow` fails it. A fixture that several tests share may sta
 import functools
 import inspect
 from collections.abc import Generator, Iterator
+from contextlib import contextmanager, nullcontext
 from itertools import starmap
 from types import CodeType, FunctionType, ModuleType
 from typing import TypeVar
@@ -124,11 +125,16 @@ def pytest_runtest_teardown() -> Generator[None, None, None]:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_fixture_setup(fixturedef: pytest.FixtureDef) -> Generator[None, object, object]:
-    global _running_quick_test  # noqa: PLW0603
-    running = _running_quick_test
-    if fixturedef.scope != "function":
-        _running_quick_test = None
-    try:
+    with nullcontext() if fixturedef.scope == "function" else sharing():
         return (yield)
+
+
+@contextmanager
+def sharing() -> Iterator[None]:
+    """What the block starts is shared, and not the running test's own."""
+    global _running_quick_test  # noqa: PLW0603
+    running, _running_quick_test = _running_quick_test, None
+    try:
+        yield
     finally:
         _running_quick_test = running

@@ -33,7 +33,7 @@ from simpul_server.access.credential import Credential
 from simpul_server.settings.config import peer_port_of
 from tests.harness import forked_nodes
 from tests.harness.forked_nodes import ForkedNode
-from tests.harness.quick_suite import patient, real_server, require_slow
+from tests.harness.quick_suite import patient, real_server, require_slow, sharing
 
 Value = TypeVar("Value")
 NewName = Callable[[], str]
@@ -250,6 +250,10 @@ class RedisServer:
             self._connections[user] = self.kept_client(user).connection_pool.get_connection()
         return self._connections[user]
 
+    def advance_us(self, by_us: int) -> None:
+        """Let at least this much time pass on its clock."""
+        time.sleep(by_us / 1_000_000)
+
     def pause(self) -> None:
         """Hang: the process keeps its sockets and answers nothing."""
         require_slow("pauses a Redis")
@@ -267,6 +271,25 @@ class RedisServer:
             self.process.kill()
             self.process.wait()
             self.process = None
+
+
+class ServersByFlavour(dict[str, RedisServer]):
+    """Servers that many tests share. Each is started when it is first used, and runs until the end of the block."""
+
+    def __init__(self, kind: type[RedisServer], folders: pytest.TempPathFactory) -> None:
+        self._kind, self._folders = kind, folders
+
+    def __missing__(self, flavour: str) -> RedisServer:
+        with sharing():
+            server = self[flavour] = self._kind(self._folders.mktemp(flavour), flavour)
+            return server.start()
+
+    def __enter__(self) -> "ServersByFlavour":
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        for server in self.values():
+            server.kill()
 
 
 def _answers(client: "redis.Redis") -> bool:

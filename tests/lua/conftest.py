@@ -1,9 +1,18 @@
 """The scripts under test on each flavour of server."""
 
+from collections.abc import Iterator
+
 import pytest
 
-from tests.harness.support import RedisServer
+from tests.harness.support import RedisServer, ServersByFlavour
 from tests.lua.runner import Runner
+from tests.lua.stepped_redis import SteppedRedis
+
+
+@pytest.fixture(scope="session")
+def servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, RedisServer]]:
+    with ServersByFlavour(SteppedRedis, tmp_path_factory) as started:
+        yield started
 
 
 @pytest.fixture

@@ -29,6 +29,8 @@ from simpul_server.store.scripts.script_call import ClusterValues
 from tests.harness.script_replies import check_reply, kept_commands_of, read_reply
 from tests.harness.support import DEADLINE_S, RedisServer
 
+CALL_US = 50
+"""How far each call moves the clock of Redis."""
 COUNTER_BITS = 36
 GENERATION = 3
 CLUSTER_ID = "ours"
@@ -365,6 +367,7 @@ class Runner:
 
     def _as_caller(self, keys: list[bytes], *command: Any) -> Any:
         """Run a command that may touch only these keys. The rights and the command share one round trip."""
+        self._server.advance_us(CALL_US)
         connection = self._server.kept_connection("caller")
         connection.send_packed_command([hiredis.pack_command(self._allowing(keys)) + hiredis.pack_command(command)])
         try:
@@ -1056,6 +1059,10 @@ class Runner:
     def pass_time(self, ms: int, *, linger: bool = False) -> None:
         """As if ms had gone by. With `linger`, Redis has not removed the keys that ended yet."""
         self.redis.eval(_TRAVEL, 0, ms, "linger" if linger else "")
+
+    def advance_clock(self, ms: int) -> None:
+        """Unlike `pass_time`, this also ages the times that are part of a receipt or of a place in a queue."""
+        self._server.advance_us(ms * 1000)
 
     def pass_lease(self, ttl_ms: int, *, linger: bool = False) -> None:
         """As if a lease of this length had just ended."""

@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.harness.support import DEFAULT_FLAVOUR
+from tests.harness.support import OWN_FLAVOUR
 
 
 @pytest.fixture
 def examples_max(request: pytest.FixtureRequest) -> int:
-    return 20 if request.node.callspec.params["any_server"] == DEFAULT_FLAVOUR else 6
+    return 20 if request.node.callspec.params["any_server"] == OWN_FLAVOUR else 6

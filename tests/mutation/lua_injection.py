@@ -21,7 +21,7 @@ from simpul_server.store.lua_build import bundle
 from simpul_server.store.lua_build.bundle import LuaScript, ScriptSet
 from simpul_server.store.lua_build.lua_header import BundleError
 from simpul_server.store.lua_build.lua_modules import LIMITS, Library, split_uses
-from tests.harness.support import DEFAULT_FLAVOUR
+from tests.harness.support import RedisServer, ServersByFlavour
 from tests.mutation import lua_operators
 from tests.mutation.mutant import ROOT, Location, Mutant
 
@@ -41,7 +41,7 @@ class LuaInjector:
         self._scripts = _build(self._tree)
         self._fixtures = fixtures
         self._instrumenter = _Instrumenter()
-        self._log_offset = 0
+        self._log_offsets: dict[int, int] = {}
 
     @cached_property
     def _instrumented(self) -> ScriptSet:
@@ -52,11 +52,15 @@ class LuaInjector:
         covered: set[Location] = set()
         with patch.multiple(bundle, build=self._instrumenter.build, shipped=lambda: self._instrumented):
             yield covered
-        if "servers" in self._fixtures:
-            with (self._fixtures["servers"][DEFAULT_FLAVOUR].folder / "server.log").open(errors="replace") as log:
-                log.seek(self._log_offset)
+        for server in self._servers():
+            with (server.folder / "server.log").open(errors="replace") as log:
+                log.seek(self._log_offsets.get(server.port, 0))
                 covered |= self._instrumenter.covered_in(log.read())
-                self._log_offset = log.tell()
+                self._log_offsets[server.port] = log.tell()
+
+    def _servers(self) -> list[RedisServer]:
+        shared = (fixture for fixture in self._fixtures.values() if isinstance(fixture, ServersByFlavour))
+        return [server for servers in shared for server in servers.values()]
 
     @contextmanager
     def injected(self, mutant: Mutant) -> Iterator[None]:
@@ -69,8 +73,8 @@ class LuaInjector:
                 yield
         finally:
             changed.write_text(original)
-            if "servers" in self._fixtures:
-                self._fixtures["servers"][DEFAULT_FLAVOUR].kept_client().script_flush()
+            for server in self._servers():
+                server.kept_client().script_flush()
 
     def _rebuild(self, changed: Path) -> ScriptSet:
         """Rebuild only the scripts that use the changed file. Building all scripts takes half a second."""

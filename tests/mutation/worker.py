@@ -114,7 +114,7 @@ class _Worker:
     @pytest.hookimpl(wrapper=True)
     def pytest_fixture_setup(self, fixturedef: pytest.FixtureDef[Any]) -> Generator[None, Any, Any]:
         fixture = yield
-        self._fixtures[fixturedef.argname] = fixture
+        self._fixtures[f"{fixturedef.argname} of {fixturedef.func.__module__}"] = fixture
         return fixture
 
     def pytest_collection_modifyitems(self, items: list[pytest.Item]) -> None:

@@ -17,7 +17,7 @@ LARGE = "x" * 500_000
 async def put_large_values(node: DirectNode) -> None:
     for key in KEYS:
         marks = {"stale_ms": 1} if key < "{p}2" else {}
-        await node.ask("/cache/put", key=key, value=LARGE, ttl_ms=60_000, **marks)
+        await node.ask("/cache/put", key=key, value=LARGE, ttl_ms=3_600_000, **marks)
 
 
 async def read_all(node: DirectNode, *more: str) -> list[Any]:

@@ -2,8 +2,7 @@
 
 import pytest
 
-from tests.harness.support import wait_until
-from tests.lua.runner import Message, Runner, now_ms
+from tests.lua.runner import Message, Runner
 
 SENT = b'{"dead-reason":"bad"}'
 
@@ -68,8 +67,7 @@ def test_a_repeat_claims_what_is_left_of_the_same(run: Runner, which: str) -> No
 def test_a_repeat_leaves_a_letter_that_was_published_since_under_the_same_id(run: Runner) -> None:
     bury(run, "a")
     run.end_claim(run.claim("dead", request_id="r1"), has_moved=True)
-    claimed_at = now_ms(run)
-    wait_until(lambda: now_ms(run) > claimed_at, "the next millisecond")
+    run.advance_clock(1)
     bury(run, "a")
     assert run.claim("dead", request_id="r1").letters == []
     assert ids(run.claim("dead").letters) == ["a"]

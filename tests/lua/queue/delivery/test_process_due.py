@@ -36,6 +36,7 @@ def test_more_messages_than_a_consumer_takes_at_once_come_back_in_their_order(ru
     run.publish(*names[1_000:])
     for _ in range(2):
         run.consume(600, visibility_ms=1_000)
+        run.advance_clock(1)  # a real call takes at least a microsecond for each message
     run.pass_time(1_001)
     assert [due_again(run), due_again(run)] == [0, -1]
     assert run.consume_ids(1_000) + run.consume_ids(1_000) == names

@@ -127,7 +127,8 @@ def test_a_receipt_of_an_earlier_message_with_the_same_id_is_refused(run: Runner
     assert settle(run, later) == "ok"
 
 
-def test_deliveries_of_one_id_within_a_millisecond_have_receipts_of_their_own(run: Runner) -> None:
+def test_deliveries_of_one_id_within_a_millisecond_have_receipts_of_their_own(server) -> None:
+    run = Runner(server)  # on the real clock, which moves between the calls of a pipeline
     calls: list[list[Any]] = []
     evalsha = run.evalsha
 

@@ -80,7 +80,7 @@ def test_two_large_batches_come_back_in_order(run: Runner, priority: int) -> Non
     names = [f"m{number:03d}" for number in range(180)]
     run.publish(*(Message(name, priority=priority) for name in names))
     first = [one.receipt for one in run.consume(90)]
-    run.pass_time(1)
+    run.advance_clock(1)
     second = [one.receipt for one in run.consume(90)]
     assert (run.undeliver(*second), run.undeliver(*first)) == (90, 90)
     assert run.consume_ids(180) == names

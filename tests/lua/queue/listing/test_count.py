@@ -1,7 +1,5 @@
 """queue.count: the same numbers as queue.inspect, for several topics."""
 
-import time
-
 import pytest
 
 from tests.lua.runner import Message, Runner, now_ms
@@ -53,7 +51,7 @@ def test_the_longest_delivery_counts_from_its_begin_however_often_it_is_extended
     run.publish("a", "b")
     assert longest_ms() == (-1, -1)
     first = run.receipt()
-    time.sleep(0.1)  # the time of a delivery is in its receipt, which no test can set
+    run.advance_clock(100)
     second = run.receipt()
     run.extend(first, visibility_ms=120_000)
     assert is_longest(first)

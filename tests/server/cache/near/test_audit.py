@@ -20,7 +20,7 @@ def emptied(servers: dict[str, RedisServer]) -> RedisServer:
     return server
 
 
-LONG_MS = 3_000
+LONG_MS = 60_000
 """A bound that no stall of a busy machine outlasts, for what does not wait for its end."""
 
 

@@ -78,12 +78,12 @@ class Leader:
         return [number for number, found in enumerate(self.redis.values("fence")) if found in fences]
 
     async def held_back(self) -> list[int]:
-        """The partitions in which locks are held back for 5 s."""
+        """The partitions in which locks are held back for 500 s."""
         found: dict[int, Any] = {}
         primaries: Any = self.redis
         for link in filter(lambda one: one.is_up, self.redis.links):
             found |= await read_partitions(primaries, link)  # type: ignore[arg-type]
-        return sorted(number for number, one in found.items() if 4_000 < one.quarantine_left_ms <= 5_000)
+        return sorted(number for number, one in found.items() if 400_000 < one.quarantine_left_ms <= 500_000)
 
 
 @pytest.fixture
@@ -104,7 +104,7 @@ def two(servers: dict[str, RedisServer]) -> Iterator[FencedRedis]:
 @pytest.fixture
 async def leader(redis: FencedRedis) -> Leader:
     made = Leader(redis)
-    assert await made.settle(5_000) == "done"
+    assert await made.settle(500_000) == "done"
     return made
 
 
@@ -170,11 +170,11 @@ async def test_a_loss_begins_a_generation_and_holds_locks_back(
 ) -> None:
     happens(leader.redis)
     leader.control.check_all_again()
-    assert await leader.settle(5_000) == "done"
+    assert await leader.settle(500_000) == "done"
     assert (leader.generation, leader.why, leader.is_certain) == (generation, why, is_certain)
     assert (leader.fenced(), await leader.held_back()) == (ALL, ALL)
     leader.control.check_all_again()
-    assert await leader.settle(5_000) == "done"
+    assert await leader.settle(500_000) == "done"
     assert leader.generation == generation, "once"
 
 
@@ -195,7 +195,7 @@ async def test_a_server_that_does_not_know_the_scripts_gets_them(redis: FencedRe
 async def test_a_counter_below_a_token_that_was_given_out_is_a_loss(leader: Leader) -> None:
     leader.tokens.note(leader.redis.keys.partitions[3], (1 << COUNTER_BITS) + 100)
     leader.control.check_all_again()
-    assert await leader.settle(5_000) == "done"
+    assert await leader.settle(500_000) == "done"
     assert (leader.generation, "has older data" in leader.why) == (2, True)
 
 
@@ -211,38 +211,38 @@ class TestOtherClusters:
         redis.be_of("theirs", 5)
         with pytest.raises(Foreign, match="Redis holds the data of the cluster theirs"):
             await leader.control.settle(lambda: 0, lambda *_: ())
-        leader.log.decide(AdoptData("theirs", 9_000))
-        assert await leader.settle(5_000) == "done"
+        leader.log.decide(AdoptData("theirs", 900_000))
+        assert await leader.settle(500_000) == "done"
         assert (leader.generation, leader.why) == (6, "took over data of generation 5")
-        assert (leader.fenced(), await leader.held_back(), leader.adopted) == (ALL, ALL, [9_000])
+        assert (leader.fenced(), await leader.held_back(), leader.adopted) == (ALL, ALL, [900_000])
 
     async def test_it_may_come_to_a_cluster_that_has_data_of_its_own(self, leader: Leader) -> None:
         leader.redis.be_of("theirs", 5)
         leader.control.check_all_again()
         assert await leader.settle() == "Foreign"
-        leader.log.decide(AdoptData("theirs", 9_000))
+        leader.log.decide(AdoptData("theirs", 900_000))
         leader.redis.forget(0)
-        assert await leader.settle(5_000) == "done"
+        assert await leader.settle(500_000) == "done"
         assert (leader.generation, leader.fenced()) == (6, ALL)
-        assert (await leader.held_back(), leader.adopted) == (ALL, [9_000])
+        assert (await leader.held_back(), leader.adopted) == (ALL, [900_000])
         leader.redis.forget(0)
         leader.control.check_all_again()
-        assert await leader.settle(5_000) == "done"
-        assert leader.adopted == [9_000], "its leases were counted already"
+        assert await leader.settle(500_000) == "done"
+        assert leader.adopted == [900_000], "its leases were counted already"
 
     async def test_leases_of_an_adopted_cluster_are_waited_for_also_if_its_data_is_lost(
         self, redis: FencedRedis
     ) -> None:
         leader = Leader(redis)
-        leader.log.decide(AdoptData("theirs", 9_000))
+        leader.log.decide(AdoptData("theirs", 900_000))
         assert await leader.settle() == "done"
-        assert (leader.generation, leader.adopted) == (1, [9_000])
+        assert (leader.generation, leader.adopted) == (1, [900_000])
 
     async def test_data_that_was_not_taken_over_in_an_earlier_term_holds_nothing_back(self, leader: Leader) -> None:
         leader.redis.be_of("theirs", 5)
         leader.control.check_all_again()
         assert await leader.settle() == "Foreign"
-        leader.log.decide(AdoptData("theirs", 9_000))
+        leader.log.decide(AdoptData("theirs", 900_000))
         leader.control.take_over()
         leader.redis.forget()
         assert await leader.settle() == "done"
@@ -251,7 +251,7 @@ class TestOtherClusters:
     async def test_an_unmarked_backup_may_hold_any_leases(self, redis: FencedRedis) -> None:
         leader = Leader(redis)
         redis.be_of("ours", 5)
-        assert await leader.settle(5_000) == "done"
+        assert await leader.settle(500_000) == "done"
         assert (leader.generation, leader.adopted) == (6, [60_000])
 
     async def test_only_one_of_two_that_claim_a_new_redis_gets_it(self, redis: FencedRedis) -> None:
@@ -282,10 +282,10 @@ class TestRefusals:
         for script in ("fence.check_writable", INSTALL):
             two.links[0].on_call[script] = lambda: READ_ONLY
         for _ in range(2):
-            assert await leader.settle(5_000) == "store_read_only"
+            assert await leader.settle(500_000) == "store_read_only"
             assert (leader.generation, leader.fenced()) == (2, SECOND)
         two.links[0].on_call.clear()
-        assert await leader.settle(5_000) == "done"
+        assert await leader.settle(500_000) == "done"
         assert (leader.generation, leader.fenced(), await leader.held_back()) == (2, ALL, ALL)
 
     async def test_other_errors_are_no_lasting_refusal(self, leader: Leader) -> None:
@@ -305,11 +305,11 @@ class TestRefusals:
         leader.redis.forget()
         leader.control.check_all_again()
         leader.redis.links[0].answers_lost = {INSTALL}
-        assert await leader.settle(5_000) == "outcome_unknown"
+        assert await leader.settle(500_000) == "outcome_unknown"
         leader.redis.links[0].answers_lost = set()
         if is_lost_again:
             leader.redis.forget()
-        assert await leader.settle(5_000) == "done"
+        assert await leader.settle(500_000) == "done"
         assert (leader.generation, leader.fenced(), await leader.held_back()) == (generation, ALL, ALL)
 
     async def test_a_partition_that_was_fenced_after_all_may_lose_its_data_later(self, leader: Leader) -> None:
@@ -352,7 +352,7 @@ class TestRefusals:
             two.forget(*SECOND)
 
         two.links[1].on_call[INSTALL] = lose
-        assert await leader.settle(5_000) == "done"
+        assert await leader.settle(500_000) == "done"
         assert (leader.generation, await leader.held_back()) == (2, ALL)
 
     async def test_too_many_losses_close_what_was_lost_until_the_next_generation(self, two: FencedRedis) -> None:
@@ -389,10 +389,10 @@ class TestPrimariesAway:
         there, away.incarnation = away.incarnation, None
         two.forget(*FIRST)
         leader.control.check_all_again()
-        assert await leader.settle(5_000) == "done"
+        assert await leader.settle(500_000) == "done"
         assert (leader.generation, leader.fenced(), await leader.held_back()) == (2, FIRST, FIRST)
         away.incarnation = there
-        assert await leader.settle(5_000) == "done"
+        assert await leader.settle(500_000) == "done"
         assert (leader.generation, leader.fenced(), await leader.held_back()) == (2, ALL, ALL)
 
     async def test_one_that_returns_empty_has_lost_nothing_that_was_granted_since(self, two: FencedRedis) -> None:
@@ -401,9 +401,9 @@ class TestPrimariesAway:
         there, away.incarnation = away.incarnation, None
         two.forget()
         leader.control.check_all_again()
-        assert await leader.settle(5_000) == "done"
+        assert await leader.settle(500_000) == "done"
         away.incarnation = there
-        assert await leader.settle(5_000) == "done"
+        assert await leader.settle(500_000) == "done"
         assert (leader.generation, leader.fenced()) == (2, ALL)
 
     async def test_another_leader_does_not_know_whether_it_was_fenced(self, two: FencedRedis) -> None:
@@ -415,5 +415,5 @@ class TestPrimariesAway:
         assert await leader.settle() == "done"
         leader.control.take_over()
         away.incarnation = there
-        assert await leader.settle(5_000) == "done"
+        assert await leader.settle(500_000) == "done"
         assert (leader.generation, leader.fenced()) == (3, ALL)

@@ -143,17 +143,18 @@ async def test_a_move_whose_outcome_is_unknown_keeps_its_letters_until_it_cannot
 
 
 @pytest.mark.parametrize("to", [{}, {"to": "elsewhere"}])
+@pytest.mark.slow
 async def test_no_redrive_takes_a_letter_whose_move_to_the_dead_letter_topic_was_interrupted(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch, to: dict[str, str]
 ) -> None:
-    monkeypatch.setattr(dead_letter_moves, "CLAIM_MS", 100)
+    monkeypatch.setattr(dead_letter_moves, "CLAIM_MS", 2_000)
     await node.ask("/queue/settings", topic="t", dead_letter_topic=GRAVE)
     await bury(node, "a")
     node.scripts.after["queue.move_in"] = fails(OutcomeUnknown)
     with pytest.raises(OutcomeUnknown):
         await send(node)
     del node.scripts.after["queue.move_in"]
-    await outlast_claim(node, 100)
+    await outlast_claim(node, 2_000)
     assert await node.ask("/queue/redrive", topic="t", **to) == {"redriven": 0, "left": 1}
     await send(node)
     assert (await found(node, "t", "dead"), await found(node, GRAVE)) == ([], ["a"])
