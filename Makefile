@@ -8,14 +8,14 @@ JS := client/js
 PIP_INSTALL := PIP_CONSTRAINT=constraints.txt $(BIN)/python -m pip install -qq --disable-pip-version-check -c constraints.txt
 SETS := pyproject.toml constraints.txt
 
-# For the Redis that tools/get-redis installs, and the Node of `make node`.
-export PATH := $(CURDIR)/$(BIN):$(CURDIR)/build/node/bin:$(PATH)
+# For the Redis that tools/get-redis installs, and what `make node` and `make bun` install.
+export PATH := $(CURDIR)/$(BIN):$(CURDIR)/build/node/bin:$(CURDIR)/build/bun/bin:$(PATH)
 # Whatever the caller has set: tests start hundreds of programs, and each would compile all modules again.
 export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run redis servers test test-slow test-newest-python test-all check check-rest lint types imports lua node js js-lint generate simulate-raft simulate mutants model fuzz chaos install-test upgrade-test hosts-test celery-test django-test clients bench load clean
+.PHONY: help run redis servers test test-slow test-newest-python test-all check check-rest lint types imports lua node bun js js-lint generate simulate-raft simulate mutants model fuzz chaos install-test upgrade-test hosts-test celery-test django-test clients bench load clean
 
 help:  ## Show this list
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | awk -F '\t' '{printf "  make %-19s %s\n", $$1, $$2}'
@@ -84,11 +84,14 @@ lua: $(VENV)/.run  ## luacheck over the scripts
 node:  ## Install Node 20 for the TypeScript client, where the machine has none; needs micromamba
 	@mkdir -p build; tools/has-node || micromamba create -y -q -p $(CURDIR)/build/node --override-channels -c conda-forge nodejs=20
 
+bun:  ## Install Bun for a test of the TypeScript client; needs micromamba
+	@mkdir -p build; command -v bun > /dev/null || micromamba create -y -q -p $(CURDIR)/build/bun --override-channels -c conda-forge bun
+
 with_node = if tools/has-node; then $(1); else echo "$@: SKIPPED, there is no Node 20 with npm (make node)"; fi
 js:  ## Build the TypeScript client with tsc --strict; its types are made from docs/api_spec.yaml
 	@$(call with_node,$(MAKE) -s $(JS)/dist/index.js)
 
-js-lint: js  ## eslint and prettier over the TypeScript client
+js-lint: js  ## eslint, prettier and a check for import cycles over the TypeScript client
 	@$(call with_node,echo "js-lint"; cd $(JS) && npm run --silent lint)
 
 $(JS)/dist/index.js: $(JS)/node_modules/.package-lock.json $(wildcard $(JS)/src/*.ts $(JS)/src/*/*.ts) $(JS)/tsconfig.json $(JS)/generate.mjs docs/api_spec.yaml

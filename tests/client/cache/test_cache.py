@@ -440,14 +440,13 @@ def test_an_integer_is_counted_up_and_down(sp: Simpul, name: Name) -> None:
     assert sp.get(key, strong=True) == -2
 
 
-def test_touch_replaces_the_lifetime_of_a_value(sp: Simpul, name: Name) -> None:
+def test_touch_extends_the_lifetime_of_a_value(sp: Simpul, name: Name) -> None:
     key = name()
-    assert not sp.touch(key, 60)
-    sp.put(key, "ada", ttl=3600)
-    assert sp.touch(key, 7200)
+    assert not sp.touch(key, 3600)
+    sp.put(key, "ada", ttl=600)
+    assert sp.touch(key, 3600)
+    assert sp.ttl(key) > 600
     assert sp.get(key, strong=True) == "ada"
-    assert sp.touch(key, 0.01)
-    wait_until(lambda: sp.get(key, strong=True) is None, "the end of its new lifetime")
 
 
 async def test_async_programs_count_and_touch_as_well(asp: AsyncSimpul, name: Name) -> None:

@@ -19,7 +19,9 @@ from simpul.errors import FieldUnknown
 from simpul.testing.namespace import redirected
 from simpul.transport.call import Call, Reply
 
-from tests.harness.support import DEADLINE_S
+from tests.harness.support import DEADLINE_S, PATIENT
+
+BOUND_S = int(PATIENT["SIMPUL_NEAR_STALE_MS"]) / 1000
 
 
 class RecordingClient(Simpul):
@@ -65,14 +67,14 @@ def test_copy_is_served_until_the_bound_and_strong_reads_bypass_it(local, sp, ke
     assert (local.get(key), local.get_many([key]), local.get_or_put(key, int)) == (1, {key: 1}, 1)
     assert len(local.reads) == 1
     assert (local.get(key, strong=True), local.get_many([key], strong=True)) == (2, {key: 2})
-    advance(0.99)
+    advance(0.99 * BOUND_S)
     assert local.get(key) == 2
 
 
 def test_copy_ends_with_the_ttl_of_the_value(local, sp, key, advance):
-    sp.put(key, 2, ttl=0.5)
+    sp.put(key, 2, ttl=BOUND_S / 2)
     local.get(key)
-    advance(0.5)
+    advance(BOUND_S / 2)
     local.get(key)
     assert len(local.reads) == 2
 
