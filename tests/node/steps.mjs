@@ -93,6 +93,18 @@ test("a wait lets a chain of steps beside it finish, also under a lock", async (
   assert.deepEqual([events, log.warnings], [["prepare", "ask"], []]);
 });
 
+test("every run has the same winner of a race of steps", async (t) => {
+  const context = await durable(t, async ({ step, sleep }) => {
+    const decided = gate();
+    const slow = step("slow", () => decided.opened.then(() => "slow"));
+    const quick = step("quick 1", () => 1).then(() => step("quick 2", () => "quick"));
+    context.events.push(await Promise.race([slow, quick]).finally(decided.open));
+    await sleep("nap", 1);
+  });
+  await context.job.result();
+  assert.deepEqual(context.events, ["quick", "quick"]);
+});
+
 test("sleeps inside concurrent steps wait for neither of them", async (t) => {
   const { job, log } = await durable(t, ({ step, sleep }) =>
     Promise.all(["a", "b"].map((name) => step(name, () => sleep(`in ${name}`, 1).then(() => name)))),

@@ -1,7 +1,7 @@
 /** The stored steps and signals of a durable job, and the requests with which one run reads and extends them. */
 
 import type { Schemas } from "../api";
-import { now, sleep } from "../clock";
+import { nextIteration, now, sleep } from "../clock";
 import { errorSummary } from "../error-text";
 import { asSimpulError, explainOldNodes, Reject, type SimpulError } from "../errors";
 import { resultToJson } from "../jsonified";
@@ -10,6 +10,8 @@ import type { Channel } from "./channel";
 import type { RunOwner } from "./run";
 
 export type Step = Schemas["Step"];
+/** A step of an earlier run, with its position in the journal. */
+export type StoredStep = Step & { position: number };
 export type StepKind = "step" | "sleep" | "wait" | "wait for any";
 export type Pause = Pick<Schemas["SuspendRequest"], "name" | "kind" | "signals" | "duration_ms">;
 
@@ -32,12 +34,15 @@ export class Journal {
    * step, and undo its work while another worker continues the job.
    */
   failure: SimpulError | undefined;
-  private readonly steps = new Map<string, Step>();
+  private readonly steps = new Map<string, StoredStep>();
   private readonly signals = new Map<string, unknown>();
   /** The names of the stored steps, and of those that this run has begun. */
   private readonly allNames = new Set<string>();
   private readonly usedNames = new Set<string>();
   private loading: Promise<number | undefined> | undefined;
+  /** Steps are stored one at a time, and replayed in that order. So a race of steps has the same winner in every run. */
+  private lastStore: Promise<unknown> = Promise.resolve();
+  private readonly replays: { step: StoredStep; resolve: (step: Step) => void }[] = [];
 
   /** `retryMs`: for how long a write is retried during an outage. */
   constructor(
@@ -52,7 +57,7 @@ export class Journal {
   }
 
   /** Reserves a name for this run, and returns its stored step. */
-  reserveName(given: string, kind: StepKind): Step | undefined {
+  reserveName(given: string, kind: StepKind): StoredStep | undefined {
     const name = given.toWellFormed(); // as a node stores it
     if (this.usedNames.has(name)) {
       const advice = kind === "wait for any" ? "Give each wait a `name`" : "In a loop, add the item's id to the name";
@@ -81,6 +86,13 @@ export class Journal {
     return this.signals.get(name.toWellFormed());
   }
 
+  /** Resolves after the concurrent steps that were stored before this one. */
+  replay(step: StoredStep): Promise<Step> {
+    return new Promise((resolve) => {
+      if (this.replays.push({ step, resolve }) === 1) void this.resolveReplays();
+    });
+  }
+
   async store(name: string, result: unknown): Promise<Step> {
     const { receipt, task, topic } = this.owner.message;
     const problem = `result of step ${name} cannot be stored`;
@@ -96,7 +108,12 @@ export class Journal {
     } catch (error) {
       throw new Reject(`${problem}: ${errorSummary(error)}`);
     }
-    return this.write(() => this.channel.postMembers("/queue/step", members), problem);
+    const stored = this.lastStore.then(() => {
+      if (this.failure) throw this.failure;
+      return this.write(() => this.channel.postMembers("/queue/step", members), problem);
+    });
+    this.lastStore = stored.catch(() => {});
+    return stored;
   }
 
   /** Returns the step if it is over. Otherwise the delivery has ended. */
@@ -112,12 +129,19 @@ export class Journal {
     return step;
   }
 
+  private async resolveReplays(): Promise<void> {
+    while (this.replays.length > 0) {
+      await nextIteration(); // the code after the last one may ask for an earlier step than those that wait
+      const { step, resolve } = this.replays.sort((left, right) => right.step.position - left.step.position).pop()!;
+      resolve(step);
+    }
+  }
+
   private async read(): Promise<number | undefined> {
     try {
       const { receipt } = this.owner.message;
-      const journal = await this.channel.post("/queue/steps", { receipt });
-      const { steps, signals, postpone_ms } = journal as typeof journal & { postpone_ms?: number };
-      for (const step of steps) this.steps.set(step.name, step);
+      const { steps, signals, postpone_ms } = await this.channel.post("/queue/steps", { receipt });
+      steps.forEach((step, position) => this.steps.set(step.name, { ...step, position }));
       for (const { name } of steps) this.allNames.add(name);
       for (const { name, data } of signals) this.signals.set(name, data);
       return postpone_ms;

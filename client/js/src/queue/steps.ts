@@ -7,7 +7,7 @@ import type { Logger } from "../log";
 import { checkOptions } from "../options";
 import type { Scope } from "../scope";
 import type { Channel } from "./channel";
-import { Journal, type Pause, type Step, type StepKind } from "./journal";
+import { Journal, type Pause, type Step, type StepKind, type StoredStep } from "./journal";
 import type { ReceivedSignal } from "./message";
 import type { Run } from "./run";
 
@@ -33,7 +33,7 @@ export class Steps {
   async step<Result>(name: string, work: () => Result): Promise<Awaited<Result>> {
     if (typeof work !== "function") throw new TypeError('step takes a name and a function: step("a", () => charge())');
     const step = await this.open("step", name, async (scope, stored) => {
-      if (stored) return stored;
+      if (stored) return this.journal.replay(stored);
       while (this.suspending) await this.suspending;
       if (this.mustPark()) return this.run.park(scope);
       let result: unknown;
@@ -80,7 +80,7 @@ export class Steps {
 
   private pause(pause: Pause): Promise<Step> {
     return this.open(pause.signals ? "wait for any" : pause.kind, pause.name, async (scope, stored) => {
-      if (stored && stored.state !== "sleeping" && stored.state !== "waiting") return stored;
+      if (stored && stored.state !== "sleeping" && stored.state !== "waiting") return this.journal.replay(stored);
       this.warnIfConcurrent(pause);
       this.pauses.push(pause);
       let step: Step | undefined;
@@ -108,7 +108,7 @@ export class Steps {
   private async open(
     kind: StepKind,
     name: string,
-    work: (scope: Scope, stored: Step | undefined) => Promise<Step>,
+    work: (scope: Scope, stored: StoredStep | undefined) => Promise<Step>,
   ): Promise<Step> {
     checkName(name, "step");
     const { run, journal } = this;
