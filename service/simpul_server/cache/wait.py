@@ -36,6 +36,7 @@ class ChangedValue(msgspec.Struct):
     """A key whose version is not the known one."""
 
     key: str
+    """Name of the value."""
     value: msgspec.Raw
     """The latest value, byte for byte as it was stored; null if there is none."""
     version: int
