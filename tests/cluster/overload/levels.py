@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from pathlib import Path
 
 from tests.harness.redis_servers import ask
-from tests.harness.support import HttpNode, NodeProcess, RedisServer, cluster, wait_until
+from tests.harness.support import HttpNode, NodeProcess, RedisServer, shared_cluster, wait_until
 
 MIB = 1024 * 1024
 LIMIT_PERCENT = 85
@@ -31,7 +31,7 @@ def metric(node: HttpNode, name: str) -> float:
 def ballasted_node(folder: Path, server: RedisServer) -> Iterator[NodeProcess]:
     """A node whose Redis holds data that nobody can evict."""
     ask(server, "SETRANGE", "ballast", BALLAST_BYTES, "x")
-    with cluster(folder, server.url, nodes=1) as (node,):
+    with shared_cluster(folder, server.url, nodes=1) as (node,):
         yield node
 
 

@@ -16,7 +16,7 @@ from tests.cluster.overload.levels import (
     used_bytes,
     used_percent,
 )
-from tests.harness.support import NodeProcess, RedisServer, cluster
+from tests.harness.support import NodeProcess, RedisServer, shared_cluster
 
 ERROR = "ValueError: " + "é" * 200
 CONSUMER = "mail-worker-7d9f8c6b5d-x2k4q.production:12345"
@@ -50,7 +50,7 @@ def test_draining_small_jobs_stays_below_maxmemory(
 ) -> None:
     backlog = {"topic": "t", "messages": [{"data": 1, **({"keep_finished_ms": 600_000} if is_kept else {})}] * 50}
     ids, peak = [], 0.0
-    with cluster(tmp_path, server.url, nodes=1) as (node,):
+    with shared_cluster(tmp_path, server.url, nodes=1) as (node,):
         with memory_limit(server, node, (used_bytes(server) + MIB) * 100 // LIMIT_PERCENT):
             while (response := node.post("/queue/publish", backlog)).status == 200:
                 ids += response.json["ids"]

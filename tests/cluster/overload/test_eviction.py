@@ -3,7 +3,7 @@
 from pathlib import Path
 
 from tests.harness.redis_servers import ask
-from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, cluster
+from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, shared_cluster
 
 
 def test_a_lock_that_redis_has_evicted_is_not_granted_again(tmp_path: Path, servers: dict[str, RedisServer]) -> None:
@@ -12,7 +12,7 @@ def test_a_lock_that_redis_has_evicted_is_not_granted_again(tmp_path: Path, serv
     limit = ask(server, "INFO", "memory")["used_memory"] + (8 << 20)
     ask(server, "CONFIG", "SET", "maxmemory", limit, "maxmemory-policy", "volatile-lru")
     try:
-        with cluster(tmp_path, server.url, nodes=1) as (node,):
+        with shared_cluster(tmp_path, server.url, nodes=1) as (node,):
             lock = {"resource": "r", "timeout": 0, "ttl_ms": 60_000}
             assert node.post("/lock/acquire", {**lock, "owner": "alice"}).json["granted"]
             filled = 0

@@ -7,11 +7,13 @@ import pytest
 from simpul import Simpul
 from simpul.cache import writer
 
+from simpul_server.store.connection import memory_limit
 from tests.cluster.overload.full_cache import overfill
 from tests.cluster.overload.levels import ballasted_node, filled_to, metric
 from tests.cluster.redis.test_redis_rights import DISPENSABLE, clustered
 from tests.harness.redis_servers import ask
-from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, cluster, wait_until
+from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, PATIENT, RedisServer, cluster, wait_until
+from tests.server.http.loop_node import LoopNode
 
 ROOM_BYTES = 10_000_000
 HOUR_MS = 3_600_000
@@ -42,9 +44,14 @@ def test_full_cache_evicts_on_redis_cluster_with_the_documented_user(tmp_path: P
 
 
 @pytest.mark.slow
-def test_results_and_publishes_displace_the_values_of_large_mputs(tmp_path: Path, server: RedisServer) -> None:
+def test_results_and_publishes_displace_the_values_of_large_mputs(
+    tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch, request: pytest.FixtureRequest
+) -> None:
+    monkeypatch.setattr(memory_limit, "EVICTION_WAIT_S", DEADLINE_S)
     result, names = "r" * 500_000, [f"job-{number}" for number in range(20)]
-    with cluster(tmp_path, server.url, nodes=1) as (node,), Simpul(node.url) as client:
+    node = LoopNode(tmp_path / "n1", server.url, None, **PATIENT).start()
+    request.addfinalizer(node.stop)
+    with Simpul(node.url) as client:
         node.ok(
             "/queue/publish", topic="t", messages=[{"id": n, "data": 1, "keep_finished_ms": HOUR_MS} for n in names]
         )

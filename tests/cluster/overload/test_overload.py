@@ -78,14 +78,15 @@ def test_load_beyond_the_capacity_of_redis_is_refused_and_the_rest_is_served(
     slow, responses = SlowRedis(server), list[tuple[int, str]]()
 
     def has_shed_load() -> bool:
+        """A burst behind the node's own calls may be refused completely."""
         responses.extend(asyncio.run(burst(node.port)))
-        return len({pause for status, pause in responses if status == 503}) > 1  # they do not all return at once
+        return (200, "") in responses and len({pause for status, pause in responses if status == 503}) > 1
 
     try:
         with cluster(tmp_path, slow.url, nodes=1, SIMPUL_STORE_TIMEOUT_MS=str(int(DEADLINE_S * 1000))) as (node,):
             generation = node.get("/raft/state").json["generation"]
             slow.call_s = 0.02
-            wait_until(has_shed_load, "refusals with different pauses")
+            wait_until(has_shed_load, "some to be served, and others to be refused with different pauses")
             statuses = [status for status, _ in responses]
             assert set(statuses) == {200, 503}
             assert metric(node, 'simpul_limits_met_total{limit="store"}') == statuses.count(503)
