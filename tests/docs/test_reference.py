@@ -51,6 +51,12 @@ OTHER_WORDS = {
     "drop_oldest",
     # fields of the Raft core's own configuration
     *("election_ticks", "snapshot_retry_ticks", "trailing_entries", "promotion_lag_entries"),
+    # names in Django, Pydantic and PostgreSQL
+    *("REVERSE_KEY_FUNCTION", "serialization_alias", "synchronous_commit"),
+    # options of the integrations, and error codes of the TypeScript client
+    *("evict_without_timeout", "table_name", "signal_timeout", "job_suspended"),
+    # fixtures of the tests
+    *("DEADLINE_S", "shared_cluster", "shared_loop_node"),
     # variables of the client, and its setting for pytest
     *("SIMPUL_KEY", "SIMPUL_KEY_FILE", "SIMPUL_TEST_URL", "SIMPUL_URL", "SIMPUL_MOVABLE_TIME", "simpul_real"),
     "SIMPUL_ONLY_WITH_FIXTURE",

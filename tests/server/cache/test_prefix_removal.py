@@ -163,7 +163,7 @@ async def test_a_search_that_nobody_waits_for_fails_silently(node: DirectNode) -
     asyncio.get_running_loop().set_exception_handler(lambda _, context: told.append(context))
     node.scripts.before["cache.begin_key_index"] = _loading
     await node.caches.key_names.build_index(0.0)
-    await asyncio.sleep(0.01)
+    await eventually(node.caches.key_names._build.done, "the build to fail")
     node.caches.key_names._build = None
     gc.collect()
     assert told == []
