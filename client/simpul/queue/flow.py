@@ -13,7 +13,7 @@ import threading
 import time
 from collections.abc import Callable, Generator
 from contextlib import suppress
-from contextvars import copy_context
+from contextvars import Context, copy_context
 from typing import Any, NamedTuple, TypeVar, cast
 
 from simpul.common.clock import steady_s
@@ -56,7 +56,7 @@ class Driver:
     def __init__(self, client: Any) -> None:
         self._client = client
         self._is_async: bool | None = None
-        self._waiters: list[Callable[[], None]] = []
+        self._waiters: list[tuple[Callable[[], object], Context, Callable[[], None]]] = []
         self._shielded: set[asyncio.Future[Any]] = set()
         """An event loop has only weak references to its tasks."""
 
@@ -67,8 +67,11 @@ class Driver:
         return self._is_async
 
     def notify(self) -> None:
-        for wake in self._waiters.copy():
-            wake()
+        """Wakes only those whose condition holds, because a thousand steps may wait in turn."""
+        for until, context, wake in self._waiters.copy():
+            with suppress(IndexError):  # another thread has just ended that wait
+                if context.copy().run(until):
+                    wake()
 
     def run(self, flow: Flow[Result]) -> Result:
         try:
@@ -121,13 +124,13 @@ class Driver:
 
     def _wait(self, wait: Wait) -> None:
         ends_at, changed = steady_s() + wait.timeout_s, threading.Event()
-        self._waiters.append(changed.set)
+        self._waiters.append(waiter := (wait.until, copy_context(), changed.set))
         try:
             while not wait.until() and (left_s := ends_at - steady_s()) > 0:
                 changed.wait(min(left_s, threading.TIMEOUT_MAX))
                 changed.clear()
         finally:
-            self._waiters.remove(changed.set)
+            self._waiters.remove(waiter)
 
     async def _wait_async(self, wait: Wait) -> None:
         ends_at, changed, loop = steady_s() + wait.timeout_s, asyncio.Event(), asyncio.get_running_loop()
@@ -136,7 +139,7 @@ class Driver:
             with suppress(RuntimeError):  # the loop is closed
                 loop.call_soon_threadsafe(changed.set)
 
-        self._waiters.append(wake)
+        self._waiters.append(waiter := (wait.until, copy_context(), wake))
         try:
             while not wait.until() and (left_s := ends_at - steady_s()) > 0:
                 with suppress(TimeoutError):
@@ -144,7 +147,7 @@ class Driver:
                         await changed.wait()
                 changed.clear()
         finally:
-            self._waiters.remove(wake)
+            self._waiters.remove(waiter)
 
     async def _shield(self, effect: Shielded) -> Any:
         """Flows send requests only from here, because an async function may have a blocking client, as in Django."""

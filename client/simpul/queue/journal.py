@@ -34,6 +34,7 @@ from simpul.queue import settling
 from simpul.queue.failure import Failure, Reject
 from simpul.queue.flow import Flow, Shielded, Wait
 from simpul.queue.run import Activity, Run
+from simpul.queue.step_order import StepOrder
 from simpul.queue.tasks import TaskFunction
 from simpul.transport.call import Call, call
 from simpul.transport.request_id import new_request_id
@@ -67,6 +68,7 @@ class Journal:
         self._steps: dict[str, Step] = {}
         self._signals: dict[str, msgspec.Raw] = {}
         self._is_loaded = False
+        self._order: StepOrder
         self._used_names: dict[str, object] = {}
 
     @property
@@ -77,7 +79,8 @@ class Journal:
     def begin(self, step: Activity) -> Flow[Step | None]:
         """Returns the stored step. Without one, the step is running, and `running` must follow."""
         try:
-            stored = yield from self._reserve(step)
+            if (stored := (yield from self._reserve(step))) is not None:
+                yield from self._order.replay(step)
         except BaseException:
             self._run.end(step)
             raise
@@ -98,8 +101,13 @@ class Journal:
 
     def store(self, step: Activity, result: Any) -> Flow[Step]:
         """Raises Reject for a result that cannot be stored: the work is done, and a retry would only repeat it."""
-        stored: Step = yield Shielded(self._store(step.name, result), partial(self._run.end, step))
+        requests = self._order.storing(step, self._store(step.name, result))
+        stored: Step = yield Shielded(requests, partial(self._on_stored, step))
         return stored
+
+    def _on_stored(self, step: Activity) -> None:
+        self._order.on_stored(step)
+        self._run.end(step)
 
     def pause(self, pause: Activity, seconds: float | None, signals: list[str] | None = None) -> Flow[Signal | None]:
         """Returns the signal that has ended a wait. Raises Suspended until the step is over, and TimeoutError."""
@@ -107,6 +115,8 @@ class Journal:
         step = yield from self._reserve(pause)
         if step is None or step.state in ("sleeping", "waiting"):
             step = yield from self._run.pause(pause, self._suspend(pause, duration_ms, signals))
+        else:
+            yield from self._order.replay(pause)
         if step.state == "timed_out":
             names = " or ".join(map(repr, signals or [pause.name]))
             raise TimeoutError(f"The job received no signal {names} before its timeout.")
@@ -146,6 +156,7 @@ class Journal:
             raise self._run.suspend()
         self._steps = {step.name: step for step in stored.steps}
         self._signals = {signal.name: signal.data for signal in stored.signals}
+        self._order = StepOrder(self._run.driver, (step.name for step in stored.steps))
         self._is_loaded = True
 
     def _store(self, name: str, result: Any) -> Flow[Step]:

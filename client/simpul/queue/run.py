@@ -251,14 +251,14 @@ class Run:
 
     def _await_steps(self, pause: Activity | None = None) -> Flow[bool]:
         """Waits for the running steps, before a pause or at the end. Returns whether there were any."""
-        steps: list[Activity] = []
+        steps: set[Activity] = set()
 
         def remaining() -> list[Activity]:
             is_needed = pause is None or not self._is_leftover
             return [step for step in self._awaited_steps(pause) if step in steps] if is_needed else []
 
         has_waited = False
-        while (steps := self._awaited_steps(pause)) and remaining():
+        while (steps := set(self._awaited_steps(pause))) and remaining():
             has_waited, began_at = True, steady_s()
             left_s, margin_s = self._time_left()
             yield Wait(lambda: not remaining(), min(self.patience_s, left_s - margin_s))

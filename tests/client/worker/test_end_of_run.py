@@ -392,6 +392,35 @@ async def test_leftover_step_whose_result_cannot_be_stored_is_not_repeated(
     assert payments.made == ["pay"]
 
 
+@pytest.mark.parametrize("is_first_step", [False, True])
+@pytest.mark.parametrize("order", [1, -1])
+async def test_race_of_steps_has_the_same_winner_in_every_run(
+    asp: AsyncSimpul, enqueue: Enqueue, order: int, is_first_step: bool
+) -> None:
+    winners, is_decided = list[list[str]](), asyncio.Event()
+
+    async def quote(name: str) -> str:
+        if name == "slow":
+            await is_decided.wait()
+        return name
+
+    async def fulfil() -> None:
+        job = current_job()
+        if not is_first_step:
+            await job.astep("begin", asyncio.sleep, 0)
+        quotes = [asyncio.create_task(job.astep(name, quote, name)) for name in ["slow", "quick"][::order]]
+        done, _ = await asyncio.wait(quotes, return_when=asyncio.FIRST_COMPLETED)
+        winners.append([task.result() for task in done])
+        is_decided.set()
+        await job.asleep("nap", 0.01)
+        fail_once(job)
+
+    job = enqueue(asp, fulfil)
+    async with workers_of(asp):
+        await result_of(job)
+    assert (winners, job.status().steps["slow"]) == ([["quick"]] * 3, "done")
+
+
 async def test_concurrent_waits_get_all_signals_and_warn_once(
     asp: AsyncSimpul, enqueue: Enqueue, caplog: pytest.LogCaptureFixture
 ) -> None:
