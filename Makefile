@@ -101,7 +101,7 @@ $(JS)/node_modules/.package-lock.json: $(JS)/package-lock.json
 	@echo "installing the tools of the TypeScript client"; cd $(JS) && npm ci --loglevel error --no-audit --no-fund --ignore-scripts > /dev/null
 
 generate: $(VENV)/.run  ## Make the files that repeat what others say (errors, reference pages, OpenAPI)
-	@$(BIN)/python -m simpul_server.generate
+	@$(BIN)/python -m tools.generate
 
 SEEDS ?= 10000
 simulate-raft: $(VENV)/.test  ## The Raft simulator over SEEDS=10000 seeds; a failure prints the command that replays it

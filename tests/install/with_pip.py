@@ -28,7 +28,7 @@ RELEASES = {"15a6938d": ["."], "546abae0": ["client", "."]}
 IMPORT_ALL = """
 import importlib, pkgutil, sys
 for module in pkgutil.walk_packages(importlib.import_module(sys.argv[1]).__path__, sys.argv[1] + "."):
-    if not module.name.endswith(("__main__", "pytest_plugin")) and ".generate" not in module.name:
+    if not module.name.endswith(("__main__", "pytest_plugin")):
         try:
             importlib.import_module(module.name)
         except ModuleNotFoundError as error:

@@ -8,9 +8,9 @@ import pytest
 
 from simpul_server.error_registry import BY_CODE, LockHeld
 from simpul_server.errors import SimpulError
-from simpul_server.generate.error_entries import ErrorEntry, read
 from simpul_server.store.lua_build.bundle import sources_dir
 from tests.harness.support import ROOT
+from tools.generate.error_entries import ErrorEntry, read
 
 ENTRIES = read(sources_dir() / "errors.toml")
 ASKS_FOR_AN_OPERATOR = {"store_refused", "cluster_foreign", "generation_exhausted"}

@@ -1,6 +1,6 @@
 """Files that repeat what another file says are the ones `make generate` would write now."""
 
-from simpul_server.generate import generated_files
+from tools.generate import generated_files
 
 
 def test_generated_files_are_current() -> None:

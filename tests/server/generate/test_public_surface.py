@@ -2,7 +2,7 @@
 
 import pytest
 
-from simpul_server.generate.public_surface import PATH, broken, present, recorded
+from tools.generate.public_surface import PATH, broken, present, recorded
 
 
 def test_all_that_was_ever_public_still_is() -> None:

@@ -7,12 +7,12 @@ from importlib import import_module
 from pathlib import Path
 
 from simpul_server.error_registry import BY_CODE
-from simpul_server.generate.error_entries import read
 from simpul_server.store.lua_build import bundle
 from simpul_server.store.lua_build.bundle import LuaScript
 from simpul_server.store.lua_build.lua_header import OK, Argument
 from simpul_server.store.scripts.script_call import Script
 from tests.harness.support import ROOT, RedisServer
+from tools.generate.error_entries import read
 
 SCRIPTS = bundle.shipped().scripts
 OF_THE_LEADER = {name for name in SCRIPTS if name.startswith("fence.")}

@@ -22,11 +22,11 @@ from simpul_server.api.scope import VERBS
 from simpul_server.catalog import OPERATIONS, SECTIONS
 from simpul_server.development import evalsha
 from simpul_server.error_registry import BY_CODE
-from simpul_server.generate import ROOT
-from simpul_server.generate.client_pages import _CLASSES, _attributes
 from simpul_server.http.api_document.openapi import document
 from simpul_server.settings.definitions import SETTINGS
 from simpul_server.store.lua_build.bundle import shipped
+from tools.generate import ROOT
+from tools.generate.client_pages import _CLASSES, _attributes
 
 PATH = "docs/public_surface.txt"
 _ELASTIC = re.compile(r"(.+: (at least|at most|requires)) (.*)")

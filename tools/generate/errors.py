@@ -2,9 +2,9 @@
 
 import re
 
-from simpul_server.generate.error_entries import read
-from simpul_server.generate.page_parts import with_parts
 from simpul_server.store.lua_build.bundle import sources_dir
+from tools.generate.error_entries import read
+from tools.generate.page_parts import with_parts
 
 ENTRIES = read(sources_dir() / "errors.toml")
 _RETRY_WORDS = {"no": "no", "later": "later, nothing was changed", "same-id": "with the same `request_id`"}

@@ -9,14 +9,14 @@ import yaml
 from simpul_server.api import limit_counts, response_guarantees
 from simpul_server.api.scope import VERBS, Scope
 from simpul_server.catalog import OPERATIONS, READS, SECTIONS
-from simpul_server.generate.errors import ENTRIES
-from simpul_server.generate.memory_page import memory_page
-from simpul_server.generate.page_parts import table, with_parts
-from simpul_server.generate.request_tables import api_page
 from simpul_server.http.api_document.openapi import document
 from simpul_server.keys import Keys
 from simpul_server.settings.definitions import SETTINGS
 from simpul_server.store.connection.redis_permissions import OF_SENTINEL, Rights
+from tools.generate.errors import ENTRIES
+from tools.generate.memory_page import memory_page
+from tools.generate.page_parts import table, with_parts
+from tools.generate.request_tables import api_page
 
 
 def _configuration_page() -> str:

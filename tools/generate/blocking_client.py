@@ -6,7 +6,7 @@ Lines that end with `# async only` are left out. What follows `# blocking only: 
 import re
 from functools import partial
 
-from simpul_server.generate import ROOT
+from tools.generate import ROOT
 
 _ASYNC_ONLY = re.compile(r".*# async only\n")
 _IMPORTS = re.compile(r"^(?:from simpul\.\S+ import [^(\n]+\n)+", re.MULTILINE)

@@ -7,8 +7,8 @@ from simpul_server.api import memory_classes
 from simpul_server.api.memory_classes import ERROR_BYTES_MAX, OPTIONAL_BYTES_MAX, POINTS_ABOVE_LIMIT, Level, MemoryClass
 from simpul_server.api.response_guarantees import DECIDED
 from simpul_server.catalog import OPERATIONS
-from simpul_server.generate.page_parts import table, with_parts
 from simpul_server.settings.definitions import SETTINGS
+from tools.generate.page_parts import table, with_parts
 
 _LIMIT = next(int(setting.default) for setting in SETTINGS if setting.env == "SIMPUL_STORE_MEMORY_PERCENT")
 _PERCENTS = {level: _LIMIT + points for level, points in POINTS_ABOVE_LIMIT.items()}

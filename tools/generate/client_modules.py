@@ -12,10 +12,10 @@ from msgspec import inspect
 
 from simpul_server import limits
 from simpul_server.catalog import OPERATIONS
-from simpul_server.generate import blocking_client
 from simpul_server.queue.admin.settings import TopicSettings
 from simpul_server.queue.listing.list_topics import TopicList
 from simpul_server.queue.schedules.list_schedules import SchedulePage
+from tools.generate import blocking_client
 
 _DEFAULTS = "".join(
     f"    {json.dumps(name)}: {json.dumps(value) if isinstance(value, str) else value},\n"

@@ -2,7 +2,7 @@
 
 import textwrap
 
-from simpul_server.generate import ROOT
+from tools.generate import ROOT
 
 _HEAD = """\
 # Made from alerts.yml by `make generate`. It needs the Prometheus Operator: docs/operate/install.md#kubernetes

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from importlib import import_module
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[3]
+ROOT = Path(__file__).resolve().parents[2]
 MODULES = ("errors", "client_modules", "reference_pages", "client_pages", "alert_rules", "public_surface")
 
 
@@ -14,5 +14,5 @@ def generated_files() -> Iterator[tuple[Path, str]]:
     Write each text before you take the next one: later generators import earlier files.
     """
     for name in MODULES:
-        for path, make in import_module(f"simpul_server.generate.{name}").FILES.items():
+        for path, make in import_module(f"tools.generate.{name}").FILES.items():
             yield ROOT / path, make()

@@ -9,10 +9,10 @@ import msgspec
 from simpul_server import limits
 from simpul_server.catalog import OPERATIONS, READS
 from simpul_server.decisions.replicated.commands import CLUSTER_SETTINGS
-from simpul_server.generate import ROOT
-from simpul_server.generate.page_parts import table, with_parts
 from simpul_server.http.api_document import descriptions
 from simpul_server.http.api_document.openapi_schemas import PAYLOAD_BYTES_MAX
+from tools.generate import ROOT
+from tools.generate.page_parts import table, with_parts
 
 _PAGE = "docs/reference/api.md"
 _EXPLAINED_IN = {

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Mapping
 
-from simpul_server.generate import ROOT
+from tools.generate import ROOT
 
 _BLOCK = re.compile(r"(?:\|[^\n]*\n)+|```.*?\n```\n", re.DOTALL)
 

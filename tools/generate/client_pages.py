@@ -30,7 +30,7 @@ from simpul.queue.topic_status import TopicStatus
 from simpul.queue.transfer import Exported, Imported
 from simpul.worker.program import run_worker
 
-from simpul_server.generate.page_parts import with_parts
+from tools.generate.page_parts import with_parts
 
 _HELP_WIDTH = 100
 _CLASSES: tuple[type[Any], ...] = (

@@ -1,4 +1,4 @@
-from simpul_server.generate import ROOT, generated_files
+from tools.generate import ROOT, generated_files
 
 for path, text in generated_files():
     if not path.exists() or path.read_text(encoding="utf-8") != text:

@@ -1,0 +1,1 @@
+"""Tools for developing Simpul. They are not installed with it."""
