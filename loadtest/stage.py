@@ -25,6 +25,7 @@ from tests.harness.support import (
     server_binaries,
     wait_until,
 )
+from tests.upgrade.releases import node_command
 
 STOP_S = 10
 _numbers = count()
@@ -107,6 +108,7 @@ class Stage(ExitStack):
         if tree:
             for node in nodes:
                 node.env["PYTHONPATH"] = os.pathsep.join((str(tree / "service"), str(tree / "client")))
+                node.command = node_command(tree)
         return self.enter_context(running(nodes))
 
     def node(self, redis: RedisServer, tree: Path | None = None, **settings: str) -> NodeProcess:

@@ -13,6 +13,18 @@ LATEST = "3c2a413c"
 """The release from which the checkout must be reached node by node."""
 
 
+def node_command(tree: Path) -> tuple[str, ...]:
+    """The command that starts a node from the source tree of any release, which must be on the PYTHONPATH.
+
+    `simpul node` would use the installed entry points, and those name the modules of this checkout.
+    """
+    package = tree / "service" / "simpul_server"
+    if not package.is_dir():
+        package = tree / "service"
+    module = next(name for name in ("startup", "main", "program") if (package / "cli" / f"{name}.py").exists())
+    return sys.executable, "-P", "-c", f"from {package.name}.cli.{module} import node; node()"
+
+
 class Release:
     def __init__(self, commit: str, folder: Path) -> None:
         archive = subprocess.run(["git", "archive", commit], cwd=ROOT, capture_output=True, check=False)
@@ -28,9 +40,7 @@ class Release:
     def install(self, node: NodeProcess) -> NodeProcess:
         """From its next start on, the node is of this release. It has the packages of this environment."""
         node.env["PYTHONPATH"] = self.python_path
-        # Its `simpul` would find the commands that are installed here, which are those of the checkout.
-        module = "main" if (self.tree / "service" / "cli" / "main.py").exists() else "program"
-        node.command = (sys.executable, "-P", "-c", f"from {self.package}.cli.{module} import node; node()")
+        node.command = node_command(self.tree)
         return node
 
     def run(self, program: str, *arguments: str) -> bytes:
