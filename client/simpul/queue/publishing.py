@@ -125,6 +125,7 @@ class Batcher(Generic[Waiting]):
         """Handles the refusal of a batch: none of its messages was published. If only one message is the cause, the
         others are sent without it.
         """
+        _name_field_as_in_batch(error)
         found = _MESSAGE_INDEX.match(str(error.fields.get("field", "")))
         if len(batch) == 1 or error.retry == "same-id" or error.status == 503:
             self._refuse(batch, error)
@@ -149,6 +150,13 @@ class Batcher(Generic[Waiting]):
     def _refuse(self, batch: list[Waiting], error: SimpulError) -> None:
         for item in batch:
             item.refused(error)
+
+
+def _name_field_as_in_batch(error: SimpulError) -> None:
+    """Programs see `messages[0].priority`, and not `priority`, although a lone message is sent without a list."""
+    field = str(error.fields.get("field", ""))
+    if re.split(r"[.\[]", field)[0] in OutgoingMessage.__struct_fields__:
+        error.fields["field"] = vars(error)["field"] = f"messages[0].{field}"
 
 
 Publisher = TypeVar("Publisher")
@@ -201,6 +209,9 @@ def publish_all(topic: str, messages: Iterable[OutgoingMessage]) -> Steps[list[P
             reply = yield batcher.call(batch)
         except (BatchTooLarge, BodyTooLarge) as error:
             batcher.refused(batch, error)
+        except SimpulError as error:
+            _name_field_as_in_batch(error)
+            raise
         else:
             batcher.stored(batch, reply.body)
     return [item.published for item in items if item.published is not None]
