@@ -6,6 +6,10 @@ from simpul_server.access.context import AccessContext
 from simpul_server.access.create_key import DIGEST
 from simpul_server.api.read import read
 from simpul_server.api.scope import Need
+from simpul_server.decisions.member import Member
+from simpul_server.decisions.replicated.machine import DecisionMachine
+from simpul_server.decisions.replicated.state import State
+from simpul_server.raft.messages import EntryKind
 
 FORMAT = 1
 
@@ -72,7 +76,7 @@ class ClusterExport(msgspec.Struct):
 async def export(access: AccessContext) -> ClusterExport:
     """Export the keys as digests, the tenants and the cluster settings. They come from this node's copy of the log, so
     the last node of a cluster that has lost its majority still responds to the root key."""
-    state = access.state
+    state = _state_at_end_of_log(access.authority.member)
     return ClusterExport(
         format=FORMAT,
         cluster_id=state.cluster_id,
@@ -87,3 +91,17 @@ async def export(access: AccessContext) -> ClusterExport:
         are_keys_enforced=state.are_keys_enforced,
         settings=dict(state.settings),
     )
+
+
+def _state_at_end_of_log(member: Member) -> State:
+    """The state with the entries that this node has not applied yet. They may be committed: a node that restarts
+    without a majority does not learn that of its last ones."""
+    log, applied = member.runner.core.log, member.runner.applied
+    if not log.base <= applied < log.last:
+        return member.machine.state
+    copy = DecisionMachine()
+    copy.restore(member.machine.save())
+    for entry in log.entries[applied - log.base :]:
+        if entry.kind is EntryKind.NORMAL:
+            copy.apply(entry.index, entry.data)
+    return copy.state

@@ -1,6 +1,7 @@
 """`simpul cluster export` and `import` carry keys, tenants and settings into another cluster."""
 
 import json
+import signal
 from pathlib import Path
 
 import pytest
@@ -50,6 +51,25 @@ def test_export_of_the_last_survivor_gives_programs_their_keys_back(
         publish = {"topic": "shop/orders", "data": 1}
         assert node.post("/queue/publish", publish, Authorization=f"Bearer {key}").status == 200
         assert node.post("/queue/publish", publish).status == 401
+
+
+@pytest.mark.slow
+def test_export_of_a_restarted_survivor_has_the_last_change(
+    tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A node stores the commit index only with its next write, and cannot learn it without a majority."""
+    monkeypatch.setenv("SIMPUL_CLUSTER_SECRET", secret := "0123456789abcdef")
+    with cluster(tmp_path, server.url, SIMPUL_CLUSTER_SECRET=secret, CLUSTER_NAME="restarted") as nodes:
+        survivor = nodes[0]
+        _create_key(survivor, "kept", "--allow", "cluster:read")
+        leaked = survivor.ok("/access/create-key", name="leaked", digest="e" * 64, allow=["cluster:read"])
+        survivor.ok("/access/revoke-key", key_id=leaked["key_id"])
+        for node in nodes:
+            node.signal(signal.SIGKILL)
+        for node in nodes:
+            node.stop()
+        survivor.start(ready=False)
+        assert [key["name"] for key in json.loads(_run(survivor, "export", "-").stdout)["keys"]] == ["kept"]
 
 
 @pytest.mark.parametrize(
