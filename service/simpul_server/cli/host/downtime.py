@@ -30,6 +30,8 @@ def stop(machine: Machine, wait_s: float) -> None:
             click.echo("Stopping Redis and its sentinel")
             run("systemctl", "stop", "simpul-sentinel", "simpul-redis")
             step(lambda: _in_sync_obstacle(machine, others))
+            # These steps may have outlasted the maintenance lock, and a voter may have failed meanwhile.
+            step(lambda: safety.voters_obstacle(machine))
         click.echo("Stopping the node, which hands over the Raft leadership if it has it")
         run("systemctl", "stop", "simpul")
         step(lambda: _leader_obstacle(machine, others))

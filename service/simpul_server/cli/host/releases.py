@@ -63,8 +63,16 @@ def _switch(machine: Machine, release: Path, wait_s: float, *, force: bool) -> N
             f"{machine.name} did not become ready after the switch: {problem}. The former release {outcome}. "
             "See journalctl -u simpul"
         )
-    _link(PREVIOUS, former)
+    if not PREVIOUS.exists() or PREVIOUS.resolve() == release or _code_of(former) != _code_of(release):
+        _link(PREVIOUS, former)  # a repeated upgrade must not displace the release that a rollback needs
     click.echo(f"{machine.name} is ready with {run(CURRENT / 'bin/simpul', 'version')}")
+
+
+def _code_of(release: Path) -> set[bytes]:
+    """The names and hashes of Simpul's files, as pip has recorded them."""
+    records = release.glob("lib/*/site-packages/simpul-*.dist-info/RECORD")
+    lines = (line for record in records for line in record.read_bytes().splitlines())
+    return {line for line in lines if line.startswith((b"simpul/", b"simpul_server/")) and b".pyc," not in line}
 
 
 def _current_release() -> Path:

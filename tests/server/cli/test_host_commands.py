@@ -1,0 +1,59 @@
+"""The decisions of `simpul host`, with a stand-in for systemd. tests/hosts runs the commands on real hosts."""
+
+import signal
+import sys
+from contextlib import nullcontext
+from pathlib import Path
+
+import pytest
+
+from simpul_server.cli.common import Failure
+from simpul_server.cli.host import backups, downtime, releases, safety
+from simpul_server.cli.host.machine import Machine
+from simpul_server.settings import config
+
+MACHINE = Machine(config.load({"SELF_URL": "http://127.0.0.1:1"}), has_redis=True)
+
+
+def install(folder: Path, code_hash: str) -> None:
+    """The files of a virtual environment that an upgrade reads."""
+    (metadata := folder / "lib/python3.11/site-packages/simpul-1.0.dist-info").mkdir(parents=True)
+    (metadata / "RECORD").write_text(f"../../../bin/simpul,{folder.name},1\nsimpul_server/node.py,{code_hash},1\n")
+    (folder / "pyvenv.cfg").touch()
+
+
+def test_repeated_upgrade_keeps_the_former_release(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def upgrade(name: str, code_hash: str) -> tuple[str, set[str]]:
+        install(folder / name, code_hash)
+        monkeypatch.setattr(sys, "prefix", str(folder / name))
+        releases.upgrade(MACHINE, 0, force=True)
+        assert releases.CURRENT.resolve().name == name
+        return releases.PREVIOUS.resolve().name, {path.name for path in folder.iterdir()} - {"previous", name}
+
+    (folder := tmp_path / "releases").mkdir()
+    for name, value in {"CURRENT": tmp_path / "simpul", "RELEASES": folder, "PREVIOUS": folder / "previous"}.items():
+        monkeypatch.setattr(releases, name, value)
+    monkeypatch.setattr(releases, "run", lambda *_: "1")
+    monkeypatch.setattr(releases, "_next_step", lambda _: "")
+    monkeypatch.setattr(safety, "node_obstacle", lambda _: "")
+    monkeypatch.setattr(backups, "schedule", lambda *_, **__: None)
+    monkeypatch.setattr(signal, "signal", lambda *_: None)
+    install(releases.CURRENT, "old")
+
+    assert upgrade("second", "new") == ("first", {"first"})
+    assert upgrade("repeat", "new") == ("first", {"first"})
+    assert upgrade("third", "newer") == ("repeat", {"repeat"})
+    releases.rollback(MACHINE, 0, force=True)
+    assert (releases.CURRENT.resolve().name, releases.PREVIOUS.resolve().name) == ("repeat", "third")
+
+
+def test_stop_leaves_the_node_running_if_a_voter_fails_while_redis_stops(monkeypatch: pytest.MonkeyPatch) -> None:
+    commands: list[tuple[str, ...]] = []
+    monkeypatch.setattr(downtime, "run", lambda *command: commands.append(command))
+    monkeypatch.setattr(downtime, "_primary", lambda _: ("n2:6379", {"in_sync": ["n3:6379"]}))
+    monkeypatch.setattr(downtime, "_leader_obstacle", lambda *_: "")
+    monkeypatch.setattr(safety, "permission_to_stop", lambda _: nullcontext(["n2", "n3"]))
+    monkeypatch.setattr(safety, "voters_obstacle", lambda _: "the voter n3 is down" if commands else "")
+    with pytest.raises(Failure, match=r"n3 is down\. It is not safe"):
+        downtime.stop(MACHINE, 0)
+    assert commands == [("systemctl", "stop", "simpul-sentinel", "simpul-redis")]
