@@ -7,14 +7,15 @@ from dataclasses import replace
 from pathlib import Path
 
 import pytest
+from click.testing import CliRunner
 
 from simpul_server.cli.common import Failure
-from simpul_server.cli.host import backups, machine
+from simpul_server.cli.host import backups, commands, machine
 from simpul_server.cli.host.machine import Machine
 from simpul_server.runtime import backup_status
 from simpul_server.settings import config
 from tests.harness.redis_servers import ask
-from tests.harness.support import RedisServer, cluster, free_port, redis_server
+from tests.harness.support import RedisServer, cluster, free_port, redis_server, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.needs_server("redis-7")]
 
@@ -26,6 +27,7 @@ def replica(tmp_path: Path) -> Iterator[RedisServer]:
         redis_server(tmp_path / "replica", "redis-7", "--replicaof", "127.0.0.1", str(primary.port)) as started,
     ):
         ask(primary, "SET", "saved", "in the snapshot")
+        wait_until(lambda: ask(started, "EXISTS", "saved"), "the value to reach the replica")
         yield started
 
 
@@ -42,7 +44,9 @@ def host(
         yield Machine(config.load({"SELF_URL": node.url, "SIMPUL_DATA": str(tmp_path / "n1")}), has_redis=True)
 
 
-def test_backup_keeps_the_newest_and_leaves_other_files_alone(host: Machine, tmp_path: Path) -> None:
+def test_backup_keeps_the_newest_and_leaves_other_files_alone(
+    host: Machine, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     folder = tmp_path / "backups"
     for name in ("2020-01-01T030000.000Z", "2020-01-02T030000.000Z", "before-migration", ".incomplete"):
         (folder / name).mkdir(parents=True)
@@ -51,6 +55,13 @@ def test_backup_keeps_the_newest_and_leaves_other_files_alone(host: Machine, tmp
     assert set(os.listdir(folder)) == {"2020-01-02T030000.000Z", latest.name, "before-migration", "latest"}
     assert b"in the snapshot" in (latest / "redis.rdb").read_bytes()
     assert latest.stat().st_mode & 0o077 == 0
+
+    monkeypatch.setattr(Machine, "load", lambda: host)
+    earlier = set(os.listdir(folder))
+    for day in range(3, 10):
+        (folder / f"2020-01-0{day}T030000.000Z").mkdir()
+    assert CliRunner().invoke(commands.backup, ["--to", str(folder)]).exit_code == 0
+    assert len(os.listdir(folder)) == len(earlier) + 8, "without --keep, no backup is deleted"
 
     backups.back_up(replace(host, has_redis=False), folder, keep=1)
     assert (os.listdir(folder / "latest"), latest.exists()) == (["cluster.json"], False)

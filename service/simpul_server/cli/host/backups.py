@@ -35,7 +35,7 @@ After=simpul.service simpul-redis.service
 
 [Service]
 Type=oneshot
-ExecStart={program} host backup
+ExecStart={program} host backup --keep 7
 Nice=10
 """
 _TIMER = """\
@@ -74,14 +74,15 @@ def schedule(machine: Machine, *, keep_disabled: bool = False) -> None:
         note(f"the timer replaces {_CRON_JOB}: delete that file")
 
 
-def back_up(machine: Machine, folder: Path, keep: int) -> None:
-    """Makes one backup, and records the result for the node's monitoring."""
+def back_up(machine: Machine, folder: Path, keep: int | None) -> None:
+    """Makes one backup, and records the result for the node's monitoring. Without `keep` it deletes none, because the
+    operator may have given the timer a larger number than any default."""
     data_folder = _data_folder(machine)
     try:
         with _exclusive(folder):
             made = _write_backup(machine, folder)
             older = sorted(path for path in folder.iterdir() if _NAME.fullmatch(path.name) and path != made)
-            for path in older[: max(0, len(older) + 1 - keep)]:
+            for path in older[: max(0, len(older) + 1 - keep)] if keep else ():
                 shutil.rmtree(path)
         backup_status.write(data_folder, BackupStatus(time.time()))
     except (Failure, OSError) as error:

@@ -83,8 +83,10 @@ def rollback(*, wait_s: float, force: bool) -> None:
     show_default=True,
     help="Folder for the backups.",
 )
-@click.option("--keep", type=click.IntRange(1), default=7, show_default=True, help="Number of backups to keep.")
-def backup(folder: Path, keep: int) -> None:
+@click.option(
+    "--keep", type=click.IntRange(1), help="Delete all but this many of the newest backups. Default: keep all."
+)
+def backup(folder: Path, keep: int | None) -> None:
     """Save a checked snapshot of Redis, and the keys, tenants and cluster settings, in a new folder. Print its path.
 
     A failure leaves the earlier backups as they are, and the node reports it in the status and the metrics.
