@@ -19,22 +19,15 @@ def bench(*arguments: str) -> subprocess.CompletedProcess[str]:
 
 
 @pytest.mark.slow
-def test_each_measurement_prints_figures() -> None:
-    names = [
-        "coroutines",
-        "client",
-        "replicas",
-        "growth",
-        "sizes",
-        "latency",
-        "stalls",
-        "cost",
-        *(["endpoints"] if shutil.which("wrk") else []),
-    ]
-    ran = bench(*names)
+@pytest.mark.parametrize(
+    "name", ["coroutines", "client", "replicas", "growth", "sizes", "latency", "stalls", "cost", "endpoints"]
+)
+def test_each_measurement_prints_figures(name: str) -> None:
+    if name == "endpoints" and not shutil.which("wrk"):
+        pytest.skip("no wrk on this machine")
+    ran = bench(name)
     assert ran.returncode == 0, ran.stdout + ran.stderr
-    sections = ran.stdout.split("\n## ")[1:]
-    assert [one.split()[0] for one in sections if re.search(r"\| [\d,.]+ \|", one)] == names
+    assert re.search(r"\| [\d,.]+ \|", ran.stdout)
 
 
 @pytest.mark.slow

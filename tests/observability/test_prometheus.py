@@ -220,18 +220,17 @@ def test_alerts_are_raised_by_deadlocks_by_lost_data_and_by_copies_that_are_out_
     run_into_a_deadlock(node)
     wait_until(lambda: prometheus.firing == {"SimpulDeadlocks"}, "the alert of the deadlock alone", SOON_S)
 
-    def reading(condition: str) -> bool:
-        node.post("/cache/get", {"key": "evicted"})
-        return prometheus.finds(condition)
-
-    node.post("/cache/put", {"key": "evicted", "value": 1})
-    wait_until(
-        partial(reading, 'simpul_cache_reads_total{source="local"} > 0'), "a copy that is kept for readers", SOON_S
-    )
     redis = server.kept_client()
-    (key,) = redis.scan_iter("*evicted*")
-    redis.delete(key)
-    wait_until(partial(reading, 'ALERTS{alertname="SimpulNearCacheStale"}'), "the alert of the copy", SOON_S)
+
+    def is_stale_copy_reported() -> bool:
+        """A node that stalls drops the copy before its audit sees it. Then another one is made."""
+        if not node.ok("/cache/get", key="evicted")["found"]:
+            node.ok("/cache/put", key="evicted", value=1)
+            wait_until(lambda: node.ok("/cache/get", key="evicted")["source"] == "local", "a copy for readers")
+            redis.delete(*redis.scan_iter("*evicted*"))
+        return prometheus.finds('ALERTS{alertname="SimpulNearCacheStale"}')
+
+    wait_until(is_stale_copy_reported, "the alert of the copy", SOON_S)
 
     (found,) = prometheus.get("query?query=max(simpul_generation)")["result"]
     generation = int(found["value"][1])
