@@ -41,7 +41,7 @@ def pytest_configure(config: pytest.Config) -> None:
 
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_protocol(item: pytest.Item) -> Iterator[None]:
-    with MonkeyPatch.context() as environment:
+    with MonkeyPatch().context() as environment:
         if item.get_closest_marker(REAL):
             environment.setenv(_GUARD, _ALLOWED)
         yield
@@ -108,7 +108,7 @@ def _check(url: str) -> None:
     from simpul.transport.call import read  # noqa: PLC0415
 
     try:
-        with MonkeyPatch.context() as environment, Simpul(url, timeout=1) as client:
+        with MonkeyPatch().context() as environment, Simpul(url, timeout=1) as client:
             environment.setenv(_GUARD, _ALLOWED)
             client._call(read("/health"))
     except (SimpulError, ValueError) as error:

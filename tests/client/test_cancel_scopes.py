@@ -15,6 +15,17 @@ from tests.harness.support import DEADLINE_S
 Name = Callable[[], str]
 
 
+@pytest.fixture(autouse=True)
+def _requests_wait_before_they_are_sent(monkeypatch: pytest.MonkeyPatch) -> None:
+    """As when they need a new connection. On an idle one, a request is written before it can be cancelled."""
+
+    async def call(client: AsyncSimpul, call: Call, send: Any = AsyncSimpul._call, **options: Any) -> Any:
+        await anyio.lowlevel.checkpoint()
+        return await send(client, call, **options)
+
+    monkeypatch.setattr(AsyncSimpul, "_call", call)
+
+
 def cancel_after_response(client: AsyncSimpul, path: str, scope: anyio.CancelScope) -> None:
     """The first request to `path` is executed, and its caller is cancelled before it gets the response."""
 

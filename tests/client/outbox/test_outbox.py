@@ -8,6 +8,7 @@ from contextlib import contextmanager, suppress
 from contextvars import ContextVar
 from pathlib import Path
 from typing import Any
+from unittest import mock
 
 import pytest
 import sqlalchemy
@@ -245,10 +246,10 @@ def test_job_that_the_cluster_would_refuse_raises_before_the_commit(orm: Orm, no
 
 
 @pytest.mark.slow
+@mock.patch.object(relay, "_BATCH_SIZE", 10)
 def test_two_relays_run_each_job_of_a_backlog_once(
-    sp: Simpul, orm: Orm, note: Any, ran: list, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
+    sp: Simpul, orm: Orm, note: Any, ran: list, caplog: pytest.LogCaptureFixture
 ) -> None:
-    monkeypatch.setattr(relay, "_BATCH_SIZE", 10)
     orm.commit_and_die(*map(note.call, range(25)))
     with sp.running_workers():
         work_until_empty(sp, orm)
