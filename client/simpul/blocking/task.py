@@ -16,8 +16,9 @@ from simpul.common.seconds import to_ms
 from simpul.errors import MessageUnknown
 from simpul.queue import jobs
 from simpul.queue.jobs import BatchStatus, JobStatus
+from simpul.queue.origin import Origin, origin_of
 from simpul.queue.publish_options import JobOptions, checked, outgoing
-from simpul.queue.tasks import Origin, TaskCall, TaskFunction, name_of_task, origin_of
+from simpul.queue.tasks import TaskCall, TaskFunction, name_of_task
 from simpul.queue.worker_options import tasks_of
 
 Arguments = ParamSpec("Arguments")

@@ -118,7 +118,7 @@ class SimpulBackend:
         self.serve(task.queue_name)  # for `drain()` in tests
         result = self._result(task, f"{task.queue_name}.{secrets.token_hex(12)}", args, kwargs, None)
         if self.outbox is not None:
-            _change(result, enqueued_at=_moment(time.time()))
+            _change(result, enqueued_at=timezone.now())
             call = TaskCall(task.module_path, result.args, result.kwargs)
             self.outbox.add(self.topic_of(task.queue_name), call, _options_of(result))
             # Outside a transaction the task is committed by now, so a receiver must not make the caller repeat it.
@@ -130,7 +130,7 @@ class SimpulBackend:
         return result
 
     def _publish(self, result: Any) -> None:
-        _change(result, enqueued_at=_moment(time.time()))
+        _change(result, enqueued_at=timezone.now())
         task, options = result.task, _options_of(result)
         options["keep"] = self.options["keep"]
         self.client.enqueue(self.topic_of(task.queue_name), task.module_path, result.args, result.kwargs, **options)
@@ -244,10 +244,8 @@ def _backend_class(backend: Any, api: TaskApi) -> Any:
 
 def _options_of(result: Any) -> JobOptions:
     task = result.task
-    at, headers = (
-        task.run_after,
-        {_PRIORITY: str(int(task.priority)), _ENQUEUED_AT: repr(result.enqueued_at.timestamp())},
-    )
+    at = task.run_after
+    headers = {_PRIORITY: str(int(task.priority)), _ENQUEUED_AT: repr(result.enqueued_at.timestamp())}
     if at is not None:
         headers[_RUN_AFTER] = at.isoformat()
         at = (at if timezone.is_aware(at) else timezone.make_aware(at)).timestamp()

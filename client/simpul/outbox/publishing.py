@@ -11,10 +11,12 @@ from http import HTTPStatus
 from typing import Any, TypeVar
 
 from simpul.error import NoAnswer, SimpulError
-from simpul.errors import MessageUnknown
+from simpul.errors import MessageUnknown, SubscriptionUnknown
 from simpul.outbox.rows import FIRST_CHECK_S, Row
 from simpul.queue import jobs
 from simpul.queue.publishing import publish_all
+from simpul.queue.topic_settings import read_topic
+from simpul.queue.topic_status import status_of
 from simpul.transport.call import Steps
 
 Item = TypeVar("Item")
@@ -34,6 +36,31 @@ class Checked:
     """When to check each of the other rows again."""
     error: SimpulError | None = None
     """Why the remaining rows were not checked."""
+
+
+@dataclass
+class _Queue:
+    name: str
+    subscription: str | None = None
+
+
+class _Lookup:
+    """Finds the jobs of one topic. If the topic has subscriptions, each of them has a copy."""
+
+    def __init__(self) -> None:
+        self._subscriptions: Sequence[str] | None = None
+
+    def has_ended(self, row: Row) -> Steps[bool | None]:
+        """None if the cluster lacks the job."""
+        with suppress(MessageUnknown):
+            return (yield from jobs.has_ended(_Queue(row.topic), row.id))
+        if self._subscriptions is None:
+            self._subscriptions = status_of((yield read_topic(row.topic)).body).subscriptions
+        copies: list[bool] = []
+        for subscription in self._subscriptions:
+            with suppress(MessageUnknown, SubscriptionUnknown):
+                copies.append((yield from jobs.has_ended(_Queue(row.topic, subscription), row.id)))
+        return all(copies) if copies else None
 
 
 class RowPublisher:
@@ -62,12 +89,12 @@ class RowPublisher:
                 warn_unpublished(of_topic, described(error))
 
     def check(self, rows: Sequence[Row]) -> Steps[Checked]:
-        """Looks up the job of each row, and publishes those that the cluster lacks."""
-        checked = Checked()
+        """Looks up the job of each row of one topic, and publishes those that the cluster lacks."""
+        checked, lookup = Checked(), _Lookup()
         for row in rows:
             wait_s: float | None
             try:
-                wait_s = yield from self._check(row)
+                wait_s = yield from self._check(row, lookup)
             except Exception as error:
                 if isinstance(error, SimpulError) and _affects_all_rows(error):
                     checked.error = error
@@ -80,11 +107,9 @@ class RowPublisher:
                 checked.check_at[row.id] = time.time() + wait_s
         return checked
 
-    def _check(self, row: Row) -> Steps[float | None]:
+    def _check(self, row: Row, lookup: _Lookup) -> Steps[float | None]:
         """The seconds until the row's next check, or None if its job has ended."""
-        job, has_ended = row.stored_job(), None
-        with suppress(MessageUnknown):
-            has_ended = yield from jobs.has_ended(self._client.topic(row.topic), row.id)
+        job, has_ended = row.stored_job(), (yield from lookup.has_ended(row))
         if has_ended:
             return None
         if has_ended is None:
@@ -96,7 +121,7 @@ class RowPublisher:
         return min(row.delay_left_s(job), _DELAYED_BACKOFF_S_MAX) or _backoff_s(row)
 
     def _publish(self, topic: str, rows: Sequence[Row]) -> Steps[None]:
-        source, declared = self._client.topic(topic), self._client._declared
+        source, declared = _Queue(topic), self._client._declared
         yield from declared.send(source)
         keep = (declared.value(source, "keep_finished_ms") or 0) / 1000 if self._keep is None else self._keep
         messages = [row.message(row.stored_job(), keep) for row in rows]

@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 import time
+from collections import deque
 from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Coroutine, Iterable, Iterator, Sequence
 from contextlib import asynccontextmanager, suppress
 from functools import partial
@@ -18,6 +19,8 @@ from simpul.transport.call import Steps
 SWEEP_INTERVAL_S = 2.0
 _DELETE_INTERVAL_S = 0.25
 """The jobs that end within this time share one query."""
+_ENDED_MAX = 100_000
+"""While the database hangs, earlier ends are forgotten, and left to the sweeps."""
 _BATCH_SIZE = 100
 _STOP_TIMEOUT_S = 5.0
 _UNREADABLE = "its table cannot be read"
@@ -51,7 +54,7 @@ class Sweeper:
             if checked.check_at:
                 await self._query(partial(self._store.postpone, topic, checked.check_at))
             if checked.error is not None:
-                raise checked.error
+                raise checked.error.with_traceback(None)
 
     async def delete(self, topic: str, ids: Sequence[str]) -> None:
         for batch in batches(ids):
@@ -105,7 +108,7 @@ class _Run:
         self._querying = asyncio.Lock()
         self._unswept: dict[str, list[str]] | None = None
         """The rows that existed at the start, by topic, until they have been checked."""
-        self._ended: list[tuple[str, str]] = []
+        self._ended: deque[tuple[str, str]] = deque(maxlen=_ENDED_MAX)
         """Jobs whose end the workers have seen confirmed. Their rows need no lookup."""
         self._wake_deleter = asyncio.Event()
         self._is_stopping = False
@@ -147,7 +150,9 @@ class _Run:
         if self._unswept is None:
             self._unswept = await self._sweeper.due(self._topics, None)
         for topic, ids in list(self._unswept.items()):
-            if await self._check(topic, ids, None):
+            while ids and await self._check(topic, ids[:_BATCH_SIZE], None):
+                del ids[:_BATCH_SIZE]
+            if not ids:
                 del self._unswept[topic]
         now = time.time()
         for topic, ids in (await self._sweeper.due(self._topics, now)).items():
@@ -162,8 +167,9 @@ class _Run:
         while self._ended or not self._is_stopping:
             await self._wake_deleter.wait()
             self._wake_deleter.clear()
-            ended, self._ended = self._ended, []
-            for topic, ids in by_topic(ended).items():
+            ended = by_topic(self._ended)
+            self._ended.clear()
+            for topic, ids in ended.items():
                 await self._attempt(_UNDELETED, self._sweeper.delete(topic, ids))
             if not self._is_stopping:
                 await asyncio.sleep(_DELETE_INTERVAL_S)

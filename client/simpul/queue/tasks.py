@@ -20,7 +20,6 @@ from simpul.common.seconds import require_time_limit
 from simpul.queue.argument_loss import first_change, is_plain, losses
 from simpul.queue.failure import Reject, UnknownTask
 from simpul.queue.message import Attempt, task_name_of
-from simpul.queue.publish_options import JobOptions
 
 
 class TaskCall(msgspec.Struct, dict=True):
@@ -32,22 +31,6 @@ class TaskCall(msgspec.Struct, dict=True):
     """The positional arguments."""
     kwargs: dict[str, Any] = {}
     """The arguments that are named."""
-
-
-class Origin(NamedTuple):
-    """What a TaskCall knows besides its data, if a task has made it."""
-
-    topic: Any
-    options: JobOptions
-    result_type: Any
-
-
-def origin_of(call: object) -> Origin | None:
-    """Raises TypeError for anything but a TaskCall."""
-    if not isinstance(call, TaskCall):
-        raise TypeError(f"{call!r} is not a task call: create one as in resize.call('a.png'), not with enqueue")
-    origin: Origin | None = vars(call).get("origin")
-    return origin
 
 
 class _RawCall(msgspec.Struct):

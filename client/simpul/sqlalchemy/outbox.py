@@ -19,7 +19,8 @@ from simpul.outbox.publishing import RowPublisher, by_topic, described, warn_unp
 from simpul.outbox.relay import Relay, batches
 from simpul.outbox.rows import FIRST_CHECK_S, Row, new_row
 from simpul.queue.jobs import require_topic_name
-from simpul.queue.tasks import Origin, TaskCall, origin_of
+from simpul.queue.origin import Origin, origin_of
+from simpul.queue.tasks import TaskCall
 from simpul.sqlalchemy.store import SqlStore, outbox_table
 from simpul.transport.call import Steps
 
@@ -102,7 +103,8 @@ class Outbox(Generic[AnyJob]):
         if self not in blocking_session.info:
             blocking_session.info[self] = _SessionRows(self, blocking_session)
         blocking_session.add(self._record(row, blocking_session.info[self]))
-        job: AnyJob = self._client.job(row.topic, row.id, origin.result_type)
+        source = self._client.topic(row.topic, subscription=origin.topic.subscription)
+        job: AnyJob = self._client.job(source, row.id, origin.result_type)
         return job
 
     def _origin_of(self, call: TaskCall, topic: str | None) -> Origin:
@@ -113,11 +115,6 @@ class Outbox(Generic[AnyJob]):
             return Origin(self._client.topic(require_topic_name(topic)), {}, None)
         if topic not in (None, origin.topic.name):
             raise ValueError(f"topic: {call.task} is a task of {origin.topic.name}, not of {topic}")
-        if origin.topic.subscription is not None:
-            raise ValueError(
-                f"{call.task} is a task of a subscription, and an outbox cannot see when all copies of a job have "
-                "ended. Enqueue a task that publishes to that topic."
-            )
         if not origin.topic._client._relays and not self._has_warned:
             self._has_warned = True
             _log.warning(

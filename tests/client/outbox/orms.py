@@ -14,7 +14,7 @@ from simpul import Simpul, TaskCall
 from simpul.django.outbox import store as django_store
 from simpul.django.outbox.models import APP_NAME, outbox_model
 from simpul.outbox.publishing import RowPublisher
-from simpul.queue.tasks import origin_of
+from simpul.queue.origin import origin_of
 from simpul.sqlalchemy import Outbox
 from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession, create_async_engine
 from sqlalchemy.orm import Session

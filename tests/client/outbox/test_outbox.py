@@ -173,6 +173,26 @@ def test_running_relay_publishes_a_purged_job_again_and_then_backs_off(sp: Simpu
         wait_until(lambda: orm.sql("SELECT check_at FROM {table}") != [0], "the next check to be set")
 
 
+def test_row_stays_until_the_copies_of_all_subscriptions_have_ended(
+    sp: Simpul, orm: Orm, name: Callable[[], str]
+) -> None:
+    topic = sp.topic(name())
+    own, audit = topic.subscribe("own"), topic.subscribe("audit")
+    (job_id,) = orm.commit_and_die(sp.task(own, name="note")(lambda: None).call())
+
+    def check_again() -> list[str]:
+        orm.sql("UPDATE {table} SET check_at = 0")
+        wait_until(lambda: orm.sql("SELECT check_at FROM {table}") != [0], "a check")
+        return orm.ids()
+
+    with sp.running_workers():
+        (copy,) = audit.consume(wait=DEADLINE_S)
+        sp.job(own, job_id).result(wait=DEADLINE_S)
+        assert check_again() == [job_id]
+        copy.ack()
+        wait_until(lambda: not check_again(), "an empty outbox")
+
+
 def test_unreadable_row_does_not_block_the_others(
     sp: Simpul, orm: Orm, note: Any, ran: list, caplog: pytest.LogCaptureFixture
 ) -> None:

@@ -139,9 +139,7 @@ def test_wrong_arguments_are_named(sp: Simpul, caplog: pytest.LogCaptureFixture)
     outbox, session = Outbox(sp, engine, metadata), Session(engine)
     assert Outbox(sp, engine, metadata).table is outbox.table is metadata.tables["simpul_outbox"]
     other = Simpul()
-    task, subscribed = (
-        other.task(topic, name="send")(lambda: None) for topic in ("mails", other.topic("news", subscription="a"))
-    )
+    task = other.task("mails", name="send")(lambda: None)
     other._workers.clear()
     with pytest.raises(TypeError, match="neither a Session"):
         outbox.enqueue(engine, task.call())
@@ -151,8 +149,6 @@ def test_wrong_arguments_are_named(sp: Simpul, caplog: pytest.LogCaptureFixture)
         outbox.enqueue(session, TaskCall("send"))
     with pytest.raises(ValueError, match="is a task of mails, not of news"):
         outbox.enqueue(session, task.call(), topic="news")
-    with pytest.raises(ValueError, match="subscription"):
-        outbox.enqueue(session, subscribed.call())
     for _ in range(2):
         outbox.enqueue(session, task.call())
     assert caplog.text.count("run no outbox relay") == 1

@@ -14,10 +14,10 @@ from simpul import AsyncSimpul, NoAnswer, Simpul, TaskCall
 from simpul.aio import worker_services
 from simpul.aio.worker import Worker
 from simpul.cli.main import cli
-from simpul.errors import ScopeMissing
 from simpul.transport.call import Call
 
-from tests.harness.support import DEADLINE_S, eventually, wait_until
+from tests.client.worker.test_worker_health import create_key
+from tests.harness.support import DEADLINE_S, NodeProcess, eventually, wait_until
 
 Name = Callable[[], str]
 YEARLY = "0 3 1 7 *"
@@ -116,7 +116,7 @@ def test_worker_warns_of_leftover_schedules_with_a_command_that_removes_them(
     assert [one.name for one in topic.schedules()] == ["kept", "manual"]
 
 
-async def test_declaration_outlasts_an_outage_and_no_refusal_stops_the_worker(
+async def test_declaration_outlasts_an_outage_and_an_invalid_one_is_logged(
     asp: AsyncSimpul, name: Name, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def work() -> str:
@@ -129,9 +129,8 @@ async def test_declaration_outlasts_an_outage_and_no_refusal_stops_the_worker(
     async def call(call: Call, send: Any = asp._call, **options: Any) -> Any:
         if call.path == "/queue/schedule" and b'"valid"' in call.body and outage:
             raise outage.pop()
-        if call.path.startswith("/schedules") and not is_checked.is_set():
+        if call.path.startswith("/schedules"):
             is_checked.set()
-            raise ScopeMissing
         return await send(call, **options)
 
     monkeypatch.setattr(asp, "_call", call)
@@ -142,6 +141,20 @@ async def test_declaration_outlasts_an_outage_and_no_refusal_stops_the_worker(
     assert ([one.name for one in await topic.schedules()], outage) == (["valid"], [])
     (logged,) = (record for record in caplog.records if record.levelno >= logging.WARNING)
     assert (logged.levelname, "'invalid'" in logged.message, "cron" in logged.message) == ("ERROR", True, True)
+
+
+def test_worker_whose_key_may_only_consume_runs_and_logs_the_missing_scope(
+    sp: Simpul, nodes: list[NodeProcess], name: Name, caplog: pytest.LogCaptureFixture
+) -> None:
+    topic = name()
+    caplog.set_level(logging.DEBUG, "simpul")
+    with Simpul(nodes[0].url, key=str(create_key(nodes[0], f"queue:consume:{topic}"))) as limited:
+        limited.task(topic, name="report", cron=YEARLY)(lambda: "done")
+        with limited.running_workers():
+            wait_until(lambda: "are not checked" in caplog.text, "the skipped check")
+            assert sp.enqueue(topic, "report", keep=60).result(DEADLINE_S) == "done"
+    (logged,) = (record for record in caplog.records if record.levelno >= logging.WARNING)
+    assert (logged.levelname, "queue:publish" in logged.message) == ("ERROR", True)
 
 
 @pytest.mark.parametrize(

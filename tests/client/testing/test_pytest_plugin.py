@@ -254,6 +254,7 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import UTC, datetime, timedelta
 import pytest
 from simpul import AsyncSimpul, LockHeld, LockLost, Retry
+from simpul.lock.lock_admin import list_locks, locks_page
 
 def test_a_debounced_job_runs_once_with_the_last_arguments(simpul):
     @simpul.task("index", name="reindex", keep=600)
@@ -390,7 +391,8 @@ def test_a_waiter_gets_a_lease_that_it_can_use(simpul):
     simpul.lock("l", ttl=10, max_hold=10, owner="another").acquire()
     with ThreadPoolExecutor() as threads:
         waiter = threads.submit(simpul.lock("l", wait=20).acquire)
-        time.sleep(0.5)
+        while not locks_page(simpul._call(list_locks('l', None)).body).locks[0].waiter_count:
+            time.sleep(0.01)
         simpul.advance(25)
         waiter.result().check()
         waiter.result().release()
