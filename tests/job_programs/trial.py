@@ -4,7 +4,6 @@ import asyncio
 import io
 import json
 import os
-import re
 import signal
 import subprocess
 import sys
@@ -16,6 +15,7 @@ from pathlib import Path
 
 from simpul import AsyncSimpul
 
+from tests.cluster.overload.levels import metric, used_bytes
 from tests.harness.support import ROOT, NodeProcess, RedisServer, eventually, redis_server, running
 from tests.job_programs import model
 from tests.job_programs.driver import TASK, Driver
@@ -29,6 +29,7 @@ HANG_S = 60.0
 """A trial fails after this long without progress."""
 _FAIL_FAST_S = 5.0
 """After this long without progress, a trial that has already broken a rule is not continued."""
+_ABOVE_MAXMEMORY_S = 2.0
 _POLL_S = 0.05
 _FILLER = "job-programs-filler"
 _PACKAGE = "tests.job_programs.workers"
@@ -89,7 +90,6 @@ class Trial:
         self._workers: dict[int, tuple[Worker, subprocess.Popen[bytes]]] = {}
         """By their port at the proxy."""
         self._retired: set[int] = set()
-        self._full_since: Event | None = None
 
     async def run(self) -> None:
         try:
@@ -104,7 +104,7 @@ class Trial:
                 process.kill()
                 process.wait()
             await self._proxy.close()
-            self._make_room()
+            await self._wait_for_room()
             self._servers.node.post("/queue/delete", {"topic": self._topic.name, "force": True})
 
     async def _drive(self) -> None:
@@ -241,35 +241,34 @@ class Trial:
             await self._driver.on_flush()
 
     async def _full(self, fault: Fault, _port: int, run: Event | None) -> None:
-        """The filler keeps the jobs from changing the share."""
+        """The filler keeps the jobs from changing the share. The trigger's request waits until the node has noticed."""
         async with self._proxy.exclusive:
+            self._record(fault, run, percent=fault.percent)
             self._driver.is_redis_full = True
             self._redis.setrange(_FILLER, 20_000_000, "x")
-            self._redis.config_set("maxmemory", self._redis.info("memory")["used_memory"] * 100 // fault.percent)
-        await eventually(lambda: self._memory_ratio() > 0.85 or not self._redis.exists(_FILLER), "a full Redis", HANG_S)
-        self._record(fault, run, percent=fault.percent)
-        (self._full_since,) = self._history.find("fault", name="full")
+            self._redis.config_set("maxmemory", used_bytes(self._servers.redis) * 100 // fault.percent)
+        await eventually(lambda: self._knows_limit() or not self._driver.is_redis_full, "a full Redis", HANG_S)
 
     def _needs_room(self) -> bool:
         """Below `maxmemory`, jobs must end without more room, unless they wait for new work that was refused."""
-        if (since := self._full_since) is None:
+        if not self._driver.is_redis_full:
             return False
-        if since.percent >= 100:
-            return time.time() > since.at + 1
+        (full,) = self._history.find("fault", name="full")
+        if full.percent >= 100:
+            return time.time() > full.at + _ABOVE_MAXMEMORY_S
         refused = self._history.find("refused", path="/queue/publish")  # only a relay publishes outside of a step
-        return not self._driver.pending or any(event.index > since.index for event in refused)
+        return not self._driver.pending or any(event.index > full.index for event in refused)
 
     def _make_room(self) -> None:
-        self._redis.config_set("maxmemory", 0)
-        if self._redis.delete(_FILLER):
+        if self._driver.is_redis_full:
+            self._redis.config_set("maxmemory", 0)
+            self._redis.delete(_FILLER)
+            self._driver.is_redis_full = False
             self._history.add("room")
-        self._full_since, self._driver.is_redis_full = None, False
 
     async def _wait_for_room(self) -> None:
         self._make_room()
-        await eventually(lambda: self._memory_ratio() < 0.5, "room in Redis", HANG_S)
+        await eventually(lambda: not self._knows_limit(), "room in Redis", HANG_S)
 
-    def _memory_ratio(self) -> float:
-        """As the node has last read it."""
-        metrics = self._servers.node.get("/metrics").body.decode()
-        return float(found[1]) if (found := re.search(r"^simpul_store_memory_ratio\S* (\S+)", metrics, re.M)) else 0.0
+    def _knows_limit(self) -> bool:
+        return metric(self._servers.node, "simpul_store_memory_ratio") > 0
