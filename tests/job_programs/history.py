@@ -18,6 +18,7 @@ from the proxy:
 from the driver and the faults:
     enqueued, signalled, dead, lost, ended    id, and details
     fault        name, and details. `room` follows `full`
+    exited       pid: a process that held a lock is gone
     crash, hang  the trial ends early
 """
 
@@ -54,6 +55,9 @@ class History:
 
     def find(self, kind: str, **fields: object) -> list[Event]:
         return [event for event in self.events() if event.kind == kind and fields.items() <= vars(event).items()]
+
+    def count(self, kind: str, **fields: object) -> int:
+        return len(self.find(kind, **fields))
 
     def epoch(self, event: Event) -> int:
         """How often Redis was emptied before this event."""

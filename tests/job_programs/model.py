@@ -36,7 +36,8 @@ class Run:
 
     @property
     def is_out_of_time(self) -> bool:
-        return bool(self.find("out_of_time")) or any(map(_is_time_limit, self.find("settled")))
+        errors = [settled.error or "" for settled in self.find("settled")]
+        return bool(self.find("out_of_time")) or any("for more than" in error for error in errors)
 
     @property
     def may_linger(self) -> bool:
@@ -50,10 +51,6 @@ class Run:
     @property
     def work(self) -> list[Event]:
         return self.find("run", "step", "step_end", "returned")
-
-
-def _is_time_limit(settled: Event) -> bool:
-    return "for more than" in (settled.error or "")
 
 
 def check(scenario: Scenario, history: History) -> list[Violation]:
@@ -76,8 +73,6 @@ def check(scenario: Scenario, history: History) -> list[Violation]:
 
 def unreleased_locks(history: History) -> list[Event]:
     """Locks that a living process has taken, and has neither released nor reported as lost."""
-    out_of_time = {settled.receipt for settled in history.find("settled") if _is_time_limit(settled)}
-    killed_children = {run.pid for run in history.find("run") if run.receipt in out_of_time and "processes" in run.pool}
     unreleased = []
     for lock in history.find("locked"):
         (run,) = history.find("run", receipt=lock.receipt)
@@ -85,8 +80,7 @@ def unreleased_locks(history: History) -> list[Event]:
             history.find("releasing", resource=lock.resource, token=lock.token)
             or history.find("lock_lost", receipt=lock.receipt)
             or history.find("fault", name="kill", worker=run.worker)
-            or history.find("fault", name="kill_child", pid=run.pid)
-            or run.pid in killed_children
+            or history.find("exited", pid=run.pid)
         ):
             unreleased.append(lock)
     return unreleased

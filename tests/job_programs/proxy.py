@@ -8,9 +8,10 @@ import math
 from collections import Counter
 from collections.abc import Awaitable, Callable
 from contextlib import nullcontext
+from functools import partial
 from typing import Any
 
-from aiohttp import ClientSession, ClientTimeout, web
+from aiohttp import ClientConnectionError, ClientSession, ClientTimeout, web
 
 from tests.harness.support import eventually
 from tests.job_programs.history import History
@@ -23,6 +24,13 @@ _SLOW_STEP_S = 0.2
 """Time for a faulty worker to end the run too early. It decides what a trial finds, but cannot make it fail."""
 _HOP_HEADERS = ("host", "connection", "content-length", "transfer-encoding", "keep-alive")
 _SETTLING = ("/queue/ack", "/queue/nack", "/queue/bury", "/queue/suspend")
+
+
+def _disconnect(request: web.BaseRequest) -> web.Response:
+    """Returns a response that nobody receives."""
+    if request.transport is not None:
+        request.transport.abort()
+    return web.Response()
 
 
 class Proxy:
@@ -39,6 +47,7 @@ class Proxy:
         self._runner = web.ServerRunner(web.Server(self._handle, handler_cancellation=True), shutdown_timeout=0.01)
         self._tasks: set[asyncio.Task[web.Response]] = set()
         self._polling: set[asyncio.Task[Any] | None] = set()
+        """Those that wait at the node."""
 
     async def listen(self) -> int:
         """Opens another port."""
@@ -82,10 +91,13 @@ class Proxy:
         if request.path == STEP:
             return web.Response(text=await self._run_step(fields["name"]))
         if any(fault.kind == "kill" and not fault.after_request for fault in faults):
-            return web.Response(status=503)  # the worker was killed before it sent this
+            return _disconnect(request)  # the worker was killed before it sent this
         if fields.get("wait_ms"):
             self._polling.add(asyncio.current_task())
-        response = await self._forward(request, body, fields)
+        try:
+            response = await self._forward(request, body, fields)
+        except ClientConnectionError:  # the node has just closed an idle connection
+            response = _disconnect(request)
         self._polling.discard(asyncio.current_task())
         for fault in faults:
             if fault.after_request:
@@ -103,24 +115,25 @@ class Proxy:
     async def _strike(self, fault: Fault, request: web.BaseRequest, port: int, receipt: str | None) -> None:
         if fault.kind == "lose_response":
             self._history.add("fault", name=fault.kind, path=fault.path, receipt=receipt)
-            if request.transport is not None:
-                request.transport.abort()
+            _disconnect(request)
         elif fault.kind in ("long_step", "hung_step"):
             self._history.add("fault", name=fault.kind, receipt=receipt)
             # The second extension is sent after the step's siblings have ended.
-            await self._hold_step(receipt, 2 if fault.kind == "long_step" else math.inf)
+            await self._hold_step(request, receipt, 2 if fault.kind == "long_step" else math.inf)
         else:
             await self._inject(fault, port, receipt)
 
-    async def _hold_step(self, receipt: str | None, extensions: float) -> None:
-        """Waits for the end of the delivery, or for this many more extensions."""
-        extensions += len(self._history.find("extending", receipt=receipt))
-
-        def is_over() -> bool:
-            has_ended = self._history.find("settled", receipt=receipt) or self._history.find("refused", receipt=receipt)
-            return bool(has_ended) or len(self._history.find("extending", receipt=receipt)) >= extensions
-
-        await eventually(is_over, "extensions", math.inf)  # the trial has the deadline, as the worker may be dead
+    async def _hold_step(self, request: web.BaseRequest, receipt: str | None, extensions: float) -> None:
+        """Waits until the step is interrupted, its delivery has ended, or was extended this many more times."""
+        count = partial(self._history.count, receipt=receipt)
+        extensions += count("extending")
+        await eventually(
+            lambda: (
+                request.transport is None or count("settled") or count("refused") or count("extending") >= extensions
+            ),
+            "the end of a step",
+            math.inf,  # the trial has the deadline
+        )
 
     async def _run_step(self, name: str) -> str:
         step, number = self._steps[name], self._executions[name]

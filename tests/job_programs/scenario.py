@@ -22,27 +22,18 @@ Program = list[Operation]
 RELEASE = "3c2a413c"
 """0.5.0, whose workers run beside new ones."""
 PYTHON_WORKERS = ("async", "threads", "processes", "async-processes")
-FEATURES = frozenset({"group", "pause_in_lock", "batch", "wait_any", "django", "sqlalchemy", "typescript", "full"})
-OF_RELEASE = FEATURES - {"batch", "wait_any", "sqlalchemy", "typescript", "full"}
+FEATURES = frozenset({"group", "pause_in_lock", "batch", "wait_any", "typescript", "full"})
+_OF_RELEASE = frozenset({"group", "pause_in_lock"})
 """What the workers of 0.5.0 can run. Its TypeScript client would have to be built first."""
 _OF_MIXED = frozenset({"typescript"})
 """What avoids the known bugs of 0.5.0, so that its workers and new ones must pass together."""
 
 STEP = "/step"
 """The request with which a step has its effect. The proxy responds to it."""
-_OF_JOB = (
-    STEP,
-    STEP,
-    STEP,
-    "/queue/steps",
-    "/queue/step",
-    "/queue/step",
-    "/queue/suspend",
-    "/queue/ack",
-    "/queue/nack",
-)
+_OF_JOB = (STEP, STEP, STEP, "/queue/steps", "/queue/step", "/queue/step")
+_SETTLING = ("/queue/suspend", "/queue/ack", "/queue/nack")
 _OF_WORKER = ("/queue/consume", "/queue/batch", "/queue/signal", "/lock/acquire", "/lock/release")
-_FAULTS = {
+FAULTS = {
     "kill": 3,
     "kill_child": 2,
     "stop": 1,
@@ -108,13 +99,13 @@ class Scenario:
     @property
     def lease_s(self) -> float:
         """Of deliveries and locks. It is short where the run has to wait for one to expire, or to be extended."""
-        return 1.5 if self._has_fault("kill", "kill_child", "stall", "long_step", "hung_step") else 20.0
+        return 1.5 if self.has_fault("kill", "kill_child", "stall", "long_step", "hung_step") else 20.0
 
     @property
     def time_limit_s(self) -> float | None:
-        return 2.0 if self._has_fault("hung_step") else None
+        return 2.0 if self.has_fault("hung_step") else None
 
-    def _has_fault(self, *kinds: str) -> bool:
+    def has_fault(self, *kinds: str) -> bool:
         return any(fault.kind in kinds for fault in self.faults)
 
     def operations(self) -> Iterator[Operation]:
@@ -139,15 +130,20 @@ def children_of(operation: Operation) -> list[dict[str, Any]]:
 
 
 def generate(seed: int, *, on_release: bool = False) -> Scenario:
-    """With `on_release`, all workers are old. Otherwise every eighth scenario has an old worker beside a new one."""
+    """Of eight seeds, one has an old worker beside a new one, and one each outbox. With `on_release`, all are old."""
     is_mixed = not on_release and seed % 8 == 0
-    generator = _Generator(seed, OF_RELEASE if on_release else _OF_MIXED if is_mixed else FEATURES)
-    outbox = generator.outbox()
+    generator = _Generator(seed, _OF_RELEASE if on_release else _OF_MIXED if is_mixed else FEATURES)
+    outbox = {3: "django", 6: "django" if on_release else "sqlalchemy"}.get(seed % 8)
     workers = [Worker(kind, on_release) for kind in generator.worker_kinds(outbox)]
     if is_mixed:
         workers[1:] = [Worker(generator.random.choice(PYTHON_WORKERS), is_old=True)]
     jobs = generator.jobs(has_outbox=outbox is not None)
-    return Scenario(seed, jobs, workers, generator.faults(jobs, workers), outbox, generator.chance(0.3))
+    scenario = Scenario(seed, jobs, workers, generator.faults(jobs, workers), outbox, generator.chance(0.3))
+    if scenario.has_fault("export_import"):
+        # An import ends a batch and keeps its `then`. A repeat of the batch would be refused for that taken id.
+        for *_, then in filter(None, map(children_of, scenario.operations())):
+            then.pop("id", None)
+    return scenario
 
 
 def replay_command(seed: int, release: str | None = None) -> str:
@@ -162,10 +158,6 @@ class _Generator:
 
     def chance(self, probability: float) -> bool:
         return self.random.random() < probability
-
-    def outbox(self) -> str | None:
-        orm = self.random.choice(("django", "sqlalchemy"))
-        return orm if self._has(orm) and self.chance(0.25) else None
 
     def worker_kinds(self, outbox: str | None) -> list[str]:
         kinds = (*PYTHON_WORKERS, "async", *["typescript"] * 3 * self._has("typescript"))
@@ -189,8 +181,8 @@ class _Generator:
         return jobs
 
     def faults(self, jobs: list[Job], workers: list[Worker]) -> list[Fault]:
-        weights = dict(_FAULTS)
-        weights["full"] *= "full" in self._features
+        weights = dict(FAULTS)
+        weights["full"] *= self._has("full")
         weights["kill_child"] *= any(worker.kind.endswith("processes") for worker in workers)
         weights["flush"] *= 5 if any(job.outbox for job in jobs) else 1
         faults = []
@@ -206,16 +198,16 @@ class _Generator:
             "kill_child": (STEP,),
             "long_step": (STEP,),
             "hung_step": (STEP,),
-            "cancel": _OF_JOB,
+            "cancel": (*_OF_JOB, *_SETTLING),
             "full": (STEP, "/queue/consume"),
-            "lose_response": (*_OF_JOB[3:], *_OF_WORKER),
+            "lose_response": ("/queue/steps", "/queue/step", "/queue/step", *_SETTLING, *_OF_WORKER),
         }
-        path = self.random.choice(paths.get(kind, (*_OF_JOB, *_OF_JOB, *_OF_WORKER)))
-        is_of_job = path in _OF_JOB[:6] or kind == "cancel"
+        path = self.random.choice(paths.get(kind, (*_OF_JOB, *_SETTLING) * 2 + _OF_WORKER))
+        is_of_job = kind == "cancel" or (path in _OF_JOB and kind != "full")
         skip = self.random.choice((0, 0, 1)) if is_of_job else self.random.choice((0, 0, 1, 2, 3))
         after_request = kind == "lose_response" or (path != STEP and self.chance(0.5))
         percent = self.random.choice((88, 92, 97, 97, 102)) if kind == "full" else 0
-        return Fault(kind, path, job.name if is_of_job and kind != "full" else None, skip, after_request, percent)
+        return Fault(kind, path, job.name if is_of_job else None, skip, after_request, percent)
 
     def _name(self, prefix: str) -> str:
         return f"{prefix}{next(self._numbers)}"
@@ -231,15 +223,14 @@ class _Generator:
             "wait": 2 * pauses,
             "lock": 2 * (locks and depth < 2),
             "leaf_lock": 0.7 * (not locks),
-            "group": (5, 1, 0)[min(depth, 2)] * ("group" in self._features),
+            "group": (5, 1, 0)[min(depth, 2)] * self._has("group"),
             "nested": 1 * (depth < 2),
-            "batch": 0.7 * (batches and pauses and depth < 2 and "batch" in self._features),
+            "batch": 0.7 * (batches and pauses and depth < 2 and self._has("batch")),
         }
         program: Program = []
         inner = {"depth": depth + 1, "locks": locks, "pauses": pauses, "batches": batches}
-        for kind in self.random.choices(
-            list(weights), list(weights.values()), k=self.random.randint(1, 3 - (depth > 0))
-        ):
+        length = self.random.randint(1, 2 if depth else 3)
+        for kind in self.random.choices(list(weights), list(weights.values()), k=length):
             match kind:
                 case "step":
                     program.append(self._step(is_concurrent=depth > 0))
@@ -290,4 +281,7 @@ class _Generator:
         wait = self._operation("wait") | {"signals": {}}
         members = [{"name": self._name("member"), "program": [self._step()]} for _ in range(self.random.randint(1, 3))]
         then = {"name": self._name("then"), "program": [self._step(signal=wait["name"])]}
-        return [self._step(batch={"members": members, "then": then, "has_ids": self.chance(0.5)}), wait]
+        if self.chance(0.5):
+            for child in (*members, then):
+                child["id"] = child["name"]
+        return [self._step(batch={"members": members, "then": then}), wait]

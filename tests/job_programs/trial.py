@@ -29,7 +29,8 @@ HANG_S = 60.0
 """A trial fails after this long without progress."""
 _FAIL_FAST_S = 5.0
 """After this long without progress, a trial that has already broken a rule is not continued."""
-_ABOVE_MAXMEMORY_S = 2.0
+_ABOVE_MAXMEMORY_S = 1.0
+"""For how long Redis stays there. Jobs need not make progress meanwhile."""
 _POLL_S = 0.05
 _FILLER = "job-programs-filler"
 _PACKAGE = "tests.job_programs.workers"
@@ -38,7 +39,7 @@ _WITH_ORM = {
     orm: (sys.executable, "-P", "-c", f"from {_PACKAGE}.with_{orm} import main; main()")
     for orm in ("django", "sqlalchemy")
 }
-_COMMANDS = {
+COMMANDS = {
     "async": (*_SIMPUL_WORKER, f"{_PACKAGE}.aio"),
     "threads": (*_SIMPUL_WORKER, f"{_PACKAGE}.blocking"),
     "processes": (*_SIMPUL_WORKER, f"{_PACKAGE}.blocking", "--processes", "2"),
@@ -100,36 +101,50 @@ class Trial:
                 await self._start(worker)
             await self._drive()
         finally:
+            await self._proxy.close()  # first, because a fault may start another worker
             for _, process in self._workers.values():
                 process.kill()
                 process.wait()
-            await self._proxy.close()
             await self._wait_for_room()
             self._servers.node.post("/queue/delete", {"topic": self._topic.name, "force": True})
 
     async def _drive(self) -> None:
-        progress, progress_at = 0, time.monotonic()
+        progress, progress_at = self._progress(), time.monotonic()
         while True:
             if self._proxy.errors:
                 raise self._proxy.errors[0]
             for port, (worker, process) in self._workers.items():
-                if port not in self._retired and process.poll() is not None:
+                if process.poll() is not None and port not in self._retired:
                     return self._history.add("crash", worker=worker.kind)
+            self._record_ended_processes()
             async with self._proxy.exclusive:
                 await self._driver.advance()
                 if await self._driver.is_drained() and not model.unreleased_locks(self._history):
                     return None
             if self._needs_room():
                 self._make_room()
-            # A job that is retried forever repeats its events, which is no progress.
-            kinds = {(event.kind, vars(event).get("name"), vars(event).get("job")) for event in self._history.events()}
-            if len(kinds) > progress:
-                progress, progress_at = len(kinds), time.monotonic()
+            if progress != (progress := self._progress()):
+                progress_at = time.monotonic()
             elif time.monotonic() - progress_at > HANG_S:
                 return self._history.add("hang", pending=[job.name for job in self._driver.pending.values()])
             elif time.monotonic() - progress_at > _FAIL_FAST_S and model.check(self._scenario, self._history):
                 return None
             await self._until_next_event()
+
+    def _progress(self) -> tuple[int, int]:
+        """Counts the different events since the last fault. A job that is retried forever only repeats its events."""
+        start = max((fault.index for fault in self._history.find("fault")), default=0)
+        events = map(vars, self._history.events()[start:])
+        return start, len({(event["kind"], event.get("name"), event.get("job")) for event in events})
+
+    def _record_ended_processes(self) -> None:
+        """A worker kills a child for a cancel or a time limit, and the child's locks then expire."""
+        for lock in model.unreleased_locks(self._history):
+            (run,) = self._history.find("run", receipt=lock.receipt)
+            try:
+                os.kill(run.pid, 0)
+            except ProcessLookupError:
+                self._history.add("exited", pid=run.pid)
 
     async def _until_next_event(self) -> None:
         """Some changes, such as a deleted row of the outbox, have none."""
@@ -158,7 +173,7 @@ class Trial:
         env = {name: value for name, value in os.environ.items() if not name.startswith(("SIMPUL_", "DJANGO_"))}
         env |= {"JOB_PROGRAMS": json.dumps(settings), "PYTHONPATH": os.pathsep.join((str(client), str(ROOT)))}
         with self._history.path.with_name(f"{worker.kind}-{port}.log").open("wb") as log:
-            process = subprocess.Popen(command or _COMMANDS[worker.kind], env=env, cwd=ROOT, stdout=log, stderr=log)
+            process = subprocess.Popen(command or COMMANDS[worker.kind], env=env, cwd=ROOT, stdout=log, stderr=log)
         self._workers[port] = worker, process
         return port
 
@@ -166,9 +181,8 @@ class Trial:
         if self._scenario.outbox:
             jobs = json.dumps([job.argument for job in self._scenario.jobs if job.outbox])
             crash = ["crash"] * self._scenario.outbox_caller_crashes
-            port = await self._start(
-                self._scenario.workers[0], *_WITH_ORM[self._scenario.outbox], "enqueue", jobs, *crash
-            )
+            command = (*_WITH_ORM[self._scenario.outbox], "enqueue", jobs, *crash)
+            port = await self._start(self._scenario.workers[0], *command)
             self._retired.add(port)
             _, caller = self._workers[port]
             await eventually(lambda: caller.poll() is not None, "the caller of the outbox", HANG_S)
@@ -248,14 +262,14 @@ class Trial:
             self._redis.setrange(_FILLER, 20_000_000, "x")
             self._redis.config_set("maxmemory", used_bytes(self._servers.redis) * 100 // fault.percent)
         await eventually(lambda: self._knows_limit() or not self._driver.is_redis_full, "a full Redis", HANG_S)
+        if fault.percent >= 100:
+            asyncio.get_running_loop().call_later(_ABOVE_MAXMEMORY_S, self._make_room)
 
     def _needs_room(self) -> bool:
         """Below `maxmemory`, jobs must end without more room, unless they wait for new work that was refused."""
         if not self._driver.is_redis_full:
             return False
         (full,) = self._history.find("fault", name="full")
-        if full.percent >= 100:
-            return time.time() > full.at + _ABOVE_MAXMEMORY_S
         refused = self._history.find("refused", path="/queue/publish")  # only a relay publishes outside of a step
         return not self._driver.pending or any(event.index > full.index for event in refused)
 

@@ -36,22 +36,24 @@ async function sequence(run, program) {
 }
 
 async function effect(run, name) {
+  const { signal, receipt } = run.job;
+  signal.throwIfAborted(); // a worker waits only briefly for a step that ignores it
   let outcome = "interrupted";
   report(run, "step", { name });
   try {
-    const query = new URLSearchParams({ receipt: run.job.receipt, name });
-    outcome = await (await fetch(`${url}/step?${query}`, { signal: run.job.signal })).text();
+    const query = new URLSearchParams({ receipt, name });
+    outcome = await (await fetch(`${url}/step?${query}`, { signal })).text();
   } finally {
     report(run, "step_end", { name, outcome });
-    if (run.job.signal.reason?.code === "time_limit_exceeded") report(run, "out_of_time");
+    if (signal.reason?.code === "time_limit_exceeded") report(run, "out_of_time");
   }
   if (outcome !== "done") throw new (outcome === "reject" ? Reject : Error)(`${name} fails as planned`);
 }
 
-function createBatch(run, id, { members, then, has_ids }) {
+function createBatch(run, id, { members, then }) {
   const message = (child) => ({
     data: { task, args: [{ ...child, parent: run.job.id }] },
-    id: has_ids ? child.name : undefined,
+    id: child.id,
     keep_finished_ms: 3_600_000,
   });
   return sp.call("/queue/batch", { topic, id, messages: members.map(message), then: message(then) });
@@ -76,7 +78,9 @@ const operations = {
     let value = "timeout";
     try {
       const options = { timeoutMs: ms };
-      const winner = any ? await run.job.waitForAny(any, options) : { name, data: await run.job.waitFor(name, options) };
+      const winner = any
+        ? await run.job.waitForAny(any, options)
+        : { name, data: await run.job.waitFor(name, options) };
       value = `${winner.name}: ${winner.data}`;
     } catch (error) {
       if (error.code !== "signal_timeout") throw error;

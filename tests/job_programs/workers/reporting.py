@@ -89,8 +89,7 @@ class Run:
 
     def batch_arguments(self, task: Any, operation: dict[str, Any]) -> dict[str, Any]:
         def call(child: dict[str, Any]) -> Any:
-            options = {"id": child["name"]} if batch["has_ids"] else {}
-            return task.options(**options).call(child | {"parent": self.job.id})
+            return task.options(id=child.get("id")).call(child | {"parent": self.job.id})
 
         batch = operation["batch"]
         return {"calls": [*map(call, batch["members"])], "then": call(batch["then"]), "id": operation["name"]}
