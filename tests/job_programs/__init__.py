@@ -9,10 +9,11 @@
     proxy.py      stands between the workers and the node. It records their requests, and triggers the faults
     driver.py     acts as the user: enqueues, signals, redrives, and reads the results
     trial.py      runs one scenario, and injects its faults
-    model.py      checks the history
+    history.py    has the events of a trial
+    model.py      checks them
 
 A seed decides the scenario, and events of the run trigger its faults. The order of concurrent events may still differ
 between two runs, so replay a rare failure with `--repeat`.
 
-To add an operation, teach it to the generator, the three interpreters, and `model.allowed_values`.
+To add an operation, teach it to the generator, the three interpreters, and `allowed_values` of the model.
 """

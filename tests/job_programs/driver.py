@@ -22,8 +22,8 @@ class Driver:
         self._unpublished = [job for job in scenario.jobs if not job.outbox]
         self.pending: dict[str, Job] = {}
         """The jobs that have not ended, by id."""
-        self.is_redis_full = False
-        """New jobs wait meanwhile."""
+        self.redis_percent = 0
+        """How full a fault has made Redis. New jobs wait meanwhile, and above 100 so do redrives."""
         self._ids: dict[str, str] = {}
         """A lost job is enqueued again with its id, to which its batch sends a signal."""
         self._ended: dict[str, Job] = {}
@@ -50,9 +50,9 @@ class Driver:
         for job in list(self._unpublished):
             # The job that it follows never begins if it was replaced.
             is_due = job.after is None or self._history.find("run", job=job.after) or not self.pending
-            if is_due and not self.is_redis_full:
+            if is_due and not self.redis_percent:
                 await self._enqueue(job)
-        if (await self.topic.status()).dead:
+        if self.redis_percent < 100 and (await self.topic.status()).dead:
             for dead in await self.topic.peek("dead"):
                 self._history.add("dead", id=dead.id, reason=dead.reason)
                 await self.topic.redrive(ids=[dead.id])

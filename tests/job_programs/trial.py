@@ -258,26 +258,26 @@ class Trial:
         """The filler keeps the jobs from changing the share. The trigger's request waits until the node has noticed."""
         async with self._proxy.exclusive:
             self._record(fault, run, percent=fault.percent)
-            self._driver.is_redis_full = True
+            self._driver.redis_percent = fault.percent
             self._redis.setrange(_FILLER, 20_000_000, "x")
             self._redis.config_set("maxmemory", used_bytes(self._servers.redis) * 100 // fault.percent)
-        await eventually(lambda: self._knows_limit() or not self._driver.is_redis_full, "a full Redis", HANG_S)
+        await eventually(lambda: self._knows_limit() or not self._driver.redis_percent, "a full Redis", HANG_S)
         if fault.percent >= 100:
             asyncio.get_running_loop().call_later(_ABOVE_MAXMEMORY_S, self._make_room)
 
     def _needs_room(self) -> bool:
         """Below `maxmemory`, jobs must end without more room, unless they wait for new work that was refused."""
-        if not self._driver.is_redis_full:
+        if not self._driver.redis_percent:
             return False
         (full,) = self._history.find("fault", name="full")
         refused = self._history.find("refused", path="/queue/publish")  # only a relay publishes outside of a step
         return not self._driver.pending or any(event.index > full.index for event in refused)
 
     def _make_room(self) -> None:
-        if self._driver.is_redis_full:
+        if self._driver.redis_percent:
             self._redis.config_set("maxmemory", 0)
             self._redis.delete(_FILLER)
-            self._driver.is_redis_full = False
+            self._driver.redis_percent = 0
             self._history.add("room")
 
     async def _wait_for_room(self) -> None:
