@@ -202,7 +202,8 @@ class Journal:
             except (FieldInvalid, JournalFull) as error:
                 raise Reject(f"{problem}: {error.detail}") from error
             except SimpulError as error:
-                if error.retry == "no" or steady_s() >= ends_at or self._run.is_stopping:
+                needs_upgrade = isinstance(error, ScriptAbsent) and request.path == SuspendRequest.path
+                if error.retry == "no" or needs_upgrade or steady_s() >= ends_at or self._run.is_stopping:
                     self._run.on_store_error(error)
                     raise
             else:

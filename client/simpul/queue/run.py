@@ -15,7 +15,7 @@ from typing import Any
 from simpul.common.clock import steady_s
 from simpul.error import SimpulError
 from simpul.errors import StoreNearlyFull, StoreOutOfMemory
-from simpul.queue.failure import Reject, Retry
+from simpul.queue.failure import Reject, Retry, drop_tracebacks
 from simpul.queue.flow import Driver, Flow, LetOthersRun, Result, Shielded, Wait
 from simpul.queue.message import Attempt, task_name_of
 from simpul.transport.call import in_step
@@ -42,7 +42,9 @@ class Suspended(BaseException):
 
 
 class RunEnded(BaseException):
-    """Unwinds a thread that begins a step after the job's function has ended. A task is cancelled instead."""
+    """Unwinds a task or a thread that begins a step after the job's function has ended. A task group would take a
+    cancellation for a normal end, and continue as if the step had run.
+    """
 
 
 class Activity:
@@ -80,6 +82,7 @@ class Run:
         self._lock = threading.Lock()
         self._steps: list[Activity] = []
         self._pauses: list[Activity] = []
+        self._refused: list[Activity] = []
         self._tasks: set[asyncio.Task[Any]] = set()
         """The tasks that have called for a step, a sleep or a wait."""
         self._depth = 0
@@ -105,15 +108,33 @@ class Run:
                 self._require_admitted(activity, is_nested=any(step in self._steps for step in activity.parents))
                 if kind == "step":
                     self._steps.append(activity)
-                if task is not None and task not in self._tasks:
-                    self._tasks.add(task)
-                    task.add_done_callback(self._tasks.discard)
+                self._track(task)
         except RunEnded:
             if kind == "step" and self._has_returned and not self._is_suspended:
                 text = "%s: step %r did not run, because the job's function had returned. Await every step"
                 _log.warning(text, self.attempt, name)
             raise
         return activity
+
+    def _track(self, task: asyncio.Task[Any] | None) -> None:
+        if task is not None and task not in self._tasks:
+            self._tasks.add(task)
+            task.add_done_callback(self._tasks.discard)
+
+    def delay_refusal(self, task: asyncio.Task[Any] | None) -> Flow[None]:
+        """Waits before a task gets RunEnded, on which its task group would cancel the steps that run beside it. Half
+        the time is left for a step that needs a lock which this task holds.
+        """
+        refused = Activity("", "refusal", task)
+        self._track(task)
+        if task is not None:
+            task.add_done_callback(_retrieve_refusal)
+        self._refused.append(refused)
+        self.driver.notify()
+        try:
+            yield Wait(lambda: self._depth == 0 or not self._awaited_steps(refused), self.patience_s / 2)
+        finally:
+            self._refused.remove(refused)
 
     def end(self, step: Activity) -> None:
         with self._lock:
@@ -242,7 +263,7 @@ class Run:
 
     def _awaited_steps(self, pause: Activity | None) -> list[Activity]:
         """A step that encloses a sleep or a wait cannot end before the suspension."""
-        paused = [parent for waiting in self._pauses.copy() for parent in waiting.parents] if pause else []
+        paused = [parent for waiting in self._pauses + self._refused for parent in waiting.parents] if pause else []
         return [
             step
             for step in self._steps.copy()
@@ -277,6 +298,7 @@ class Run:
     def _abandon(self, steps: list[Activity], waited_s: float) -> None:
         for step in steps:
             step.is_abandoned = True
+        self.driver.notify()
         _log.warning(
             "%s has waited %.0f s for its steps %s, and continues without them. Their results may not be stored, so "
             "they may run again",
@@ -362,6 +384,12 @@ class Run:
         if tasks:
             left_s, margin_s = self._time_left()
             await asyncio.wait(tasks, timeout=max(min(_UNWIND_S, left_s - margin_s / 2), 0))
+
+
+def _retrieve_refusal(task: asyncio.Task[Any]) -> None:
+    """Nobody awaits a leftover task, so asyncio would log its error."""
+    if not task.cancelled() and isinstance(error := task.exception(), RunEnded):
+        drop_tracebacks(error)
 
 
 def _is_lack_of_memory(error: BaseException) -> bool:

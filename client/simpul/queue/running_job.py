@@ -132,7 +132,7 @@ class RunningJob:
         **kwargs: Arguments.kwargs,
     ) -> Result:
         """`step` for async code."""
-        step = self._start_async(name, "step")
+        step = await self._start_async(name, "step")
         if (stored := await self._run_async(self._journal.begin(step))) is None:
             with self._journal.running(step):
                 called: Any = function(*args, **kwargs)
@@ -143,11 +143,13 @@ class RunningJob:
 
     async def asleep(self, name: str, seconds: float) -> None:
         """`sleep` for async code."""
-        await self._run_async(self._journal.pause(self._start_async(name, "sleep"), seconds))
+        await self._run_async(self._journal.pause(await self._start_async(name, "sleep"), seconds))
 
     async def await_signal(self, name: str, timeout: float | None = None) -> Any:  # noqa: ASYNC109 - the node keeps it
         """`wait_for` for async code."""
-        return cast(Signal, await self._run_async(self._journal.pause(self._start_async(name, "wait"), timeout))).data
+        return cast(
+            Signal, await self._run_async(self._journal.pause(await self._start_async(name, "wait"), timeout))
+        ).data
 
     async def await_any_signal(
         self,
@@ -158,7 +160,7 @@ class RunningJob:
     ) -> Signal:
         """`wait_for_any` for async code."""
         signals = signal_names(names)
-        wait = self._start_async(name_of_wait(signals) if name is None else name, WAIT_FOR_ANY)
+        wait = await self._start_async(name_of_wait(signals) if name is None else name, WAIT_FOR_ANY)
         return cast(Signal, await self._run_async(self._journal.pause(wait, timeout, signals)))
 
     def _start(self, name: str, kind: str) -> Activity:
@@ -169,18 +171,20 @@ class RunningJob:
             )
         return self._run.start(name, kind, None)
 
-    def _start_async(self, name: str, kind: str) -> Activity:
+    async def _start_async(self, name: str, kind: str) -> Activity:
         self.check()
         try:
             return self._run.start(name, kind, asyncio.current_task())
-        except RunEnded as ended:
-            raise asyncio.CancelledError(str(ended)) from None
+        except RunEnded:
+            await self._run.driver.run_async(self._run.delay_refusal(asyncio.current_task()))
+            raise
 
     async def _run_async(self, flow: Flow[Result]) -> Result:
         try:
             return await self._run.driver.run_async(flow)
-        except RunEnded as ended:
-            raise asyncio.CancelledError(str(ended)) from None
+        except RunEnded:
+            await self._run.driver.run_async(self._run.delay_refusal(asyncio.current_task()))
+            raise
 
 
 _current: ContextVar[RunningJob] = ContextVar("simpul_job")

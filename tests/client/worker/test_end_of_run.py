@@ -242,6 +242,54 @@ async def test_wait_inside_a_leftover_step_does_not_hide_the_outcome_of_the_func
     assert job.status().steps == {"inner": "done"}
 
 
+@pytest.mark.parametrize("is_pending", [False, True])
+async def test_leftover_step_does_not_pass_a_wait_in_a_task_group(
+    asp: AsyncSimpul, enqueue: Enqueue, payments: Payments, is_pending: bool
+) -> None:
+    async def pay_when_approved() -> None:
+        if not is_pending:
+            await payments.apay("prepare")
+        await in_task_group(current_job().await_signal("approved"))
+        await payments.apay("pay")
+
+    async def fulfil() -> None:
+        job = current_job()
+        await asyncio.gather(job.astep("mail", afail_once, job), job.astep("outer", pay_when_approved))
+
+    job = enqueue(asp, fulfil)
+    async with workers_of(asp):
+        await until(lambda: job.status().state == "done" or "approved" in job.status().steps, "the wait")
+    assert "pay" not in payments.made
+
+
+async def test_refused_step_ends_its_task_group_only_after_the_steps_beside_it(
+    asp: AsyncSimpul, enqueue: Enqueue, payments: Payments
+) -> None:
+    is_refused = asyncio.Event()
+
+    async def slow() -> None:
+        await is_refused.wait()
+        await payments.apay("slow")
+
+    async def prepare_and_pay(job: RunningJob) -> None:
+        await job.astep("prepare", payments.apay, "prepare")
+        is_refused.set()
+        await job.astep("pay", payments.apay, "pay")
+
+    async def branch(job: RunningJob) -> None:
+        await in_task_group(job.astep("slow", slow), prepare_and_pay(job))
+        payments.made.append("mark as paid")
+
+    async def fulfil() -> None:
+        job = current_job()
+        await asyncio.gather(job.astep("mail", afail_once, job), branch(job))
+
+    job = enqueue(asp, fulfil)
+    async with workers_of(asp):
+        await result_of(job)
+    assert payments.made == ["prepare", "slow", "pay", "mark as paid"]
+
+
 async def test_step_that_is_not_awaited_is_stored_and_a_later_one_is_reported(
     asp: AsyncSimpul, enqueue: Enqueue, payments: Payments, caplog: pytest.LogCaptureFixture
 ) -> None:
