@@ -111,7 +111,8 @@ def _is_record(value: Any) -> bool:
 def fields_of(record: Any) -> list[str]:
     """Without those that a model leaves out on purpose."""
     if hasattr(record, "model_fields_set"):
-        return [name for name, field in type(record).model_fields.items() if not field.exclude]
+        declared = [name for name, field in type(record).model_fields.items() if not field.exclude]
+        return [*declared, *(record.model_extra or ())]
     if dataclasses.is_dataclass(record):
         return [field.name for field in dataclasses.fields(record) if hasattr(record, field.name)]
     return list(record.__struct_fields__) if isinstance(record, msgspec.Struct) else []

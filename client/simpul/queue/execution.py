@@ -57,6 +57,8 @@ def _run(worker: RegisteredWorker, attempt: Attempt) -> bytes | None:
                     _on_suspended(attempt, suspension)
         except AlreadyDone as done:
             _on_already_done(attempt, done)
+        except Suspended as suspension:  # from a step of a hook
+            _on_suspended(attempt, suspension)
     return None
 
 
@@ -86,6 +88,8 @@ async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None
                         _on_suspended(attempt, suspension)
         except AlreadyDone as done:
             _on_already_done(attempt, done)
+        except Suspended as suspension:  # from a step of a hook
+            _on_suspended(attempt, suspension)
     return None
 
 

@@ -44,6 +44,10 @@ class Symmetric(BaseModel):
     three: int = Field(0, validation_alias=AliasChoices("3", "Three"), serialization_alias="Three")
 
 
+class Open(BaseModel):
+    model_config = ConfigDict(extra="allow")
+
+
 @dataclass
 class Meeting:
     starts: list[datetime]
@@ -107,6 +111,7 @@ def test_argument_that_loses_its_time_zone_is_sent_with_one_warning(
     ("value", "change"),
     [
         (Payment(amount=5), "the result.amount would arrive with another value"),
+        (Open.model_validate({"at": BERLIN}), "the result.at would arrive as str instead of datetime"),
         (Meeting([BERLIN]), "the result.starts[0] would arrive without its time zone"),
     ],
 )

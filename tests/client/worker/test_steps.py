@@ -147,6 +147,20 @@ def test_first_of_several_signals_wins_in_every_run(
     assert (winners, job.result(0)) == ([("rejected", {"by": "ops"})] * 2, ["late", "rejected"])
 
 
+def test_step_of_a_hook_runs_when_a_job_that_slept_has_returned(sp: SimpulFixture, name: Callable[[], str]) -> None:
+    @sp.around_job
+    @contextmanager
+    def audit(job: RunningJob) -> Iterator[None]:
+        yield
+        job.step("audit", int)
+
+    job = sp.task(name(), name="wait", keep=60)(lambda: current_job().wait_for("go")).enqueue()
+    sp.drain()
+    job.signal("go", 7)
+    sp.drain()
+    assert (job.result(0), job.status().steps) == (7, {"go": "received", "audit": "done"})
+
+
 def test_run_that_could_not_store_a_step_begins_no_other(sp: SimpulFixture, name: Callable[[], str]) -> None:
     topic, events = sp.topic(name()), list[str]()
 
