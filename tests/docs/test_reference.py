@@ -53,6 +53,10 @@ OTHER_WORDS = {
     *("election_ticks", "snapshot_retry_ticks", "trailing_entries", "promotion_lag_entries"),
     # names in Django, Pydantic and PostgreSQL
     *("REVERSE_KEY_FUNCTION", "serialization_alias", "synchronous_commit"),
+    # names in Alembic and in the example application
+    *("target_metadata", "DATABASE_URL"),
+    # a reply of scripts
+    "TOPIC_KEYS_WANTED",
     # options of the integrations, and error codes of the TypeScript client
     *("evict_without_timeout", "table_name", "signal_timeout", "job_suspended"),
     # fixtures of the tests
