@@ -15,7 +15,7 @@ export PYTHONDONTWRITEBYTECODE :=
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: help run redis servers test test-slow test-newest-python test-all check check-rest lint types imports lua node bun js js-lint generate simulate-raft simulate mutants model fuzz chaos install-test upgrade-test hosts-test celery-test django-test clients bench load clean
+.PHONY: help run redis servers test test-slow test-newest-python test-all check check-rest lint types imports lua node bun js js-lint generate simulate-raft simulate mutants model job-programs fuzz chaos install-test upgrade-test hosts-test celery-test django-test clients bench load clean
 
 help:  ## Show this list
 	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | awk -F '\t' '{printf "  make %-19s %s\n", $$1, $$2}'
@@ -116,6 +116,10 @@ mutants: $(VENV)/.test redis  ## Mutation testing: check that a test kills each 
 
 model: $(VENV)/.test redis  ## Random use of locks, queues and groups, compared with models, 100 000 steps each; ARGS="--steps 20000 --only modes"
 	@$(BIN)/python -m tests.model $(ARGS)
+
+job-programs: SEEDS := 100
+job-programs: $(VENV)/.test redis js  ## Generated durable jobs on real workers under faults, SEEDS=100; a failure prints the command that replays it
+	@$(BIN)/python -m tests.job_programs --seeds $(SEEDS) $(ARGS)
 
 fuzz: $(VENV)/.test redis  ## Bytes to a node in two ways, until their answers differ; ARGS="--seed 7" repeats one
 	@$(BIN)/python -m tests.server.http.protocol.fuzz $(ARGS)
