@@ -12,13 +12,14 @@ NOT_RUN = "not-run:"
 _FENCE = re.compile(r"^( *)```([^\n`]*)\n(.*?)^\1```$", re.DOTALL | re.MULTILINE)
 _HEADING = re.compile(r"^#{1,6} +(.+)$", re.MULTILINE)
 _LINK = re.compile(r"(?<!!)\[[^\]]*\]\(([^)\s]+)\)")
+_FILE_NAME = re.compile(r"(?:#|//) ([\w/-]+\.\w+)\n")
 _MARK = "$ "
 _MORE = "> "
 
 
 @dataclass(frozen=True, slots=True)
 class Block:
-    """One fenced example. `reason` is why it is not run, and `file` the name it is saved under; empty without one."""
+    """One fenced example. `reason` is why it is not run, and `file` the name in a comment on its first line."""
 
     page: "Page"
     line: int
@@ -58,10 +59,11 @@ class Page:
         for match in _FENCE.finditer(self.text):
             language, _, rest = match[2].strip().partition(" ")
             reason = rest.removeprefix(NOT_RUN).strip() if rest.startswith(NOT_RUN) else ""
-            file = "" if reason else rest.strip()
             line = self.text.count("\n", 0, match.start()) + 1
             indent = match[1]
             text = "".join(one.removeprefix(indent) for one in match[3].splitlines(keepends=True))
+            named = _FILE_NAME.match(text)
+            file = named[1] if named else "" if reason else rest.strip()
             found.append(Block(self, line, language, reason, file, text))
         return found
 
