@@ -2,20 +2,21 @@
 
 import subprocess
 
+import pytest
+
 from simpul_server.console import documents, moved
-from tests.docs.pages import page
+from tests.docs.pages import Page, page
 from tests.harness.support import ROOT
 from tests.install.with_pip import require_commit
 
-RELEASE = "9a45cce3"
-"""0.2.0."""
+LAST_RELEASE = "3c2a413c"
+"""0.5.0."""
 
 
-def test_every_page_of_the_last_release_is_there_or_has_moved() -> None:
-    require_commit(RELEASE)
-    command = ["git", "ls-tree", "-r", "--name-only", f"{RELEASE}:docs"]
-    names = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=True).stdout.split()
-    assert {name for name in names if name.endswith(".md")} - set(documents()) - set(moved()) == set()
+@pytest.mark.parametrize("release", ["9a45cce3", LAST_RELEASE], ids=["0.2.0", "0.5.0"])
+def test_every_page_of_a_release_exists_or_has_moved(release: str) -> None:
+    require_commit(release)
+    assert _pages_of(release) - set(documents()) - set(moved()) == set()
     assert set(documents()) & set(moved()) == set()
 
 
@@ -23,3 +24,22 @@ def test_every_new_place_exists() -> None:
     for old, new in moved().items():
         name, _, heading = new.partition("#")
         assert heading in {"", *page(f"docs/{name}").anchors}, old
+
+
+def test_every_heading_of_the_last_release_exists_or_has_moved() -> None:
+    require_commit(LAST_RELEASE)
+    lost = []
+    for name in _pages_of(LAST_RELEASE):
+        before = Page(ROOT / "docs" / name, _git("show", f"{LAST_RELEASE}:docs/{name}"))
+        if name in documents():
+            removed = before.anchors - page(f"docs/{name}").anchors
+            lost += [f"{name}#{heading}" for heading in removed if f"{name}#{heading}" not in moved()]
+    assert not lost
+
+
+def _pages_of(commit: str) -> set[str]:
+    return {name for name in _git("ls-tree", "-r", "--name-only", f"{commit}:docs").split() if name.endswith(".md")}
+
+
+def _git(*arguments: str) -> str:
+    return subprocess.run(["git", *arguments], cwd=ROOT, capture_output=True, encoding="utf-8", check=True).stdout
