@@ -78,6 +78,7 @@ class Partition:
         self.flow = prefix + b"flow:"
         self.shared = prefix + b"shared:"
         self.admitted = prefix + b"admitted:"
+        self.reserving = prefix + b"reserving"
         self.cache = prefix + b"cache:"
         self.names = prefix + b"names"
         self.evictable = prefix + b"evictable"

@@ -1,7 +1,7 @@
 --- queue.import: store exported messages in a queue, each with its state and delivery history.
 -- Promises: they are stored in the order given. A message is not stored if its id is in the queue, or if it has expired. A
 --   pause, max_length and dedup_ms do not apply, and no other message is dropped.
--- KEYS: fence outcome queue
+-- KEYS: fence outcome reserving queue
 -- ARGV:
 --   messages: packed, each by name: id, data, state (ready, delayed, dead or finished), published_ms, priority, expires_at,
 --     key, headers; at_ms: when it is due, when it died, or until when it is kept. If it has them: attempts, consumer,
@@ -12,13 +12,14 @@
 --     At the read budget only the first ones have a value: call again for the others
 -- Complexity: O(n log m) with n messages, at most 100, and m messages of the queue
 --- @use lib/idempotency, limits, queue/lib/due, queue/lib/job, queue/lib/message, queue/lib/queue, queue/lib/read_budget
---- @use queue/lib/record, queue/lib/reserve, queue/lib/waiting_consumers
+--- @use queue/lib/import_reserves, queue/lib/record, queue/lib/reserve, queue/lib/waiting_consumers
 local queue, early_reply = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 early_reply = early_reply or find_outcome(KEYS.outcome, ARGV.fingerprint)
 if early_reply then
   return early_reply
 end
 local dead_retention_ms = queue.config.dead_retention_ms or dead_retention_ms_default
+local has_reserved = false
 
 -- When the message will be removed; 0 for never.
 local function end_of(message)
@@ -97,7 +98,8 @@ local function set_state(message)
     length = make_ready(queue, id, message.priority)
   end
   if ARGV.reserves == "1" and (state == "ready" or state == "delayed") and not (length and length <= backlog_min) then
-    reserve_memory(queue.messages, id, message.job and message.job.keep_ms or queue.config.keep_finished_ms, import_filler)
+    reserve_for_import(queue.messages, id, message.job and message.job.keep_ms or queue.config.keep_finished_ms)
+    has_reserved = true
   end
 end
 
@@ -112,6 +114,9 @@ for at, message in ipairs(cmsgpack.unpack(ARGV.messages)) do
     write_fields(message)
     set_state(message)
   end
+end
+if has_reserved then
+  save_search(KEYS.reserving, queue.ready, read_search(KEYS.reserving, queue.ready), 1)
 end
 wake_consumers(queue)
 return keep_outcome(KEYS.outcome, ARGV.fingerprint, ARGV.keep_ms, reply)

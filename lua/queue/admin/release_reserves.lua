@@ -1,14 +1,12 @@
---- queue.release_reserves: free the memory that imported messages of a queue have reserved, in a part of its backlog.
+--- queue.release_reserves: free the memory that imported messages of a queue have reserved, in the next part of its backlog.
 -- Promises: changes nothing else. Published messages keep their reserves.
--- KEYS: fence messages ready urgent delayed ordering_queue
--- ARGV:
---   offset: how many messages to skip, of the ready, urgent, delayed and waiting ones in this order
+-- KEYS: fence reserving messages ready urgent delayed ordering_queue
 -- Replies:
---   OK released next_offset: number of messages that have lost their reserve; the offset of the next part, 0 after the last
+--   OK released is_done: number of messages that have lost their reserve; is_done = 1 if the queue has no more such reserves
 -- Complexity: O(n + log m) with n messages in a part, at most 1000, and m in the queue; O(m / 100) to find the part in the list
 -- Retry: always safe
---- @use queue/lib/record, queue/lib/reserve
-local part_max, offset = 1000, tonumber(ARGV.offset)
+--- @use lib/memory, queue/lib/import_reserves, queue/lib/record
+local part_max = 1000
 
 local function ids_from(skipped)
   for _, key in ipairs({ KEYS.ready, KEYS.urgent, KEYS.delayed, KEYS.ordering_queue }) do
@@ -25,8 +23,16 @@ local function ids_from(skipped)
   return {}
 end
 
+local offset, has_missed = read_search(KEYS.reserving, KEYS.ready)
 local ids, released = ids_from(offset), 0
+has_missed = offset > 0 and has_missed or 0
+ignore_maxmemory(KEYS.messages)
 for _, id in ipairs(ids) do
   released = released + release_import_reserve(KEYS.messages, id)
 end
-return { OK, released, ids[1] and offset + #ids or 0 }
+if not ids[1] and has_missed == 0 then
+  redis.call("ZREM", KEYS.reserving, KEYS.ready)
+  return { OK, 0, 1 }
+end
+save_search(KEYS.reserving, KEYS.ready, ids[1] and offset + #ids or 0, has_missed)
+return { OK, released, 0 }

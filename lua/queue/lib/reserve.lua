@@ -14,15 +14,6 @@ local function reserve_memory(messages, id, is_kept, filler)
   redis.call("HSET", messages, reserve_field .. id, string.rep(filler or " ", (is_kept and 300 or 200) + 2 * #id))
 end
 
--- The reserve of an imported message is filled with this, because it gives way to the rest of the import.
-local import_filler = "i"
-
--- Returns 1 if the message had such a reserve, else 0.
-local function release_import_reserve(messages, id)
-  local reserve = redis.call("HGET", messages, reserve_field .. id)
-  return reserve and string.sub(reserve, 1, 1) == import_filler and redis.call("HDEL", messages, reserve_field .. id) or 0
-end
-
 -- A message that waits for its retry has used most of its reserve.
 local function shrink_reserve(messages, id)
   if redis.call("HEXISTS", messages, reserve_field .. id) == 1 then

@@ -46,7 +46,7 @@ class QueueContext:
         self.partitions = keys.partitions
         self.topics = Topics(scripts, keys)
         self.memory = QueueMemory(scripts)
-        self.import_reserves = ImportReserves(scripts, self.memory)
+        self.import_reserves = ImportReserves(scripts, self.memory, self.topics, self.partitions)
         self.fan_out = FanOut(scripts, self.topics)
         self.publishes = RequestBatcher(scripts, _PUBLISH_EACH)
         self.consumes = RequestBatcher(scripts, _CONSUME_EACH)

@@ -1,44 +1,38 @@
-"""Imported messages reserve memory for their end (lua/queue/lib/reserve.lua), but only while there is room.
+"""Imported messages reserve memory for their end (lua/queue/lib/import_reserves.lua), but only while there is room.
 
-A reserve must not keep a later message of the import out. So near the limit, messages are stored without one, and
-messages that were imported before give theirs up. A node knows only the queues into which it has imported itself.
+A reserve must not keep a later message of an import out. So near the limit, messages are stored without one, and
+messages that were imported before give theirs up.
 """
 
 import logging
-from dataclasses import dataclass
+import math
+from collections.abc import Sequence
 
+from simpul_server.keys import Partition
 from simpul_server.queue.memory import QueueMemory
-from simpul_server.queue.topics import Topic
+from simpul_server.queue.topics import Topic, Topics
 from simpul_server.store.connection.congestion import Rank
+from simpul_server.store.scripts.multi_call_requests import all_at_once
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
 
 log = logging.getLogger("simpul.queue")
 
+LIST_RESERVING = Script("queue.list_reserving", rank=Rank.BEGINNING)
 RELEASE_RESERVES = Script("queue.release_reserves", rank=Rank.BEGINNING)
 MARGIN_POINTS = 3
 """Imports stop reserving this many percentage points below the limit for new work, so that they do not reach it."""
 _RESERVE_BYTES_MIN = 250
 _CALLS_MAX = 16
 """Calls that release reserves for one request. They free about as much as the largest request stores."""
-_QUEUES_MAX = 10_000
-
-
-@dataclass
-class _Search:
-    """The search for reserves in one queue."""
-
-    offset: int = 0
-    passes_left: int = 2
-    """Two, because the present pass may have gone by the place of a new message."""
 
 
 class ImportReserves:
-    def __init__(self, scripts: Scripts, memory: QueueMemory) -> None:
+    def __init__(self, scripts: Scripts, memory: QueueMemory, topics: Topics, partitions: Sequence[Partition]) -> None:
         self._scripts = scripts
         self._memory = memory
-        self._searches: dict[bytes, tuple[Topic, _Search]] = {}
-        """The queues that may have such reserves, by their names in keys."""
+        self._topics = topics
+        self._partitions = partitions
         self._warned_of = ""
 
     def is_short(self, topic: Topic) -> bool:
@@ -49,14 +43,9 @@ class ImportReserves:
 
     def reserves(self, topic: Topic, messages: int) -> bytes:
         """The argument `reserves` of queue.import, for a time when there is room."""
-        if not self._scripts.has(RELEASE_RESERVES) or not self._memory.reserves(topic.partition, messages):
-            return b""
-        if len(self._searches) >= _QUEUES_MAX:
-            del self._searches[next(iter(self._searches))]
-        self._searches.setdefault(topic.name_in_keys, (topic, _Search()))[1].passes_left = _Search.passes_left
-        return b"1"
+        return self._memory.reserves(topic.partition, messages) if self._scripts.has(RELEASE_RESERVES) else b""
 
-    async def make_room(self, topic: Topic, size_bytes: int) -> int:
+    async def make_room(self, topic: Topic, size_bytes: float) -> int:
         """Free about this much memory on the topic's server. Returns how many messages have lost their reserve."""
         if self._warned_of != topic.name:
             self._warned_of = topic.name
@@ -65,22 +54,26 @@ class ImportReserves:
                 "above maxmemory. Raise maxmemory before they are delivered",
                 topic.name,
             )
-        released = 0
+        if self._scripts.is_nearly_full(topic.partition):
+            size_bytes = math.inf  # refusals end only well below the limit
+        queues, released = await self._reserving_queues(topic.partition), 0
         for _ in range(_CALLS_MAX):
-            searches = self._searches.values()
-            found = next(
-                (s for s in searches if self._scripts.are_on_one_server(s[0].partition, topic.partition)), None
-            )
-            if found is None or released * _RESERVE_BYTES_MIN >= size_bytes:
+            if not queues or released * _RESERVE_BYTES_MIN >= size_bytes:
                 break
-            released += await self._release(*found)
+            reply = await self._scripts.call(RELEASE_RESERVES, queues[-1])
+            released += reply.released
+            if reply.is_done:
+                queues.pop()
         return released
 
-    async def _release(self, queue: Topic, search: _Search) -> int:
-        reply = await self._scripts.call(RELEASE_RESERVES, queue, offset=search.offset)
-        search.offset = reply.next_offset
-        search.passes_left -= not reply.next_offset
-        if search.passes_left <= 0:
-            self._searches.pop(queue.name_in_keys, None)
-        released: int = reply.released
-        return released
+    async def _reserving_queues(self, beside: Partition) -> list[Topic]:
+        """Queues on the server of this partition in which imported messages may have reserves."""
+        if not self._scripts.has(LIST_RESERVING):
+            return []
+        partitions = [partition for partition in self._partitions if self._scripts.are_on_one_server(partition, beside)]
+        replies = await all_at_once(self._scripts.call(LIST_RESERVING, partition) for partition in partitions)
+        return [
+            self._topics.stored_as(key.removeprefix(partition.ready).decode())
+            for partition, reply in zip(partitions, replies, strict=True)
+            for key in reply.queues
+        ]

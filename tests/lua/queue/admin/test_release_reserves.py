@@ -5,15 +5,29 @@ from tests.lua.queue.test_reserve import FIRST, reserved
 from tests.lua.runner import Runner, out_of_memory
 
 
+def release_all(run: Runner) -> list[int]:
+    """How many reserves each call has released."""
+    counts, is_done = [], False
+    while not is_done:
+        released, is_done = run.call("queue.release_reserves", "topic").fields
+        counts.append(released)
+    return counts
+
+
 def test_one_pass_releases_imported_messages_of_every_state_even_above_maxmemory(run: Runner) -> None:
     run.publish(*FIRST, "published", reserves=1)
     delayed = {"id": "delayed", "state": "delayed", "at_ms": 9_000_000_000_000}
     keyed = [{"id": name, "key": "k"} for name in ("ready", "waiting")]
     imported(run, *keyed, delayed, {"id": "urgent", "priority": 9}, reserves=1)
     assert len(reserved(run)) == 5
-    offset, counts = 0, []
     with out_of_memory(run):
-        while not counts or offset:
-            released, offset = run.call("queue.release_reserves", "topic", offset=offset).fields
-            counts.append(released)
-    assert (counts, list(reserved(run))) == ([1, 1, 1, 1, 0], ["published"])
+        assert release_all(run) == [1, 1, 1, 1, 0]
+    assert list(reserved(run)) == ["published"]
+
+
+def test_reserve_that_is_added_behind_the_search_is_released_by_another_pass(run: Runner) -> None:
+    run.publish(*FIRST)
+    imported(run, {"id": "urgent", "priority": 9}, reserves=1)
+    assert [run.call("queue.release_reserves", "topic").fields[0] for _ in range(2)] == [0, 1]
+    imported(run, {"id": "late"}, reserves=1)
+    assert (sum(release_all(run)), reserved(run)) == (1, {})
