@@ -2,17 +2,19 @@
 
 import asyncio
 from pathlib import Path
+from typing import Any
 
 import pytest
-from simpul import Simpul
+from simpul import Simpul, SimpulError
 from simpul.cache import writer
+from simpul.transport.response_errors import error_of
 
 from simpul_server.store.connection import memory_limit
 from tests.cluster.overload.full_cache import overfill
 from tests.cluster.overload.levels import ballasted_node, filled_to, metric
 from tests.cluster.redis.test_redis_rights import DISPENSABLE, clustered
 from tests.harness.redis_servers import ask
-from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, PATIENT, RedisServer, cluster, wait_until
+from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, PATIENT, RedisServer, shared_cluster, wait_until
 from tests.server.http.loop_node import LoopNode
 
 ROOM_BYTES = 10_000_000
@@ -20,19 +22,28 @@ HOUR_MS = 3_600_000
 
 
 @pytest.mark.slow
-def test_full_cache_evicts_on_redis_cluster_with_the_documented_user(tmp_path: Path) -> None:
+def test_full_cache_evicts_on_redis_cluster_with_the_documented_user(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    refusals: list[SimpulError] = []  # the client's retries would hide them
+
+    def record_refusal(*response: Any) -> SimpulError:
+        refusals.append(error_of(*response))
+        return refusals[-1]
+
+    monkeypatch.setattr("simpul.transport.retry_policy.error_of", record_refusal)
     with clustered(tmp_path / "redis", DEFAULT_FLAVOUR) as redis:
         redis.make_user()
         primaries = redis.servers[:3]
-        with cluster(tmp_path, redis.url) as nodes:
+        with shared_cluster(tmp_path, redis.url) as nodes:
             for primary in primaries:
                 ask(primary, "CONFIG", "SET", "repl-backlog-size", "256kb")  # it counts as used memory
                 ask(primary, "CONFIG", "SET", "maxmemory", ask(primary, "INFO", "memory")["used_memory"] + ROOM_BYTES)
             log_sizes = [len(node.log.read_text()) for node in nodes]
             outcome = asyncio.run(overfill(nodes, primaries, total_bytes=4 * ROOM_BYTES, value_bytes=40_000))
-            for limit in ("store_memory", "lease_memory"):
-                assert [metric(node, f'simpul_limits_met_total{{limit="{limit}"}}') for node in nodes] == [0, 0, 0]
+            assert [(error.code, error.detail) for error in refusals] == []
             assert outcome.evicted > 0
+            assert "plain" not in outcome.hot_keys_lost
             wait_until(lambda: not nodes[0].get("/cluster").json["wrong"], "a status without faults")
             assert not [
                 w for node in nodes for w in node.get("/cluster").json["early_warnings"] if w["kind"] == "memory"
