@@ -5,7 +5,7 @@
 --   bytes_max: journals of up to this size stay
 --   id+: of a message
 -- Replies:
---   OK examined: how many of the ids the call has reached
+--   OK examined dropped: how many of the ids the call has reached, and how many journals it has deleted
 -- Complexity: O(n + p) with n ids, at most 1000, and p pages of their journals, within the read budget
 -- Retry: always safe
 --- @use lib/memory, queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/read_budget, queue/lib/record
@@ -13,11 +13,11 @@ local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
 if refusal then
   return refusal
 end
-local messages = queue.messages
+local messages, dropped = queue.messages, 0
 ignore_maxmemory(messages)
 for at = FIRST.id, queue.config.has_jobs and #ARGV or 0 do
   if not has_read_budget(queue) then
-    return { OK, at - FIRST.id }
+    return { OK, at - FIRST.id, dropped }
   end
   local id = ARGV[at]
   local job = read_packed(messages, job_field .. id)
@@ -26,9 +26,9 @@ for at = FIRST.id, queue.config.has_jobs and #ARGV or 0 do
     if journal.full.pages > 0 then
       delete_pages(queue, id, redis.call("HGET", messages, pages_field .. id))
     end
-    job.is_journal_dropped = true
+    job.is_journal_dropped, dropped = true, dropped + 1
     redis.call("HDEL", messages, journal_field .. id)
     redis.call("HSET", messages, job_field .. id, cmsgpack.pack(job))
   end
 end
-return { OK, #ARGV - FIRST.id + 1 }
+return { OK, #ARGV - FIRST.id + 1, dropped }

@@ -24,6 +24,8 @@ class Level(IntEnum):
     """Durable jobs begin one at a time (see queue/delivery/admit.py)."""
     FULL = 4
     """At `maxmemory`, where Redis itself refuses a script whose first write needs memory."""
+    OVERDRAWN = 5
+    """No measurement reports this. The writes of steps reach it when `MemoryLimit.overdraw` has no credit left."""
 
 
 POINTS_ABOVE_LIMIT = {Level.LIMIT: 0, Level.SHORT: 5, Level.CRITICAL: 10}
@@ -71,6 +73,7 @@ REFUSED_FROM: ContextVar[Level | None] = ContextVar("refused_from", default=Leve
 
 
 def refused_from(memory: MemoryClass, request: Request) -> Level | None:
-    """New work from a step of a durable job is a follow-up. Otherwise a backlog of such jobs could never drain."""
-    level = FOLLOW_UP.refused_from if memory.refused_from and request.is_in_step else memory.refused_from
-    return None if level is FOLLOW_UP.refused_from and len(request.body) <= SMALL_REQUEST_BYTES_MAX else level
+    """A write from a step is work that has begun. Its job holds memory, and frees that only after the write."""
+    if request.is_in_step:
+        return Level.OVERDRAWN
+    return None if memory is FOLLOW_UP and len(request.body) <= SMALL_REQUEST_BYTES_MAX else memory.refused_from

@@ -4,6 +4,7 @@ What the end of a message must store is reserved when it is published (lua/queue
 data, which shrinks as the level rises (api/memory_classes.py).
 """
 
+import logging
 import math
 from collections import defaultdict
 
@@ -15,6 +16,9 @@ from simpul_server.store.connection.memory_limit import MemoryLimit
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
 
+log = logging.getLogger("simpul.queue")
+
+_DROPS_LOGGED_EVERY_S = 60.0
 _OUTCOME_BYTES = 256
 """About how much memory the outcome of a request id needs."""
 _DELIVERY_BYTES = 50
@@ -45,6 +49,8 @@ class QueueMemory:
     def __init__(self, scripts: Scripts) -> None:
         self._scripts = scripts
         self._outcome_rates: defaultdict[MemoryLimit, _ByteRate] = defaultdict(_ByteRate)
+        self._drops = 0
+        self._drops_logged_at = -math.inf
 
     def reserves(self, partition: Partition, messages: int) -> bytes:
         """The argument `reserves` for a script that publishes this many messages, whose reserves are counted. Without
@@ -74,9 +80,23 @@ class QueueMemory:
         if limit.points_above is None:
             return parts
         await limit.wait_for_eviction()
-        parts = [part if len(part) <= OPTIONAL_BYTES_MAX[limit.level] else dropped for part in parts]
+        if limit.level:
+            bytes_max = OPTIONAL_BYTES_MAX[limit.level]
+            self.count_dropped(sum(len(part) > bytes_max for part in parts))
+            parts = [part if len(part) <= bytes_max else dropped for part in parts]
         limit.count(sum(map(len, parts)))
         return parts
+
+    def count_dropped(self, parts: int) -> None:
+        """Count optional data for which there was no room, and warn of it at a limited rate."""
+        self._drops += parts
+        if parts and (now := steady_s()) >= self._drops_logged_at + _DROPS_LOGGED_EVERY_S:
+            self._drops_logged_at = now
+            log.warning(
+                "Redis is nearly full, so results, tracebacks, progress and journals of finished jobs are dropped (%d "
+                "since this node started). Consume or purge messages, or raise maxmemory",
+                self._drops,
+            )
 
     def shortened_error(self, partition: Partition, error: bytes) -> bytes:
         """The error of a nack, or its beginning if there is no room for it."""

@@ -10,8 +10,8 @@ from simpul import Simpul, current_job
 
 from simpul_server.limits import SMALL_REQUEST_BYTES_MAX
 from tests.client.worker.running import result_of, workers_of
-from tests.cluster.overload.levels import ballasted_node, filled_to
-from tests.harness.support import HttpNode, RedisServer
+from tests.cluster.overload.levels import ballasted_node, filled_to, used_percent
+from tests.harness.support import HttpNode, NodeProcess, RedisServer
 
 pytestmark = pytest.mark.slow
 
@@ -60,25 +60,35 @@ def test_above_maxmemory_a_topic_begins_a_job_only_when_the_last_has_ended(serve
         assert may_begin(node, third) == [False], "journals of sleeping jobs would grow without a bound"
 
 
-@pytest.mark.parametrize(
-    ("percent", "small", "large"),
-    [(87, None, None), (97, None, "store_nearly_full"), (110, "store_out_of_memory", "store_nearly_full")],
-)
-def test_publish_from_a_step_is_a_follow_up(
-    server: RedisServer, node: HttpNode, percent: int, small: str | None, large: str | None
-) -> None:
-    def refusal(data: str, **headers: str) -> Any:
-        return node.post("/queue/publish", {"topic": "t", "data": data}, **headers).json.get("code")
-
+@pytest.mark.parametrize("percent", [87, 97, 110])
+def test_writes_of_a_step_pass_at_every_level(server: RedisServer, node: HttpNode, percent: int) -> None:
+    large = "x" * SMALL_REQUEST_BYTES_MAX
+    node.ok("/queue/subscribe", topic="events", subscription="s")
+    writes: list[tuple[str, dict[str, Any]]] = [
+        ("/queue/publish", {"topic": "t", "data": large}),
+        ("/queue/publish", {"topic": "events", "data": 1}),
+        ("/cache/put", {"key": "k", "value": large}),
+        ("/cache/increment", {"key": "n"}),
+        ("/cache/rate-limit", {"key": "k", "limit": 1, "per_ms": HOUR_MS}),
+        ("/atomic", {"operations": [{"op": "queue.publish", "topic": "t", "data": 1}]}),
+    ]
     with filled_to(server, node, percent):
-        assert refusal("x", Simpul_In_Step="1") == small
-        assert refusal("x" * SMALL_REQUEST_BYTES_MAX, Simpul_In_Step="1") == large
-        assert refusal("x") == "store_nearly_full"
+        for path, request in writes:
+            assert node.post(path, request).json.get("code") == "store_nearly_full", path
+            assert node.post(path, request, Simpul_In_Step="1").json.get("code") is None, path
+
+
+def test_step_that_publishes_without_end_is_refused_above_maxmemory(server: RedisServer, node: HttpNode) -> None:
+    request = {"topic": "t", "data": "x" * 100_000}
+    with filled_to(server, node, 110):
+        codes = {node.post("/queue/publish", request, Simpul_In_Step="1").json.get("code") for _ in range(100)}
+        assert codes == {None, "store_out_of_memory"}
+        assert used_percent(server) < 115, "all of them would add 17 %"
 
 
 @pytest.mark.parametrize(("percent", "kept"), [(50, ["large", "small"]), (87, ["small"]), (110, [])])
 def test_journal_is_optional_only_when_its_job_is_done(
-    server: RedisServer, node: HttpNode, percent: int, kept: list[str]
+    server: RedisServer, node: NodeProcess, percent: int, kept: list[str]
 ) -> None:
     results = {"large": RESULT, "small": "r" * 100, "grouped": RESULT, "followed": RESULT, "dead": RESULT}
     deliveries = dict(zip(results, deliver(node, "a", *results), strict=True))
@@ -93,9 +103,10 @@ def test_journal_is_optional_only_when_its_job_is_done(
     found = {name: node.ok("/queue/find", topic="t", id=name) for name in results}
     assert [name for name, job in found.items() if "journal" in job] == expected
     assert [name for name, job in found.items() if not job.get("journal_dropped")] == expected
+    assert ("journals of finished jobs are dropped" in node.log.read_text()) == ("large" not in kept)
 
 
-@pytest.mark.parametrize("percent", [87, 97])
+@pytest.mark.parametrize("percent", [87, 97, 110])
 async def test_worker_drains_a_backlog_and_pays_once(server: RedisServer, node: HttpNode, percent: int) -> None:
     payments: Counter[int] = Counter()
     with Simpul(node.url) as sp:

@@ -21,6 +21,9 @@ async def drop_journals(queues: QueueContext, topic: Topic, acknowledged_ids: It
     try:
         while level and ids and queues.scripts.has(DROP_JOURNALS):
             reply = await queues.topics.call(DROP_JOURNALS, topic, bytes_max=OPTIONAL_BYTES_MAX[level], items=ids)
-            ids = ids[reply.examined :] if reply.is_ok else []
+            if not reply.is_ok:
+                return
+            queues.memory.count_dropped(reply.dropped)
+            ids = ids[reply.examined :]
     except SimpulError as error:
         log.debug("journals of finished jobs were not dropped: %s", error.detail)

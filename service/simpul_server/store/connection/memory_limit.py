@@ -31,6 +31,10 @@ EVICTED_POINTS = 2
 """How many percentage points eviction frees beyond what it must, so that it works in batches."""
 EVICTION_WAIT_S = 5.0
 """How long a write waits for eviction."""
+OVERDRAFT_POINTS = 1
+"""By how much the writes of steps through one node may raise the memory use above `maxmemory`."""
+_STORED_PER_SENT = 4
+"""Redis may need this many times the size of a call, with records, reserves and the outcome."""
 _WRITING_NODES = 3
 """So many nodes can write evictable values at full speed between two polls without reaching the limit."""
 LOCK_BYTES = 512
@@ -63,6 +67,9 @@ class MemoryLimit:
         self._pinned_bytes = 0.0
         """About how much of the used memory cannot be evicted. It is measured only above the eviction threshold."""
         self._sent_since_poll = self._evictable_since_poll = self._evictable_in_flight = 0
+        self._overdraft = self._overdrawn_since_poll = 0
+        """By how many bytes the writes of steps had raised the memory use at the last poll, less what was freed
+        afterwards, and how much they may have added since."""
         self._is_polling = False
         self._room = self._evictable_room = self._evictable_share = math.inf
         """At the last poll: the room for new work, that for evictable values, and how much of the latter this node may
@@ -144,6 +151,16 @@ class MemoryLimit:
         if 100 * self._sent_since_poll > self._maxmemory > 0:
             self._poll()
 
+    def overdraw(self, size: int) -> bool:
+        """Whether a step's write may pass although Redis is at `maxmemory`. Freed memory renews the credit, so jobs
+        that finish make room for the next, while a step that writes without end is stopped."""
+        if self._overdraft + self._overdrawn_since_poll > self._bytes(OVERDRAFT_POINTS):
+            if self._overdrawn_since_poll:
+                self._poll()
+            return False
+        self._overdrawn_since_poll += size * _STORED_PER_SENT
+        return True
+
     def has_room_for_evictable(self, size: int) -> bool:
         unseen = self._evictable_in_flight + self._evictable_since_poll
         if unseen < self._evictable_share and unseen + size <= self._evictable_room:
@@ -172,7 +189,10 @@ class MemoryLimit:
         found = fields_of(info)
         self._maxmemory = int(found.get("maxmemory") or 0)
         # This uses the same rule as Redis: buffers for replicas and for the AOF do not count.
-        self._used = int(found.get("used_memory") or 0) - int(found.get("mem_not_counted_for_evict") or 0)
+        used = int(found.get("used_memory") or 0) - int(found.get("mem_not_counted_for_evict") or 0)
+        overdraft = self._overdraft + min(used - self._used, self._overdrawn_since_poll)
+        self._overdraft = max(overdraft, 0) if used > self._maxmemory > 0 else 0
+        self._used, self._overdrawn_since_poll = used, 0
         self._sent_since_poll, self._evictable_since_poll, self._is_polling = 0, 0, False
         if not self.is_above_eviction_threshold:
             self._pinned_bytes = 0.0

@@ -50,6 +50,9 @@ class LuaScript(Header):
     def writes(self) -> bool:
         return not self.retry.startswith("read-only")
 
+    def with_prelude(self, lua: str) -> "LuaScript":
+        return replace(self, source=lua + self.source, sha=_sha_of(lua + self.source))
+
 
 @dataclass(frozen=True, slots=True)
 class ScriptSet:
@@ -81,10 +84,7 @@ def shipped() -> ScriptSet:
 
 
 def _with_prelude(lua: str, found: ScriptSet) -> ScriptSet:
-    scripts = {
-        name: replace(script, source=lua + script.source, sha=_sha_of(lua + script.source))
-        for name, script in found.scripts.items()
-    }
+    scripts = {name: script.with_prelude(lua) for name, script in found.scripts.items()}
     return _set_of(scripts, found.layout, found.reads)
 
 

@@ -11,7 +11,7 @@ from typing import Any, Protocol
 
 import hiredis
 
-from simpul_server.api.memory_classes import REFUSED_FROM
+from simpul_server.api.memory_classes import REFUSED_FROM, Level
 from simpul_server.api.names import NOT_REPEATED
 from simpul_server.error_registry import (
     FenceMissing,
@@ -48,10 +48,13 @@ class _Call:
     arguments: dict[str, Any]
     commands: Commands
     """Those of the script to which it was last sent. Another one may be active when the reply arrives."""
+    ignores_maxmemory: bool = False
 
 
 _RESENDS_MAX = 2
 """Two, because a new generation may begin while a call is repeated due to the previous one."""
+_IGNORE_MAXMEMORY = 'redis.call("PERSIST", KEYS[1]) '
+"""A prelude that does what lua/lib/memory.lua does. The first key of a script is the fence, which has no TTL."""
 
 
 FENCE_REFUSALS = (b"fence_stale", b"fence_missing")
@@ -199,11 +202,18 @@ class Scripts:
             commands = self._commands.get(name) or self._commands_of(name)
             make = commands.with_all_keys
             known = (place.partition, place.name_in_keys, call.request, self._cluster, self._fence)
-            packed: bytes = hiredis.pack_command(make(*known, call.keys, call.items, **call.arguments))
+            command: Any = make(*known, call.keys, call.items, **call.arguments)
+            if call.ignores_maxmemory:
+                command = (command[0], self._script_of(call).sha, *command[2:])
+            packed: bytes = hiredis.pack_command(command)
             call.commands = commands
         except Unfit as error:
             raise self._unfit(name, error) from None
         return packed
+
+    def _script_of(self, call: _Call) -> LuaScript:
+        active = self._active_script(call.script.name)
+        return active.with_prelude(_IGNORE_MAXMEMORY) if call.ignores_maxmemory else active
 
     def _active_script(self, name: str, feature: str = "call") -> LuaScript:
         """Raises ScriptAbsent, or the reason why the cluster has no scripts yet."""
@@ -243,6 +253,7 @@ class Scripts:
         """Sends the call again as long as errors say that it did not run and that the cause can be solved.
 
         An unknown script is loaded, once for every primary on the way. Errors of a cluster say where to send the call.
+        The write of a step passes above `maxmemory`, while there is credit for that.
         """
         asks = False
         trip = None
@@ -251,7 +262,10 @@ class Scripts:
             error = str(reply)
             if error.startswith("NOSCRIPT") and link not in loaded:
                 loaded.add(link)
-                await self._load(call.script.name, link)
+                await self._load(self._script_of(call), link)
+            elif error.startswith("OOM") and self._overdraws(call, link):
+                call.ignores_maxmemory = True
+                loaded.clear()
             else:
                 trip = trip or self._primaries.trip(call.place.partition)
                 hop = await trip.next_hop(link, error) if trip else None
@@ -266,11 +280,15 @@ class Scripts:
             await link.barrier.passed()
         return reply
 
-    async def _load(self, name: str, link: Link) -> None:
-        sha = await link.execute("SCRIPT", "LOAD", self._active_script(name).source)
+    def _overdraws(self, call: _Call, link: Link) -> bool:
+        is_of_step = call.script.needs_memory and REFUSED_FROM.get() is Level.OVERDRAWN
+        return is_of_step and not call.ignores_maxmemory and link.memory.overdraw(len(self._packed(call)))
+
+    async def _load(self, script: LuaScript, link: Link) -> None:
+        sha = await link.execute("SCRIPT", "LOAD", script.source)
         if isinstance(sha, hiredis.ReplyError):
             raise self._typed(sha, link, may_have_written=False)
-        log.info("%s reloaded: it was missing from the script cache of Redis at %s", name, link.address)
+        log.info("%s reloaded: it was missing from the script cache of Redis at %s", script.name, link.address)
 
     def _fence_error(self, partition: Partition, reply: list[Any]) -> SimpulError:
         if (refusal := self._fences.refusal_of(partition.number)) is not None:

@@ -4,9 +4,10 @@ from tests.lua.runner import Runner, delivery_named
 
 
 def test_all_pages_are_deleted_once_the_job_is_done(run: Runner) -> None:
-    def drop() -> set[bytes]:
+    def drop(dropped: int = 0) -> set[bytes]:
         """Returns the fields that are left."""
-        assert run.call("queue.drop_journals", "topic", bytes_max=64, items=[{"id": "j"}, {"id": "gone"}]).fields == [2]
+        reply = run.call("queue.drop_journals", "topic", bytes_max=64, items=[{"id": "j"}, {"id": "gone"}])
+        assert reply.fields == [2, dropped]
         return set(run.redis.hkeys(run.key("messages", "topic")))
 
     run.configure(keep_finished_ms=3_600_000)
@@ -18,5 +19,5 @@ def test_all_pages_are_deleted_once_the_job_is_done(run: Runner) -> None:
     journal = drop() - without_journal
     assert len(journal) > 2
     run.call("queue.ack", "topic", items=[delivery])
-    assert drop().isdisjoint(journal)
+    assert drop(1).isdisjoint(journal)
     assert run.call("queue.find", "topic", id="j").fields[1] == b"finished"

@@ -125,3 +125,16 @@ def test_evictable_writes_in_flight_count_although_a_poll_does_not_show_them() -
     assert (limit.has_room_for_evictable(1), limit.refusal, len(polls)) == (False, None, 1)
     limit.update(info)
     assert limit.has_room_for_evictable(70)
+
+
+def test_writes_of_steps_may_add_one_point_above_maxmemory_and_then_what_is_freed() -> None:
+    limit = MemoryLimit(85, lambda: None)
+    limit.update(info(1_100))
+    assert [limit.overdraw(3), limit.overdraw(3)] == [True, False]
+    limit.update(info(1_105))
+    limit.update(info(1_300))
+    assert limit.overdraw(3), "what others have added does not count"
+    limit.update(info(1_312))
+    assert not limit.overdraw(3)
+    limit.update(info(1_300))
+    assert limit.overdraw(3)
