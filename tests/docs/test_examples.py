@@ -252,6 +252,7 @@ _RUN: Mapping[str, _Runner] = {
     "mermaid": _shown_only,
     "ts": _typescript,
     "java": _shown_only,
+    "go": _shown_only,
 }
 
 
