@@ -87,7 +87,7 @@ OTHER_WORDS = {
         "task_acks_late",
     ),
     *("accept_content", "broker_transport", "queue_order_strategy", "revoke_expires", "round_robin"),
-    *("task_publish_retry", "worker_pool_restarts"),
+    *("task_publish_retry", "worker_pool_restarts", "redbeat_redis_url", "singleton_backend_url"),
     *("first_priority", "visibility_timeout", "worker_disable_prefetch", "worker_prefetch_multiplier"),
     *("blocking_timeout", "send_message", "receive_message", "delete_message", "update_state"),
     # the TypeScript client's own error codes
@@ -157,7 +157,7 @@ def test_the_page_about_security_says_what_each_limit_is_for() -> None:
 
 
 def test_the_numbers_of_the_decisions_are_those_of_the_code() -> None:
-    rows = table(page("docs/internals.md").section("Every number"))
+    rows = table(page("docs/reference/numbers.md").section("Every number"))
     assert rows
     for row in rows:
         assert _in_base_unit(row["value"]) == _number_from(row["from"]), row["number"]
