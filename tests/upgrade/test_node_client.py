@@ -31,3 +31,30 @@ def test_batches_and_evictable_values_work_with_a_node_of_release_0_4_0(tmp_path
         with running([node]):
             printed = run("node", "old-node.js", cwd=folder, env={"PATH": os.environ["PATH"], "SIMPUL_URL": node.url})
     assert printed.split() == ["1", "2"]
+
+
+@pytest.mark.slow
+def test_durable_jobs_work_with_a_node_of_release_0_5_0_and_new_features_say_what_they_need(tmp_path: Path) -> None:
+    (folder := tmp_path / "program").mkdir()
+    install(folder)
+    (folder / "old-node.js").write_text("""
+        import { currentJob, Simpul } from "simpul";
+        const sp = new Simpul({ timeoutMs: 60_000 });
+        const needed = ({ message }) => /needs release (\\S+)/.exec(message)[1];
+        const tasks = sp.tasks("orders", { keepMs: 600_000 });
+        tasks.worker({
+          async fulfil() {
+            const { step, sleep, waitForAny } = currentJob();
+            const [count] = await Promise.all([step("pay", () => sp.cache.increment("payments")), sleep("nap", 1)]);
+            return [count, await waitForAny(["approved"]).catch(needed)];
+          },
+        });
+        const job = await tasks.enqueue("fulfil", []);
+        console.log(...(await job.result()), await sp.rateLimit("a", { limit: 1, perMs: 1 }).catch(needed));
+        await sp.close();
+    """)
+    with redis_server(tmp_path / "redis") as redis:
+        node = Release("3c2a413c", tmp_path).install(NodeProcess(tmp_path / "node", redis.url))
+        with running([node]):
+            printed = run("node", "old-node.js", cwd=folder, env={"PATH": os.environ["PATH"], "SIMPUL_URL": node.url})
+    assert printed.split() == ["1", "0.6.0", "0.6.0"]
