@@ -233,6 +233,20 @@ test("a failed run releases the lock of a branch that it has stopped", async (t)
   assert.equal(await context.job.result(), true);
 });
 
+test("a failed run releases the lock of a stopped branch for a running step that needs it", async (t) => {
+  const context = await durable(t, async ({ step, attempt }) => {
+    const held = gate();
+    const locked = (work) => context.sp.withLock("account", { waitMs: Infinity }, work);
+    await Promise.all([
+      locked(() => (held.open(), step("a", () => roundTrips(context)).then(() => step("b", () => 1)))),
+      step("pay", () => held.opened.then(() => locked(() => context.events.push(`pay ${attempt}`)))),
+      step("check", () => held.opened.then(() => assert.ok(attempt > 1))),
+    ]);
+  });
+  await context.job.result();
+  assert.deepEqual(context.events, ["pay 1"]);
+});
+
 test("locks around a worker, in its hooks, and in a job's background work stay with their functions", async (t) => {
   const [background, { sp }] = [gate(), client(t)];
   let outlasting;
@@ -256,11 +270,30 @@ test("locks around a worker, in its hooks, and in a job's background work stay w
   await outlasting;
 });
 
-test("a hook may sleep before the function, and run a step after it", async (t) => {
-  const { sp, job, steps } = await durable(t, ({ step }) => step("work", () => 1));
-  sp.aroundJob(async ({ step, sleep }, run) => (await sleep("before", 1), await run(), step("after", () => 2)));
-  assert.deepEqual([await job.result(), await steps()], [1, { before: "slept", work: "done", after: "done" }]);
+test("a hook may sleep before the function, and run steps around and after it", async (t) => {
+  const { sp, job, steps } = await durable(t, ({ step, sleep }) => sleep("nap", 1).then(() => step("work", () => 1)));
+  sp.aroundJob(async ({ step, sleep }, run) => {
+    await sleep("before", 1);
+    await step("around", run);
+    await step("after", () => 2);
+  });
+  const expected = { before: "slept", nap: "slept", work: "done", around: "done", after: "done" };
+  assert.deepEqual([await job.result(), await steps()], [1, expected]);
 });
+
+for (const ending of ["returned", "failed"]) {
+  test(`a function that has ${ending} cannot suspend its job while a hook finishes`, async (t) => {
+    const inHook = gate();
+    const context = await durable(t, async ({ step, waitFor, attempt }) => {
+      void inHook.opened.then(() => attempt === 1 && waitFor("late"));
+      if (ending === "returned" || attempt > 1) return;
+      await Promise.all([waitFor("a"), waitFor("b"), step("check", () => roundTrips(context).then(assert.fail))]);
+    });
+    context.sp.aroundJob((_, run) => run().finally(() => (inHook.open(), roundTrips(context))));
+    await context.job.result();
+    assert.deepEqual(await context.steps(), {});
+  });
+}
 
 test("Promise.all of waits gets every signal, and concurrent waits log one warning that names waitForAny", async (t) => {
   const { job, log, stopsAt } = await durable(t, ({ waitFor }) =>

@@ -6,7 +6,8 @@ import { now } from "./clock";
 import { Condition } from "./condition";
 import { shared } from "./shared";
 
-export type ScopeKind = "run" | "step" | "sleep" | "wait" | "lock";
+/** A "phase" is the job's function, or the hooks around it. */
+export type ScopeKind = "phase" | "step" | "sleep" | "wait" | "lock";
 
 const storage = shared("currentScope", () => new AsyncLocalStorage<Scope>());
 
@@ -21,7 +22,7 @@ export function isInStep(): boolean {
 }
 
 export class Scope {
-  /** The scopes of the whole run that have not ended, without the run's own. */
+  /** The scopes of the whole run that have not ended, without its phases. */
   readonly open: Set<Scope>;
   /** Notified when a scope of the run ends or becomes blocked. */
   readonly changed: Condition;
@@ -31,6 +32,8 @@ export class Scope {
   isAbandoned = false;
   /** For a lock that is held: releases it without waiting for its function. */
   release: (() => Promise<void>) | undefined;
+  /** For a phase whose function has ended. */
+  outcome: "returned" | "failed" | undefined;
   private blockedCalls = 0;
 
   constructor(
@@ -51,6 +54,17 @@ export class Scope {
   /** The innermost running step that this scope is, or is in. */
   get step(): Scope | undefined {
     return this.kind === "step" && !this.isClosed ? this : this.parent?.step;
+  }
+
+  /** How the function that started this scope has ended, if it has. */
+  get phaseOutcome(): Scope["outcome"] {
+    return this.outcome ?? this.parent?.phaseOutcome;
+  }
+
+  /** Whether a step may begin here. To refuse a nested step would be to interrupt the step around it. */
+  get admitsSteps(): boolean {
+    if (this.kind === "step" && !this.isClosed) return true;
+    return !this.outcome && (this.parent?.admitsSteps ?? true);
   }
 
   get isClosed(): boolean {

@@ -46,19 +46,19 @@ export interface Suspension {
 interface Phase {
   resolve: (result: unknown) => void;
   reject: (error: unknown) => void;
-  state: "running" | "returned" | "failed";
 }
 
 export class Run {
   suspension: Suspension | undefined;
   /** Whether it has stopped waiting for a step that may still be running. */
   hasAbandonedSteps = false;
-  private readonly root = new Scope("run", "");
-  /** The outermost first. */
-  private readonly phases: Phase[] = [];
-  private finalState: Phase["state"] | undefined;
+  isOver = false;
+  private readonly root = new Scope("phase", "");
+  /** That of the handler is the root, unless there are hooks. */
+  private handlerScope: Scope | undefined;
+  private readonly phases = new Map<Scope, Phase>();
+  private readonly lockReleases: Promise<void>[] = [];
   private interruptedAt = Infinity;
-  private hooksTimer: NodeJS.Timeout | undefined;
   /** A step that outlasted the function has a result that cannot be stored. A retry would only repeat its work. */
   private leftoverRejection: Reject | undefined;
   /** The errors that have escaped from steps because Redis is nearly full, with the names of those steps. */
@@ -75,23 +75,11 @@ export class Run {
     return Math.max(this.settings.visibilityMs, STEP_WAIT_MS_MIN);
   }
 
-  /** Whether the function has ended. Only the steps that it has started may continue. */
-  get isEnding(): boolean {
-    return this.state !== "running";
-  }
-
-  get isOver(): boolean {
-    return this.finalState !== undefined;
-  }
-
-  get hasReturned(): boolean {
-    return this.state === "returned";
-  }
-
   /** The scope of the caller. A callback may come from the async context of another job, or of none. */
   get callerScope(): Scope {
     const scope = currentScope();
-    return scope?.open === this.root.open ? scope : this.root;
+    if (scope?.open === this.root.open) return scope;
+    return this.handlerScope && !this.handlerScope.outcome ? this.handlerScope : this.root;
   }
 
   /** Settles like the function, or resolves with `suspension` set. */
@@ -99,19 +87,20 @@ export class Run {
     const { handler, hooks, timeLimitMs } = this.settings;
     const { message } = this.owner;
     const timeLimit = timeLimitMs < Infinity ? after(timeLimitMs, () => this.exceedTimeLimit()) : undefined;
+    const runHandler = (scope: Scope) => this.runPhase((this.handlerScope = scope), () => handler(message));
     // Hooks see the end of the function only after its steps have ended, and may have steps of their own.
-    const runHandler = () => this.runPhase(() => handler(message));
-    const runAll = hooks.aroundJob.size > 0 ? () => this.runPhase(() => hooks.runJob(message, runHandler)) : runHandler;
+    const runHooks = () => hooks.runJob(message, () => runHandler(new Scope("phase", "", this.callerScope)));
     try {
-      return await this.root.enter(runAll);
+      return await (hooks.aroundJob.size > 0 ? this.runPhase(this.root, runHooks) : runHandler(this.root));
     } finally {
-      clearTimeout(this.hooksTimer);
+      this.isOver = true;
+      this.phases.clear();
       this.leftoverRejection = undefined;
       if (this.hasAbandonedSteps) timeLimit?.unref();
       else clearTimeout(timeLimit);
       // Unless the run is suspended, a function under a lock that is not blocked continues, and releases it by itself.
-      const parked = [...this.root.open].filter(({ isBlocked }) => isBlocked || this.suspension);
-      if (parked.length > 0) await this.releaseLocks(parked);
+      this.releaseLocks([...this.root.open].filter(({ isBlocked }) => isBlocked || this.suspension));
+      if (this.lockReleases.length > 0) await Promise.all(this.lockReleases);
     }
   }
 
@@ -121,9 +110,7 @@ export class Run {
     this.suspension = suspension;
     const detail = `${this.owner.label} ${suspension.postponeMs ? "is postponed" : "sleeps or waits for a signal"}.`;
     this.owner.interrupt(new SimpulError("job_suspended", detail, "Stop its work."));
-    this.phases.at(-1)?.resolve(undefined);
-    // A hook that calls a step now is parked, too.
-    this.hooksTimer = after(this.stepWaitMs, () => this.phases[0]?.resolve(undefined));
+    if (this.handlerScope) this.phases.get(this.handlerScope)?.resolve(undefined);
   }
 
   onInterrupted(): void {
@@ -139,71 +126,73 @@ export class Run {
     }
   }
 
-  onResultRejected(rejection: Reject): void {
-    if (this.isEnding && !this.isOver) this.leftoverRejection ??= rejection;
+  onResultRejected(step: Scope, rejection: Reject): void {
+    if (step.phaseOutcome && !this.isOver) this.leftoverRejection ??= rejection;
   }
 
   /** What code awaits that must not continue. */
   park(scope: Scope): Promise<never> {
     scope.block();
-    if (this.isOver) void this.releaseLocks(scope.path);
+    if (this.isOver) this.releaseLocks(scope.path);
+    const isHook = !this.handlerScope || !scope.path.includes(this.handlerScope);
+    if (this.suspension && isHook) this.phases.get(this.root)?.resolve(undefined);
     return new Promise(() => {});
   }
 
   /**
    * Resolves when `isReady` and nothing else in the run can make progress, so that it may be suspended. Returns early
-   * if the run is ending or interrupted.
+   * if the caller's function has ended, or the run is interrupted.
    */
-  async waitUntilIdle(isReady: () => boolean): Promise<void> {
-    const isNeedless = () => this.isEnding || this.owner.interruption !== undefined;
+  async waitUntilIdle(caller: Scope, isReady: () => boolean): Promise<void> {
+    const isNeedless = () => caller.phaseOutcome !== undefined || this.owner.interruption !== undefined;
     await this.root.changed.until(() => isReady() || isNeedless());
     await this.waitForScopes(() => (isNeedless() ? [] : [...this.runningSteps(), ...this.runningLocks()]));
   }
 
-  private get state(): Phase["state"] {
-    return this.finalState ?? this.phases.find(({ state }) => state !== "running")?.state ?? "running";
-  }
-
-  private async runPhase(work: () => unknown): Promise<unknown> {
-    let phase!: Phase;
+  private async runPhase(scope: Scope, work: () => unknown): Promise<unknown> {
     try {
       const result = await new Promise((resolve, reject) => {
-        this.phases.push((phase = { resolve, reject, state: "running" }));
-        Promise.resolve(work()).then(resolve, reject);
+        this.phases.set(scope, { resolve, reject });
+        Promise.resolve(scope.enter(work)).then(resolve, reject);
       });
-      phase.state = "returned";
-      if (this.root.open.size > 0) await this.finishSteps();
+      scope.outcome = "returned";
+      if (scope.open.size > 0) await this.finishSteps(scope);
       return result;
     } catch (error) {
-      phase.state = "failed";
-      if (this.root.open.size > 0) await this.finishSteps();
+      scope.outcome = "failed";
+      if (scope.open.size > 0) await this.finishSteps(scope);
       if (this.leftoverRejection) throw this.leftoverRejection;
       if (!this.postponeIfStoreIsFull(error)) throw error;
-    } finally {
-      if (phase === this.phases[0]) this.finalState = phase.state;
-      // After a time limit, the hooks' phase ends before the handler's.
-      this.phases.splice(Math.max(this.phases.indexOf(phase), 0));
     }
   }
 
-  private async finishSteps(): Promise<void> {
-    const { changed } = this.root;
-    const locks = this.runningSteps().flatMap(({ path }) => path.filter(({ kind }) => kind === "lock"));
-    changed.notify();
-    await this.waitForScopes(() => this.runningSteps());
+  private async finishSteps(phase: Scope): Promise<void> {
+    const isInPhase = (scope: Scope) => scope.path.includes(phase);
+    const running = () => this.runningSteps().filter(isInPhase);
+    const locksAround = (steps: Scope[]) => steps.flatMap(({ path }) => path.filter(isLock)).filter(isInPhase);
+    const locks = locksAround(running());
+    phase.changed.notify();
+    await this.waitForScopes(() => {
+      // A running step may be waiting for the lock of a parked branch.
+      const steps = running();
+      const inUse = new Set(locksAround(steps));
+      const parked = [...phase.open].filter((scope) => isLock(scope) && scope.isBlocked && isInPhase(scope));
+      this.releaseLocks(parked.filter((lock) => !inUse.has(lock)));
+      return steps;
+    });
     // The next run may need the locks around those steps.
     const areReleased = () => locks.every((lock) => lock.isBlocked || lock.isClosed);
-    if (!areReleased() && !this.hasAbandonedSteps) await waitAtMost(UNWIND_MS, changed.until(areReleased));
+    if (!areReleased() && !this.hasAbandonedSteps) await waitAtMost(UNWIND_MS, phase.changed.until(areReleased));
   }
 
   /** Includes the sleeps and waits whose request is in flight. */
   private runningSteps(): Scope[] {
-    return [...this.root.open].filter((scope) => scope.kind !== "lock" && isRunning(scope));
+    return [...this.root.open].filter((scope) => !isLock(scope) && isRunning(scope));
   }
 
   /** A `withLock` may be about to start a step. One that has no lock yet may be waiting for that of a blocked one. */
   private runningLocks(): Scope[] {
-    const locks = [...this.root.open].filter(({ kind }) => kind === "lock");
+    const locks = [...this.root.open].filter(isLock);
     const isOneBlocked = locks.some(({ isBlocked }) => isBlocked);
     return locks.filter((scope) => isRunning(scope) && (scope.release !== undefined || !isOneBlocked));
   }
@@ -239,16 +228,17 @@ export class Run {
     );
   }
 
-  private async releaseLocks(scopes: Scope[]): Promise<void> {
-    const released = scopes.map(async (scope) => scope.release?.());
-    scopes.forEach((scope) => scope.close());
-    await Promise.all(released);
+  private releaseLocks(scopes: Scope[]): void {
+    for (const scope of scopes) {
+      if (scope.release) this.lockReleases.push(scope.release());
+      scope.close();
+    }
   }
 
   private exceedTimeLimit(): void {
     const detail = `The function ran for more than ${this.settings.timeLimitMs} ms.`;
     const error = new SimpulError("time_limit_exceeded", detail, "");
-    this.phases[0]?.reject(error);
+    this.phases.get(this.root)?.reject(error);
     this.owner.interrupt(error);
   }
 
@@ -266,6 +256,10 @@ export class Run {
     this.suspend({ postponeMs: STORE_FULL_DELAY_MS });
     return true;
   }
+}
+
+function isLock({ kind }: Scope): boolean {
+  return kind === "lock";
 }
 
 function isRunning(scope: Scope): boolean {

@@ -47,7 +47,7 @@ export class Steps {
       // An abandoned step has no caller that could handle the refusal.
       if (this.run.suspension) return this.run.park(scope);
       return this.journal.store(name, result).catch((error: unknown) => {
-        if (error instanceof Reject) this.run.onResultRejected(error);
+        if (error instanceof Reject) this.run.onResultRejected(scope, error);
         if (this.run.suspension || (this.run.isOver && !this.run.owner.interruption)) return this.run.park(scope);
         throw error;
       });
@@ -86,9 +86,9 @@ export class Steps {
       let step: Step | undefined;
       try {
         const unblock = scope.block();
-        await this.run.waitUntilIdle(() => this.pauses[0] === pause);
+        await this.run.waitUntilIdle(scope, () => this.pauses[0] === pause);
         unblock();
-        if (this.run.isEnding && !this.run.owner.interruption) this.warnIfNotAwaited(pause.kind, pause.name);
+        if (scope.phaseOutcome && !this.run.owner.interruption) this.warnIfNotAwaited(scope, pause.kind, pause.name);
         else if (!this.mustPark()) step = await this.suspend(pause);
       } finally {
         this.pauses.splice(this.pauses.indexOf(pause), 1);
@@ -113,9 +113,8 @@ export class Steps {
     checkName(name, "step");
     const { run, journal } = this;
     const caller = run.callerScope;
-    // To refuse a nested step would be to interrupt the step around it.
-    if (run.isEnding && !run.owner.interruption && (!caller.step || run.isOver)) {
-      this.warnIfNotAwaited(kind, name);
+    if ((run.isOver || !caller.admitsSteps) && !run.owner.interruption) {
+      this.warnIfNotAwaited(caller, kind, name);
       return run.park(caller);
     }
     if (this.mustPark()) return run.park(caller);
@@ -134,8 +133,8 @@ export class Steps {
     return this.run.isOver;
   }
 
-  private warnIfNotAwaited(kind: StepKind, name: string): void {
-    if (!this.run.hasReturned) return; // the next attempt gets there
+  private warnIfNotAwaited(caller: Scope, kind: StepKind, name: string): void {
+    if (caller.phaseOutcome !== "returned") return; // the next attempt gets there
     const { label } = this.run.owner;
     this.log.warn(
       `${label}: ${kind} "${name}" did not run, because the job's function had returned. Await every step.`,
