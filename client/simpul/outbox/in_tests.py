@@ -35,6 +35,10 @@ def recording() -> Iterator[None]:
         _tests.pop()
 
 
+def is_recording() -> bool:
+    return bool(_tests)
+
+
 def record(store: Store, publisher: RowPublisher, rows: Iterable[Row], *, is_async: bool = False) -> None:
     """Does nothing outside a test."""
     if _tests:

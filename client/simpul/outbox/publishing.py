@@ -31,7 +31,7 @@ _log = logging.getLogger("simpul")
 class Checked:
     """What a relay has found out about some rows of a topic."""
 
-    ended: list[str] = field(default_factory=list)
+    ended: list[Row] = field(default_factory=list)
     check_at: dict[str, float] = field(default_factory=dict)
     """When to check each of the other rows again."""
     error: SimpulError | None = None
@@ -102,7 +102,7 @@ class RowPublisher:
                 _log.exception("Job %r of %r could not be published, and stays in the outbox", row.id, row.topic)
                 wait_s = _backoff_s(row)
             if wait_s is None:
-                checked.ended.append(row.id)
+                checked.ended.append(row)
             else:
                 checked.check_at[row.id] = time.time() + wait_s
         return checked

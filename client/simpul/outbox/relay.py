@@ -12,13 +12,14 @@ from functools import partial
 from typing import Any
 
 from simpul.error import NoAnswer
-from simpul.outbox.publishing import RowPublisher, by_topic, described
+from simpul.outbox.publishing import Item, RowPublisher, by_topic, described
+from simpul.outbox.rows import Row
 from simpul.outbox.store import Store
 from simpul.transport.call import Steps
 
 SWEEP_INTERVAL_S = 2.0
 _DELETE_INTERVAL_S = 0.25
-"""The jobs that end within this time share one query."""
+"""The jobs that end within this time share their queries."""
 _ENDED_MAX = 100_000
 """While the database hangs, earlier ends are forgotten, and left to the sweeps."""
 _BATCH_SIZE = 100
@@ -50,14 +51,20 @@ class Sweeper:
             # Reading each batch anew skips the rows that another relay has checked in the meantime.
             rows = await self._query(partial(self._store.read, topic, batch, before))
             checked = await self._send(self._publisher.check(rows))
-            await self.delete(topic, checked.ended)
+            await self._delete(topic, checked.ended)
             if checked.check_at:
                 await self._query(partial(self._store.postpone, topic, checked.check_at))
             if checked.error is not None:
                 raise checked.error.with_traceback(None)
 
-    async def delete(self, topic: str, ids: Sequence[str]) -> None:
-        for batch in batches(ids):
+    async def delete_ended(self, topic: str, ended_at: dict[str, float]) -> None:
+        """A row that was enqueued after the end is left to the sweeps: it may be a new job with the same id."""
+        for batch in batches(list(ended_at)):
+            rows = await self._query(partial(self._store.read, topic, batch, None))
+            await self._delete(topic, [row for row in rows if row.enqueued_at <= ended_at.get(row.id, 0)])
+
+    async def _delete(self, topic: str, rows: Sequence[Row]) -> None:
+        for batch in batches(rows):
             await self._query(partial(self._store.delete, topic, batch))
 
 
@@ -108,8 +115,8 @@ class _Run:
         self._querying = asyncio.Lock()
         self._unswept: dict[str, list[str]] | None = None
         """The rows that existed at the start, by topic, until they have been checked."""
-        self._ended: deque[tuple[str, str]] = deque(maxlen=_ENDED_MAX)
-        """Jobs whose end the workers have seen confirmed. Their rows need no lookup."""
+        self._ended: deque[tuple[str, tuple[str, float]]] = deque(maxlen=_ENDED_MAX)
+        """Jobs whose end the workers have seen confirmed: the topic, the id and the time. Their rows need no lookup."""
         self._wake_deleter = asyncio.Event()
         self._is_stopping = False
         self._problems: dict[str, type[Exception]] = {}
@@ -118,7 +125,8 @@ class _Run:
         self._deleting = asyncio.create_task(self._delete_repeatedly(), name="simpul outbox deletions")
 
     def on_ended(self, topic: str, ids: Iterable[str]) -> None:
-        self._ended += ((topic, id) for id in ids)
+        now = time.time()
+        self._ended += ((topic, (id, now)) for id in ids)
         self._wake_deleter.set()
 
     async def stop(self) -> None:
@@ -169,8 +177,8 @@ class _Run:
             self._wake_deleter.clear()
             ended = by_topic(self._ended)
             self._ended.clear()
-            for topic, ids in ended.items():
-                await self._attempt(_UNDELETED, self._sweeper.delete(topic, ids))
+            for topic, ended_at in ended.items():
+                await self._attempt(_UNDELETED, self._sweeper.delete_ended(topic, dict(ended_at)))
             if not self._is_stopping:
                 await asyncio.sleep(_DELETE_INTERVAL_S)
 
@@ -188,5 +196,5 @@ class _Run:
         return True
 
 
-def batches(ids: Sequence[str]) -> Iterator[Sequence[str]]:
-    return (ids[start : start + _BATCH_SIZE] for start in range(0, len(ids), _BATCH_SIZE))
+def batches(items: Sequence[Item]) -> Iterator[Sequence[Item]]:
+    return (items[start : start + _BATCH_SIZE] for start in range(0, len(items), _BATCH_SIZE))

@@ -25,7 +25,8 @@ class Store(Protocol):
     def postpone(self, topic: str, check_at: Mapping[str, float]) -> None:
         """Sets the time of the next check for each id."""
 
-    def delete(self, topic: str, ids: Collection[str]) -> None: ...
+    def delete(self, topic: str, rows: Sequence[Row]) -> None:
+        """Deletes exactly these rows. Others may have the same id."""
 
     async def run(self, query: Callable[[], Result]) -> Result:
         """Runs one of the queries without blocking the event loop, and keeps no connection afterwards."""

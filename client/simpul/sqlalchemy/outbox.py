@@ -10,7 +10,6 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any, Generic, TypeVar, overload
 
 from sqlalchemy import Connection, Engine, MetaData, Table, event, util
-from sqlalchemy.exc import UnboundExecutionError
 from sqlalchemy.orm import Session, SessionTransaction, registry, scoped_session
 
 from simpul.blocking import Job, Simpul
@@ -21,6 +20,7 @@ from simpul.outbox.rows import FIRST_CHECK_S, Row, new_row
 from simpul.queue.jobs import require_topic_name
 from simpul.queue.origin import Origin, origin_of
 from simpul.queue.tasks import TaskCall
+from simpul.sqlalchemy.binds import bind_outbox, location_of
 from simpul.sqlalchemy.store import SqlStore, outbox_table
 from simpul.transport.call import Steps
 
@@ -73,7 +73,7 @@ class Outbox(Generic[AnyJob]):
         self._client = client
         self._engine = engine
         self._publisher = RowPublisher(client, None)
-        self._has_warned = False
+        self._has_warned_of_client = self._has_warned_of_location = False
         self._record: type[_Record] = type("OutboxRecord", (_Record,), {})
         self._registry = registry()
         self._registry.map_imperatively(self._record, self.table)
@@ -96,11 +96,8 @@ class Outbox(Generic[AnyJob]):
         """
         blocking_session, origin = _blocking_session(session), self._origin_of(call, topic)
         row = new_row(self._client, origin.topic.name, call, origin.options)
-        try:
-            blocking_session.get_bind(self._record.__mapper__)
-        except UnboundExecutionError:  # its `binds` name only the program's own classes
-            blocking_session.bind_mapper(self._record, self._engine)
         if self not in blocking_session.info:
+            bind_outbox(blocking_session, self._record.__mapper__, self._engine)
             blocking_session.info[self] = _SessionRows(self, blocking_session)
         blocking_session.add(self._record(row, blocking_session.info[self]))
         source = self._client.topic(row.topic, subscription=origin.topic.subscription)
@@ -115,8 +112,8 @@ class Outbox(Generic[AnyJob]):
             return Origin(self._client.topic(require_topic_name(topic)), {}, None)
         if topic not in (None, origin.topic.name):
             raise ValueError(f"topic: {call.task} is a task of {origin.topic.name}, not of {topic}")
-        if not origin.topic._client._relays and not self._has_warned:
-            self._has_warned = True
+        if not origin.topic._client._relays and not self._has_warned_of_client:
+            self._has_warned_of_client = True
             _log.warning(
                 "The workers of %s run no outbox relay, because the task belongs to another client than the outbox. "
                 "Give the task's client to Outbox(). This is logged once.",
@@ -129,6 +126,7 @@ class Outbox(Generic[AnyJob]):
         store = SqlStore(connection.engine if connection.closed else connection, self.table)
         is_async = connection.dialect.is_async
         in_tests.record(store, self._publisher, rows, is_async=is_async)
+        self._warn_of_other_location(connection)
         if not connection.closed and connection.in_transaction():
             return  # the session has joined an outer transaction, whose end has no event: relays publish
         try:
@@ -145,6 +143,17 @@ class Outbox(Generic[AnyJob]):
         positions = {(row.topic, row.id): position for position, row in reversed(list(enumerate(rows)))}
         committed.sort(key=lambda row: positions[row.topic, row.id])
         self._send(self._publisher.publish_committed(committed), is_async=is_async)
+
+    def _warn_of_other_location(self, connection: Connection) -> None:
+        """It is no error: two URLs may name one database, and a test has a database of its own."""
+        written, read = location_of(self.table, connection), location_of(self.table, self._engine)
+        if written != read and not self._has_warned_of_location and not in_tests.is_recording():
+            self._has_warned_of_location = True
+            _log.warning(
+                "A session has added jobs to the outbox in %s, but its relay reads %s. Unless that is the same table, "
+                "no relay publishes or deletes these rows. Create an Outbox for each database. This is logged once.",
+                *(written, read),
+            )
 
     def _send(self, steps: Steps[None], *, is_async: bool) -> None:
         """The events of an AsyncSession run in a greenlet, which can wait for a coroutine."""

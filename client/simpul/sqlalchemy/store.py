@@ -7,7 +7,7 @@ from contextlib import closing, contextmanager, nullcontext
 from dataclasses import dataclass
 from typing import Any
 
-from sqlalchemy import Column, Connection, Double, Engine, MetaData, String, Table, Text, bindparam, select
+from sqlalchemy import Column, Connection, Double, Engine, MetaData, String, Table, Text, bindparam, select, tuple_
 from sqlalchemy.util import greenlet_spawn
 
 from simpul.outbox.rows import NAME_BYTES_MAX, Row
@@ -60,9 +60,15 @@ class SqlStore:
         with self._transaction() as connection:
             connection.execute(update, values)
 
-    def delete(self, topic: str, ids: Collection[str]) -> None:
+    def delete(self, topic: str, rows: Sequence[Row]) -> None:
+        columns = self.table.c
+        delete = self.table.delete().where(
+            columns.topic == topic,
+            columns.id.in_([row.id for row in rows]),  # for the index
+            tuple_(columns.id, columns.enqueued_at).in_([(row.id, row.enqueued_at) for row in rows]),
+        )
         with self._transaction() as connection:
-            connection.execute(self.table.delete().where(self.table.c.topic == topic, self.table.c.id.in_(ids)))
+            connection.execute(delete)
 
     async def run(self, query: Callable[[], Result]) -> Result:
         return await (greenlet_spawn(query) if self.bind.dialect.is_async else in_daemon_thread(query))

@@ -1,6 +1,7 @@
 """What the outbox for SQLAlchemy does beyond the guarantees that all outboxes share."""
 
 import asyncio
+import threading
 from collections.abc import AsyncIterator, Callable, Iterator
 from datetime import date
 from pathlib import Path
@@ -8,11 +9,13 @@ from typing import Any
 
 import pytest
 from simpul import AsyncJob, AsyncSimpul, Simpul, TaskCall
+from simpul.outbox.relay import Sweeper
 from simpul.sqlalchemy import Outbox
+from simpul.sqlalchemy.store import SqlStore
 from simpul.testing.isolation import isolated
-from sqlalchemy import URL, Engine, MetaData, create_engine, func, select
+from sqlalchemy import URL, Engine, MetaData, NullPool, create_engine, func, select
 from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession, async_scoped_session, async_sessionmaker
-from sqlalchemy.orm import Session, scoped_session, sessionmaker
+from sqlalchemy.orm import DeclarativeBase, Mapped, Session, mapped_column, scoped_session, sessionmaker
 
 from tests.client.outbox.databases import database, postgres  # noqa: F401
 from tests.client.outbox.orms import async_engine_of
@@ -81,6 +84,51 @@ def test_rows_with_one_id_add_one_job_to_each_topic(sp: Simpul, name: Callable[[
     assert sorted(ran) == ["first", "other"]
 
 
+def test_expired_row_does_not_take_a_later_row_of_its_id_with_it(
+    sp: Simpul, name: Callable[[], str], engine: Engine
+) -> None:
+    outbox, ran = create_outbox(sp, engine, engine), []
+    task = sp.task(name(), name="note")(ran.append).options(id="7", ttl=3600)
+    with engine.begin() as connection, Session(connection) as session:  # so only relays publish
+        outbox.enqueue(session, task.call("expired"))
+        session.flush()
+        session.execute(outbox.table.update().values(enqueued_at=0, check_at=0))
+        outbox.enqueue(session, task.call("later"))
+        session.commit()
+
+    async def send(steps: Any) -> Any:
+        return sp._run(steps)
+
+    store = SqlStore(engine, outbox.table)
+    asyncio.run(Sweeper(store, outbox._publisher, send, store.run).check(task.topic, ["7"], before=1))
+    assert count_rows(outbox, engine) == 1
+    with sp.running_workers():
+        wait_until(lambda: count_rows(outbox, engine) == 0, "an empty outbox")
+    assert ran == ["later"]
+
+
+def test_end_of_a_job_does_not_delete_a_row_that_is_enqueued_with_its_id_afterwards(
+    sp: Simpul, name: Callable[[], str], engine: Engine, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A job from outside the outbox is not kept, so its id is free again while the deletion is pending."""
+    outbox, may_delete, is_deleting = create_outbox(sp, engine, engine), threading.Event(), threading.Event()
+    task, read = sp.task(name(), name="note")(lambda: None).options(id="7"), SqlStore.read
+
+    def read_late(*arguments: Any) -> Any:
+        is_deleting.set()
+        may_delete.wait(DEADLINE_S)
+        return read(*arguments)
+
+    monkeypatch.setattr(SqlStore, "read", read_late)
+    with sp.running_workers():
+        task.enqueue()
+        assert is_deleting.wait(DEADLINE_S)
+        with engine.begin() as connection, Session(connection) as session, session.begin():  # it does not publish
+            outbox.enqueue(session, task.options(delay=3600).call())
+        may_delete.set()
+    assert count_rows(outbox, engine) == 1
+
+
 def test_relay_serves_topics_whose_workers_have_no_relay(sp: Simpul, name: Callable[[], str], engine: Engine) -> None:
     outbox, foreign = create_outbox(sp, engine, engine), sp.topic(name())
     sp.task(name(), name="own")(lambda: None)
@@ -100,6 +148,48 @@ def test_session_without_a_default_bind_uses_the_engine_of_the_outbox(
     with Session() as session, session.begin():
         job = outbox.enqueue(session, TaskCall("resize"), topic=name())
     assert job.status().state == "ready"
+
+
+class Base(DeclarativeBase):
+    pass
+
+
+class Order(Base):
+    __tablename__ = "orders"
+    id: Mapped[int] = mapped_column(primary_key=True)
+
+
+@pytest.mark.parametrize("has_default", [False, True])
+def test_session_with_several_binds_adds_the_row_in_its_transaction_on_the_database_of_the_outbox(
+    sp: Simpul, name: Callable[[], str], engine: Engine, tmp_path: Path, has_default: bool
+) -> None:
+    other = create_engine(f"sqlite:///{tmp_path}/other.db", poolclass=NullPool)
+    outbox = create_outbox(sp, create_engine(engine.url, poolclass=NullPool), engine)
+    Base.metadata.create_all(engine)
+    with engine.connect() as connection, Session(other if has_default else None, binds={Base: connection}) as session:
+        connection.begin()
+        outbox.enqueue(session, TaskCall("resize"), topic=name())
+        session.flush()
+        assert connection.scalar(select(func.count()).select_from(outbox.table)) == 1
+        session.add(Order())
+        session.commit()
+        connection.rollback()
+    assert count_rows(outbox, engine) == 0
+
+
+@pytest.mark.parametrize("database", ["sqlite"], indirect=True)
+@pytest.mark.parametrize("difference", [None, "database", "schema"])
+def test_rows_that_no_relay_reads_are_warned_of_once(
+    sp: Simpul, name: Callable[[], str], engine: Engine, caplog: pytest.LogCaptureFixture, difference: str | None
+) -> None:
+    outbox, other = create_outbox(sp, engine, engine), create_engine("sqlite://")
+    outbox.table.create(other)
+    binds = {"database": other, "schema": engine.execution_options(schema_translate_map={None: "main"})}
+    for _ in range(2):
+        with Session(binds={Base: binds.get(difference, engine)}) as session, session.begin():
+            outbox.enqueue(session, TaskCall("resize"), topic=name())
+    other.dispose()
+    assert caplog.text.count("but its relay reads") == (difference is not None)
 
 
 async def test_adrain_runs_the_jobs_of_a_test_that_rolls_back_and_never_uses_the_real_engine(

@@ -62,9 +62,9 @@ class DjangoStore:
     def postpone(self, topic: str, check_at: Mapping[str, float]) -> None:
         self.rows().bulk_update([outbox_model()(id=id, check_at=at) for id, at in check_at.items()], ["check_at"])
 
-    def delete(self, topic: str, ids: Collection[str]) -> None:
+    def delete(self, topic: str, rows: Sequence[Row]) -> None:
         if topic in self.queue_of:
-            self.rows().filter(queue=self.queue_of[topic], id__in=ids).delete()
+            self.rows().filter(queue=self.queue_of[topic], id__in=[row.id for row in rows]).delete()
 
     async def run(self, query: Callable[[], Result]) -> Result:
         def query_and_close() -> Result:
