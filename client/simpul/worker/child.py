@@ -26,6 +26,7 @@ from simpul.queue.worker_options import RegisteredWorker
 from simpul.transport.call import Steps
 from simpul.worker.frames import READ_BYTES, Cancel, Ended, Frame, Load, Progress, Reader, Ready, Reporting, Work
 from simpul.worker.loading import is_async
+from simpul.worker.log_setup import log_destinations
 
 _POLL_EVERY_S = 0.1
 
@@ -94,13 +95,13 @@ def _serve(parent: _Parent) -> None:
     workers = {
         (worker.topic.name, worker.topic.subscription): (worker, is_async(worker)) for worker in load.program.load()
     }
-    loop, has_tasks = asyncio.Runner(), False
+    loop, has_tasks, reports = asyncio.Runner(), False, load.log_destinations <= log_destinations()
     parent.send(Ready())
     try:
         while (frame := loop.run(_receive(parent)) if has_tasks else parent.receive()) is not None:
             if isinstance(frame, Work):
                 worker, needs_loop = workers[frame.topic, frame.subscription]
-                parent.send(_handle(worker, frame, parent, loop if needs_loop else None))
+                parent.send(_handle(worker, frame, parent, loop if needs_loop else None, reports=reports))
                 has_tasks = (needs_loop or has_tasks) and bool(asyncio.all_tasks(loop.get_loop()))
     finally:
         loop.close()
@@ -112,7 +113,10 @@ async def _receive(parent: _Parent) -> Frame | None:
         return await asyncio.get_running_loop().run_in_executor(thread, parent.receive)
 
 
-def _handle(worker: RegisteredWorker, work: Work, parent: _Parent, loop: asyncio.Runner | None) -> Ended:
+def _handle(
+    worker: RegisteredWorker, work: Work, parent: _Parent, loop: asyncio.Runner | None, *, reports: bool
+) -> Ended:
+    """With `reports`, this process reports a failure to the cluster. Otherwise the parent does."""
     attempt = _AttemptInChild(worker.message_of(work.delivery), work.consumer, parent)
     attempt.time_limit_s = worker.time_limit_of(attempt)
     outcome: Outcome
@@ -126,15 +130,16 @@ def _handle(worker: RegisteredWorker, work: Work, parent: _Parent, loop: asyncio
     # A later kill must not lose what this job has printed.
     with suppress(OSError, ValueError):
         sys.stdout.flush()
-    if isinstance(outcome, Failure) and not attempt.message.is_settled:
+    if reports and isinstance(outcome, Failure) and not attempt.message.is_settled:
         parent.send(Reporting())
         # The job may have left this process unable to send anything. Then the parent reports the failure.
         with suppress(Exception):
             reporting = worker.topic._client._run(_report(worker, attempt, outcome))
             if loop is not None:
                 loop.run(reporting)
+    ended = Ended.of(attempt, outcome)
     release(attempt, outcome)
-    return Ended.of(attempt, outcome)
+    return ended
 
 
 def _report(worker: RegisteredWorker, attempt: Attempt, failure: Failure) -> Steps[None]:

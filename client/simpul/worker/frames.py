@@ -14,6 +14,7 @@ from simpul.api_types import Delivery
 from simpul.queue.execution import Outcome
 from simpul.queue.failure import Failure
 from simpul.queue.message import Attempt
+from simpul.worker.exception_copy import ExceptionCopy
 from simpul.worker.loading import Program
 
 READ_BYTES = 1 << 16
@@ -32,6 +33,8 @@ class Load(Frame):
     program: Program
     path: list[str]
     """The parent's sys.path."""
+    log_destinations: set[str]
+    """A child that lacks one of these leaves its failures to the parent, so that dead letters are logged there."""
 
 
 class Ready(Frame):
@@ -61,6 +64,7 @@ class Reporting(Frame):
 class Ended(Frame):
     result: msgspec.Raw | msgspec.UnsetType = msgspec.UNSET
     failure: Failure | None = None
+    exception: ExceptionCopy | None = None
     is_settled: bool = False
     is_finished: bool = False
 
@@ -69,12 +73,16 @@ class Ended(Frame):
         ended = cls(is_settled=attempt.message.is_settled, is_finished=attempt.is_finished)
         if isinstance(outcome, Failure):
             ended.failure = msgspec.structs.replace(outcome, exception=None)
+            if not ended.is_settled and outcome.exception is not None:
+                ended.exception = ExceptionCopy.of(outcome.exception)
         elif outcome is not None:
             ended.result = msgspec.Raw(outcome)
         return ended
 
     def outcome(self) -> Outcome:
-        return self.failure if self.result is msgspec.UNSET else bytes(self.result)
+        if self.failure is None:
+            return None if self.result is msgspec.UNSET else bytes(self.result)
+        return msgspec.structs.replace(self.failure, exception=self.exception and self.exception.rebuilt())
 
 
 _decode = msgspec.json.Decoder(Load | Ready | Work | Cancel | Progress | Reporting | Ended).decode

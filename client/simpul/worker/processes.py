@@ -28,6 +28,7 @@ from simpul.worker import guardian
 from simpul.worker.child import main as run_child
 from simpul.worker.frames import READ_BYTES, Cancel, Ended, Load, Progress, Reader, Ready, Reporting, Work
 from simpul.worker.loading import Program
+from simpul.worker.log_setup import log_destinations
 
 CANCELLED_WITHIN_S = 5.0
 """How long the function of a cancelled job has to stop by itself. Then its process is killed."""
@@ -75,7 +76,7 @@ class _Child(asyncio.BufferedProtocol):
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._transport = cast("asyncio.Transport", transport)
-        self._transport.write(Load(self._pool.program, list(map(str, sys.path))).encoded())
+        self._transport.write(Load(self._pool.program, list(map(str, sys.path)), log_destinations()).encoded())
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._pool.forget(self)
