@@ -2,30 +2,32 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import Any
 
 from sqlalchemy import Connection, Engine, Table
 from sqlalchemy.exc import UnboundExecutionError
 from sqlalchemy.orm import Mapper, Session
 
+_PROGRAM_BINDS = object()
+"""The key in `Session.info` for the session's binds before any outbox has added its own."""
+
 
 def bind_outbox(session: Session, mapper: Mapper[Any], engine: Engine) -> None:
     """A session's `binds` name only the program's own classes. The rows must share the transaction of those that are
     in the database of `engine`, so another engine or connection to that database will not do.
     """
-    binds = getattr(session, "binds", None) or getattr(session, "_Session__binds", {})  # its name in SQLAlchemy 2.0
-    candidates = list(dict.fromkeys(binds.values()))
-    try:
-        default = session.get_bind(mapper)
-    except UnboundExecutionError:
-        default = None
-    if default is not None and (not candidates or _database_of(default) == _database_of(engine)):
-        return
-    matching = [bind for bind in candidates if _database_of(bind) == _database_of(engine)]
-    if matching:
-        session.bind_mapper(mapper, next((bind for bind in matching if bind.engine is engine), matching[0]))
-    elif default is None:
-        session.bind_mapper(mapper, candidates[0] if len(candidates) == 1 else engine)
+    current = getattr(session, "binds", None) or getattr(session, "_Session__binds", {})  # its name in SQLAlchemy 2.0
+    if not current:
+        with suppress(UnboundExecutionError):
+            session.get_bind(mapper)
+            return
+    binds = session.info.setdefault(_PROGRAM_BINDS, dict(current))
+    candidates = [bind for bind in dict.fromkeys((session.bind, *binds.values())) if bind is not None]
+    matching = (bind for bind in candidates if _database_of(bind) == _database_of(engine))
+    fallback = candidates[0] if len(candidates) == 1 else session.bind or engine
+    chosen = min(matching, key=lambda bind: bind.engine is not engine, default=fallback)
+    session.bind_mapper(mapper, binds.get(mapper.local_table, chosen))
 
 
 def location_of(table: Table, bind: Engine | Connection) -> str:

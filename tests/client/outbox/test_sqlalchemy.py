@@ -177,6 +177,21 @@ def test_session_with_several_binds_adds_the_row_in_its_transaction_on_the_datab
     assert count_rows(outbox, engine) == 0
 
 
+@pytest.mark.parametrize("is_bound", [False, True])
+def test_outboxes_of_two_databases_share_a_metadata_and_a_session(
+    sp: Simpul, name: Callable[[], str], tmp_path: Path, is_bound: bool
+) -> None:
+    metadata = MetaData()
+    engines = [create_engine(f"sqlite:///{tmp_path}/{number}.db", poolclass=NullPool) for number in range(2)]
+    outboxes = [Outbox(sp, engine, metadata) for engine in engines]
+    for engine in engines:
+        metadata.create_all(engine)
+    with Session(engines[0], binds={Base: engines[1]}) if is_bound else Session() as session, session.begin():
+        for outbox in outboxes:
+            outbox.enqueue(session, TaskCall("resize"), topic=name())
+    assert list(map(count_rows, outboxes, engines)) == [1, 1]
+
+
 @pytest.mark.parametrize("database", ["sqlite"], indirect=True)
 @pytest.mark.parametrize("difference", [None, "database", "schema"])
 def test_rows_that_no_relay_reads_are_warned_of_once(
