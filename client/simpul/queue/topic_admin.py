@@ -123,9 +123,9 @@ class ListedTopic(NamedTuple):
     consumers: int
     """How many consumers wait for a message."""
     published: float
-    """Messages per second, over about the last ten seconds."""
+    """Messages per second, over about the last minute."""
     acknowledged: float
-    """Messages per second, over about the last ten seconds."""
+    """Messages per second, over about the last minute."""
     longest_delivery: float | None = None
     """How many seconds the longest running delivery has lasted, extensions included; None when there is none."""
     is_full: bool = False

@@ -61,7 +61,7 @@ class History(background.Daemon, work="history"):
         took_s = now_s - self._before_at_s
         requests = (now.requests - self._before.requests) / took_s
         errors = (now.errors - self._before.errors) / took_s
-        rates = round(requests, 1), round(errors, 2)
+        rates = round(requests, 2), round(errors, 2)
         self._day.append((int(wall_s() * 1000), *rates, now.lock_waiters, now.messages, now.dead_letters))
         self._before, self._before_at_s = now, now_s
 

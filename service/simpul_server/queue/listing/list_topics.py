@@ -24,7 +24,7 @@ from simpul_server.limits import NAME_BYTES_MAX, TOPIC_LIST_DEFAULT, TOPIC_LIST_
 from simpul_server.queue.fields import TOPIC_DEFAULT
 from simpul_server.queue.listing import cached_list, topic_summaries
 from simpul_server.queue.listing.cached_list import CachedList
-from simpul_server.queue.listing.measured_rates import Rate, Rates
+from simpul_server.queue.listing.measured_rates import Rate, Rates, rounded
 from simpul_server.queue.listing.topic_counts import Counted, Name, count, names_in
 from simpul_server.queue.listing.topic_history import TOPICS_KEPT, TopicHistory, TopicMoment, Values
 from simpul_server.queue.listing.topic_summaries import Summary, summary_of
@@ -75,10 +75,10 @@ class ListedTopic(msgspec.Struct):
     consumers: int
     """Requests that wait for a message."""
     published_per_s: float
-    """Messages published per second, over about the last ten seconds. Messages of a subscription count for its topic. A
+    """Messages published per second, over about the last minute. Messages of a subscription count for its topic. A
     node reports the rates of its 1000 busiest topics; others show 0."""
     acknowledged_per_s: float
-    """Messages acknowledged per second, over about the last ten seconds."""
+    """Messages acknowledged per second, over about the last minute."""
     longest_delivery_ms: int | None = None
     """How long the longest running delivery has lasted, extensions included, in milliseconds; null if there is none. If
     there are more than 20, only the 20 whose visibility timeout ends next are considered."""
@@ -222,7 +222,7 @@ class TopicListing:
         values = {}
         for summary, partition in topics:
             published, acknowledged = rates[partition.ready + summary.name]
-            values[summary.name] = summary.depth, summary.dead, round(published, 1), round(acknowledged, 1)
+            values[summary.name] = summary.depth, summary.dead, rounded(published), rounded(acknowledged)
         return values
 
     async def _in_order(self, sort: TopicOrder) -> list[list[Ranked]]:
@@ -319,6 +319,6 @@ def _listed(counted: Counted, rates: dict[bytes, Rate]) -> ListedTopic:
         longest_delivery_ms=counted.longest_delivery_ms if counted.longest_delivery_ms >= 0 else None,
         consumers=counted.consumers,
         is_full=counted.is_full,
-        published_per_s=round(published, 1),
-        acknowledged_per_s=round(acknowledged, 1),
+        published_per_s=rounded(published),
+        acknowledged_per_s=rounded(acknowledged),
     )

@@ -7,8 +7,8 @@ no extra work there.
 import asyncio
 import heapq
 import logging
-from collections import defaultdict
-from collections.abc import Callable, Iterable, Sequence
+from collections import defaultdict, deque
+from collections.abc import Callable, Iterable, Mapping, Sequence
 
 import msgspec
 
@@ -22,6 +22,9 @@ from simpul_server.store.scripts.scripts import Scripts
 log = logging.getLogger("simpul.queue")
 
 REPORT_INTERVAL_S = 10.0
+WINDOW_S = 60.0
+"""Rates are averages over this time. A shorter window would show 0 between the ends of slow jobs, and the history,
+which has a sample for each minute, would miss messages."""
 KEEP_MS = 25_000
 """The rates of a node expire if it reports nothing for this long."""
 REPORTED_MAX = 1_000
@@ -46,6 +49,8 @@ class Rates(background.Daemon, work="rates of topics"):
         self._members = members
         self._published: defaultdict[bytes, int] = defaultdict(int)
         self._acknowledged: defaultdict[bytes, int] = defaultdict(int)
+        self._intervals: deque[tuple[float, dict[bytes, Rate]]] = deque()
+        """Length in seconds and message counts of each interval in the window, oldest first."""
         self._has_reported = False
 
     def published(self, topic: Topic, messages: int) -> None:
@@ -82,16 +87,36 @@ class Rates(background.Daemon, work="rates of topics"):
             since = now
 
     async def report(self, within_s: float) -> None:
-        """Report the rates of the messages counted in the last `within_s` seconds. Raises store errors."""
+        """End an interval of `within_s` seconds, and report the rates of the window. Raises store errors."""
         published, acknowledged = self._published, self._acknowledged
+        counts = {topic: (published[topic], acknowledged[topic]) for topic in published | acknowledged}
         self._published, self._acknowledged = defaultdict(int), defaultdict(int)
-        topics: Iterable[bytes] = {**published, **acknowledged}
-        if not topics and not self._has_reported:
+        self._intervals.append((within_s, _busiest(counts)))
+        rates = self._window_rates()
+        if not rates and not self._has_reported:
             return
-        topics = heapq.nlargest(
-            REPORTED_MAX, topics, key=lambda topic: published.get(topic, 0) + acknowledged.get(topic, 0)
-        )
-        rates = {topic: (published.get(topic, 0) / within_s, acknowledged.get(topic, 0) / within_s) for topic in topics}
         packed = msgspec.msgpack.encode(rates)
         await self._scripts.call(SAVE_REPORT, self._partition, keys=(self._own_key,), report=packed, keep_ms=KEEP_MS)
         self._has_reported = bool(rates)
+
+    def _window_rates(self) -> dict[bytes, Rate]:
+        """Drop the intervals that have left the window, and average the others."""
+        total_s = sum(length_s for length_s, _ in self._intervals)
+        # An interval stays while most of it is in the window, because intervals are never exactly equal.
+        while len(self._intervals) > 1 and total_s - self._intervals[0][0] / 2 > WINDOW_S:
+            total_s -= self._intervals.popleft()[0]
+        rates: dict[bytes, Rate] = {}
+        for _, counts in self._intervals:
+            for topic, (published, acknowledged) in counts.items():
+                before = rates.get(topic, (0.0, 0.0))
+                rates[topic] = before[0] + published / total_s, before[1] + acknowledged / total_s
+        return _busiest(rates)
+
+
+def _busiest(topics: Mapping[bytes, Rate]) -> dict[bytes, Rate]:
+    return dict(heapq.nlargest(REPORTED_MAX, topics.items(), key=lambda item: sum(item[1])))
+
+
+def rounded(rate: float) -> float:
+    """A rate for display. One message in the window must not become 0."""
+    return round(rate, 1 if rate >= 1 else 3)

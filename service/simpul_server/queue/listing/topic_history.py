@@ -29,9 +29,9 @@ class TopicMoment(msgspec.Struct):
     dead: int | None = None
     """Dead letters."""
     published_per_s: float | None = None
-    """Messages published per second, over about the ten seconds before."""
+    """Messages published per second, over about the minute before."""
     acknowledged_per_s: float | None = None
-    """Messages acknowledged per second, over about the ten seconds before."""
+    """Messages acknowledged per second, over about the minute before."""
 
 
 class TopicHistory:

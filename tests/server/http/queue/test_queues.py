@@ -93,21 +93,21 @@ def rates_when_asked(loop_node: LoopNode) -> Iterator[None]:
 
 
 @pytest.mark.usefixtures("rates_when_asked")
-def test_rates_are_those_of_the_last_seconds(loop_node: LoopNode, prefix: str) -> None:
+def test_rates_are_those_of_the_last_minute(loop_node: LoopNode, prefix: str) -> None:
     topic = f"{prefix}large"
-    tell(loop_node, 1.0)
+    report_rates(loop_node, 60.0)
     publish(loop_node, topic, *"defgh")
     loop_node.post("/queue/publish", {"topic": topic, "data": "i"})
     receipt = loop_node.post("/queue/consume", {"topic": topic}).json["receipt"]
     loop_node.post("/queue/ack", {"topic": topic, "receipt": receipt})
-    tell(loop_node, 2.0)
+    report_rates(loop_node, 60.0)
     one = listed(loop_node, f"prefix={topic}")[topic]
-    assert (one["published_per_s"], one["acknowledged_per_s"]) == (3.0, 0.5)
-    tell(loop_node, 1.0)
+    assert (one["published_per_s"], one["acknowledged_per_s"]) == (0.1, 0.017)
+    report_rates(loop_node, 60.0)
     assert listed(loop_node, f"prefix={topic}")[topic]["published_per_s"] == 0
 
 
-def tell(node: LoopNode, within_s: float) -> None:
+def report_rates(node: LoopNode, within_s: float) -> None:
     """As the node does by itself every ten seconds."""
     asyncio.run_coroutine_threadsafe(node.context.rates.report(within_s), node.loop).result()
 

@@ -251,17 +251,29 @@ async def test_metrics_use_the_counts_of_the_background(
 # -- rates
 
 
-async def test_a_node_tells_its_rates_while_there_are_some_and_once_more(
-    node: DirectNode, monkeypatch: pytest.MonkeyPatch
-) -> None:
+async def test_rate_of_slow_jobs_is_steady_between_their_ends(node: DirectNode) -> None:
+    await publish(node, "t", 5)
+    shown = []
+    for interval in range(12):
+        if interval % 3 == 0:  # a job ends every 30 s
+            await node.ask("/queue/ack", topic="t", receipt=(await node.ask("/queue/consume", topic="t"))["receipt"])
+        await node.queues.rates.report(10.0)
+        (listed,) = (await node.ask("/queues"))["topics"]
+        current = (await node.ask("/queues/history", topic="t"))["moments"][-1]
+        shown += [listed["acknowledged_per_s"], current["acknowledged_per_s"]]
+    assert set(shown[12:]) == {0.033}
+
+
+async def test_rates_are_reported_until_they_reach_zero(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(rates, "REPORT_INTERVAL_S", 0.01)
+    monkeypatch.setattr(rates, "WINDOW_S", 0.0)  # only the last interval
     own_rates = node.queues.rates
     await own_rates.report(1.0)
     assert node.scripts.calls == []
     await publish(node, "t", 4)
     await own_rates.report(2.0)
-    (told,) = (await node.ask("/queues"))["topics"]
-    assert told["published_per_s"] == 2
+    (listed,) = (await node.ask("/queues"))["topics"]
+    assert listed["published_per_s"] == 2
     node.scripts.calls.clear()
     await own_rates.report(1.0)
     await own_rates.report(1.0)
