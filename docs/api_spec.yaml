@@ -1145,6 +1145,7 @@ paths:
                         token: 68719476737
                         held_ms: 309000
                       holder_count: 1
+                      is_standby: false
                     more: false
                     forgotten_ms: 0
         '400':
@@ -17069,6 +17070,10 @@ components:
           type: integer
           format: int64
           description: Number of holds that block the wait.
+        is_standby:
+          type: boolean
+          description: Whether the request has the longest `timeout`, so it expects a long wait, as a standby in a leader
+            election does.
       required:
       - owner
       - waits_for
@@ -17078,6 +17083,7 @@ components:
       - behind
       - held_by
       - holder_count
+      - is_standby
     BlockingHold:
       type: object
       description: A hold that blocks a wait.
@@ -17323,11 +17329,11 @@ components:
           description: Requests that wait for a message.
         published_per_s:
           type: number
-          description: Messages published per second, over about the last ten seconds. Messages of a subscription count for
-            its topic. A node reports the rates of its 1000 busiest topics; others show 0.
+          description: Messages published per second, over about the last minute. Messages of a subscription count for its
+            topic. A node reports the rates of its 1000 busiest topics; others show 0.
         acknowledged_per_s:
           type: number
-          description: Messages acknowledged per second, over about the last ten seconds.
+          description: Messages acknowledged per second, over about the last minute.
         longest_delivery_ms:
           type:
           - integer
@@ -17388,12 +17394,12 @@ components:
           type:
           - number
           - 'null'
-          description: Messages published per second, over about the ten seconds before.
+          description: Messages published per second, over about the minute before.
         acknowledged_per_s:
           type:
           - number
           - 'null'
-          description: Messages acknowledged per second, over about the ten seconds before.
+          description: Messages acknowledged per second, over about the minute before.
       required:
       - at_ms
       - depth
@@ -18030,6 +18036,16 @@ components:
         page:
           type: string
           description: Path of a page with more information. Each node serves it.
+        topic:
+          type:
+          - string
+          - 'null'
+          description: The topic that the warning is about, if there is one.
+        subscription:
+          type:
+          - string
+          - 'null'
+          description: The subscription of that topic, if the warning is about one.
       required:
       - kind
       - detail

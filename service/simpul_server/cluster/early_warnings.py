@@ -48,7 +48,7 @@ _GUIDANCE: dict[WarningKind, tuple[str, str]] = {
 """The action and the heading in the runbook."""
 
 
-class EarlyWarning(msgspec.Struct):
+class EarlyWarning(msgspec.Struct, omit_defaults=True):
     """A condition that may lead to an outage."""
 
     kind: WarningKind
@@ -59,6 +59,10 @@ class EarlyWarning(msgspec.Struct):
     """What to do."""
     page: str
     """Path of a page with more information. Each node serves it."""
+    topic: str | None = None
+    """The topic that the warning is about, if there is one."""
+    subscription: str | None = None
+    """The subscription of that topic, if the warning is about one."""
 
 
 class EarlyWarnings:
@@ -121,9 +125,9 @@ class EarlyWarnings:
             log.debug("topics were not checked for workers: %s", error)
 
 
-def _warning(kind: WarningKind, detail: str) -> EarlyWarning:
+def _warning(kind: WarningKind, detail: str, topic: str | None = None, subscription: str | None = None) -> EarlyWarning:
     action, heading = _GUIDANCE[kind]
-    return EarlyWarning(kind, detail, action, f"{RUNBOOK}#{heading}")
+    return EarlyWarning(kind, detail, action, f"{RUNBOOK}#{heading}", topic, subscription)
 
 
 def _memory_warnings(primaries: Primaries) -> Iterator[EarlyWarning]:
@@ -141,7 +145,9 @@ def _topic_warnings(topics: list[TopicState]) -> Iterator[EarlyWarning]:
     for topic in topics[:TOPICS_SHOWN]:
         # repr() escapes control characters, which must not reach a terminal.
         name = f"The subscription {topic.subscription!r} of" if topic.subscription else "The topic"
-        backlog = f"{topic.ready} ready, the next published {(topic.oldest_age_ms or 0) // 60_000} min ago"
-        yield _warning("no_worker", f"{name} {topic.topic!r} has a backlog ({backlog}) and no worker.")
+        waiting = f", {topic.waiting} waiting for an ordering key or a batch" if topic.waiting else ""
+        backlog = f"{topic.ready} ready{waiting}, the next published {(topic.oldest_age_ms or 0) // 60_000} min ago"
+        detail = f"{name} {topic.topic!r} has a backlog ({backlog}) and no worker."
+        yield _warning("no_worker", detail, topic.topic, topic.subscription)
     if len(topics) > TOPICS_SHOWN:
         yield _warning("no_worker", f"More topics have a backlog and no worker: at least {len(topics) - TOPICS_SHOWN}.")

@@ -58,6 +58,9 @@ class LockWait(msgspec.Struct, frozen=True):
     """Up to 10 of the holds that block the wait."""
     holder_count: int
     """Number of holds that block the wait."""
+    is_standby: bool = False
+    """Whether the request has the longest `timeout`, so it expects a long wait, as a standby in a leader election
+    does."""
 
 
 class LockWaits(msgspec.Struct, frozen=True):
@@ -119,6 +122,7 @@ class Overview:
             for wait in reported.all()
             if (seen := [name for name in wait.resources if name.encode().startswith(visible)])
         }
+        standbys = {wait.waiter for wait in reported.all() if wait.is_standby}
         known = list(islice(resources, LOCK_WAITERS_SHOWN_MAX))
         names = {graph_reader.keys_of(name).lock: name for waiter in known for name in resources[waiter]}
         queues = await graph_reader.read(names.values())
@@ -127,7 +131,7 @@ class Overview:
         for lock, queue in queues.items():
             for at, wait in enumerate(queue.waits):
                 if wait.waiter in wanted:
-                    shown.append(self._shown(names[lock], queue, at, graph_reader.now_ms))
+                    shown.append(self._shown(names[lock], queue, at, graph_reader.now_ms, wait.waiter in standbys))
                     if turn.is_over:  # a lock may have ten thousand holders
                         await turn.yield_to_loop()
         state = self._runner.soft_state
@@ -143,7 +147,7 @@ class Overview:
             forgotten_ms=await forgotten_for_ms(self._primaries),
         )
 
-    def _shown(self, resource: str, queue: WaitQueue, at: int, now_ms: int) -> LockWait:
+    def _shown(self, resource: str, queue: WaitQueue, at: int, now_ms: int, is_standby: bool) -> LockWait:
         wait: Wait = queue.waits[at]
         partition = self._graph_reader.keys_of(resource).partition
         holds = [hold for hold in queue.holds if blocks_wait(wait, hold)]
@@ -161,6 +165,7 @@ class Overview:
                 for hold in holds[:_BLOCKERS_SHOWN_MAX]
             ],
             holder_count=len(holds),
+            is_standby=is_standby,
         )
 
 

@@ -27,6 +27,8 @@ class ReportedWait(msgspec.Struct, array_like=True, frozen=True):
     """Client whose API key the request came with; empty without a key."""
     may_use: tuple[bytes, ...] = (b"",)
     """Prefixes of the lock names that this client may use."""
+    is_standby: bool = False
+    """Whether the request has the longest timeout. Nodes of 0.5.0 neither send nor read this."""
 
 
 class WaitReport(msgspec.Struct, array_like=True, frozen=True):

@@ -12,7 +12,7 @@ from simpul_server.api.names import NOT_REPEATED, RequestIdentity, encode_name, 
 from simpul_server.api.scope import Access
 from simpul_server.error_registry import OutcomeUnknown
 from simpul_server.errors import SimpulError
-from simpul_server.limits import LEASE_MS_SHORT
+from simpul_server.limits import LEASE_MS_SHORT, LOCK_WAIT_S_MAX
 from simpul_server.lock.context import LockContext
 from simpul_server.lock.holds.endings import Withdrawn, leave_queues, release_holds, withdraw
 from simpul_server.lock.holds.hold import RENEW, Hold, LeaseResult, call_and_record_leases
@@ -140,7 +140,10 @@ class Claim:
                 WAIT, locks, waiter=waiter, session=waiting.session, session_ms=SESSION_MS, wait_ms=wait_ms
             )
 
-        queued = QueuedRequest(waiting, locks, ask, deadline, owner=self._owner, waiter=waiter, access=access)
+        is_standby = self.request.timeout >= LOCK_WAIT_S_MAX
+        queued = QueuedRequest(
+            waiting, locks, ask, deadline, owner=self._owner, waiter=waiter, access=access, is_standby=is_standby
+        )
         self.is_pending = True
         try:
             yield queued

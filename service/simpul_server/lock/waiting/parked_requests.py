@@ -65,6 +65,8 @@ class Parked:
     arrival: int
     """Sequence number of the request on this node."""
     access: Access = ANYBODY
+    is_standby: bool = False
+    """See `ReportedWait.is_standby`."""
     is_queued: bool = False
     """Whether the request has its places in the queues, as far as this node knows."""
     positions: tuple[int, ...] = ()
@@ -159,7 +161,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
             if count := self._tries.pop(lock.lock, 0) + step:
                 self._tries[lock.lock] = count
 
-    def park(self, locks: Group, waiter: bytes, owner: bytes, access: Access) -> Parked:
+    def park(self, locks: Group, waiter: bytes, owner: bytes, access: Access, *, is_standby: bool = False) -> Parked:
         """Register a request. Call this before it joins its queues, so that a wake-up finds it. Raises LockWaitersFull,
         NodeStopping."""
         if self._is_closed:
@@ -167,7 +169,7 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
         if self._count >= self._parked_max:
             raise LockWaitersFull(limit=self._parked_max, where="on this node")
         self._arrivals += 1
-        parked = Parked(locks, waiter, owner, self._arrivals, access)
+        parked = Parked(locks, waiter, owner, self._arrivals, access, is_standby)
         for lock in locks:
             if lock.lock not in self._queues:
                 self._queues[lock.lock] = _LocalQueue(lock)
@@ -188,7 +190,8 @@ class Waiting(background.Daemon, work="renewing the sessions of waiters"):
             parked.behind, parked.is_next = behind, positions == (1,)
             resources = tuple(lock.resource for lock in parked.locks)
             client, may_use = parked.access.client, parked.access.beginnings("lock:use")
-            self._wait_reporter.began(ReportedWait(parked.waiter, parked.owner, resources, client, may_use))
+            wait = ReportedWait(parked.waiter, parked.owner, resources, client, may_use, parked.is_standby)
+            self._wait_reporter.began(wait)
 
     def leave(self, parked: Parked) -> bool:
         """Remove a request. Returns False if a retry of it also waits on this node, because the retry has the same

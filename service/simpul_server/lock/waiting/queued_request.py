@@ -55,6 +55,7 @@ class QueuedRequest(Generic[Result]):
         owner: bytes,
         waiter: bytes,
         access: Access,
+        is_standby: bool = False,
     ) -> None:
         """`deadline` is a time of the event loop. `access` belongs to the client. Raises NodeStopping,
         LockWaitersFull."""
@@ -64,7 +65,7 @@ class QueuedRequest(Generic[Result]):
         self._deadline = deadline
         self._recheck_at = math.inf
         self._has_called = self._was_refused = False
-        self._parked = waiting.park(locks, waiter, owner, access)
+        self._parked = waiting.park(locks, waiter, owner, access, is_standby=is_standby)
         self._parked.wake()  # it joins its queues at once
 
     def leave(self) -> bool:
