@@ -82,7 +82,9 @@ async def _send_document(request: Request) -> Response:
 
     A browser finds a moved page by itself, because only it knows the heading that was asked for.
     """
-    name = request.path_params["name"]
+    name = request.path_params.get("name")
+    if not name:
+        return RedirectResponse("/docs/index.md", 302, _HEADERS)
     if "text/html" in request.headers.get("accept", ""):
         return _response(request, "docs.html", load_files()["docs.html"])
     if name in moved():
@@ -99,4 +101,9 @@ def _response(request: Request, name: str, found: tuple[bytes, bytes] | None) ->
     return Response(found[0], headers=headers)
 
 
-ROUTES = [Route("/", _send), Route("/console/{name:path}", _send), Route("/docs/{name:path}", _send_document)]
+ROUTES = [
+    Route("/", _send),
+    Route("/console/{name:path}", _send),
+    Route("/docs", _send_document),
+    Route("/docs/{name:path}", _send_document),
+]

@@ -39,9 +39,9 @@ function KeyForm() {
     key.set("");
     location.reload();
   };
-  if (key.get()) return html`<button onClick=${forget}>Forget key</button>`;
+  if (key.get()) return html`<button onClick=${forget}>Forget API key</button>`;
   return html`<form onSubmit=${save} class="key">
-    <label>Key <input name="key" type="password" autocomplete="off" required /></label><button>Use</button>
+    <label>API key <input name="key" type="password" autocomplete="off" required /></label><button>Use</button>
   </form>`;
 }
 
@@ -63,6 +63,7 @@ function Console() {
       <a class="brand" href="#/now">Simpul</a>
       <nav aria-label="Pages">
         ${PAGES.map(([id, label]) => html`<a href=${`#/${id}`} aria-current=${id === page ? "page" : undefined}>${label}</a>`)}
+        <a href="/docs/index.md">Manual</a>
       </nav>
       <button aria-pressed=${isPaused} onClick=${pause}>${isPaused ? "Resume updates" : "Pause updates"}</button>
       <${KeyForm} />

@@ -29,7 +29,7 @@ export function Caches() {
     event.preventDefault();
     find(new FormData(event.target).get("key"));
   };
-  return html`<form class="filters" onSubmit=${onSubmit}><label>Key <input name="key" required /></label><button>Find</button></form>
+  return html`<form class="filters" onSubmit=${onSubmit}><label>Cache key <input name="key" required /></label><button>Find</button></form>
     <${Problem} error=${asked.error} />
     ${asked.found && html`<${Value} cacheKey=${asked.cacheKey} found=${asked.found} onDone=${() => find(asked.cacheKey)} />`}
     <h2>Remove many</h2>

@@ -59,13 +59,13 @@ const aboutWhat = ({ topic, resource, name, key_id, version }) => topic ?? resou
 
 export function Audit() {
   const { value, error } = useLive(() => get("/audit"), []);
-  return html`<p>Admin actions and refused keys. The audit log on each node's disk has more.</p>
+  return html`<p>Admin actions and refused API keys. The audit log on each node's disk has more.</p>
     ${value?.silent.length > 0 && html`<p role="alert">${value.silent.join(", ")}: no response, so entries from there are missing.</p>`}
     <${Problem} error=${error} />
     <${Table} label="Audit" rows=${value?.entries} none="Nothing since the nodes started." idOf=${(row) => `${row.node} ${row.at} ${row.action}`} columns=${[
       ["When", (row) => moment(Date.parse(row.at))],
       ["Action", (row) => html`${{ refused: "refused ", unknown: "outcome unknown: " }[row.outcome]}<${Name}>${row.action}<//>`],
-      ["Key", (row) => row.key ?? "–"],
+      ["API key", (row) => row.key ?? "–"],
       ["Target", (row) => html`<${Name}>${String(aboutWhat(row.about.request ?? row.about))}<//>`],
       ["From", (row) => row.address],
       ["Node", (row) => row.node],

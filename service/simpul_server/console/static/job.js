@@ -7,11 +7,20 @@ import { Action, JobLink, Json, Link, Name, Problem, Table, Whole, duration, mom
 
 const UNFINISHED = ["ready", "delayed", "waiting", "inflight"];
 
+const anyOf = (names) => new Intl.ListFormat("en", { type: "disjunction" }).format(names.map((name) => `“${name}”`));
+
+function stateOfStep({ state, signals, signal }) {
+  if (signal) return `received “${signal}”`;
+  return state === "waiting" && signals ? `waiting for ${anyOf(signals)}` : state.replace("_", " ");
+}
+
 function whyDelayed({ journal, until_ms, now_ms }) {
   const step = journal?.steps.findLast(({ state }) => state === "sleeping" || state === "waiting");
   if (!step) return `It is delayed: it can be delivered in ${duration(until_ms - now_ms)}.`;
   if (step.state === "sleeping") return `It sleeps in the step “${step.name}”, and continues in ${duration(until_ms - now_ms)}.`;
-  return `It waits for the signal “${step.name}”${step.until_ms ? `, for at most ${duration(step.until_ms - now_ms)}` : ""}.`;
+  const signals = step.signals ?? [step.name];
+  const which = `${signals.length > 1 ? "one of the signals" : "the signal"} ${anyOf(signals)}`;
+  return `It waits for ${which}${step.until_ms ? `, for at most ${duration(step.until_ms - now_ms)}` : ""}.`;
 }
 
 function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancelling, ahead, journal }) {
@@ -23,7 +32,7 @@ function whereIs({ state, until_ms, now_ms, delivered_ms, finished_ms, cancellin
     case "delayed":
       return whyDelayed({ journal, until_ms, now_ms });
     case "waiting":
-      return ahead == null ? "It waits for its batch to end." : `It waits behind ${plural(ahead, "message")} of its key.`;
+      return ahead == null ? "It waits for its batch to end." : `It waits behind ${plural(ahead, "message")} of its ordering key.`;
     case "dead":
       return `It is a dead letter since ${moment(finished_ms ?? until_ms)}.`;
     default:
@@ -39,7 +48,7 @@ function Facts({ job }) {
     ["Task", typeof data?.task === "string" && code(data.task)],
     ["Published", moment(ts * 1000)],
     ["Expires", job.expires_ms && moment(job.expires_ms)],
-    ["Key", key && code(key)],
+    ["Ordering key", key && code(key)],
     ["Priority", priority],
     ["Batch", job.batch && code(job.batch)],
     ["Attempts", String(job.attempts ?? 0)],
@@ -71,7 +80,7 @@ function Details({ job }) {
   const parts = [
     ["Result", job.result_dropped ? html`<p>It was not stored, because Redis was nearly full.</p>` : json(job.result)],
     ["Progress", json(job.progress)],
-    ["Steps", table("Stored results", ["Step", "State", "Stored", "Until", "Result"], job.journal?.steps.map((step) => [code(step.name), step.state.replace("_", " "), moment(step.at_ms), step.until_ms && moment(step.until_ms), json(step.result)]))],
+    ["Steps", job.journal_dropped ? html`<p>Its steps and signals were deleted when it finished, because Redis was nearly full.</p>` : table("Stored results", ["Step", "State", "Stored", "Until", "Result"], job.journal?.steps.map((step) => [code(step.name), stateOfStep(step), moment(step.at_ms), step.until_ms && moment(step.until_ms), json(step.result)]))],
     ["Signals", table("Received data", ["Signal", "Sent", "Data"], job.journal?.signals.map((signal) => [code(signal.name), moment(signal.at_ms), json(signal.data)]))],
     ["Failed attempts", table("Errors", ["Attempt", "Failed", "Error"], job.journal?.errors.map((failed) => [String(failed.attempt), moment(failed.at_ms), code(failed.error)]))],
     ["Last error", error && html`<pre class="json"><${Whole}>${error}<//></pre>`],

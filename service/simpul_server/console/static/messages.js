@@ -4,17 +4,18 @@ import { html, useState } from "./vendor/htm-preact.js";
 import { post, stringify } from "./api.js";
 import { Action, Excerpt, JobLink, Json, Name, Problem, Table, duration, moment, plural, titleOf, useCursor, useLive } from "./parts.js";
 
-export const STATE_TITLES = { ready: "Ready", delayed: "Delayed", inflight: "In flight", waiting: "Behind a key", dead: "Dead letters", finished: "Finished" };
+export const STATE_TITLES = { ready: "Ready", delayed: "Delayed", inflight: "In flight", waiting: "Behind an ordering key", dead: "Dead letters", finished: "Finished" };
 const NO_MESSAGES = {
   ready: "No message can be delivered now.",
   delayed: "No message is delayed.",
   inflight: "No message is being worked on.",
-  waiting: "No message waits for another one of its key, or for a batch.",
+  waiting: "No message waits for another one of its ordering key, or for a batch.",
   dead: "No dead letters.",
   finished: "No finished message is kept. A topic keeps them if it has the setting keep_finished_ms.",
 };
 const TIME_TITLES = { dead: "Died", inflight: "Running for", delayed: "Due", finished: "Ended" };
 const PER_REQUEST = 1000;
+const PAYLOAD_SHOWN = 500;
 // A search reads up to 10 pages of 100 messages, so it is repeated rarely.
 const SEARCH = { pageSize: 100, pages: 10, enough: 20, everyMs: 30_000 };
 
@@ -33,6 +34,13 @@ async function searchByTask(request, text) {
     messages.push(...page.messages.filter((row) => taskOf(row)?.toLowerCase().includes(text.toLowerCase())));
   }
   return { ...page, messages };
+}
+
+/** A message's data in one line, or wrapped over several. It opens to the whole message. */
+function Payload({ message, isWrapped }) {
+  const text = stringify(message.data, 1).replace(/\n */g, " ");
+  return html`<details><summary class=${isWrapped ? "payload wrapped" : "payload"}>${text.slice(0, PAYLOAD_SHOWN)}${text.length > PAYLOAD_SHOWN && html`… <u>Show all</u>`}</summary>
+    <${Json} value=${message} /></details>`;
 }
 
 function TaskFilter({ onChange }) {
@@ -132,9 +140,9 @@ export function Messages({ about, state, total, changes, onChange }) {
   const columns = [
     isResting && [box("Select all of this page", shown), (row) => box(`Select ${row.id}`, [row.id])],
     ["Message", (row) => html`<${JobLink} topic=${about} id=${row.id} />
-      <details><summary class="payload">${stringify(row.message.data).slice(0, 200)}</summary><${Json} value=${row.message} /></details>`],
+      <${Payload} message=${row.message} isWrapped=${state === "dead"} />`],
     hasAny(taskOf) && ["Task", (row) => html`<${Name}>${taskOf(row)}<//>`],
-    state !== "dead" && hasAny((row) => row.message.key) && ["Key", (row) => html`<${Name}>${row.message.key}<//>`],
+    state !== "dead" && hasAny((row) => row.message.key) && ["Ordering key", (row) => html`<${Name}>${row.message.key}<//>`],
     [TIME_TITLES[state] ?? "Published", (row) => timeOf(state, row, value.now_ms)],
     hasAny((row) => row.attempts) && ["Attempts", (row) => row.attempts ?? 0, true],
     hasAny((row) => failureOf(row).error || failureOf(row).reason) && ["Error", (row) => html`<${Failure} ...${failureOf(row)} />`],

@@ -68,6 +68,14 @@ export const plural = (number, noun, verb = "") => {
   return `${count(number)} ${noun}${isOne ? "" : "s"}${verb && ` ${verb}${isOne ? "s" : ""}`}`;
 };
 
+/** All messages that a topic could deliver if it had the workers, and what they wait for. */
+export function backlogOf({ ready, waiting }) {
+  const all = plural(ready + waiting, "message");
+  const cause = "waiting for an ordering key or a batch";
+  if (!waiting) return all;
+  return ready ? `${all}: ${count(ready)} ready, ${count(waiting)} ${cause}` : `${all} ${cause}`;
+}
+
 export const hashOf = (names) => `#/${names.map(encodeURIComponent).join("/")}`;
 export const Link = ({ to, children, ...rest }) => html`<a href=${hashOf(to)} ...${rest}>${children}</a>`;
 
@@ -97,7 +105,7 @@ export const needsKey = (error) => ["key_missing", "key_unknown", "key_expired"]
 /** An error, with the text that the node sent. */
 export function Problem({ error }) {
   if (!error) return null;
-  if (needsKey(error)) return html`<div class="problem" role="alert"><strong>This node needs a key.</strong> Enter yours at the top of the page. ${error.detail}</div>`;
+  if (needsKey(error)) return html`<div class="problem" role="alert"><strong>This node needs an API key.</strong> Enter yours at the top of the page. ${error.detail}</div>`;
   return html`<div class="problem" role="alert">
     <strong>${error.title ?? "That cannot be read."}</strong> ${error.detail ?? error.message}
     ${error.action && html`<p>${error.action}</p>`}
@@ -161,7 +169,7 @@ export function Action({ label, question, fields = [], children, danger = false,
     </dialog>`}`;
 }
 
-export const Json = ({ value }) => html`<pre class="json">${stringify(value, 2)}</pre>`;
+export const Json = ({ value }) => html`<pre class="json data">${stringify(value, 2)}</pre>`;
 
 /** Cursor-based pagination. */
 export function useCursor(inputs) {
@@ -174,14 +182,25 @@ export function useCursor(inputs) {
   return [cursors.at(-1), pager];
 }
 
-/** `times` in ms. `lines`: the title of each, and its value at each time; null where nothing is known. */
-export function Chart({ times, lines }) {
+const AXIS_STEPS = Array.from({ length: 16 }, (_, at) => [1, 2, 5].map((digit) => Number(`${digit}e${at - 3}`))).flat();
+/** The end of an axis: a round number, so that there is a label above 0. */
+const topOfAxis = (highest) => (highest > 0 ? AXIS_STEPS.find((step) => step >= highest) : 1);
+
+/** `times` in ms. `lines`: the title of each, and its value at each time; null where nothing is known. The values are
+ * counts unless `isRate` is set. */
+export function Chart({ times, lines, isRate = false }) {
   const place = useRef();
   const latest = lines.map(([, values]) => values.findLast((item) => item != null));
   useEffect(() => {
     const colour = (name) => getComputedStyle(document.documentElement).getPropertyValue(name);
     const axis = { stroke: colour("--quiet"), grid: { stroke: colour("--line"), width: 1 }, ticks: { show: false } };
-    const short = new Intl.NumberFormat("en", { notation: "compact" });
+    const valueAxis = {
+      ...axis,
+      space: 18,
+      incrs: AXIS_STEPS.filter((step) => isRate || step >= 1),
+      values: (_, marks) => marks.map(count),
+      size: (_, labels) => 16 + 8 * (labels ?? []).reduce((most, label) => Math.max(most, label.length), 3),
+    };
     const endS = times.at(-1) / 1000;
     const chart = new uPlot(
       {
@@ -189,8 +208,8 @@ export function Chart({ times, lines }) {
         height: 130,
         legend: { show: false },
         cursor: { y: false },
-        axes: [{ ...axis, space: 70 }, { ...axis, size: 46, values: (_, marks) => marks.map(short.format) }],
-        scales: { x: { range: () => [Math.min(times[0] / 1000, endS - SPAN_S_MIN), endS] }, y: { range: (_, low, high) => [0, Math.max(high * 1.1, 1)] } },
+        axes: [{ ...axis, space: 70 }, valueAxis],
+        scales: { x: { range: () => [Math.min(times[0] / 1000, endS - SPAN_S_MIN), endS] }, y: { range: (_, low, high) => [0, topOfAxis(high)] } },
         series: [{}, ...lines.map((_, at) => ({ stroke: colour(at ? "--second" : "--accent"), width: 2, spanGaps: false }))],
       },
       [times.map((item) => item / 1000), ...lines.map(([, values]) => values.map((item) => item && Number(item)))],

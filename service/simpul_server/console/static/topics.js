@@ -5,7 +5,7 @@ import { get, nameIn, post } from "./api.js";
 import { DeadGroups } from "./dead.js";
 import { Job } from "./job.js";
 import { Messages, STATE_TITLES } from "./messages.js";
-import { Action, Chart, Excerpt, JobLink, Link, Name, Problem, Table, TopicLink, count, duration, hashOf, moment, pathOf, pathOfJob, plural, titleOf, useCursor, useLive } from "./parts.js";
+import { Action, Chart, Excerpt, JobLink, Link, Name, Problem, Table, TopicLink, backlogOf, count, duration, hashOf, moment, pathOf, pathOfJob, plural, titleOf, useCursor, useLive } from "./parts.js";
 import { ConflictsOfTopic } from "./workers.js";
 import { Settings } from "./settings.js";
 
@@ -34,11 +34,11 @@ export function Topics() {
       ["Ready", (item) => count(item.ready), true],
       ["In flight", (item) => count(item.inflight), true],
       ["Delayed", (item) => count(item.delayed), true],
-      ["Behind a key", (item) => count(item.waiting), true],
+      ["Behind an ordering key", (item) => count(item.waiting), true],
       ["Dead", (item) => (item.dead ? html`<${Link} to=${pathOf(item, "dead")}>${count(item.dead)}<//>` : "0"), true],
       ["Oldest", (item) => duration(item.oldest_age_ms), true],
-      ["In/s", (item) => item.published_per_s, true],
-      ["Done/s", (item) => item.acknowledged_per_s, true],
+      ["In/s", (item) => count(item.published_per_s), true],
+      ["Done/s", (item) => count(item.acknowledged_per_s), true],
       ["Consumers", (item) => count(item.consumers), true],
     ]} />
     ${pager(value?.cursor)}`;
@@ -85,6 +85,7 @@ function State({ about, found }) {
   return html`<div>${about.subscription && html`<p>The subscription <strong><${Name}>${about.subscription}<//></strong> of <${TopicLink} topic=${{ topic: about.topic }} />.</p>`}
     ${!found.exists && html`<p role="alert"><strong>It has no messages, and nothing was set for it.</strong> Is that its name?</p>`}
     <p>${found.consumers ? `${plural(found.consumers, "request", "wait")} for a message.` : "No request waits for a message."}
+      ${found.waiting > 0 && ` The backlog is ${backlogOf(found)}.`}
       ${found.oldest_age_ms != null && ` The next message was published ${duration(found.oldest_age_ms)} ago.`}
       ${paused_out && html` <strong>Deliveries are paused.</strong>`}${paused_in && html` <strong>Publishing is paused.</strong>`}
       ${" "}<${Link} to=${["workers", about.topic]}>Its workers<//></p>
@@ -102,7 +103,7 @@ function Course({ about }) {
   }, [], CHART_EVERY_MS);
   return html`<${Problem} error=${error} />${value && html`<div class="charts">
     <${Chart} times=${value.times} lines=${[["Messages", value.of("depth")], ["Dead letters", value.of("dead")]]} />
-    <${Chart} times=${value.times} lines=${[["Done per second", value.of("acknowledged_per_s")], ["Published per second", value.of("published_per_s")]]} />
+    <${Chart} isRate times=${value.times} lines=${[["Done per second", value.of("acknowledged_per_s")], ["Published per second", value.of("published_per_s")]]} />
   </div>`}`;
 }
 

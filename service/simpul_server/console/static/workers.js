@@ -24,7 +24,7 @@ function SettingConflicts({ about, settings, workers }) {
     .map(({ setting, value }) => `${setting} is ${settings[setting] ?? "not set"}, but a worker declares ${value ?? "the default"}.`);
   return conflicts.length > 0 && html`<div class="problem" role="alert">
     <strong>Declared settings of <${TopicLink} topic=${about} /> are not applied.</strong> ${[...new Set(conflicts)].join(" ")}
-    <p>Change the settings of the topic, or give the worker's key queue:read and queue:manage and restart it.</p></div>`;
+    <p>Change the settings of the topic, or give the worker's API key queue:read and queue:manage and restart it.</p></div>`;
 }
 
 export function ConflictsOfTopic({ about, settings }) {

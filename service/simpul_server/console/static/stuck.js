@@ -1,0 +1,128 @@
+// The list of what is stuck. It has each problem once; what waits on purpose is named below it.
+
+import { html } from "./vendor/htm-preact.js";
+import { get, nameIn, post } from "./api.js";
+import { heldFor } from "./locks.js";
+import { Link, Name, Problem, TopicLink, Whole, backlogOf, count, duration, pathOf, pathOfJob, plural, titleOf } from "./parts.js";
+
+const OLD_MS = 60_000;
+const LONG_WAIT_MS = 5_000;
+const BLOCKING_MS = 30_000;
+const LONG_DELIVERY_MS = 600_000;
+const SHOWN = 5;
+const TOPICS_CHECKED = 25;
+
+const Bold = ({ children }) => html`<strong><${Whole}>${children}<//></strong>`;
+export const isSameTopic = (topic, other) => topic.topic === other.topic && (topic.subscription ?? null) === (other.subscription ?? null);
+const requestAbout = ({ topic, subscription }) => ({ topic, subscription });
+const settingsOf = async ({ topic, subscription }) => (await get(nameIn("/queue", topic), { subscription })).settings;
+
+function deadLetters(topic) {
+  return html`<li><${Bold}>${titleOf(topic)}<//> has ${plural(topic.dead, "dead letter")}.
+    <${Link} class="button" to=${pathOf(topic, "dead")}>See why<//></li>`;
+}
+
+function causeOfBacklog(topic) {
+  if (!topic.ready) {
+    return topic.inflight ? "Each waits until the earlier messages of its ordering key are done." : "An earlier message of the ordering key is delayed, by a retry or a sleep.";
+  }
+  if (topic.consumers) return "Workers are free, but the topic's rate or concurrency holds it back.";
+  return topic.inflight || topic.acknowledged_per_s ? "Its workers are too slow." : "No worker consumes it.";
+}
+
+function backlog(topic) {
+  return html`<li><${Bold}>${titleOf(topic)}<//> has a backlog of ${backlogOf(topic)}. The next one has waited ${duration(topic.ageMs)}. ${causeOfBacklog(topic)}
+    <${Link} class="button" to=${pathOf(topic, topic.waiting > topic.ready ? "waiting" : "ready")}>See them<//></li>`;
+}
+
+function longDelivery(topic) {
+  return html`<li>A consumer of <${Bold}>${titleOf(topic)}<//> has had a message for ${duration(topic.longest_delivery_ms)}. Does it still work on it?
+    <${Link} class="button" to=${pathOf(topic, "inflight")}>See who has it<//></li>`;
+}
+
+function blockingJob({ topic, job, ranMs, isAheadOfKey }) {
+  const cause = isAheadOfKey ? html`It holds the ordering key <${Bold}>${job.message.key}<//>.` : "No worker is free.";
+  return html`<li>The job <${Bold}>${job.id}<//> of <${Bold}>${titleOf(topic)}<//> has run for ${duration(ranMs)} on <${Whole}>${job.consumer}<//>. ${cause} The backlog is ${backlogOf(topic)}.
+    <${Link} class="button" to=${pathOfJob(topic, job.id)}>See the job<//></li>`;
+}
+
+function blockedLock([wait, ...others]) {
+  const holder = wait.held_by[0]?.owner;
+  return html`<li><${Bold}>${wait.owner}<//> has waited ${duration(wait.waits_ms)} for <${Bold}>${wait.waits_for}<//>${holder && html`, which <${Whole}>${holder}<//> has held for ${duration(heldFor(wait))}`}.
+    ${others.length > 0 && ` ${plural(others.length, "more request", "wait")} for it.`}
+    <${Link} class="button" to=${["locks", wait.waits_for]}>See the lock<//></li>`;
+}
+
+const standbysOfLock = (waits) => html`<${Link} to=${["locks", waits[0].waits_for]}><${Name}>${waits[0].waits_for}<//><//> (${count(waits.length)})`;
+const pausedTopic = (topic) => html`<${TopicLink} topic=${topic} /> (${count(topic.ready + topic.waiting)})`;
+const note = (title, items) => items.length > 0 && html`<p class="quiet">${title}: ${items.map((item, at) => [at > 0 && ", ", item])}</p>`;
+
+export function Stuck({ value, error }) {
+  if (!value) return html`<${Problem} error=${error} />`;
+  const { blocking, dead, backlogs, longDeliveries, blockedLocks, standbys, paused } = value;
+  const found = [...blocking.map(blockingJob), ...dead.map(deadLetters), ...backlogs.map(backlog), ...longDeliveries.map(longDelivery), ...blockedLocks.map(blockedLock)];
+  return html`${found.length ? html`<ul class="stuck">${found}</ul>` : html`<p class="quiet">No dead letters, no old messages, no long deliveries, no blocked locks.</p>`}
+    ${note("Locks with standbys", standbys.map(standbysOfLock))}
+    ${note("Paused with a backlog", paused.map(pausedTopic))}`;
+}
+
+/** The job of a topic that has run longest while others wait for it; nothing if there is none. */
+async function findBlocking(topic) {
+  const isAheadOfKey = (item) => topic.waiting > 0 && item.message.key != null;
+  const isAheadOfAll = topic.oldest_age_ms > BLOCKING_MS;
+  if (!(topic.longest_delivery_ms > BLOCKING_MS && (topic.waiting || isAheadOfAll))) return undefined;
+  const [{ messages, now_ms }, settings] = await Promise.all([
+    post("/queue/peek", { ...requestAbout(topic), state: "inflight", max: 100 }),
+    settingsOf(topic),
+  ]);
+  // Consumers that wait beside ready messages are held back by a setting, and of these only `concurrency` is used up by jobs.
+  const lacksWorkers = isAheadOfAll && !settings.paused_out && (!topic.consumers || topic.inflight >= (settings.concurrency ?? Infinity));
+  const [job] = messages
+    .filter((item) => now_ms - item.delivered_ms > BLOCKING_MS && (isAheadOfKey(item) || lacksWorkers))
+    .sort((item, other) => item.delivered_ms - other.delivered_ms);
+  return job && { topic, job, ranMs: now_ms - job.delivered_ms, isAheadOfKey: isAheadOfKey(job) };
+}
+
+/** The topic with its settings and the age of its next message; nothing if that is not old. */
+async function findBacklog(topic) {
+  let ageMs = topic.oldest_age_ms;
+  if (!topic.ready) {
+    // The node reports the age of ready messages only. A message without an ordering key waits for its batch, as it should.
+    const { messages: [next], now_ms } = await post("/queue/peek", { ...requestAbout(topic), state: "waiting", max: 1 });
+    ageMs = next?.message.key == null ? 0 : now_ms - next.message.ts * 1000;
+  }
+  return ageMs > OLD_MS ? { ...topic, ageMs, settings: await settingsOf(topic) } : undefined;
+}
+
+/** The waits for each lock, in their order. */
+function groupByLock(waits) {
+  const groups = new Map();
+  for (const wait of waits) groups.set(wait.waits_for, [...(groups.get(wait.waits_for) ?? []), wait]);
+  return [...groups.values()];
+}
+
+export async function loadStuck() {
+  const topicsBy = async (sort, limit) => (await get("/queues", { sort, limit })).topics;
+  const findAll = async (topics, find) => (await Promise.all(topics.map(find))).filter(Boolean);
+  const [dead, oldest, deepest, running, { waits }] = await Promise.all([
+    topicsBy("dead", SHOWN),
+    topicsBy("oldest", 2 * SHOWN),
+    topicsBy("depth", TOPICS_CHECKED),
+    topicsBy("running", TOPICS_CHECKED),
+    get("/locks/waits"),
+  ]);
+  const blocking = (await findAll(running, findBlocking)).slice(0, SHOWN);
+  const hasNoBlockingJob = (topic) => !blocking.some((item) => isSameTopic(item.topic, topic));
+  const old = oldest.filter((topic) => topic.oldest_age_ms > OLD_MS);
+  const onlyWaiting = deepest.filter((topic) => topic.waiting && !topic.ready && !old.some((other) => isSameTopic(topic, other)));
+  const backlogs = await findAll([...old, ...onlyWaiting.slice(0, SHOWN)].filter(hasNoBlockingJob), findBacklog);
+  return {
+    blocking,
+    dead: dead.filter((topic) => topic.dead),
+    backlogs: backlogs.filter((topic) => !topic.settings.paused_out).sort((topic, other) => other.ageMs - topic.ageMs).slice(0, SHOWN),
+    paused: backlogs.filter((topic) => topic.settings.paused_out),
+    longDeliveries: running.filter((topic) => topic.longest_delivery_ms > LONG_DELIVERY_MS && hasNoBlockingJob(topic)).slice(0, SHOWN),
+    blockedLocks: groupByLock(waits.filter((wait) => !wait.is_standby)).filter(([longest]) => longest.waits_ms > LONG_WAIT_MS).slice(0, SHOWN),
+    standbys: groupByLock(waits.filter((wait) => wait.is_standby)).slice(0, SHOWN),
+  };
+}

@@ -1,0 +1,79 @@
+"""The list on the console's first page has each problem once, and only problems."""
+
+from collections.abc import Iterator
+
+import msgspec
+import pytest
+from playwright.sync_api import Locator, Page, expect
+
+from simpul_server.cluster.early_warnings import _topic_warnings
+from simpul_server.queue.admin.inspect import TopicState
+from tests.console.helpers import changed_response, lock_waiter
+from tests.harness.support import NodeProcess
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def orders(node: NodeProcess) -> Iterator[None]:
+    """A topic with 282 messages of one ordering key."""
+    node.ok("/queue/publish", topic="orders", messages=[{"data": 1, "key": "customer-7"}] * 282)
+    yield
+    node.ok("/queue/delete", topic="orders", force=True)
+
+
+def stuck(page: Page, name: str) -> Locator:
+    return page.locator(".stuck li").filter(has_text=name)
+
+
+@pytest.mark.usefixtures("orders")
+def test_backlog_includes_messages_behind_an_ordering_key(page: Page) -> None:
+    expect(stuck(page, "orders")).to_contain_text("282 messages: 1 ready, 281 waiting for an ordering key")
+    expect(stuck(page, "orders")).to_contain_text("No worker consumes it.")
+
+
+@pytest.mark.usefixtures("orders")
+def test_backlog_behind_a_delayed_retry_is_listed(page: Page, node: NodeProcess) -> None:
+    node.ok(
+        "/queue/nack", topic="orders", receipt=node.ok("/queue/consume", topic="orders")["receipt"], delay_ms=600_000
+    )
+    expect(stuck(page, "orders")).to_contain_text("An earlier message of the ordering key is delayed")
+    expect(stuck(page, "orders")).to_contain_text("281 messages")
+
+
+def test_blocking_job_and_its_backlog_are_one_problem(page: Page, node: NodeProcess) -> None:
+    node.ok("/queue/publish", topic="reports", messages=[{"data": 1}] * 3)
+    node.ok("/queue/consume", topic="reports", consumer="worker-7", visibility_ms=600_000)
+    expect(stuck(page, "reports").filter(has_text="worker-7")).to_contain_text("2 messages")
+    assert stuck(page, "reports").count() == 1
+    node.ok("/queue/delete", topic="reports", force=True)
+
+
+@pytest.mark.usefixtures("orders")
+def test_warning_is_left_out_only_for_a_listed_topic(page: Page, node: NodeProcess) -> None:
+    listed = msgspec.json.decode(node.get("/queue/orders").body, type=TopicState)
+    warnings = _topic_warnings([listed, msgspec.structs.replace(listed, topic="unlisted")])
+    with changed_response(page, "**/cluster", early_warnings=msgspec.to_builtins(list(warnings))):
+        expect(stuck(page, "orders")).to_be_visible()
+        expect(page.get_by_role("alert")).to_contain_text("unlisted")
+        assert "orders" not in page.get_by_role("alert").inner_text()
+
+
+@pytest.mark.usefixtures("orders")
+def test_paused_topic_is_not_stuck(page: Page, node: NodeProcess) -> None:
+    node.ok("/queue/pause", topic="orders", consume=True)
+    expect(page.get_by_text("Paused with a backlog")).to_contain_text("orders")
+    assert stuck(page, "orders").count() == 0
+
+
+def test_standbys_of_a_leader_election_are_not_stuck(page: Page, node: NodeProcess) -> None:
+    node.ok("/lock/acquire", resource="scheduler", owner="host-1", ttl_ms=600_000)
+    with lock_waiter(node, "scheduler", "host-2", 300), lock_waiter(node, "scheduler", "host-3", 300):
+        expect(page.get_by_text("Locks with standbys")).to_contain_text("scheduler (2)")
+        assert stuck(page, "scheduler").count() == 0
+
+
+def test_lock_with_several_waiters_is_listed_once(page: Page, node: NodeProcess) -> None:
+    with lock_waiter(node, "nightly report", "carol", 299):
+        expect(stuck(page, "nightly report").first).to_contain_text("1 more request waits")
+        assert stuck(page, "nightly report").count() == 1
