@@ -28,6 +28,7 @@ from simpul.queue.topic_admin import DeadGroup, DeadGroups, Found, ListedTopic, 
 from simpul.queue.topic_settings import TopicSettings
 from simpul.queue.topic_status import TopicStatus
 from simpul.queue.transfer import Exported, Imported
+from simpul.sqlalchemy import Outbox
 from simpul.worker.program import run_worker
 
 from tools.generate.page_parts import with_parts
@@ -55,6 +56,7 @@ _CLASSES: tuple[type[Any], ...] = (
     BatchStatus,
     BatchEnd,
     Signal,
+    Outbox,
     Atomic,
     Cached,
     Entry,
@@ -75,6 +77,7 @@ _CLASSES: tuple[type[Any], ...] = (
     error.JobPending,
     error.TimeLimitExceeded,
 )
+_MADE_BY_USERS = (Simpul, Retry, Reject, Outbox)
 _FUNCTIONS = (around_every_job, current_job, run_worker)
 
 
@@ -84,7 +87,7 @@ def _client_page() -> str:
 
 
 def _about(kind: type[Any]) -> str:
-    made_by_users = f"**`{kind.__name__}{_signature(kind.__init__)}`**\n\n" if kind in (Simpul, Retry, Reject) else ""
+    made_by_users = f"**`{kind.__name__}{_signature(kind.__init__)}`**\n\n" if kind in _MADE_BY_USERS else ""
     lines = [f"### {kind.__name__}\n\n{made_by_users}{_doc(kind)}\n\n"]
     described = {name: text for base in reversed(kind.__mro__) for name, text in _attributes(base)}
     lines += [f"* `{name}`{': ' * bool(text)}{text}\n" for name, text in described.items() if name[0] != "_"]

@@ -232,7 +232,7 @@ def _metrics() -> Iterator[str]:
 
 def _python() -> Iterator[str]:
     kinds = {*_CLASSES, SimpulFixture}
-    for module in map(import_module, ("simpul", "simpul.aio", "simpul.blocking", "simpul.errors")):
+    for module in map(import_module, ("simpul", "simpul.aio", "simpul.blocking", "simpul.errors", "simpul.sqlalchemy")):
         defined = (name for name, value in vars(module).items() if getattr(value, "__module__", "") == module.__name__)
         for name in getattr(module, "__all__", None) or (name for name in defined if name[0] != "_"):
             yield f"python {module.__name__}.{name}: exists"
@@ -247,7 +247,7 @@ def _class(kind: type[Any]) -> Iterator[str]:
         yield from (f"{subject}: is a {base.__name__}" for base in bases[1 : bases.index(BaseException)])
     if kind.__module__ == "simpul.errors":
         return  # their fields are those of the error codes
-    if kind.__name__ in ("Simpul", "AsyncSimpul", "Retry", "Reject"):
+    if kind.__name__ in ("Simpul", "AsyncSimpul", "Retry", "Reject", "Outbox"):
         yield from _function(subject, kind.__init__)
     yield from (f"{subject}.{name}: exists" for base in bases for name, _ in _attributes(base) if name[0] != "_")
     yield from (f"{subject}.{name}: position {at}" for at, name in enumerate(getattr(kind, "_fields", ()), 1))
