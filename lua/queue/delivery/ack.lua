@@ -17,8 +17,8 @@ local packed_settings = found[2]
 if found[1] ~= ARGV.fence then
   return refuse_fence(found[1], ARGV.fence)
 end
-local is_special = packed_settings and packed_settings ~= ""
-if is_special or KEYS.shared then
+local has_settings = packed_settings and packed_settings ~= ""
+if has_settings or KEYS.shared then
   local refusal = refuse_keys(packed_settings, KEYS.flow, KEYS.shared)
   if refusal then
     return refusal
@@ -31,7 +31,7 @@ if ARGV.fingerprint ~= "" then
   end
 end
 local queue, end_acked
-if is_special then
+if has_settings then
   queue = with_settings(KEYS.queue, packed_settings, redis_now() + 0)
   end_acked = ack_ender(queue, ARGV.results)
 else
@@ -39,7 +39,7 @@ else
 end
 local reply = { OK }
 local acked = acknowledge(queue, ARGV, FIRST.id, string.match(ARGV.fence, "^%d+"), reply, end_acked)
-if is_special and acked > 0 then
+if has_settings and acked > 0 then
   after_acks(queue)
 end
 if ARGV.fingerprint == "" or acked == 0 then

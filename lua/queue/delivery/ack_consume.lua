@@ -50,8 +50,8 @@ end
 
 -- The fast path is for a plain list for which the time of the next due work is known.
 local due_at = tonumber(redis.call("ZSCORE", KEYS.due, KEYS.ready) or nil)
-local is_special = packed_settings and packed_settings ~= ""
-local is_plain = not is_special and due_at and due_at > now_ms and due_at <= request.ends_at
+local has_settings = packed_settings and packed_settings ~= ""
+local is_plain = not has_settings and due_at and due_at > now_ms and due_at <= request.ends_at
 if not is_plain and not KEYS.flow then
   return { TOPIC_KEYS_WANTED, 0 }
 end

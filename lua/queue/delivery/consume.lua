@@ -66,8 +66,8 @@ if due_at and due_at ~= "inf" then
     return { OK, id, receipt_of(generation, delivery, id), attempt, known[1] }
   end
 end
-local is_special = packed_settings and packed_settings ~= ""
-if is_special or KEYS.shared then
+local has_settings = packed_settings and packed_settings ~= ""
+if has_settings or KEYS.shared then
   local refusal = refuse_keys(packed_settings, KEYS.flow, KEYS.shared)
   if refusal then
     return refusal
@@ -96,7 +96,7 @@ end
 
 -- The fast path is for a plain list for which the time of the next due work is known.
 due_at = redis.call("ZSCORE", KEYS.due, KEYS.ready)
-local is_plain = not is_special and consumer_id == "" and due_at
+local is_plain = not has_settings and consumer_id == "" and due_at
 if is_plain and due_at - request.now_ms > 0 and due_at - request.ends_at <= 0 then
   local queue = { messages = KEYS.messages, ready = KEYS.ready, inflight = KEYS.inflight }
   local taken = take_plainly(queue, request, reply, outcome)

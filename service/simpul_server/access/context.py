@@ -47,5 +47,5 @@ class AccessContext:
         silent_ms = self.authority.member.machine.setting("owner_silent_ms")
         for member in self.authority.member.members.names:
             status = nodes.get(member)
-            if status is None or status.heard_ms > silent_ms or status.log_version < KEYS_SINCE:
+            if status is None or status.since_report_ms > silent_ms or status.log_version < KEYS_SINCE:
                 raise NodeOutdated(node=self.authority.member.name_of(member))

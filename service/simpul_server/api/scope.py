@@ -197,7 +197,7 @@ def _check(needs: Iterable[tuple[str, str, str]], access: Access, request: Any) 
                 access.require(verb, name)
 
 
-def needs_in_words(needs: Needs) -> str:
+def describe_needs(needs: Needs) -> str:
     """A description of the needed permissions, for operators who choose the scopes of a key."""
     if not needs:
         return "Needs no key."

@@ -51,14 +51,14 @@ def _local_faults(found: NodeHealth) -> list[ClusterFault]:
 
 
 def _refused(concerns: list[str], refusal: SimpulError, partitions: int = 0) -> ClusterFault:
-    detail, action = in_words(refusal)
+    detail, action = detail_and_action(refusal)
     if 0 < partitions < PARTITIONS:
         detail += f" This concerns {partitions} of {PARTITIONS} partitions."
     is_hang = isinstance(refusal, OutcomeUnknown)
     return ClusterFault(concerns, detail, action, page_about(StoreUnavailable.code if is_hang else refusal.code))
 
 
-def in_words(refusal: SimpulError) -> tuple[str, str]:
+def detail_and_action(refusal: SimpulError) -> tuple[str, str]:
     """What is wrong and what to do, for operators. A refusal itself is written for the client that sent the request."""
     if isinstance(refusal, OutcomeUnknown):
         detail = f"Redis or the network hangs: {refusal.fields['reason']}."

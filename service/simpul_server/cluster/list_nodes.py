@@ -57,7 +57,7 @@ async def list_nodes(authority: Authority) -> Nodes:
             name=member.name_of(node),
             votes=node in members.voters,
             leads=node == leader,
-            is_heard=None if reports is None else node in reports and reports[node].heard_ms <= silent_ms,
+            is_heard=None if reports is None else node in reports and reports[node].since_report_ms <= silent_ms,
         )
         for node in members.names
         if node != member.id or authority.removal.refusal is None

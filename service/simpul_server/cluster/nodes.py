@@ -45,7 +45,7 @@ async def nodes_of(authority: Authority) -> dict[str, ClusterNode]:
             name=node.name,
             votes=member in authority.member.members.voters,
             disk=node.disk,
-            heard_ms=view.heard_ms if view else None,
+            heard_ms=view.since_report_ms if view else None,
             generation=view.generation if view else None,
             reaches_redis=any(view.redis.values()) if view else None,
             shipped=view.shipped if view else None,

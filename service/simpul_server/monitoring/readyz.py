@@ -7,7 +7,7 @@ import msgspec
 from simpul_server.api.read import read
 from simpul_server.api.scope import FOR_EVERYBODY
 from simpul_server.cluster.data_losses import DataLoss, recent_losses
-from simpul_server.cluster.faults import in_words
+from simpul_server.cluster.faults import detail_and_action
 from simpul_server.decisions.authority import Authority
 from simpul_server.decisions.status.node_health import ProbedHealth
 from simpul_server.error_registry import KeysUnconfirmed, LocksHeldBack, NoDelegation, StoreUnavailable
@@ -89,4 +89,4 @@ async def readyz(
 
 
 def _part(refusal: SimpulError | None) -> ReadyPart:
-    return ReadyPart(True) if refusal is None else ReadyPart(False, refusal.code, *in_words(refusal))
+    return ReadyPart(True) if refusal is None else ReadyPart(False, refusal.code, *detail_and_action(refusal))

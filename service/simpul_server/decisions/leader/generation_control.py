@@ -22,7 +22,7 @@ from simpul_server.decisions.leader.layouts import Layouts
 from simpul_server.decisions.leader.loss_reason import OLDER, LossReason
 from simpul_server.decisions.leader.primary_failures import PrimaryFailures
 from simpul_server.decisions.leader.raise_limit import RAISES_AN_HOUR, RaiseLimit
-from simpul_server.decisions.node.fence import blessing, is_blessed
+from simpul_server.decisions.node.fence import blessing, is_accepted_primary
 from simpul_server.decisions.node.fence_scripts import CHECK, INSTALL, REMOVE, FenceScripts, Refused, closed_fence
 from simpul_server.decisions.recovery.earlier_leases import EarlierLeases
 from simpul_server.decisions.recovery.highest_tokens import HighestTokens
@@ -209,7 +209,7 @@ class GenerationControl:
         return {
             incarnation.run_id
             for link, incarnation in connected.items()
-            if is_blessed(incarnation, accepted) and self._primaries.partitions_of(link)
+            if is_accepted_primary(incarnation, accepted) and self._primaries.partitions_of(link)
         }
 
     # Checking
@@ -218,7 +218,9 @@ class GenerationControl:
         state = self._machine.state
         seen = [incarnation.run_id for incarnation in connected.values()]
         for link, incarnation in connected.items():
-            if not is_blessed(incarnation, state.primaries) and (against := outvotes(incarnation.run_id, seen)):
+            if not is_accepted_primary(incarnation, state.primaries) and (
+                against := outvotes(incarnation.run_id, seen)
+            ):
                 raise Disputed(
                     f"the leader reaches a different Redis at {link.address} than {', '.join(against)}, which reach "
                     "the accepted one: check REDIS_URL on every node"
@@ -261,7 +263,7 @@ class GenerationControl:
     async def _inspect(self, link: Link, incarnation: Incarnation, *, is_none_replaced: bool) -> LossReason:
         """Checks the partitions of one primary. Raises Foreign."""
         state, partitions = self._machine.state, self._primaries.partitions_of(link)
-        is_new = not is_blessed(incarnation, state.primaries)
+        is_new = not is_accepted_primary(incarnation, state.primaries)
         reason = LossReason(
             link.address,
             partitions,

@@ -21,7 +21,7 @@ import msgspec
 
 from simpul_server.decisions.decide import Decisions
 from simpul_server.decisions.leader.node_status import NodeStatuses
-from simpul_server.decisions.node.fence import is_blessed
+from simpul_server.decisions.node.fence import is_accepted_primary
 from simpul_server.decisions.replicated.commands import SINCE, InSync, KeepInSync, Replica
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.raft.messages import NodeId
@@ -123,7 +123,7 @@ class InSyncControl:
         state = self._machine.state
         generation, index, before = state.generation, state.in_sync_index, state.in_sync
         links = {link: link.incarnation for link in self._primaries.links if link.incarnation is not None}
-        connected = {link: primary for link, primary in links.items() if is_blessed(primary, state.primaries)}
+        connected = {link: primary for link, primary in links.items() if is_accepted_primary(primary, state.primaries)}
         if not self.is_possible:
             return
         # Most servers have no replicas, as each link sees once a second. They are not queried.

@@ -80,8 +80,8 @@ class Nodes(msgspec.Struct, array_like=True, frozen=True, tag="nodes"):
 class NodeView(msgspec.Struct, frozen=True):
     """One node from the leader's point of view."""
 
-    heard_ms: int
-    """Time since its last report."""
+    since_report_ms: int = msgspec.field(name="heard_ms")
+    """Time since its last report. Nodes of all releases exchange it as `heard_ms`."""
     generation: int
     old_leases_ms: int
     """How long leases that it granted under earlier generations can still run."""
@@ -132,7 +132,7 @@ class LeaderRequests:
         now = steady_s()
         return {
             node: NodeView(
-                heard_ms=round((now - latest.at) * 1000),
+                since_report_ms=round((now - latest.at) * 1000),
                 generation=latest.report.generation,
                 old_leases_ms=max(0, latest.report.old_leases_ms - round((now - latest.at) * 1000)),
                 shipped=latest.report.shipped,

@@ -58,7 +58,7 @@ def blessing(incarnation: Incarnation) -> Blessed:
     return Blessed(incarnation.run_id, incarnation.replication_id)
 
 
-def is_blessed(incarnation: Incarnation, primaries: Iterable[Blessed]) -> bool:
+def is_accepted_primary(incarnation: Incarnation, primaries: Iterable[Blessed]) -> bool:
     return any(incarnation.is_same(*msgspec.structs.astuple(primary)) for primary in primaries)
 
 
@@ -183,13 +183,13 @@ class Fence:
         self._settling = None
 
     async def _accepts(self, link: Link, incarnation: Incarnation) -> bool:
-        if not self._is_blessed(incarnation):
+        if not self._is_accepted_primary(incarnation):
             return False
         partitions = self._primaries.partitions_of(link)
         return await self.tokens.find_rollback(link, partitions, self.generation) is None
 
-    def _is_blessed(self, incarnation: Incarnation) -> bool:
-        return self.script_set in self._sets and is_blessed(incarnation, self._machine.state.primaries)
+    def _is_accepted_primary(self, incarnation: Incarnation) -> bool:
+        return self.script_set in self._sets and is_accepted_primary(incarnation, self._machine.state.primaries)
 
     def _unblessed(self, link: Link, response: Answer | None) -> SimpulError:
         if newer := layout_refusal(self._machine.state.layout, link.address):
@@ -231,7 +231,7 @@ class Fence:
     def _follow_in_sync(self, link: Link) -> None:
         """A primary that is no longer accepted keeps its set, so that none of its replies skips the replica wait before
         it is disconnected."""
-        if link.incarnation is not None and self._is_blessed(link.incarnation):
+        if link.incarnation is not None and self._is_accepted_primary(link.incarnation):
             found = self._machine.state.in_sync_of(link.incarnation.run_id)
             link.wait_for(
                 tuple(replica.address for replica in found.replicas) if found else (), found.minimum if found else 0
@@ -239,7 +239,7 @@ class Fence:
 
     def _leave_unblessed(self) -> None:
         for link in self._primaries.links:
-            if link.is_up and link.incarnation is not None and not self._is_blessed(link.incarnation):
+            if link.is_up and link.incarnation is not None and not self._is_accepted_primary(link.incarnation):
                 link.reconnect("the cluster now uses a different Redis")
 
     def _sync_script_sets(self) -> None:

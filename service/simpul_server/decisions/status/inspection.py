@@ -9,7 +9,7 @@ from typing import Any, NamedTuple
 import hiredis
 import msgspec
 
-from simpul_server.decisions.node.fence import Fence, is_blessed
+from simpul_server.decisions.node.fence import Fence, is_accepted_primary
 from simpul_server.decisions.replicated.machine import DecisionMachine
 from simpul_server.decisions.status.copy_risks import replicas_to_probe, risks_of
 from simpul_server.errors import SimpulError
@@ -123,7 +123,7 @@ async def _view(link: Link, primaries: Primaries, machine: DecisionMachine, dura
         probes = await link.replica_prober.probe(addresses, replication, offers.info.get("master_replid", ""))
     return RedisView(
         incarnation=str(incarnation),
-        is_blessed=is_blessed(incarnation, machine.state.primaries),
+        is_blessed=is_accepted_primary(incarnation, machine.state.primaries),
         partitions=len(primaries.partitions_of(link)),
         replicas=offers.replicas,
         appendonly=offers.appendonly,

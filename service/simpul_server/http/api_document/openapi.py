@@ -11,7 +11,7 @@ from simpul_server import __version__
 from simpul_server.api.operation import Example, Operation
 from simpul_server.api.read import EventStream, Read, Text, Versioned, read
 from simpul_server.api.response_guarantees import GROUP, READ, Guarantee
-from simpul_server.api.scope import FOR_EVERYBODY, Needs, needs_in_words
+from simpul_server.api.scope import FOR_EVERYBODY, Needs, describe_needs
 from simpul_server.error_registry import (
     BY_CODE,
     FieldInvalid,
@@ -205,7 +205,7 @@ def _describe_guarantee(guarantee: Guarantee, needs: Needs) -> str:
     """The guarantee of an operation. Its links are removed, because they lead to pages of the reference."""
     has_condition = guarantee.holds_while not in ("always", *_DOCUMENTED_ELSEWHERE)
     promised = _LINK.sub(r"\1", guarantee.promise) + f" This holds while {guarantee.holds_while}." * has_condition
-    return f"{promised}\n\n{needs_in_words(needs)}"
+    return f"{promised}\n\n{describe_needs(needs)}"
 
 
 def _post(operation: Operation) -> dict[str, Any]:

@@ -103,7 +103,7 @@ async def test_the_state_of_nodes_is_as_old_as_their_last_reports(leader: Leader
     for passed_ms, left_ms in ((2_000, 1_000), (4_000, 0)):
         await asyncio.sleep(2)
         shown = (await leader.client.nodes())[B]
-        assert (shown.heard_ms, shown.old_leases_ms) == (passed_ms, left_ms)
+        assert (shown.since_report_ms, shown.old_leases_ms) == (passed_ms, left_ms)
     assert (shown.generation, shown.shipped, shown.loaded, shown.redis) == (3, "set", {"set": ""}, {"redis": "up"})
 
 
