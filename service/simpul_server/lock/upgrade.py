@@ -164,7 +164,7 @@ class _Upgrade:
         self._waiting_since = steady_s()
         deadline = asyncio.get_running_loop().time() + self._request.timeout
         who = {"owner": self._change.owner, "waiter": self._waiter}
-        queued = QueuedRequest(context.waiting, locks, self._call, deadline, **who, access=access)
+        queued = QueuedRequest(context.waiting, locks, self._call, deadline, **who, access=access, is_standby=False)
         leaving = partial(leave_queues, context, locks, **who)
         try:
             result = await queued.wait_for_result(deadline)

@@ -55,7 +55,7 @@ class QueuedRequest(Generic[Result]):
         owner: bytes,
         waiter: bytes,
         access: Access,
-        is_standby: bool = False,
+        is_standby: bool,
     ) -> None:
         """`deadline` is a time of the event loop. `access` belongs to the client. Raises NodeStopping,
         LockWaitersFull."""
