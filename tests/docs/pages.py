@@ -25,6 +25,8 @@ class Block:
     line: int
     language: str
     reason: str
+    hidden: str
+    """What follows the language in the fence. Rendered Markdown does not show it."""
     file: str
     text: str
 
@@ -63,8 +65,8 @@ class Page:
             indent = match[1]
             text = "".join(one.removeprefix(indent) for one in match[3].splitlines(keepends=True))
             named = _FILE_NAME.match(text)
-            file = named[1] if named else "" if reason else rest.strip()
-            found.append(Block(self, line, language, reason, file, text))
+            file = named[1] if named else ""
+            found.append(Block(self, line, language, reason, rest, file, text))
         return found
 
     @property

@@ -267,3 +267,19 @@ def test_every_block_says_what_it_is_and_every_one_that_is_not_run_says_why(caps
     with capsys.disabled():
         print(f"\n{len(blocks)} examples, {commands} commands with their output; not run:")
         print("".join(f"    {line}\n" for line in not_run), end="")
+
+
+def test_file_names_are_in_the_first_line_of_an_example_and_not_in_its_fence() -> None:
+    for block in (block for page in PAGES for block in page.blocks):
+        assert block.reason or not block.hidden, f"{block}: move '{block.hidden}' into a comment on the first line"
+
+
+def test_an_example_imports_only_files_that_its_page_has_shown() -> None:
+    files = {Path(block.file).stem for page in PAGES for block in page.blocks if block.file}
+    for page in PAGES:
+        shown: set[str] = set()
+        for block in page.blocks:
+            imported = set(re.findall(r"\b(?:from|import) (?:\"\./)?([\w-]+)", block.text))
+            if block.language in ("python", "ts"):
+                assert imported & files <= shown, f"{block} imports {imported & files - shown}"
+            shown.update(Path(block.file).with_suffix("").parts if block.file else ())
