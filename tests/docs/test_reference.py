@@ -72,6 +72,7 @@ OTHER_WORDS = {
     *("delete_pattern", "expire_at", "get_redis_connection", "ignore_key_check", "iter_keys", "pexpire_at"),
     *("incr_version", "key_prefix", "replace_ttl", "CACHE_URL", "CLIENT_CLASS", "IGNORE_EXCEPTIONS"),
     "SIMPUL_WORKER_CHILD",  # what a worker sets for its children
+    "begin_nested",  # of SQLAlchemy
     "TYPE_CHECKING",  # of Python
     "SSL_CERT_FILE",  # of OpenSSL
     # what Celery, redis-py and boto3 call things
