@@ -17,6 +17,7 @@ from tests.harness import quick_suite, server_flavours
 from tests.harness.file_order import rank_of
 from tests.harness.script_replies import kept_commands_of
 from tests.harness.support import EXTREMES, RedisServer, ServersByFlavour, redis_server
+from tests.simulator.redis import determinism
 
 collect_ignore = ["chaos/self_tests/test_nemeses.py"]
 """It checks the faults of `make chaos`, which runs it."""
@@ -66,6 +67,8 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
         terminalreporter.line(f"{count} skipped: {reason}", yellow=True)
     if missing := server_flavours.missing():
         terminalreporter.line(f"not tested with {', '.join(missing)}: `make servers` installs other versions")
+    if reason := determinism.skip_reason():
+        terminalreporter.line(f"`make test` leaves the tests of Lua scripts to `make test-slow`: {reason}", yellow=True)
 
 
 @pytest.fixture(scope="session")

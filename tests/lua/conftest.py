@@ -7,6 +7,13 @@ import pytest
 from tests.harness.support import RedisServer, ServersByFlavour
 from tests.lua.runner import Runner
 from tests.lua.stepped_redis import SteppedRedis
+from tests.simulator.redis import determinism
+
+
+def pytest_itemcollected(item: pytest.Item) -> None:
+    """On the real clock, a busy machine ends the short leases of these tests."""
+    if determinism.skip_reason() and "servers" in getattr(item, "fixturenames", ()):
+        item.add_marker(pytest.mark.slow)
 
 
 @pytest.fixture(scope="session")

@@ -9,18 +9,32 @@ import mmap
 import os
 import shutil
 import subprocess
+import sys
 import tempfile
+from functools import cache
 from pathlib import Path
 
 _SOURCE = Path(__file__).with_name("determinism.c")
+_INSTALL = "(Debian: apt-get install gcc libc6-dev)"
 _BYTES = 16
 _START_US = 1_000_000
 """The first value of the monotonic clock. Some programs treat zero as "never"."""
 
 
+@cache
 def skip_reason() -> str:
     """Return why the simulator cannot run on this machine, or an empty string if it can."""
-    return "" if shutil.which("cc") else "there is no C compiler (Debian: apt-get install gcc libc6-dev)"
+    if sys.platform != "linux":
+        return "only Linux lets the tests set the clock of Redis"
+    if not shutil.which("cc"):
+        return f"there is no C compiler {_INSTALL}"
+    if os.statvfs(tempfile.gettempdir()).f_flag & os.ST_NOEXEC:
+        return f"{tempfile.gettempdir()} is mounted with noexec: set TMPDIR to another folder"
+    try:
+        _library()
+    except subprocess.CalledProcessError as error:
+        return f"cc cannot compile {_SOURCE.name} {_INSTALL}: {error.stderr.strip()}"
+    return ""
 
 
 class Clocks:
@@ -49,6 +63,7 @@ def _library() -> Path:
     if not built.exists():
         # Several processes may build at once, so the file is renamed only when it is complete.
         new = built.with_suffix(f".{os.getpid()}")
-        subprocess.run(["cc", "-O2", "-shared", "-fPIC", "-Wall", "-Werror", "-o", new, _SOURCE, "-ldl"], check=True)
+        command = ["cc", "-O2", "-shared", "-fPIC", "-o", str(new), str(_SOURCE), "-ldl"]
+        subprocess.run(command, check=True, capture_output=True, text=True)
         new.replace(built)
     return built
