@@ -6,6 +6,7 @@ from collections.abc import AsyncIterator, Callable, Iterator
 
 import pytest
 from simpul import AsyncSimpul, Simpul
+from simpul.transport import retry_policy
 
 from tests.harness.support import DEADLINE_S, NodeProcess, RedisServer, redis_server, shared_cluster
 
@@ -25,6 +26,14 @@ def nodes(redis: RedisServer, tmp_path_factory: pytest.TempPathFactory) -> Itera
 @pytest.fixture(scope="session")
 def urls(nodes: list[NodeProcess]) -> list[str]:
     return [node.url for node in nodes]
+
+
+@pytest.fixture(autouse=True)
+def _patient_clients(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
+    """In quick tests, a slow node causes no repeated request, and no cached function to run without the cache."""
+    if "nodes" in request.fixturenames and not request.node.get_closest_marker("slow"):
+        for name in ("RESPONSE_TIMEOUT_S", "_CONNECT_S"):
+            monkeypatch.setattr(retry_policy, name, DEADLINE_S / 2)
 
 
 @pytest.fixture

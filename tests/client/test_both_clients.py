@@ -202,10 +202,10 @@ async def test_a_password_in_the_address_is_sent_there_and_never_shown(program, 
     assert "is not sent" in caplog.text
 
     said = []
-    for answer, kind in ((SILENCE, NoAnswer), ((401, {}, "who?"), SimpulError)):
+    for answer, kind, timeout in ((SILENCE, NoAnswer, 0.2), ((401, {}, "who?"), SimpulError, DEADLINE_S)):
         server.answer = lambda _, answer=answer: answer
         with pytest.raises(kind, match=server.url) as error:
-            await program(url, timeout=0.2).put()
+            await program(url, timeout=timeout).put()
         said.append(repr(error.value))
     for wrong in ("ftp://ada:s3cret@n1", "http://ada:s3cret@n1:port", "http://ada:s3cret,x@n1", "http://a:s3/cret@n1"):
         with pytest.raises(ValueError, match=r"^urls: ") as error:

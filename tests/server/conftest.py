@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator, Iterator
 import pytest
 
 from tests.harness.direct_node import DirectLink, DirectNode
-from tests.harness.support import DEFAULT_FLAVOUR, RedisServer
+from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, RedisServer
 
 
 @pytest.fixture(scope="session")
@@ -16,7 +16,9 @@ def direct_link(servers: dict[str, RedisServer]) -> Iterator[DirectLink]:
 
 
 @pytest.fixture
-async def node(direct_link: DirectLink) -> AsyncIterator[DirectNode]:
+async def node(direct_link: DirectLink, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[DirectNode]:
+    for timeout in ("api.caller.ROLLBACK_S_MAX", "cache.prefix_removal.BUILD_INDEX_TIMEOUT_S"):
+        monkeypatch.setattr(f"simpul_server.{timeout}", DEADLINE_S)
     begun = await DirectNode(direct_link).begin()
     yield begun
     begun.subscriber.close()

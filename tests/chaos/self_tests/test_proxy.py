@@ -8,7 +8,7 @@ from collections.abc import Iterator
 import pytest
 
 from tests.harness.proxy import FROM_TARGET, Proxy, ProxyThread, process_of
-from tests.harness.support import RedisServer, redis_server, wait_until
+from tests.harness.support import DEADLINE_S, RedisServer, redis_server, wait_until
 
 PING = b"PING\r\n"
 PONG = b"+PONG\r\n"
@@ -42,7 +42,7 @@ def line(proxy: Proxy) -> Iterator[socket.socket]:
 
 
 def connect(proxy: Proxy) -> socket.socket:
-    return socket.create_connection(("127.0.0.1", proxy.port), timeout=5)
+    return socket.create_connection(("127.0.0.1", proxy.port), timeout=DEADLINE_S)
 
 
 def ping(client: socket.socket) -> bytes:
@@ -70,7 +70,7 @@ def is_silent(client: socket.socket) -> bool:
     except TimeoutError:
         return True
     finally:
-        client.settimeout(5)
+        client.settimeout(DEADLINE_S)
 
 
 def test_bytes_pass_both_ways(line: socket.socket) -> None:

@@ -15,7 +15,7 @@ from tests.chaos.nemeses import NEMESES
 from tests.chaos.recorder import Recorder, Request, classify
 from tests.chaos.registers import Register
 from tests.chaos.trial import longest_gap_ms
-from tests.harness.support import wait_until
+from tests.harness.support import DEADLINE_S, wait_until
 
 
 @pytest.mark.parametrize(
@@ -46,7 +46,7 @@ def test_a_client_that_goes_away_hears_what_was_answered_before_its_going_was_kn
     async def ask() -> Reply:
         async with await asyncio.start_server(node, "127.0.0.1", 0) as server:
             return await Connection(server.sockets[0].getsockname()[1]).post(
-                "/lock/acquire", {}, 5, leaves=lambda: asyncio.sleep(0.01)
+                "/lock/acquire", {}, DEADLINE_S, leaves=lambda: asyncio.sleep(0.01)
             )
 
     if is_answered:

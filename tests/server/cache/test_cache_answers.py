@@ -161,9 +161,9 @@ async def test_a_copy_does_not_outlive_a_shortened_lifetime(node: DirectNode) ->
 
 
 async def test_a_touch_says_how_long_the_value_stays(node: DirectNode) -> None:
-    await put(node, "k", ttl_ms=1_000)
+    await put(node, "k", ttl_ms=60_000)
     await put(node, "for ever")
-    assert 50_000 < (await node.ask("/cache/touch", key="k", ttl_ms=60_000))["left_ms"] <= 60_000
+    assert 500_000 < (await node.ask("/cache/touch", key="k", ttl_ms=600_000))["left_ms"] <= 600_000
     assert (await node.ask("/cache/touch", key="for ever", ttl_ms=60_000))["left_ms"] is None
     assert (await node.refusal("/cache/touch", key="none", ttl_ms=1)).code == "key_absent"
 
@@ -295,7 +295,7 @@ async def test_a_limited_number_of_readers_waits(hearing: DirectNode) -> None:
 async def test_an_old_value_is_given_to_all_but_the_one_who_makes_the_next(node: DirectNode) -> None:
     await put(node, "k", "old", ttl_ms=1, stale_ms=60_000)
     await asyncio.sleep(0.002)
-    asks: dict[str, Any] = {"fill_ms": 5_000, "stale_ms": 60_000}
+    asks: dict[str, Any] = {"fill_ms": 60_000, "stale_ms": 60_000}
     first, second = await get(node, "k", **asks), await get(node, "k", **asks)
     assert (first["value"], first["stale"], "fill_token" in first) == ("old", True, True)
     assert (second["value"], second["stale"], "fill_token" in second) == ("old", True, False)
@@ -305,11 +305,11 @@ async def test_an_old_value_is_given_to_all_but_the_one_who_makes_the_next(node:
 
 async def test_while_redis_takes_no_writes_nobody_is_asked_to_make_a_value(node: DirectNode) -> None:
     node.scripts.before["cache.get_or_lease"] = _full_disk_once
-    assert await get(node, "k", fill_ms=5_000) == NONE
+    assert await get(node, "k", fill_ms=60_000) == NONE
     node.link.memory.update(b"used_memory:90\r\nmaxmemory:100\r\n")
-    assert await get(node, "k", fill_ms=5_000) == NONE
+    assert await get(node, "k", fill_ms=60_000) == NONE
     node.link.memory.update(b"maxmemory:0\r\n")
-    assert "fill_token" in await get(node, "k", fill_ms=5_000)
+    assert "fill_token" in await get(node, "k", fill_ms=60_000)
 
 
 async def _full_disk_once() -> None:
@@ -319,17 +319,17 @@ async def _full_disk_once() -> None:
 async def test_a_value_that_took_long_to_make_is_made_anew_before_it_ends(
     hearing: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    token = (await get(hearing, "k", fill_ms=5_000))["fill_token"]
+    token = (await get(hearing, "k", fill_ms=60_000))["fill_token"]
     await asyncio.sleep(0.005)
     await put(hearing, "k", ttl_ms=60_000, fill_token=token)
-    assert "fill_token" not in await get(hearing, "k", fill_ms=5_000)
+    assert "fill_token" not in await get(hearing, "k", fill_ms=60_000)
     monkeypatch.setattr("simpul_server.runtime.system_calls.rng.random", lambda: 0.5)
     monkeypatch.setattr("simpul_server.cache.filling.steady_s", lambda: 1e12)
     hearing.scripts.before["cache.get_or_lease"] = _full_disk_once
-    assert "fill_token" not in await get(hearing, "k", fill_ms=5_000), "another reader tries again"
+    assert "fill_token" not in await get(hearing, "k", fill_ms=60_000), "another reader tries again"
     assert "fill_token" not in await get(hearing, "k"), "this one did not offer it"
-    assert "fill_token" in await get(hearing, "k", fill_ms=5_000)
-    assert "fill_token" not in await get(hearing, "k", fill_ms=5_000), "one is enough"
+    assert "fill_token" in await get(hearing, "k", fill_ms=60_000)
+    assert "fill_token" not in await get(hearing, "k", fill_ms=60_000), "one is enough"
     assert hearing.caches.filler.granted == 2
 
 

@@ -15,6 +15,12 @@ from tests.server.raft.peers.local_listener import bound, listen, network
 ME = "http://127.0.0.1:1"
 
 
+@pytest.fixture(autouse=True)
+def _only_a_hang_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("simpul_server.decisions.decide.FORWARD_DEADLINE_S", 2 * DEADLINE_S)
+    monkeypatch.setattr("simpul_server.raft.peers.listener.PROVE_S", DEADLINE_S)
+
+
 @pytest.mark.parametrize("answer", [[], [("done", None, "")] * 3, "nonsense"], ids=["none", "too many", "no answers"])
 async def test_a_leader_that_answers_something_else_leaves_the_outcome_unknown(answer: object) -> None:
     async def say(_: str, __: bytes) -> bytes:
@@ -24,7 +30,7 @@ async def test_a_leader_that_answers_something_else_leaves_the_outcome_unknown(a
     listener = await listen(at, network(leader, ME), {PATH: say})
     forwarder = _Forwarder(leader, network(ME, leader))
     with pytest.raises(Unknown):
-        await asyncio.wait_for(forwarder.propose(b"x"), 10)
+        await asyncio.wait_for(forwarder.propose(b"x"), DEADLINE_S)
     await forwarder.stop()
     await listener.stop()
 

@@ -17,7 +17,7 @@ from simpul_server.catalog import OPERATIONS
 from simpul_server.http.connection_limits import Step
 from simpul_server.runtime.clock import steady_s
 from simpul_server.runtime.rate import BURST_S
-from tests.harness.support import wait_until
+from tests.harness.support import DEADLINE_S, wait_until
 from tests.server.http.loop_node import LoopNode, shared_loop_node
 from tests.server.http.wire import get, post
 
@@ -133,7 +133,7 @@ def test_a_tenant_beyond_its_quota_finishes_its_work_and_does_nothing_else(
     limited.ok("/queue/publish", topic=topic, data=1)
     with (
         Simpul(limited.url) as operator,
-        Simpul(limited.url, key=key.split()[-1].decode(), timeout=5) as sp,
+        Simpul(limited.url, key=key.split()[-1].decode(), timeout=DEADLINE_S) as sp,
         limited.connected() as waiting,
         limited.connected() as wire,
     ):

@@ -42,7 +42,7 @@ from simpul_server.store.connection.subscriber import Subscriber
 from simpul_server.store.lua_build.bundle import shipped
 from simpul_server.store.scripts.scripts import Scripts
 from simpul_server.store.topology.primaries import primaries_of
-from tests.harness.support import RedisServer, eventually
+from tests.harness.support import DEADLINE_S, RedisServer, eventually
 from tests.lua.runner import GENERATION, Runner
 from tests.server.cache.near.redis_proxy import CALLS, MESSAGES, RedisProxy
 
@@ -136,11 +136,12 @@ Scenario = Callable[[Node], Coroutine[Any, Any, None]]
 
 
 @asynccontextmanager
-async def connected_node(server: RedisServer, bound_ms: int = BOUND_MS) -> AsyncIterator[Node]:
+async def connected_node(
+    server: RedisServer, bound_ms: int = BOUND_MS, timeout_s: float = DEADLINE_S
+) -> AsyncIterator[Node]:
     elsewhere = Runner(server)
     proxy = await RedisProxy(server.port).open()
     gate = _Open()
-    timeout_s = 2.0
     primaries = primaries_of(
         f"redis://127.0.0.1:{proxy.port}/0",
         KEYS,
@@ -392,5 +393,5 @@ SCENARIOS: dict[str, Scenario] = {
 
 
 async def play(name: str, server: RedisServer) -> None:
-    async with connected_node(server) as made:
+    async with connected_node(server, timeout_s=2.0) as made:
         await SCENARIOS[name](made)

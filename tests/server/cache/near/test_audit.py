@@ -6,14 +6,17 @@ import math
 import pytest
 
 from simpul_server.cache.get import GetRequest, get
-from simpul_server.cache.near.audit import CacheAudit
-from tests.harness.support import DEFAULT_FLAVOUR, RedisServer, eventually
+from simpul_server.cache.near.audit import Auditor, CacheAudit
+from simpul_server.runtime import system_calls
+from simpul_server.runtime.clock import steady_s
+from tests.harness.support import DEADLINE_S, DEFAULT_FLAVOUR, RedisServer, eventually
 from tests.server.cache.near.races import BOUND_MS, OTHER, K, Node, connected_node
 from tests.server.cache.near.redis_proxy import CALLS, MESSAGES
 
 
 @pytest.fixture
-def emptied(servers: dict[str, RedisServer]) -> RedisServer:
+def emptied(servers: dict[str, RedisServer], monkeypatch: pytest.MonkeyPatch) -> RedisServer:
+    monkeypatch.setattr("simpul_server.store.connection.subscriber.SILENCE_S_MAX", DEADLINE_S)
     server = servers[DEFAULT_FLAVOUR]
     with server.client() as client:
         client.flushall()
@@ -64,19 +67,26 @@ async def test_no_more_copies_are_looked_at_than_were_asked_for(emptied: RedisSe
     assert (found.entries, found.sampled) == (2, 1)
 
 
-async def test_a_copy_behind_a_message_is_stale_until_the_message_comes(emptied: RedisServer) -> None:
+async def test_a_copy_behind_a_message_is_stale_until_the_message_comes(
+    emptied: RedisServer, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    checked_at: list[float] = []
+
+    def recorded_s() -> float:
+        checked_at.append(steady_s())
+        return checked_at[-1]
+
+    monkeypatch.setattr("simpul_server.cache.near.audit.steady_s", recorded_s)
     async with connected_node(emptied, LONG_MS) as node:
         node.proxy.hold(MESSAGES)
         node.write(b"2")
         await node.held(MESSAGES)
-        answers = node.proxy.passed[CALLS]
         audit = asyncio.create_task(node.auditor.audit(10))
-        await eventually(lambda: node.proxy.passed[CALLS] > answers, "the answer")
-        await asyncio.sleep(0.05)  # the delay that is to be found
+        await eventually(lambda: checked_at and checked_at[-1] > checked_at[0] + 0.01, "the audit to see a delay")
         node.proxy.let_go(MESSAGES)
         found = await audit
     assert (found.sampled, found.stale, found.broken) == (1, 1, 0)
-    assert 0 < found.oldest_stale_ms <= LONG_MS
+    assert 10 <= found.oldest_stale_ms <= LONG_MS
 
 
 async def test_a_copy_that_took_the_place_of_a_stale_one_is_not_stale(emptied: RedisServer) -> None:
@@ -98,13 +108,29 @@ async def test_a_copy_that_took_the_place_of_a_stale_one_is_not_stale(emptied: R
     assert (found.sampled, found.stale, found.broken) == (1, 1, 0)
 
 
+@pytest.fixture
+def _time_starts_with_the_audit(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Stops the node's clock until the audit has drawn its sample, so that no copy lapses before."""
+    real_s, draw = system_calls.clock_s, Auditor._draw
+    stopped_at = steady_s()
+
+    def draw_and_start(auditor: Auditor, number: int, limit: int) -> object:
+        copies = draw(auditor, number, limit)
+        monkeypatch.setattr(system_calls, "clock_s", real_s)
+        return copies
+
+    monkeypatch.setattr(system_calls, "clock_s", lambda _: stopped_at)
+    monkeypatch.setattr(Auditor, "_draw", draw_and_start)
+
+
+@pytest.mark.usefixtures("_time_starts_with_the_audit")
 async def test_a_copy_whose_message_never_comes_is_stale_and_the_bound_is_kept(emptied: RedisServer) -> None:
-    async with connected_node(emptied, 1_000) as node:
+    async with connected_node(emptied) as node:
         node.proxy.deafen(MESSAGES)
         node.write(b"2")
         found = await audit_while_read(node)
     assert (found.sampled, found.stale, found.broken) == (1, 1, 0)
-    assert found.oldest_stale_ms <= 1_000
+    assert found.oldest_stale_ms <= BOUND_MS
 
 
 async def test_a_near_cache_that_breaks_its_bound_is_found_out(emptied: RedisServer) -> None:

@@ -19,7 +19,8 @@ THIRD = names()[2]
 
 
 @pytest.fixture
-async def node(servers: dict[str, RedisServer]) -> AsyncIterator[Node]:
+async def node(servers: dict[str, RedisServer], monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Node]:
+    monkeypatch.setattr("simpul_server.store.connection.subscriber.SILENCE_S_MAX", DEADLINE_S)
     server = servers[DEFAULT_FLAVOUR]
     server.kept_client().flushall()
     async with connected_node(server, LONG_MS) as made:

@@ -54,6 +54,12 @@ class Node:
         return lives, leases
 
 
+@pytest.fixture(autouse=True)
+def _time_stands_still(monkeypatch: pytest.MonkeyPatch) -> None:
+    now_s = steady_s()
+    monkeypatch.setattr("simpul_server.runtime.system_calls.clock_s", lambda _: now_s)
+
+
 @pytest.fixture
 def node(tmp_path: Path) -> Node:
     made = Node(tmp_path)
@@ -72,7 +78,7 @@ def test_a_node_without_a_note_reckons_with_the_length_that_was_announced_before
     lives, leases = node.start()
     asyncio.run(lives.settle())
     asyncio.run(node.announcement().replace(3_600_000))
-    assert leases.left_ms() == pytest.approx(WORST_MS, abs=5_000), "what this life announces is another matter"
+    assert leases.left_ms() == pytest.approx(WORST_MS, abs=1), "what this life announces is another matter"
 
 
 def test_the_log_on_its_disk_may_lack_the_latest_announcement(node: Node, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -83,7 +89,7 @@ def test_the_log_on_its_disk_may_lack_the_latest_announcement(node: Node, monkey
     node.decisions.is_late = True
     asyncio.run(node.announcement().replace(6 * ANNOUNCED_MS))
     node.decisions.is_late = False
-    assert left_ms(node) == pytest.approx(6 * WORST_MS, abs=5_000)
+    assert left_ms(node) == pytest.approx(6 * WORST_MS, abs=1)
 
 
 def test_a_node_that_was_stopped_reckons_with_what_it_noted(node: Node) -> None:
@@ -91,7 +97,7 @@ def test_a_node_that_was_stopped_reckons_with_what_it_noted(node: Node) -> None:
     asyncio.run(lives.settle())
     lives.store()
     assert left_ms(node) == 0
-    assert left_ms(node) == pytest.approx(WORST_MS, abs=5_000), "the note is gone: this life may have granted more"
+    assert left_ms(node) == pytest.approx(WORST_MS, abs=1), "the note is gone: this life may have granted more"
 
 
 @pytest.mark.parametrize("is_interrupted", [False, True], ids=["started", "stopped again without a leader"])
@@ -106,13 +112,13 @@ def test_after_a_reboot_stored_leases_count_from_the_new_start(
     monkeypatch.setattr(earlier_leases, "steady_s", lambda: steady_s() + 50)
     if is_interrupted:
         node.start()[0].store()
-    assert left_ms(node) == pytest.approx(150_000, abs=5_000)
+    assert left_ms(node) == pytest.approx(150_000, abs=1)
 
 
 def test_after_a_reboot_a_lease_file_of_release_0_4_0_counts_as_a_crash(node: Node) -> None:
     stored = {"boot": "another", "ends_at": 0.0, "forgotten_end_at": 0.0, "known_at": 5.0, "holds": []}
     node.path.write_text(json.dumps(stored))
-    assert left_ms(node) == pytest.approx(WORST_MS, abs=5_000)
+    assert left_ms(node) == pytest.approx(WORST_MS, abs=1)
 
 
 def test_a_node_that_registers_again_announces_before_its_first_grant(tmp_path: Path) -> None:
@@ -135,7 +141,7 @@ def test_leases_expire_only_under_the_suspension_that_the_leader_saw(node: Node)
 
     decide(SuspendNode(ME))
     decide(ResumeNode(ME), SuspendNode(ME), ExpireLeases(ME, node.machine.state.suspensions[ME].index))
-    assert left_ms(node) == pytest.approx(WORST_MS, abs=5_000)
+    assert left_ms(node) == pytest.approx(WORST_MS, abs=1)
     decide(ExpireLeases(ME, node.machine.state.suspensions[ME].index))
     lives, leases = node.start()
     asyncio.run(lives.settle())
@@ -147,13 +153,13 @@ def test_leases_expire_only_under_the_suspension_that_the_leader_saw(node: Node)
 def test_a_node_stopped_before_it_knew_its_earlier_leases_notes_nothing(node: Node) -> None:
     lives, _ = node.start()
     lives.store()
-    assert left_ms(node) == pytest.approx(WORST_MS, abs=5_000)
+    assert left_ms(node) == pytest.approx(WORST_MS, abs=1)
 
 
 def test_only_a_disk_that_replaces_another_had_an_earlier_life(node: Node) -> None:
     assert left_ms(node, is_disk_new=True) == 0
     asyncio.run(node.decisions.propose(ReplaceDisk(ME, "disk")))
-    assert left_ms(node, is_disk_new=True) == pytest.approx(WORST_MS, abs=5_000)
+    assert left_ms(node, is_disk_new=True) == pytest.approx(WORST_MS, abs=1)
 
 
 def test_a_shorter_announcement_of_an_earlier_life_is_void_once_the_node_relies_on_the_longer_one(node: Node) -> None:
@@ -175,12 +181,12 @@ def test_leases_of_a_former_cluster_are_announced_and_outlive_a_crash(node: Node
         asyncio.run(lives.adopt_leases(3_600_000))
     asyncio.run(lives.settle())
     asyncio.run(lives.adopt_leases(3_600_000))
-    assert leases.left_ms() == pytest.approx(3_600_000 * 1.01 / 0.99, abs=5_000)
+    assert leases.left_ms() == pytest.approx(3_600_000 * 1.01 / 0.99, abs=1)
     assert node.announcement().lease_ms == 3_600_000, "so that a silent node counts with them"
     announced = node.announcement().decided
     asyncio.run(lives.adopt_leases(3_600_000))
     assert node.announcement().decided == announced, "a repeat needs no decision"
-    assert left_ms(node) == pytest.approx(3_600_000 * 1.01 / 0.99, abs=5_000)
+    assert left_ms(node) == pytest.approx(3_600_000 * 1.01 / 0.99, abs=1)
 
 
 def test_nothing_is_settled_while_no_leader_decides(node: Node) -> None:

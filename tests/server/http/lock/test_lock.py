@@ -40,14 +40,16 @@ def test_a_grant_names_resource_owner_mode_token_and_lease(node: NodeProcess, re
 
 
 def test_a_refusal_lists_the_holders(node: NodeProcess, resource: str) -> None:
+    began_s = time.monotonic()
     token = acquire(node, resource, "alice")["token"]
     refused = acquire(node, resource, "bob")
+    passed_ms = 1000 * (time.monotonic() - began_s)
     assert refused["granted"] is False
     assert refused["code"] == "lock_held"
     (holder,) = refused["holders"]
     assert holder["owner"] == "alice"
     assert holder["token"] == token
-    assert 30_000 < holder["expires_in_ms"] <= 31_000, "it is free later than its holder counts on it"
+    assert 30_500 - passed_ms < holder["expires_in_ms"] <= 31_000, "it is free later than its holder counts on it"
 
 
 def test_a_refusal_stays_short_when_the_holders_have_long_names_and_metadata(node: NodeProcess, resource: str) -> None:

@@ -2,7 +2,7 @@
 
 import asyncio
 import gc
-from collections.abc import AsyncGenerator, Sequence
+from collections.abc import AsyncGenerator, Iterator, Sequence
 from typing import Any
 
 import msgspec
@@ -12,8 +12,10 @@ from simpul_server.api.event_stream_limits import EventStreams
 from simpul_server.error_registry import StoreLoading
 from simpul_server.queue.listing import topic_stream
 from simpul_server.queue.listing.topic_stream import WatchedTopics, topic_states
-from tests.harness.direct_node import DirectNode
-from tests.harness.support import DEADLINE_S, eventually
+from tests.harness.direct_node import DirectLink, DirectNode
+from tests.harness.support import DEADLINE_S, OWN_FLAVOUR, ServersByFlavour, eventually
+from tests.lua.stepped_redis import SteppedRedis
+from tests.simulator.redis import determinism
 
 
 async def publish(node: DirectNode, topic: str = "t", **more: Any) -> None:
@@ -38,13 +40,21 @@ async def test_a_topic_says_how_old_its_next_message_is_and_how_long_the_longest
     assert [told[one] is None for one in times] == [True, False]
 
 
-async def test_a_message_of_this_millisecond_has_an_age(node: DirectNode) -> None:
-    async def age() -> bool:
-        await node.ask("/queue/purge", topic="t", state="ready")
-        await publish(node)
-        return bool((await state(node))["oldest_age_ms"] == 0)
+@pytest.fixture(scope="module")
+def frozen_link(tmp_path_factory: pytest.TempPathFactory) -> Iterator[DirectLink]:
+    """A link to a Redis whose clock stands still."""
+    if reason := determinism.skip_reason():
+        pytest.skip(reason)
+    with ServersByFlavour(SteppedRedis, tmp_path_factory) as servers:
+        yield (link := DirectLink(servers[OWN_FLAVOUR].port))
+        link.close()
 
-    await eventually(age, "two calls within a millisecond", deadline_s=5.0)
+
+async def test_a_message_of_this_millisecond_has_an_age(frozen_link: DirectLink) -> None:
+    node = await DirectNode(frozen_link).begin()
+    node.subscriber.close()
+    await publish(node)
+    assert (await state(node))["oldest_age_ms"] == 0
 
 
 async def test_a_topic_shows_its_last_errors(node: DirectNode) -> None:

@@ -19,14 +19,14 @@ from simpul_server.raft.peers.listener import STRANGERS_MAX, Listener
 from simpul_server.raft.peers.network import Network
 from simpul_server.tls.certificates import Certificates
 from tests.harness.certificates import make_certificates, settings_of
-from tests.harness.support import eventually
+from tests.harness.support import DEADLINE_S, eventually
 from tests.server.raft.peers.local_listener import SECRET, bound, listen, network
 
 NEXT = "known-to-all-members-next"
 PATH = "/raft/append"
-LONG_S = 10.0
 ME = "http://127.0.0.1:1"
 
+Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 Serve = Callable[[asyncio.StreamReader, asyncio.StreamWriter], Awaitable[None]]
 
 
@@ -91,7 +91,7 @@ async def test_requests_share_a_connection() -> None:
     async with Node() as node:
         connection = node.connection()
         for body in (b"one", b"two"):
-            assert await connection.post(PATH, body, LONG_S) == Answer("", body)
+            assert await connection.post(PATH, body, DEADLINE_S) == Answer("", body)
         assert len(node.listener._open) == 1
         assert node.asked == [(ME, b"one"), (ME, b"two")]
         connection.close()
@@ -100,7 +100,7 @@ async def test_requests_share_a_connection() -> None:
 async def test_a_connection_closed_by_the_other_side_costs_one_retry_on_a_fresh_one() -> None:
     async with Node() as node:
         connection = node.connection()
-        await connection.post(PATH, b"one", LONG_S)
+        await connection.post(PATH, b"one", DEADLINE_S)
 
         async def close_once(_: bytes) -> bytes:
             node.behaviour = node._echo
@@ -108,7 +108,7 @@ async def test_a_connection_closed_by_the_other_side_costs_one_retry_on_a_fresh_
             return b""
 
         node.behaviour = close_once
-        assert await connection.post(PATH, b"two", LONG_S) == Answer("", b"two")
+        assert await connection.post(PATH, b"two", DEADLINE_S) == Answer("", b"two")
         assert [body for _, body in node.asked] == [b"one", b"two", b"two"]
         connection.close()
 
@@ -117,7 +117,7 @@ async def test_nobody_listening_is_said_at_once() -> None:
     async with Node() as node:
         connection = node.connection()
     with pytest.raises(Unreachable, match="nothing listens"):
-        await connection.post(PATH, b"x", LONG_S)
+        await connection.post(PATH, b"x", DEADLINE_S)
 
 
 async def test_an_answer_that_came_too_late_is_never_taken_for_the_next_ones() -> None:
@@ -133,14 +133,14 @@ async def test_an_answer_that_came_too_late_is_never_taken_for_the_next_ones() -
         with pytest.raises(Unreachable, match=r"no response within 0\.3 s"):
             await connection.post(PATH, b"one", 0.3)
         is_late.set()
-        assert await connection.post(PATH, b"two", LONG_S) == Answer("", b"two")
+        assert await connection.post(PATH, b"two", DEADLINE_S) == Answer("", b"two")
         connection.close()
 
 
 async def test_an_answer_longer_than_was_asked_for_is_not_taken() -> None:
     async with Node() as node:
         with pytest.raises(Unreachable, match="bytes"):
-            await node.connection().post(PATH, b"x" * 10_000, LONG_S)
+            await node.connection().post(PATH, b"x" * 10_000, DEADLINE_S)
 
 
 # Where a node listens
@@ -160,14 +160,11 @@ async def test_a_node_is_found_where_its_public_url_says_that_it_listens() -> No
 
         async with serving(public, tell):
             connection = node.connection()
-            assert await connection.post(PATH, b"x", LONG_S) == Answer("", b"x")
+            assert await connection.post(PATH, b"x", DEADLINE_S) == Answer("", b"x")
             connection.close()
 
 
 # What strangers can do
-
-
-NEXT = "known-to-all-members-next"
 
 
 class Outcome(NamedTuple):
@@ -199,7 +196,7 @@ async def through(change: Callable[[bytes], bytes], body: bytes) -> Outcome:
         async with serving(way, carry):
             connection = node.connection()
             try:
-                return Outcome(await connection.post(PATH, body, LONG_S), node.asked, seen)
+                return Outcome(await connection.post(PATH, body, DEADLINE_S), node.asked, seen)
             except Unreachable:
                 return Outcome(None, node.asked, seen)
             finally:
@@ -233,7 +230,7 @@ class _Mistaken(Network):
 async def test_only_members_of_the_cluster_are_heard(by: Callable[[str], Network], refusal: str) -> None:
     async with Node() as node:
         try:
-            told = (await node.connection(by(node.url)).post(PATH, b"x", LONG_S)).text
+            told = (await node.connection(by(node.url)).post(PATH, b"x", DEADLINE_S)).text
         except Unreachable as error:
             told = str(error)
         assert refusal in told
@@ -254,14 +251,13 @@ async def test_whatever_else_listens_there_is_unreachable(said: bytes) -> None:
     listening, url = bound()
     async with serving(listening, serve):
         with pytest.raises(Unreachable):
-            await Connection(network(ME, url), url, 100).post(PATH, b"x", LONG_S)
+            await Connection(network(ME, url), url, 100).post(PATH, b"x", DEADLINE_S)
 
 
 @pytest.mark.parametrize("has_tls", [False, True], ids=["plain", "tls"])
 async def test_strangers_are_closed_and_do_not_keep_nodes_out(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, *, has_tls: bool
 ) -> None:
-    monkeypatch.setattr(listener, "PROVE_S", 0.5)
     node = Node()
     other = network(ME, node.url)
     if has_tls:
@@ -269,19 +265,28 @@ async def test_strangers_are_closed_and_do_not_keep_nodes_out(
         certificate, key = settings_of(tmp_path, "localhost").values()
         node.by.tls = other.tls = Certificates(certificate, key, str(tmp_path / "ca.pem"))
 
-    async with node:
-        crowd = [await asyncio.open_connection("127.0.0.1", node.port) for _ in range(2 * STRANGERS_MAX)]
-        assert await node.connection(other).post(PATH, b"x", LONG_S) == Answer("", b"x")
-        loud = await asyncio.open_connection("127.0.0.1", node.port)
-        loud[1].write(os.urandom(NONCE_BYTES) + (HELLO_BYTES_MAX + 1).to_bytes(4, "big") + bytes(100))
-        for reader, writer in (*crowd, loud):
-            greeted = len(await reader.read())
+    async def crowd() -> list[Streams]:
+        return [await asyncio.open_connection("127.0.0.1", node.port) for _ in range(2 * STRANGERS_MAX)]
+
+    async def expect_closed(*strangers: Streams) -> None:
+        for reader, writer in strangers:
+            greeted = len(await asyncio.wait_for(reader.read(), DEADLINE_S))
             assert greeted in (0, len(GREETING) + NONCE_BYTES), "a greeting at the most, and the end"
             writer.close()
 
-        assert node.listener._counts.strangers >= 2 * STRANGERS_MAX
+    async with node:
+        monkeypatch.setattr(listener, "PROVE_S", 0.1)
+        await expect_closed(*await crowd())
+        await eventually(lambda: not node.listener._open, "nothing of theirs to be kept")
+        await eventually(lambda: node.listener._counts.strangers >= 2 * STRANGERS_MAX, "all to be counted")
 
-        await eventually(lambda: len(node.listener._open) <= 1, "nothing of theirs to be kept")
+        monkeypatch.setattr(listener, "PROVE_S", 2 * DEADLINE_S)
+        staying = await crowd()
+        assert await node.connection(other).post(PATH, b"x", DEADLINE_S) == Answer("", b"x")
+        loud = await asyncio.open_connection("127.0.0.1", node.port)
+        loud[1].write(os.urandom(NONCE_BYTES) + (HELLO_BYTES_MAX + 1).to_bytes(4, "big") + bytes(100))
+        await expect_closed(loud, *staying[:STRANGERS_MAX])
+    await expect_closed(*staying[STRANGERS_MAX:])
 
 
 async def test_nodes_hear_each_other_while_their_secret_is_replaced_one_by_one() -> None:
@@ -290,8 +295,8 @@ async def test_nodes_hear_each_other_while_their_secret_is_replaced_one_by_one()
         for known, shown in (([SECRET, NEXT], SECRET), ([SECRET, NEXT], NEXT), ([NEXT, SECRET], SECRET)):
             node.by.secrets = known
             connection = node.connection(network(ME, node.url, secret=shown))
-            assert await connection.post(PATH, b"x", LONG_S) == Answer("", b"x")
+            assert await connection.post(PATH, b"x", DEADLINE_S) == Answer("", b"x")
             connection.close()
         node.by.secrets = [NEXT]
         with pytest.raises(Unreachable, match="SIMPUL_CLUSTER_SECRET differs"):
-            await node.connection(network(ME, node.url)).post(PATH, b"x", LONG_S)
+            await node.connection(network(ME, node.url)).post(PATH, b"x", DEADLINE_S)

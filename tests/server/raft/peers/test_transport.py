@@ -20,7 +20,7 @@ from simpul_server.raft.messages import (
 )
 from simpul_server.raft.peers import wire
 from simpul_server.raft.peers.transport import PATHS, QUEUE_MESSAGES_MAX, Events, Transport
-from tests.harness.support import eventually
+from tests.harness.support import DEADLINE_S, eventually
 from tests.server.raft.peers.local_listener import bound, listen, network
 
 Hear = Callable[["End", Message], None]
@@ -34,7 +34,8 @@ class End:
         self.unreachable: list[str] = []
         self.snapshots_ended: list[bool] = []
         self.bodies: list[int] = []
-        self.holds_back = False
+        self.may_respond = asyncio.Event()
+        self.may_respond.set()
         self.hear = hear
         self._socket, self.url = bound()
 
@@ -48,7 +49,7 @@ class End:
         )
         identity = Identity("c", self.url, "n", members, f"disk of {self.url}")
         own = network(self.url, *(url for url in members if url != self.url))
-        self.transport = Transport(identity, events, own, deadline_s=0.5, hold_s=hold_s)
+        self.transport = Transport(identity, events, own, deadline_s=2 * DEADLINE_S, hold_s=hold_s)
         self._listener = await listen(self._socket, own, dict.fromkeys(PATHS, self._answer))
 
     def _heard(self, message: Message) -> None:
@@ -57,8 +58,7 @@ class End:
 
     async def _answer(self, sender: str, body: bytes) -> bytes:
         self.bodies.append(len(body))
-        if self.holds_back:
-            await asyncio.Event().wait()
+        await self.may_respond.wait()
         return await self.transport.receive(sender, body)
 
     async def close(self) -> None:
@@ -67,7 +67,7 @@ class End:
 
 
 @asynccontextmanager
-async def ends(hear: Hear, hold_s: float = 5.0) -> AsyncIterator[tuple[End, End]]:
+async def ends(hear: Hear, hold_s: float = 1.5 * DEADLINE_S) -> AsyncIterator[tuple[End, End]]:
     """Two that are connected, of which the second hears with `hear`."""
     here, there = End(), End(hear)
     for end in (here, there):
@@ -111,7 +111,6 @@ async def test_an_answer_that_comes_late_travels_by_itself() -> None:
 
 async def test_a_heartbeat_does_not_wait_for_entries_that_are_not_answered() -> None:
     async with ends(answering) as (here, there):
-        here.transport.deadline_s = 10.0
         here.transport.send([AppendRequest(here.url, there.url, 3, 0, 0, (Entry(3, 1, b"x"),), 0)])
         await eventually(lambda: len(there.heard) == 1, "the entries")
         here.transport.send([Heartbeat(here.url, there.url, 3, 0, 7)])
@@ -120,17 +119,16 @@ async def test_a_heartbeat_does_not_wait_for_entries_that_are_not_answered() -> 
 
 async def test_what_waits_for_a_peer_that_hangs_is_bounded_and_the_newest_is_kept() -> None:
     async with ends(silent, hold_s=0.01) as (here, there):
-        there.holds_back = True
-        here.transport.deadline_s = 1.0
+        there.may_respond.clear()
         here.transport.send([AppendReply(here.url, there.url, 3, 0)])
         await eventually(lambda: there.bodies, "the first to be on its way")
         for number in range(1, 2 * QUEUE_MESSAGES_MAX):
             here.transport.send([AppendReply(here.url, there.url, 3, number)])
         assert len(here.unreachable) == QUEUE_MESSAGES_MAX - 1, "as many were dropped"
-        there.holds_back = False
-        await eventually(lambda: len(there.heard) == QUEUE_MESSAGES_MAX, "the others")
+        there.may_respond.set()
+        await eventually(lambda: len(there.heard) == 1 + QUEUE_MESSAGES_MAX, "the others")
         matches = [message.match for message in there.heard if isinstance(message, AppendReply)]
-        assert matches == list(range(QUEUE_MESSAGES_MAX, 2 * QUEUE_MESSAGES_MAX))
+        assert matches == [0, *range(QUEUE_MESSAGES_MAX, 2 * QUEUE_MESSAGES_MAX)]
 
 
 async def test_a_snapshot_travels_in_bounded_requests_and_its_end_is_told() -> None:
@@ -146,7 +144,8 @@ async def test_a_snapshot_travels_in_bounded_requests_and_its_end_is_told() -> N
 
 async def test_a_snapshot_to_a_peer_that_does_not_answer_ends_as_not_delivered() -> None:
     async with ends(silent) as (here, there):
-        there.holds_back = True
+        there.may_respond.clear()
+        here.transport.deadline_s = 0.1
         here.transport.send(
             [InstallSnapshot(here.url, there.url, 3, Snapshot(9, 2, Members((here.url, there.url)), b"x"))]
         )

@@ -12,12 +12,13 @@ from simpul_server.error_registry import OutcomeUnknown, StoreBusy, StoreUnavail
 from simpul_server.store.connection import multiplexer
 from simpul_server.store.connection.congestion import CALLS_MIN, Rank
 from simpul_server.store.connection.multiplexer import Multiplexer
+from tests.harness.support import DEADLINE_S
 
 Serve = Callable[[asyncio.StreamReader, asyncio.StreamWriter], Awaitable[None]]
 
 
 @asynccontextmanager
-async def connected(serve: Serve, *, in_flight_max: int = 1000, timeout_s: float = 5.0) -> AsyncIterator[Any]:
+async def connected(serve: Serve, *, in_flight_max: int = 1000, timeout_s: float = DEADLINE_S) -> AsyncIterator[Any]:
     """A multiplexer on a real socket whose other end runs `serve`; yields it and the list of reasons it was lost."""
 
     async def served(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -177,7 +178,7 @@ async def test_a_slow_reader_is_busy_before_memory_fills(monkeypatch: pytest.Mon
             is_over.set()
 
     task = asyncio.create_task(scenario())
-    done, _ = await asyncio.wait([task], timeout=10)
+    done, _ = await asyncio.wait([task], timeout=DEADLINE_S)
     assert done
     await task
 

@@ -23,15 +23,14 @@ from simpul_server.store.connection.link import Link, LinkSettings
 from simpul_server.store.lua_build.bundle import pack, shipped
 from simpul_server.store.scripts.script_call import Script
 from simpul_server.store.scripts.scripts import Scripts
-from simpul_server.store.topology.cluster import REDIRECTIONS_MAX
+from simpul_server.store.topology.cluster import REDIRECTIONS_MAX, Redirection
 from simpul_server.store.topology.primaries import Primaries, primaries_of
 from simpul_server.store.topology.sentinel import Sentinels
 from tests.harness.support import DEADLINE_S, eventually
 
 KEYS = Keys("simpul")
 PARTITION = KEYS.partitions[0]
-TIMEOUT_S = 0.5
-PATIENCE_S = 20.0
+TIMEOUT_S = 4 * DEADLINE_S
 """A timeout that no slow machine reaches."""
 OK = b"*2\r\n$2\r\nok\r\n$1\r\n7\r\n"
 HANG_UP = b""
@@ -182,8 +181,8 @@ async def served(count: int) -> AsyncIterator[list[Node]]:
 
 
 @asynccontextmanager
-async def linked(url: str, gate: Any = None, timeout_s: float = TIMEOUT_S) -> AsyncIterator[Primaries]:
-    settings = LinkSettings("t", 100, 0.5, timeout_s, gate or OpenGate(), 85, 95)
+async def linked(url: str, gate: Any = None) -> AsyncIterator[Primaries]:
+    settings = LinkSettings("t", 100, DEADLINE_S, TIMEOUT_S, gate or OpenGate(), 85, 95)
     made = primaries_of(url, KEYS, settings)
     made.start()
     try:
@@ -258,25 +257,31 @@ async def test_an_asking_goes_right_before_the_call_it_is_for() -> None:
 
 
 @pytest.mark.parametrize("reason", ["TRYAGAIN Multiple keys request", "CLUSTERDOWN Hash slot not served"])
-async def test_a_cluster_that_does_not_settle_is_a_503_after_the_timeout(reason: str) -> None:
+async def test_a_cluster_that_does_not_settle_is_a_503_after_the_timeout(
+    reason: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    pause, pauses_s = Redirection._pause, list[float]()
+
+    async def pause_for_a_quarter_of_the_timeout(redirection: Redirection, text: str) -> None:
+        pauses_s.append(redirection._pause_s)
+        await pause(redirection, text)
+        redirection._deadline -= TIMEOUT_S / 4
+
+    monkeypatch.setattr(Redirection, "_pause", pause_for_a_quarter_of_the_timeout)
     async with served(1) as (node,):
         node.answer = scripted(owned_by(node), error(reason))
         async with linked(cluster_url(node)) as primaries:
-            scripts = await up(primaries)
-            began = asyncio.get_running_loop().time()
             with pytest.raises(StoreUnsettled, match="cluster"):
-                await get(scripts)
-            took_s = asyncio.get_running_loop().time() - began
-        # A busy machine may take its time: bounded by a pause each, not by a rate.
-        assert TIMEOUT_S <= took_s < TIMEOUT_S + 5
-        assert 1 < len(node.calls()) < 40, "tried again, with growing pauses"
+                await get(await up(primaries))
+        assert len(node.calls()) == 5
+        assert pauses_s == sorted(set(pauses_s)), "they grow"
 
 
 async def test_a_call_that_settles_in_time_is_answered() -> None:
     async with served(1) as (node,):
         unsettled = [error("TRYAGAIN"), error("CLUSTERDOWN"), error("TRYAGAIN")]
         node.answer = scripted(owned_by(node), *unsettled, OK)
-        async with linked(cluster_url(node), timeout_s=PATIENCE_S) as primaries:
+        async with linked(cluster_url(node)) as primaries:
             assert (await get(await up(primaries))).counter == 7
 
 
@@ -303,7 +308,7 @@ async def test_keys_of_two_slots_are_a_defect_and_not_sent_again() -> None:
 async def test_a_partition_leaves_its_old_primary_only_for_one_that_carries_traffic() -> None:
     async with served(2) as (old, new):
         old.answer = scripted(owned_by(old), OK)
-        async with linked(cluster_url(old), timeout_s=DEADLINE_S) as primaries:
+        async with linked(cluster_url(old)) as primaries:
             scripts = await up(primaries)
             new.role = "slave"
             old.answer = scripted(owned_by(new, epoch=2), error(f"MOVED 1 {new.address}"))
@@ -326,7 +331,7 @@ async def test_a_link_is_closed_only_after_its_last_call_was_answered() -> None:
     async with served(2) as (old, new):
         old.answer = scripted(owned_by(old), HOLD)
         new.answer = scripted(owned_by(new, epoch=2), OK)
-        async with linked(cluster_url(old), timeout_s=DEADLINE_S) as primaries:
+        async with linked(cluster_url(old)) as primaries:
             scripts = await up(primaries)
             slow = asyncio.ensure_future(get(scripts))
 
@@ -355,9 +360,14 @@ def named(address: str, epoch: int, flags: str = "master") -> Answer:
     return answer
 
 
-def sentinels(*nodes: Node, timeout_s: float = TIMEOUT_S) -> Sentinels:
+@pytest.fixture(autouse=True)
+def _sentinels_have_time(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("simpul_server.store.topology.sentinel.SENTINEL_TIMEOUT_S", TIMEOUT_S)
+
+
+def sentinels(*nodes: Node) -> Sentinels:
     url = f"redis+sentinel://{','.join(node.address for node in nodes)}/orders"
-    return Sentinels(parse(url), client_name="t", timeout_s=timeout_s)
+    return Sentinels(parse(url), client_name="t", timeout_s=TIMEOUT_S)
 
 
 async def test_a_sentinel_that_missed_the_failover_is_outvoted() -> None:
@@ -379,8 +389,8 @@ async def test_a_sentinel_that_hangs_costs_no_time_while_a_majority_answers() ->
     async with served(3) as (hangs, second, third):
         hangs.answer = lambda _: HOLD
         second.answer = third.answer = named("10.0.0.2:6379", 5)
-        async with asyncio.timeout(PATIENCE_S / 2):
-            found = await sentinels(hangs, second, third, timeout_s=PATIENCE_S).primary()
+        async with asyncio.timeout(DEADLINE_S):
+            found = await sentinels(hangs, second, third).primary()
         assert found.address == "10.0.0.2:6379"
 
 
