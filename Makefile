@@ -27,11 +27,11 @@ PYTEST := $(BIN)/python -m pytest -q -n 4 --dist loadfile --no-loadscope-reorder
 test: $(VENV)/.test redis js  ## The quick tests of every capability; ARGS="tests/lua -k fence" chooses some
 	@$(PYTEST) -m "not slow" $(ARGS)
 
-test-slow: $(VENV)/.test redis js  ## The other tests: long ones, and repeats on other versions of Redis; takes ARGS, too
+test-slow: $(VENV)/.test $(VENV)/.load redis js  ## The other tests: long ones, and repeats on other versions of Redis; takes ARGS, too
 	@$(PYTEST) -m slow $(ARGS)
 
 # The client's tests that depend on the interpreter: annotations, frames, contexts and asyncio.
-INTERPRETER_TESTS := deferred_annotations task_arguments payload name_templates decorators end_of_run hooks job_context \
+INTERPRETER_TESTS := deferred_annotations task_arguments payload name_templates decorators end_of_run exception_copy hooks job_context \
 	jobs reentry block_ends async_lock topic wording former_modules
 NEWEST := build/python-3.14
 test-newest-python: redis  ## The client's tests on Python 3.14; needs micromamba
@@ -100,7 +100,7 @@ $(JS)/dist/index.js: $(JS)/node_modules/.package-lock.json $(wildcard $(JS)/src/
 $(JS)/node_modules/.package-lock.json: $(JS)/package-lock.json
 	@echo "installing the tools of the TypeScript client"; cd $(JS) && npm ci --loglevel error --no-audit --no-fund --ignore-scripts > /dev/null
 
-generate: $(VENV)/.run  ## Make the files that repeat what others say (errors, reference pages, OpenAPI)
+generate: $(VENV)/.test  ## Make the files that repeat what others say (errors, reference pages, OpenAPI)
 	@$(BIN)/python -m tools.generate
 
 SEEDS ?= 10000

@@ -23,5 +23,6 @@ def servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, Redi
 
 
 @pytest.fixture
-def run(any_server: RedisServer) -> Runner:
+def run(any_server: SteppedRedis) -> Runner:
+    any_server.begin_second()
     return Runner(any_server)

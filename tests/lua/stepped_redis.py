@@ -20,6 +20,11 @@ class SteppedRedis(RedisServer):
         variables = self._clocks.environment.items() if self._clocks else ()
         return ["env", *map("=".join, variables), *super().command(*options)]
 
+    def begin_second(self) -> None:
+        """Move to a whole second, so that a test crosses the same milliseconds in every run."""
+        if self._clocks:
+            self.advance_us(-self._now_us % 1_000_000)
+
     def advance_us(self, by_us: int) -> None:
         if self._clocks:
             self._now_us += by_us

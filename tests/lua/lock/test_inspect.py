@@ -63,7 +63,7 @@ def test_it_says_for_how_long_a_holder_may_be_left_that_redis_forgot(run: Runner
 def test_it_says_how_long_each_request_has_waited(run: Runner) -> None:
     run.granted("a", ttl_ms=60_000)
     run.waiting("b")
-    run.advance_clock(50)
+    run.advance_clock(51)
     run.waiting("c")
     waiters = run.call("lock.inspect", "res").fields[4]
     assert waiters[::3] == [b"b", b"c"]
