@@ -12,7 +12,7 @@ SHARED = ("fence", "versions", "tokens", "due", "sessions", "outcome")
 
 
 class Operation(NamedTuple):
-    """What an operation is about: kinds of keys and a name each. The rest is what the script is told."""
+    """One operation: the kind and name of each of its keys, then the arguments for the script."""
 
     parts: tuple[tuple[str, str], ...]
     act: str
@@ -32,10 +32,10 @@ def ack(receipt: str, topic: str = "topic") -> Operation:
 
 
 def publish(message: Message | str, topic: str = "topic") -> Operation:
-    one = Message(message) if isinstance(message, str) else message
-    numbers = (one.delay_ms, one.priority, one.ttl_ms, len(one.key), len(one.headers))
-    asked = f" {' '.join(map(str, numbers))} {one.key}{one.headers.decode()}{one.id}"
-    return Operation(_topic(topic), "publish", asked, one.data)
+    sent = Message(message) if isinstance(message, str) else message
+    numbers = (sent.delay_ms, sent.priority, sent.ttl_ms, len(sent.key), len(sent.headers))
+    asked = f" {' '.join(map(str, numbers))} {sent.key}{sent.headers.decode()}{sent.id}"
+    return Operation(_topic(topic), "publish", asked, sent.data)
 
 
 def put(
@@ -64,10 +64,10 @@ def apply(run: Runner, *operations: Operation, request_id: str = "", fingerprint
     of_request = (f"of-{request_id}" if request_id else "") if fingerprint is None else fingerprint
     argv: list[Any] = [run.fence, CHANNEL, 0, "", of_request, run.keep_ms]
     places: dict[tuple[tuple[str, str], ...], int] = {}
-    for one in operations:
-        if one.parts not in places:
-            places[one.parts] = len(keys) + 1
-            keys += [run.key(kind, name) for kind, name in one.parts]
-        argv += (f"{one.act} {places[one.parts]}" + one.asked, one.payload)
+    for operation in operations:
+        if operation.parts not in places:
+            places[operation.parts] = len(keys) + 1
+            keys += [run.key(kind, name) for kind, name in operation.parts]
+        argv += (f"{operation.act} {places[operation.parts]}" + operation.asked, operation.payload)
     reply = run.evalsha(run.scripts["atomic.apply"], keys, argv)
     return Reply(reply[0].decode(), reply[1:])

@@ -1,4 +1,4 @@
-"""Scenes in which many wait for one lock or hold it, and how many commands each script gives in them."""
+"""Scenarios with many waiters or holders of one lock, and how many Redis commands each script runs in them."""
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable
@@ -20,7 +20,7 @@ Costs = dict[str, list[int]]
 
 
 class Bench:
-    """One lock of a server, and how many commands each call to its scripts gave."""
+    """One lock on a server, and how many commands each call of its scripts ran."""
 
     def __init__(self, client: redis.Redis) -> None:
         self.costs: Costs = defaultdict(list)
@@ -50,9 +50,17 @@ class Bench:
             "wait_ms": 0 if script == "lock.upgrade" else LEASE_MS,
             **args,
         }
-        items = [given[one.name] for one in made.args if one.repeats]
-        mine = {one.name: given[one.name] for one in made.args if one.name in given and not one.repeats}
-        forms = [key_form(one.name) for one in made.keys if one.repeats and not one.name.startswith(OF_OTHERS)]
+        items = [given[declared.name] for declared in made.args if declared.repeats]
+        mine = {
+            declared.name: given[declared.name]
+            for declared in made.args
+            if declared.name in given and not declared.repeats
+        }
+        forms = [
+            key_form(declared.name)
+            for declared in made.keys
+            if declared.repeats and not declared.name.startswith(OF_OTHERS)
+        ]
         keys = [form.make(self._partition, b"lock", b"") for form in forms if form is not None]
         known = (self._partition, b"lock", NOT_REPEATED, self._cluster, self._fence.encode())
         return list(self._commands[script].with_plain_keys(*known, keys, items, **mine))
@@ -72,14 +80,14 @@ class Bench:
         return [b"ok", reply] if isinstance(reply, int) else reply
 
     def _commands_given(self) -> int:
-        return sum(one["calls"] for one in self.client.info("commandstats").values())
+        return sum(stats["calls"] for stats in self.client.info("commandstats").values())
 
 
 def waiter_of(number: int) -> str:
     return f"{number:x}"
 
 
-def a_line(bench: Bench, size: int, turns: int) -> None:
+def waiters(bench: Bench, size: int, turns: int) -> None:
     """`size` wait for a writer."""
     token = bench.do("lock.acquire")[1]
     bench.all(bench.words("lock.wait", owner=f"w{n}", waiter=waiter_of(n)) for n in range(size))
@@ -124,15 +132,15 @@ def permits(bench: Bench, size: int, turns: int) -> None:
         bench.do("lock.release", "permit", owner="more")
 
 
-SCENES: tuple[Callable[[Bench, int, int], None], ...] = (a_line, readers, permits)
+SCENARIOS: tuple[Callable[[Bench, int, int], None], ...] = (waiters, readers, permits)
 
 
 def measure(client: redis.Redis, size: int, turns: int) -> Costs:
-    """Every scene at this size, each call made `turns` times."""
+    """Every scenario at this size, each call made `turns` times."""
     costs: Costs = {}
-    for scene in SCENES:
+    for scenario in SCENARIOS:
         client.flushall()
         bench = Bench(client)
-        scene(bench, size, turns)
+        scenario(bench, size, turns)
         costs.update(bench.costs)
     return costs

@@ -42,14 +42,14 @@ CHANNEL = "invalidate"
 SESSION = "5e5510"
 SESSION_MS = 10_000
 HANDED = f"{WAKE_CHANNEL}:{SESSION}"
-"""Where the node of that session hears of grants."""
+"""The channel on which that session's node is notified of handovers."""
 
 _TRAVEL = """
 -- Everything that ends at a time ends ARGV[1] ms earlier. Keys whose time is up go, or stay when ARGV[2] is "linger":
 -- Redis may still show a key in the millisecond it ends in. An exclusive hold is its key, and goes with it.
 -- A quarantine ends at a time written in its value, and so do grants that are not confirmed; a hold has the time of its
--- grant, those who wait are told of times, too, and a cache entry may have times before its value. The scores of
--- waiters are places in a line, those of tags are versions, and names have none.
+-- grant, the records of waiters have times, too, and a cache entry may have times before its value. The scores of
+-- waiters are queue positions, those of tags are versions, and names have none.
 local ms = tonumber(ARGV[1])
 local function earlier_log(packed)
   local log = cmsgpack.unpack(packed)
@@ -67,7 +67,7 @@ for _, key in ipairs(redis.call("KEYS", "*")) do
     local all = redis.call("ZRANGE", key, 0, -1, "WITHSCORES")
     for at = 1, #all, 2 do
       local score = tonumber(all[at + 1])
-      -- A taker that was woken is kept a message for until the time that its score is the negative of.
+      -- A woken consumer has a negative score: the time until which a message is reserved for it.
       local moved = is_takers and (score < 0 and score + ms or score) or score - ms
       moved = string.find(key, "}:ended_holds$") and score - 4 * ms or moved
       redis.call("ZADD", key, string.format("%.17g", moved), all[at])
@@ -87,7 +87,7 @@ for _, key in ipairs(redis.call("KEYS", "*")) do
     redis.call("SET", key, earlier_log(redis.call("GET", key)), "KEEPTTL")
   end
   if string.find(key, "}:messages:") then
-    -- The end of a life and that of a claim are written in the messages, too.
+    -- The expiry times of a message and of a claim are written in the messages, too.
     local all = redis.call("HGETALL", key)
     for at = 1, #all, 2 do
       local head, ends_at, rest = string.match(all[at + 1], "^([%d.]+\t%d )([1-9]%d*)( .*)$")
@@ -158,13 +158,13 @@ end
 def detail(
     *, reentrant: bool = False, limit: int = 0, permits: int = 0, max_hold_ms: int = 0, metadata: str = ""
 ) -> str:
-    """What an acquire asks for beyond mode and lease, as nodes write it."""
+    """The options of an acquire beyond mode and lease, encoded as nodes do."""
     permits = permits or (1 if limit else 0)
     return f"{int(reentrant)} {permits} {limit} {max_hold_ms} {metadata}"
 
 
 def in_redis(ttl_ms: int) -> int:
-    """How long Redis keeps a lease whose holder is told `ttl_ms` (lua/lock/lib/lease.lua)."""
+    """How long Redis keeps a lease that is granted for `ttl_ms` (lua/lock/lib/lease.lua)."""
     return math.ceil(ttl_ms * (1 + CLOCK_DRIFT_MAX) / (1 - CLOCK_DRIFT_MAX))
 
 
@@ -181,7 +181,7 @@ class Reply(NamedTuple):
 
 
 class Ending(NamedTuple):
-    """What became of a hold that was to end."""
+    """The result of releasing one hold."""
 
     code: str
     holds: int = -1
@@ -197,8 +197,8 @@ def of_one(reply: Reply, mode: str = "exclusive", asked_ms: int = 0) -> Reply:
     and hold_left_ms, unless it is a plain hold in the mode that was asked for."""
     code, fields = reply
     if code == "ok":
-        told: list[Any] = [*fields, *(asked_ms, b"")[len(fields) - 1 :]]
-        token, ttl_ms, about = told
+        padded: list[Any] = [*fields, *(asked_ms, b"")[len(fields) - 1 :]]
+        token, ttl_ms, about = padded
         held_mode, *numbers = about.split() or (b"exclusive",)
         more = [held_mode, *map(int, numbers[:4])]
         if not any(more[1:]):
@@ -214,7 +214,7 @@ def of_one(reply: Reply, mode: str = "exclusive", asked_ms: int = 0) -> Reply:
 
 
 def tokens_of(reply: Reply, names: Iterable[str]) -> list[int]:
-    """Of a grant of these locks."""
+    """The tokens in a grant of these locks."""
     return [int(token) for token in reply.fields[: 3 * len(list(names)) : 3]]
 
 
@@ -250,9 +250,9 @@ def as_sent(messages: Iterable[Message | str]) -> dict[str, Any]:
     options = [message.option for message in all_of]
     packed = pack(options) if any(options) else b""
     if len(all_of) == 1:
-        one = all_of[0]
-        return {"id": one.id, "data": one.data, "delay_ms": one.delay_ms, "options": packed}
-    texts = [part for one in all_of for part in (one.id.encode(), b"%d" % one.delay_ms, one.data)]
+        only = all_of[0]
+        return {"id": only.id, "data": only.data, "delay_ms": only.delay_ms, "options": packed}
+    texts = [part for message in all_of for part in (message.id.encode(), b"%d" % message.delay_ms, message.data)]
     return {"batch": pack_texts(texts), "options": packed}
 
 
@@ -264,7 +264,7 @@ class Delivered(NamedTuple):
 
 
 class Claim(NamedTuple):
-    """What queue.claim answers."""
+    """The reply of queue.claim."""
 
     until: int
     claimed: int
@@ -274,7 +274,7 @@ class Claim(NamedTuple):
 
 
 class Seen(NamedTuple):
-    """What lock.blockers shows."""
+    """The reply of lock.blockers."""
 
     cursor: bytes
     after: bytes
@@ -318,7 +318,7 @@ _KEYS = Keys("test")
 
 
 class _Cluster(ClusterValues):
-    """With channels that tests name shortly."""
+    """Cluster values with short channel names."""
 
     def __init__(self, channel: bytes = CHANNEL.encode()) -> None:
         super().__init__(_KEYS, KEEP_MS)
@@ -348,13 +348,13 @@ class Runner:
         self.partition = _KEYS.partitions[7]
         self.fence = f"{GENERATION}.set1"
         self.keep_ms = KEEP_MS
-        # Any: the declared types of redis-py do not know that this client answers in bytes.
+        # Any: the declared types of redis-py do not know that this client returns bytes.
         self.redis: Any = server.kept_client()
         self._server = server
         self.comes_at_once = True
-        """Whether the nodes of those whose turn it is come for their locks before the next call."""
+        """Whether notified waiters claim their locks before the next call."""
         self._waits: dict[bytes, tuple[str, list[str], dict[str, Any]]] = {}
-        """How each waiter asked for its locks last."""
+        """The last lock.wait call of each waiter."""
         self.channels = "allchannels"
         """What the caller may publish to, in the words of ACL SETUSER."""
         self.redis.execute_command(*self._allowing(()))  # type: ignore[no-untyped-call]
@@ -401,7 +401,9 @@ class Runner:
         commands = kept_commands_of(script, script)
         repeated = [key.name for key in script.keys if key.repeats]
         names = more_keys if any(key.startswith("other_") for key in repeated) else [name, *more_keys]
-        keys = [self.keys_of(one, request_id)[key.removeprefix("other_")] for one in names for key in repeated]
+        keys = [
+            self.keys_of(key_name, request_id)[key.removeprefix("other_")] for key_name in names for key in repeated
+        ]
         given = {
             "keep_ms": self.keep_ms,
             "highest_token": int(self.fence.partition(".")[0] or 0) << COUNTER_BITS,
@@ -430,14 +432,14 @@ class Runner:
         return self.evalsha(script, rest[:count], rest[count:])
 
     def come(self) -> None:
-        """All whose turn it is come for their locks, as their nodes do when they are told."""
+        """Let every notified waiter claim its locks, as its node would."""
         waits, self._waits = self._waits, {}
         while True:
             notices = self.redis.hgetall(self.key("granted"))
-            told = {field.split(b" ")[0] for field, notice in notices.items() if notice.endswith(b" ")}
-            if not told & waits.keys():
+            notified = {field.split(b" ")[0] for field, notice in notices.items() if notice.endswith(b" ")}
+            if not notified & waits.keys():
                 break
-            for waiter in [waiter for waiter in waits if waiter in told]:
+            for waiter in [waiter for waiter in waits if waiter in notified]:
                 first, more, args = waits[waiter]
                 self.call("lock.wait", first, more_keys=more, **args)
         self._waits = waits
@@ -503,7 +505,7 @@ class Runner:
         return int(reply.fields[0])
 
     def lose_everything(self, quarantine_ms: int = QUARANTINE_MS) -> None:
-        """Redis starts empty, and the leader does what it does then."""
+        """Flush Redis and install the next generation with a quarantine, as the leader would."""
         self.redis.flushall()
         assert self.install(self.generation + 1, quarantine_ms=quarantine_ms).code == "ok"
 
@@ -514,13 +516,13 @@ class Runner:
         return of_one(reply, mode, args.get("ttl_ms", 30_000))
 
     def granted(self, owner: str, mode: str = "exclusive", **args: Any) -> int:
-        """The token of a lock that is there to be had."""
+        """Acquire a lock that must be available, and return its token."""
         reply = self.acquire(owner, mode, **args)
         assert reply.code == "ok", reply
         return int(reply.fields[0])
 
     def release(self, owner: str, token: int | str = "", *, resource: str = "res", **args: Any) -> Reply:
-        """What became of the hold, and how often it is still held if it is re-entrant."""
+        """Release a hold. The reply has the remaining hold count if the hold is reentrant."""
         _, endings = self.release_all(owner, [resource], token, **args)
         code, holds, _ = endings[0]
         return Reply(code, [holds] if holds >= 0 else [])
@@ -548,23 +550,23 @@ class Runner:
         return self.call("fence.restore_hold", resource, guard=guard, items=[item])
 
     def wait(self, owner: str, mode: str = "exclusive", *, resource: str = "res", **args: Any) -> Reply:
-        """Take the lock or stand in line. Each owner has one place in a line: the waiter's id is made of its name."""
+        """Acquire the lock or join its queue. The waiter id derives from the owner, so each owner has one position."""
         reply = self.wait_all(owner, [resource], mode, **{"request_id": "", **args})
         return reply if reply.code == "lock_held" else of_one(reply, mode)
 
     def waiting(self, owner: str, mode: str = "exclusive", **args: Any) -> int:
-        """The position of one that has to wait."""
+        """Join the queue of a lock that must be unavailable, and return the position."""
         reply = self.wait(owner, mode, **args)
         assert reply.code == "lock_held", reply
         return int(reply.fields[0])
 
     def withdraw(self, owner: str, token: int | str = "", *, resource: str = "res", **args: Any) -> int:
-        """The position it had."""
+        """Withdraw a request, and return the queue position that it had."""
         (position,), _ = self.withdraw_all(owner, [resource], token, **{"request_id": "", **args})
         return position
 
     def upgrade(self, owner: str, token: int, *, resource: str = "res", **args: Any) -> Reply:
-        """Only a try, unless `wait_ms` says how long it waits."""
+        """Upgrade a shared hold. It does not wait unless `wait_ms` is given."""
         given = {
             "ttl_ms": "",
             "waiter": waiter_of("upgrade" + owner),
@@ -621,12 +623,12 @@ class Runner:
         return [event_of(entry) for entry in entries]
 
     def history(self, resource: str = "res", most: int = 10, before: str = "") -> tuple[str, list[Event]]:
-        """Where to go on, and what was found, the latest first."""
-        go_on, _, *entries = self.call("lock.history", resource, before=before, most=most).fields
-        return go_on.decode(), [event_of(entry) for entry in entries]
+        """The cursor of the next page, and the events, newest first."""
+        cursor, _, *entries = self.call("lock.history", resource, before=before, most=most).fields
+        return cursor.decode(), [event_of(entry) for entry in entries]
 
     def note_end(self, owner: str, token: int, after: str, *, mode: str = "exclusive", resource: str = "res") -> int:
-        """After how many ms to look again."""
+        """Record the expiry of a hold. Returns the delay in ms until the next check."""
         reply = self.call("lock.note_end", resource, owner=owner, token=token, mode=mode, after=after)
         assert reply.code == "ok", reply
         return int(reply.fields[0])
@@ -639,7 +641,7 @@ class Runner:
         return self._several("lock.acquire", names, owner=owner, mode=sent, **self._request(owner, args))
 
     def granted_all(self, owner: str, names: Iterable[str], mode: str = "exclusive", **args: Any) -> list[int]:
-        """The tokens of locks that are there to be had."""
+        """Acquire locks that must be available, and return their tokens."""
         reply = self.acquire_all(owner, names, mode, **args)
         assert reply.code == "ok", reply
         return tokens_of(reply, names)
@@ -664,17 +666,17 @@ class Runner:
     def withdraw_all(
         self, owner: str, names: Iterable[str], *tokens: int | str, **args: Any
     ) -> tuple[list[int], list[Ending]]:
-        """The positions that it had, and what became of each hold."""
+        """Withdraw a request. Returns its queue positions and the result for each hold."""
         given = {"waiter": waiter_of(owner), "session": SESSION, **self._request(owner, args)}
         reply = self._several("lock.withdraw", names, owner=owner, tokens=_text_of(tokens), **given)
         assert reply.code == "ok", reply
-        told = list(zip(*[iter(reply.fields)] * 4, strict=True))
-        return [one[0] for one in told], endings_of([value for one in told for value in one[1:]])
+        rows = list(zip(*[iter(reply.fields)] * 4, strict=True))
+        return [row[0] for row in rows], endings_of([value for row in rows for value in row[1:]])
 
     def release_all(
         self, owner: str, names: Iterable[str], *tokens: int | str, **args: Any
     ) -> tuple[bool, list[Ending]]:
-        """Whether this is a repeat, and what became of each hold."""
+        """Release holds. Returns whether the call was a retry, and the result for each hold."""
         reply = self._several("lock.release", names, owner=owner, tokens=_text_of(tokens), **args)
         if reply.code != "ok":
             return False, [Ending(reply.code)]
@@ -689,33 +691,33 @@ class Runner:
 
     @staticmethod
     def _request(owner: str, args: dict[str, Any]) -> dict[str, Any]:
-        """A request for several has an id: that of its owner, unless it says another."""
+        """Add the defaults of a multi-lock request, including a request id derived from the owner."""
         return {"request_id": f"id-{owner}", "caller": "ca11e4", "ttl_ms": 30_000, "detail": "", **args}
 
     def line(self, resource: str = "res") -> list[str]:
-        """The owners that wait, in order, as lock.inspect tells them."""
-        return [one.owner for one in self._inspect(resource).waiters]
+        """The owners that wait, in order, as lock.inspect reports them."""
+        return [waiter.owner for waiter in self._inspect(resource).waiters]
 
     def holders(self, resource: str = "res") -> dict[str, int]:
-        """Tokens by owner, as lock.inspect tells them."""
-        return {one.owner: one.token for one in self._inspect(resource).holders}
+        """Tokens by owner, as lock.inspect reports them."""
+        return {holder.owner: holder.token for holder in self._inspect(resource).holders}
 
     def _inspect(self, resource: str) -> Any:
         code, fields = self.call("lock.inspect", resource)
         return read_reply("lock.inspect", [code.encode(), *fields])
 
     def held(self, owner: str, resource: str = "res") -> Held:
-        """All that lock.inspect tells of one holder."""
+        """Everything that lock.inspect reports about one holder."""
         reply = self._inspect(resource)
-        one = next(one for one in reply.holders if one.owner == owner)
-        *numbers, metadata = one.about.split(b" ", 3) if one.about else (0, 0, 0, b"")
+        holder = next(holder for holder in reply.holders if holder.owner == owner)
+        *numbers, metadata = holder.about.split(b" ", 3) if holder.about else (0, 0, 0, b"")
         holds, permits, hold_left_ms = map(int, numbers)
         return Held(
-            reply.mode, one.token, one.expires_in_ms, reply.limit, holds, permits, hold_left_ms, metadata.decode()
+            reply.mode, holder.token, holder.expires_in_ms, reply.limit, holds, permits, hold_left_ms, metadata.decode()
         )
 
     def lease_left_ms(self, owner: str, resource: str = "res") -> int:
-        """What the holder may count on yet."""
+        """The remaining lease from the holder's point of view."""
         return int(self.held(owner, resource).expires_in_ms * 1_000 / in_redis(1_000))
 
     # -- queue
@@ -727,30 +729,33 @@ class Runner:
         self, what: str, items: list[dict[str, Any]], ids: str = "", *, topic: str = "topic", **args: Any
     ) -> Reply:
         """Serve several requests in one call. `ids` has the request id of each as one letter, or a space for none."""
-        script, named = self.scripts[f"queue.{what}_each"], [(at, one) for at, one in enumerate(ids, 1) if one != " "]
-        keys = [self.key("outcome", one) for _, one in named]
+        script, named = (
+            self.scripts[f"queue.{what}_each"],
+            [(at, request_id) for at, request_id in enumerate(ids, 1) if request_id != " "],
+        )
+        keys = [self.key("outcome", request_id) for _, request_id in named]
         values = [item[arg.name] for item in items for arg in script.args if arg.repeats]
-        args["fingerprints"] = " ".join(f"{at}:of-{one}" for at, one in named)
+        args["fingerprints"] = " ".join(f"{at}:of-{request_id}" for at, request_id in named)
         known = (self.partition, topic.encode(), RequestIdentity(), _CLUSTER, self.fence.encode())
         reply = self._send(script, kept_commands_of(script, script).with_all_keys(*known, keys, values, **args))
         return Reply(reply[0].decode(), reply[1:])
 
     def publish_each(self, *messages: Message | str, ids: str = "", **args: Any) -> Reply:
-        return self.each("publish", [as_sent([one]) for one in messages], ids, **args)
+        return self.each("publish", [as_sent([message]) for message in messages], ids, **args)
 
     def consume_each(self, *consumers: str, ids: str = "", **args: Any) -> Reply:
         given = {"visibility_ms": 60_000, "overrides": 1, **args}
-        return self.each("consume", [{"consumer": one} for one in consumers], ids, **given)
+        return self.each("consume", [{"consumer": consumer} for consumer in consumers], ids, **given)
 
     def ack_each(self, *receipts: str, ids: str = "", **args: Any) -> Reply:
-        return self.each("ack", [delivery_named(one) for one in receipts], ids, **args)
+        return self.each("ack", [delivery_named(receipt) for receipt in receipts], ids, **args)
 
     def consume_raw(self, most: int = 1, visibility_ms: int = 60_000, *, topic: str = "topic", **args: Any) -> Reply:
         given = {"overrides": 1, "consumer": "c1", "consumer_id": "", "session_ms": 0, **args}
         return self.call("queue.consume", topic, max=most, visibility_ms=visibility_ms, **given)
 
     def park(self, number: int = 1, most: int = 1, *, session: str = SESSION, **args: Any) -> list[Delivered]:
-        """Consume, or stand in line."""
+        """Consume, or join the queue of waiting consumers."""
         given = {"consumer_id": f"{session}:{number}", "session_ms": SESSION_MS, **args}
         return self.consume(most, **given)
 
@@ -763,7 +768,7 @@ class Runner:
         return [delivered.id for delivered in self.consume(most, visibility_ms, **args)]
 
     def receipt(self, visibility_ms: int = 60_000) -> str:
-        """Of the next message, delivered now."""
+        """Consume the next message and return its receipt."""
         (delivered,) = self.consume(visibility_ms=visibility_ms)
         return delivered.receipt
 
@@ -794,7 +799,7 @@ class Runner:
         return self.call("queue.nack", topic, delay_ms=delay_ms, **given)
 
     def undeliver(self, *receipts: str, topic: str = "topic", **args: Any) -> int:
-        """How many were taken back."""
+        """Requeue deliveries, and return how many were requeued."""
         reply = self.call("queue.undeliver", topic, items=[delivery_named(receipt) for receipt in receipts], **args)
         assert reply.code == "ok", reply
         return int(reply.fields[0])
@@ -817,27 +822,29 @@ class Runner:
     def peek(self, state: str, *, topic: str = "topic", offset: int = 0, limit: int = 100) -> list[tuple[bytes, ...]]:
         """Groups of id, time, delivered, record and reason."""
         fields = self.call("queue.peek", topic, state=state, offset=offset, limit=limit).fields
-        return [one[:5] for one in zip(*[iter(fields[1])] * 7, strict=True)]
+        return [row[:5] for row in zip(*[iter(fields[1])] * 7, strict=True)]
 
     def peek_ids(self, state: str, **args: Any) -> list[str]:
-        return [one[0].decode() for one in self.peek(state, **args)]
+        return [row[0].decode() for row in self.peek(state, **args)]
 
     def kick(self, state: str, *ids: str, most: int = 1_000, topic: str = "topic", **args: Any) -> Reply:
         given = {"leaves_sent": "", **args}
-        return self.call("queue.kick", topic, state=state, max=most, items=[{"id": one} for one in ids], **given)
+        return self.call(
+            "queue.kick", topic, state=state, max=most, items=[{"id": message_id} for message_id in ids], **given
+        )
 
     def claim(self, which: str, *ids: str, most: int = 100, topic: str = "topic", **args: Any) -> Claim:
         given = {"claim_ms": CLAIM_MS, "which": which, "max": most, **args}
-        reply = self.call("queue.claim", topic, items=[{"id": one} for one in ids], **given)
+        reply = self.call("queue.claim", topic, items=[{"id": message_id} for message_id in ids], **given)
         assert reply.code == "ok", reply
         until, claimed, more, *_ = reply.fields
         letters = reply.fields[len(reply.fields) % 6 :]
-        return Claim(int(until), claimed, more, [one[:4] for one in zip(*[iter(letters)] * 6, strict=True)])
+        return Claim(int(until), claimed, more, [row[:4] for row in zip(*[iter(letters)] * 6, strict=True)])
 
     def end_claim(self, claim: Claim, *, has_moved: bool, topic: str = "topic", **args: Any) -> int:
         """How many claims ended."""
         given = {"claimed_until": claim.until, "has_moved": 1 if has_moved else "", **args}
-        reply = self.call("queue.end_claim", topic, items=[{"id": one[0]} for one in claim.letters], **given)
+        reply = self.call("queue.end_claim", topic, items=[{"id": letter[0]} for letter in claim.letters], **given)
         assert reply.code == "ok", reply
         return int(reply.fields[0])
 
@@ -853,12 +860,12 @@ class Runner:
         id as its name."""
         known = self.keys_of(topic, "")
         keys = [known[kind] for kind in ("fence", "topic_settings", "shared", "due", "sessions")]
-        queues = [f"{topic}\1{one}" for one in to] or [topic]
+        queues = [f"{topic}\1{name}" for name in to] or [topic]
         keys += [self.keys_of(queue, "")[kind] for queue in queues for kind in QUEUE_KEYS]
-        options = pack([(one.priority, 0, one.key, one.headers.decode()) for _, one in messages])
+        options = pack([(message.priority, 0, message.key, message.headers.decode()) for _, message in messages])
         argv: list[Any] = [self.fence, subscription, claimed_until, options, ""]
-        for id_of_move, one in messages:
-            argv += (id_of_move, one.id, one.data)
+        for id_of_move, message in messages:
+            argv += (id_of_move, message.id, message.data)
         code, *fields = self.evalsha(self.scripts["queue.move_in"], keys, argv)
         return Reply(code.decode(), fields)
 
@@ -872,7 +879,7 @@ class Runner:
         return self.call("queue.process_due", topic, assignment=assignment, node=node)
 
     def topics(self) -> set[str]:
-        """All that are listed."""
+        """The names of all listed topics."""
         _, *keys = self.call("queue.topics", "", cursor=0).fields
         return {key.removeprefix(self.partition.ready).decode() for key in keys}
 
@@ -934,11 +941,11 @@ class Runner:
         known = self.keys_of("topic", "")
         once = "fence duty settings shared due sessions timetable schedules schedule_names"
         keys = [known[kind] for kind in once.split()]
-        queues = [f"topic\1{one}" for one in to] or ["topic"]
+        queues = [f"topic\1{subscription}" for subscription in to] or ["topic"]
         keys += [self.keys_of(queue, "")[kind] for queue in queues for kind in QUEUE_KEYS]
         argv: list[Any] = [self.fence, assignment, node, pack(plan)]
-        for one in ids:
-            argv += (one, Message(one).data)
+        for message_id in ids:
+            argv += (message_id, Message(message_id).data)
         code, *fields = self.evalsha(self.scripts["queue.publish_scheduled"], keys, argv)
         return Reply(code.decode(), fields)
 
@@ -998,7 +1005,7 @@ class Runner:
 
     def _put_many(self, values: Mapping[str, tuple[bytes, int, int | str]], request_id: str) -> Reply:
         first, *more = values
-        items = [dict(zip(("value", "ttl_ms", "if_version"), one, strict=True)) for one in values.values()]
+        items = [dict(zip(("value", "ttl_ms", "if_version"), item, strict=True)) for item in values.values()]
         return self.call("cache.put_many", first, more_keys=more, items=items, request_id=request_id)
 
     def get_or_lease(
@@ -1007,7 +1014,7 @@ class Runner:
         return self.call("cache.get_or_lease", key, fill_ms=fill_ms, stale_ms=stale_ms, nonce=nonce, early=early)
 
     def granted_fill(self, key: str, **args: Any) -> str:
-        """The token of a lease that is there to be had."""
+        """Take a fill lease that must be available, and return its token."""
         _, state, _, _, token = self.get_or_lease(key, **args).fields
         assert state == b"granted"
         return str(token.decode())
@@ -1034,13 +1041,13 @@ class Runner:
         return Reply(reply[0].decode(), reply[1:])
 
     def keep_names(self, *there: str) -> None:
-        """From now on the names of keys are kept, and of those that are there already."""
+        """Build a complete key index that includes the given existing keys."""
         assert self.begin_key_index() == ("ok", [0])
         assert self.index_keys(*there, is_last=1) == ("ok", [1])
 
     def keys_with_prefix(self, prefix: str = "", after: str = "", most: int = 1_000) -> list[bytes]:
         is_whole, _, *names = self.call("cache.keys_with_prefix", "", prefix=prefix, after=after, max=most).fields
-        assert is_whole, "the names of all keys are kept"
+        assert is_whole, "the key index is complete"
         return names
 
     def counter(self) -> int:
@@ -1069,7 +1076,7 @@ class Runner:
         self.pass_time(in_redis(ttl_ms) + 1, linger=linger)
 
     def snapshot(self) -> Snapshot:
-        """All that is stored, byte for byte, and which keys have an end."""
+        """All stored data, byte for byte, and which keys have a TTL."""
         keys = self.redis.keys("*")
         with self.redis.pipeline(transaction=False) as pipeline:
             for key in keys:
@@ -1079,7 +1086,7 @@ class Runner:
 
     def kinds(self) -> set[str]:
         """Which kinds of keys exist, apart from what every partition has for ever. That a topic is listed stays until
-        its owner has looked at it."""
+        the partition owner has processed it."""
         listed = {key for key in self.redis.keys("*:settings:*") if self.redis.get(key) == b""}
         found = {key.decode().split(":")[3] for key in self.redis.keys("*") if key not in listed}
         return found - {"fence", "tokens", "versions", "cluster", "duty", "due"}
@@ -1122,13 +1129,13 @@ def out_of_memory(run: Runner) -> Iterator[None]:
 
 @contextmanager
 def heard(run: Runner, channel: str) -> Iterator[list[bytes]]:
-    """What is published on a channel by the calls inside the block; complete when the block has ended."""
+    """Collect the messages published on a channel inside the block. The list is complete after the block."""
     messages: list[bytes] = []
-    with run.redis.pubsub() as ear:
-        ear.subscribe(channel)
-        assert ear.get_message(timeout=DEADLINE_S)
+    with run.redis.pubsub() as subscriber:
+        subscriber.subscribe(channel)
+        assert subscriber.get_message(timeout=DEADLINE_S)
         yield messages
         run.redis.publish(channel, "end")
-        while (message := ear.get_message(timeout=DEADLINE_S)) and message["data"] != b"end":
+        while (message := subscriber.get_message(timeout=DEADLINE_S)) and message["data"] != b"end":
             messages.append(message["data"])
         assert message, "the connection lost a publication"

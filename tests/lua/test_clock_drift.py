@@ -1,4 +1,4 @@
-"""A lease outlasts its holder's count of it, with clocks that are as wrong as is tolerated."""
+"""A lease in Redis outlasts its holder's own deadline, even with the maximum tolerated clock drift."""
 
 import re
 import time
@@ -15,7 +15,7 @@ from tests.lua.runner import Runner
 
 MODES = ("exclusive", "shared")
 RATE = (1 + CLOCK_DRIFT_MAX) / (1 - CLOCK_DRIFT_MAX)
-"""Of a fast clock to a slow one."""
+"""The speed of a fast clock relative to a slow one."""
 
 
 class FastServer(RedisServer):
@@ -36,7 +36,7 @@ def fast(tmp_path: Path) -> Iterator[Runner]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("mode", MODES)
-def test_no_lease_ends_before_a_holder_with_a_slow_clock_has_counted_it_out(fast: Runner, mode: str) -> None:
+def test_no_lease_expires_before_the_deadline_of_a_holder_with_a_slow_clock(fast: Runner, mode: str) -> None:
     asked_at = time.monotonic()
     token = fast.granted("a", mode, ttl_ms=1_500)
     while fast.renew("a", token, 50).code == "ok" and time.monotonic() < asked_at + 0.5:

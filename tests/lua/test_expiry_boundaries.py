@@ -55,7 +55,7 @@ def run(any_server: RedisServer) -> Clocked:
 
 
 @pytest.mark.parametrize("ttl_ms", [50, 51, 98, 99, 100, 12_345, 30_000, 86_400_000])
-def test_a_holder_is_told_exactly_what_it_asked_for(run: Clocked, ttl_ms: int) -> None:
+def test_renewal_returns_exactly_the_requested_ttl(run: Clocked, ttl_ms: int) -> None:
     """Through both conversions and their rounding."""
     token = run.granted("a", "shared", ttl_ms=ttl_ms)
     assert run.renew("a", token, ttl_ms).fields[0] == ttl_ms
@@ -111,10 +111,10 @@ def test_no_message_is_delivered_while_its_delivery_holds(run: Clocked) -> None:
     run.publish(*(f"m{number}" for number in range(100)))
     deliveries = run.consume(100, visibility_ms=1_000)
     run.at(1_000)
-    again = {one.id for one in run.consume(100, visibility_ms=60_000)}
-    for one in deliveries:
-        expected = "receipt_superseded" if one.id in again else "ok"
-        assert run.extend(one.receipt, 1) == expected
+    again = {delivery.id for delivery in run.consume(100, visibility_ms=60_000)}
+    for delivery in deliveries:
+        expected = "receipt_superseded" if delivery.id in again else "ok"
+        assert run.extend(delivery.receipt, 1) == expected
 
 
 def test_a_delayed_message_is_due_at_its_time(run: Clocked) -> None:
@@ -136,7 +136,7 @@ def test_a_renewed_lease_ends_counted_from_the_renewal(run: Clocked) -> None:
 
 
 @pytest.mark.parametrize("mode", ["shared", "semaphore"])
-def test_the_last_renewal_comes_the_shortest_lease_before_the_longest_time_is_over(run: Clocked, mode: str) -> None:
+def test_renewal_is_refused_when_less_than_the_minimum_lease_remains_of_max_hold(run: Clocked, mode: str) -> None:
     limit = 1 if mode == "semaphore" else 0
     token = run.granted("a", mode, ttl_ms=LEASE_MS, detail=detail(limit=limit, max_hold_ms=60_000))
     for at_ms in range(900, 59_950, 900):
@@ -222,15 +222,15 @@ def test_a_delivery_lasts_for_twelve_hours_at_most(run: Clocked) -> None:
     assert run.extend(receipt, most_ms) == "ok"
 
 
-def test_a_repeated_claim_has_what_was_published_right_before_it(run: Clocked) -> None:
+def test_a_retried_claim_includes_a_letter_published_in_the_same_millisecond(run: Clocked) -> None:
     run.publish("a")
     run.hand_back(run.receipt(), reason="bad")
     claim = run.claim("dead", request_id="r1")
-    assert [one[0] for one in claim.letters] == [b"a"]
+    assert [letter[0] for letter in claim.letters] == [b"a"]
     assert run.claim("dead", request_id="r1").letters == claim.letters
 
 
-def test_a_repeated_consume_has_a_delivery_until_its_last_millisecond(run: Clocked) -> None:
+def test_a_retried_consume_returns_a_delivery_until_its_last_millisecond(run: Clocked) -> None:
     run.publish("a")
     first = run.consume(visibility_ms=1_000, request_id="r1")
     run.at(999)

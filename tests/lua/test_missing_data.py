@@ -1,4 +1,4 @@
-"""What was deleted in Redis by hand stops no script half-way: it does its work, or fails before its first write."""
+"""Data deleted from Redis by hand never stops a script half-way: it completes, or fails before its first write."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -71,7 +71,7 @@ CASES = [
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("name", "ordering_key"), CASES)
-def test_what_is_missing_stops_no_script_after_its_first_write(
+def test_missing_data_never_fails_a_script_after_its_first_write(
     servers: dict[str, RedisServer], name: str, ordering_key: str
 ) -> None:
     server = servers[DEFAULT_FLAVOUR]

@@ -1,4 +1,4 @@
-"""Long random lives of locks, queues, groups and cache keys: python -m tests.model --steps 100000"""
+"""Long random runs against the models of locks, queues, groups and cache keys: python -m tests.model --steps 100000"""
 
 import argparse
 import sys

@@ -1,4 +1,4 @@
-"""atomic.apply: every check of every operation before the first write, and then all of them."""
+"""atomic.apply: checks every operation before the first write, then applies all of them."""
 
 from collections.abc import Callable
 
@@ -25,13 +25,13 @@ OLD_TOKEN = ((GENERATION - 1) << COUNTER_BITS) + 1
 
 
 def received(run: Runner, message: Message | str = "m", topic: str = "in") -> str:
-    """The receipt of a message that is delivered now."""
+    """Publish and consume a message, and return its receipt."""
     run.publish(message, topic=topic)
     return run.consume(topic=topic)[0].receipt
 
 
-def whole(run: Runner) -> tuple[Operation, ...]:
-    """One operation of each kind against which nothing stands."""
+def valid_operations(run: Runner) -> tuple[Operation, ...]:
+    """One valid operation of each kind."""
     return (
         check(run.granted("a"), "a"),
         ack(received(run), "in"),
@@ -44,7 +44,7 @@ def whole(run: Runner) -> tuple[Operation, ...]:
 
 def test_all_operations_are_done_together(run: Runner) -> None:
     run.put("old")
-    operations = whole(run)
+    operations = valid_operations(run)
     last = run.redis.get(run.key("versions"))
     assert apply(run, *operations) == ("ok", [1, 1, 1, int(last) + 1, 1, 5])
     assert run.holders() == {"a": int(operations[0].asked.split()[0])}
@@ -125,21 +125,23 @@ each_refusal = pytest.mark.parametrize(("refusing", "code"), REFUSALS.values(), 
 
 @each_refusal
 @pytest.mark.parametrize("index", [0, 3, 5])
-def test_one_refusal_leaves_everything_as_it_was(run: Runner, refusing: Refusing, code: str, index: int) -> None:
-    operations = list(whole(run))
+def test_one_refused_operation_leaves_all_data_unchanged(
+    run: Runner, refusing: Refusing, code: str, index: int
+) -> None:
+    operations = list(valid_operations(run))
     refused = refusing(run)
     operations.insert(index, refused)
     before = run.snapshot()
-    with heard(run, CHANNEL) as invalidations, heard(run, OWNER) as told:
+    with heard(run, CHANNEL) as invalidations, heard(run, OWNER) as notifications:
         reply = apply(run, *operations, request_id="r1")
     assert (reply.code, reply.fields[0]) == (code, index)
     assert run.snapshot() == before
-    assert (invalidations, told) == ([], [])
+    assert (invalidations, notifications) == ([], [])
     del operations[index]
     assert apply(run, *operations, request_id="r1").code == "ok"
 
 
-def test_the_first_refusal_in_the_list_is_named_with_what_it_says(run: Runner) -> None:
+def test_the_first_refused_operation_is_reported_with_its_index_and_details(run: Runner) -> None:
     version = run.put("k").fields[0]
     operations = [put("other"), put("k", if_version=version - 1), full(run)]
     assert apply(run, *operations) == ("version_mismatch", [1, str(version).encode()])
@@ -166,14 +168,14 @@ def test_an_exclusive_hold_is_found_by_its_token_alone(run: Runner) -> None:
 
 
 @pytest.mark.parametrize("mode", ["exclusive", "shared"])
-def test_a_lease_that_ended_is_no_hold(run: Runner, mode: str) -> None:
+def test_lock_check_fails_after_the_lease_expires(run: Runner, mode: str) -> None:
     token = run.granted("a", mode, ttl_ms=1_000)
     run.granted("b", "shared" if mode == "shared" else "exclusive", resource="res" if mode == "shared" else "other")
     run.pass_lease(1_000)
     assert apply(run, check(token, "a")) == ("lock_lost", [0])
 
 
-def test_a_token_from_before_a_loss_counts_again_after_the_quarantine(run: Runner) -> None:
+def test_a_token_from_before_a_data_loss_is_valid_again_after_the_quarantine(run: Runner) -> None:
     token = run.granted("a", ttl_ms=120_000)
     run.install(GENERATION + 1, quarantine_ms=QUARANTINE_MS)
     code, (index, left_ms) = apply(run, check(token, "a"))
@@ -209,14 +211,14 @@ def test_messages_keep_the_order_of_the_list_and_their_attributes(run: Runner) -
         Message("k2", key="k"),
         Message("last"),
     ]
-    assert apply(run, *(publish(one) for one in messages)) == ("ok", [1] * 7)
+    assert apply(run, *(publish(message) for message in messages)) == ("ok", [1] * 7)
     assert run.counted()["waiting"] == 1
     assert run.consume_ids(9) == ["high", "low", "short", "k1", "last"]
     run.pass_lease(1_000)
     assert run.consume_ids(9) == ["late"]
 
 
-def test_an_id_that_is_there_or_was_published_of_late_is_not_stored_twice(run: Runner) -> None:
+def test_an_existing_or_recently_published_message_id_is_deduplicated(run: Runner) -> None:
     run.publish("there")
     run.configure(topic="seen", dedup_ms=60_000)
     run.publish("gone", topic="seen")
@@ -226,7 +228,7 @@ def test_an_id_that_is_there_or_was_published_of_late_is_not_stored_twice(run: R
     assert (run.counts()[0], run.counts("seen")[0]) == (1, 1)
 
 
-def test_what_a_group_acknowledges_makes_room_for_what_it_publishes(run: Runner) -> None:
+def test_acks_in_a_group_free_capacity_for_its_publishes(run: Runner) -> None:
     run.configure(topic="in", max_length=2)
     first, second = received(run, "a"), received(run, "b")
     assert apply(run, publish("c", "in")) == ("topic_full", [0, 2])
@@ -235,7 +237,7 @@ def test_what_a_group_acknowledges_makes_room_for_what_it_publishes(run: Runner)
     assert run.counts("in") == (2, 0, 0)
 
 
-def test_an_id_that_is_there_needs_no_room(run: Runner) -> None:
+def test_a_duplicate_message_id_needs_no_capacity(run: Runner) -> None:
     run.configure(topic="in", max_length=2)
     first, _ = received(run, "a"), run.publish("b", topic="in")
     assert apply(run, publish("b", "in"), publish("a", "in")) == ("ok", [0, 0])
@@ -243,7 +245,7 @@ def test_an_id_that_is_there_needs_no_room(run: Runner) -> None:
     assert apply(run, publish("b", "in"), publish("c", "in"), ack(first, "in")) == ("ok", [0, 1, 1])
 
 
-def test_a_topic_that_drops_its_oldest_drops_as_many_as_it_must(run: Runner) -> None:
+def test_drop_oldest_drops_one_message_for_each_publish_over_the_limit(run: Runner) -> None:
     run.configure(max_length=2, overflow="drop_oldest")
     run.publish("a", "b")
     assert apply(run, publish("c"), put("k"), publish("d")).code == "ok"
@@ -251,36 +253,36 @@ def test_a_topic_that_drops_its_oldest_drops_as_many_as_it_must(run: Runner) -> 
     assert run.counted()["dropped"] == 2
 
 
-def test_what_is_dropped_for_others_is_not_stored_again_by_the_same_group(run: Runner) -> None:
+def test_a_message_dropped_on_overflow_is_not_stored_again_by_the_same_group(run: Runner) -> None:
     run.configure(max_length=1, overflow="drop_oldest")
     run.publish("a")
     assert apply(run, publish("b"), publish("a")) == ("ok", [1, 0])
     assert run.consume_ids(9) == ["b"]
 
 
-def test_an_acknowledged_message_passes_the_turn_of_its_key_on(run: Runner) -> None:
+def test_an_ack_unblocks_the_next_message_of_its_ordering_key(run: Runner) -> None:
     run.publish(Message("k1", key="k"), Message("k2", key="k", ttl_ms=60_000))
     receipt = run.receipt()
     run.park()
     with heard(run, WOKEN) as woken:
         assert apply(run, ack(receipt), publish(Message("k3", key="k"))).code == "ok"
     assert woken == [f"{SESSION}:1".encode()]
-    assert [one.id for one in run.park()] == ["k2"]
+    assert [message.id for message in run.park()] == ["k2"]
     assert run.counted()["waiting"] == 1
 
 
-def test_the_owner_is_told_of_what_is_due_sooner(run: Runner) -> None:
+def test_the_partition_owner_is_notified_only_of_an_earlier_due_time(run: Runner) -> None:
     apply(run, publish(Message("late", delay_ms=5_000)))
     run.due_topics()
-    with heard(run, OWNER) as told:
+    with heard(run, OWNER) as notifications:
         apply(run, publish(Message("later", delay_ms=9_000)))
-    assert told == []
-    with heard(run, OWNER) as told:
+    assert notifications == []
+    with heard(run, OWNER) as notifications:
         apply(run, publish(Message("sooner", delay_ms=1_000)))
-    assert told == [b"@" + run.key("due")]
+    assert notifications == [b"@" + run.key("due")]
 
 
-def test_near_caches_hear_of_each_version_in_order(run: Runner) -> None:
+def test_near_caches_receive_invalidations_in_version_order(run: Runner) -> None:
     run.put("old")
     with heard(run, CHANNEL) as invalidations:
         _, results = apply(run, put("k"), invalidate("old"), invalidate("none"), put("k2"))
@@ -290,7 +292,7 @@ def test_near_caches_hear_of_each_version_in_order(run: Runner) -> None:
     assert invalidations == [b"%d " % (first + place) + key for place, key in enumerate(keys)]
 
 
-def test_additions_keep_the_lifetime_and_the_marks_of_a_value(run: Runner) -> None:
+def test_increment_keeps_the_ttl_and_the_stale_period(run: Runner) -> None:
     run.put("k", b"7", ttl_ms=60_000)
     run.put_with_options("stale", b"7", ttl_ms=60_000, stale_ms=60_000)
     assert apply(run, increment("k", -9), increment("stale", 1, 5)) == ("ok", [-2, 8])
@@ -298,20 +300,20 @@ def test_additions_keep_the_lifetime_and_the_marks_of_a_value(run: Runner) -> No
     assert 110_000 < run.redis.pttl(run.key("entry", "stale")) <= 120_000
 
 
-def test_a_put_ends_the_lease_of_whoever_fills_the_key(run: Runner) -> None:
+def test_a_put_supersedes_the_fill_lease(run: Runner) -> None:
     token = run.granted_fill("k")
     assert apply(run, put("k", b"9")).code == "ok"
     assert run.put_with_options("k", b"old", fill_token=token).code == "fill_superseded"
 
 
-def test_a_tag_removes_what_a_group_stored_with_it(run: Runner) -> None:
+def test_tag_removal_removes_values_stored_by_a_group(run: Runner) -> None:
     apply(run, put("k", tags=("t", "u")), put("k2", ttl_ms=5_000, tags=("t",)))
     assert run.redis.pttl(run.key("tag", "t")) == -1
     assert run.remove_tagged("t", "k", "k2").fields == [2]
     assert (run.get("k"), run.get("k2")) == (None, None)
 
 
-def test_a_lost_version_counter_stops_groups_that_count_and_no_others(run: Runner) -> None:
+def test_a_lost_version_counter_blocks_only_groups_with_cache_writes(run: Runner) -> None:
     run.redis.delete(run.key("versions"))
     before = run.snapshot()
     assert apply(run, publish("a"), put("k")) == ("fence_missing", [])
@@ -320,8 +322,8 @@ def test_a_lost_version_counter_stops_groups_that_count_and_no_others(run: Runne
     assert apply(run, publish("a")) == ("ok", [1])
 
 
-def test_a_repeat_gets_the_first_outcome_of_the_whole_group(run: Runner) -> None:
-    operations = whole(run)
+def test_a_retry_returns_the_stored_outcome_of_the_whole_group(run: Runner) -> None:
+    operations = valid_operations(run)
     first = apply(run, *operations, request_id="r1")
     run.release("a")
     run.put("k", b"newer")
@@ -331,14 +333,14 @@ def test_a_repeat_gets_the_first_outcome_of_the_whole_group(run: Runner) -> None
     assert run.snapshot() == before
 
 
-def test_a_server_out_of_memory_refuses_a_group_untouched(run: Runner) -> None:
+def test_a_group_is_refused_without_changes_when_redis_is_out_of_memory(run: Runner) -> None:
     before = run.snapshot()
     with out_of_memory(run), pytest.raises(AssertionError, match="maxmemory"):
         apply(run, publish("next", "out"), put("k"))
     assert run.snapshot() == before
 
 
-def test_a_group_that_has_begun_to_write_is_done_whole_without_memory(run: Runner) -> None:
+def test_a_group_that_has_begun_to_write_completes_when_redis_is_out_of_memory(run: Runner) -> None:
     """Redis refuses no command of a script once one has written, and an acknowledgement needs no memory."""
     receipt = received(run)
     with out_of_memory(run):
@@ -347,7 +349,7 @@ def test_a_group_that_has_begun_to_write_is_done_whole_without_memory(run: Runne
     assert run.get("k")
 
 
-def test_a_group_leaves_no_more_behind_than_its_operations_alone(run: Runner) -> None:
+def test_a_group_leaves_no_extra_keys_behind(run: Runner) -> None:
     receipt = received(run, "m")
     apply(run, ack(receipt, "in"), publish("next", "out"), put("k", ttl_ms=1_000))
     run.ack(run.consume(topic="out")[0].receipt, topic="out")

@@ -3,7 +3,7 @@
 from tests.lua.runner import Runner, out_of_memory
 
 
-def test_keys_are_named_in_the_order_they_were_tagged(run: Runner) -> None:
+def test_keys_are_listed_in_the_order_they_were_tagged(run: Runner) -> None:
     for key in "bca":
         run.put_with_options(key, tags=("t", "u"))
     run.put_with_options("d", tags=("u",))
@@ -22,7 +22,7 @@ def test_a_tag_lives_as_long_as_its_longest_lived_key(run: Runner) -> None:
     assert run.redis.pttl(run.key("tag", "t")) == -1
 
 
-def test_a_removed_tag_is_known_as_long_as_the_longest_fill_lease(run: Runner) -> None:
+def test_a_tag_removal_is_remembered_as_long_as_the_longest_fill_lease(run: Runner) -> None:
     run.keys_with_tag("t")
     assert 59_000 < run.redis.pttl(run.key("tag", "t")) <= 60_000
     token = run.granted_fill("a", fill_ms=60_000)
@@ -39,13 +39,13 @@ def test_the_order_of_removal_and_lease_does_not_depend_on_the_clock(run: Runner
     assert run.put_with_options("a", tags=("t",), fill_token=fill).code == "ok"
 
 
-def test_a_fresh_value_stays_when_its_next_one_is_refused(run: Runner) -> None:
+def test_a_fresh_value_stays_when_its_early_refresh_is_refused(run: Runner) -> None:
     version = run.put_with_options("a", b"fresh", 60_000).fields[0]
     early = run.granted_fill("a", early=1)
     run.keys_with_tag("t")
     assert run.put_with_options("a", b"next", tags=("t",), fill_token=early) == ("fill_superseded", [])
     assert run.get("a") == (version, b"fresh")
-    assert run.get_or_lease("a", early=1).fields[1] == b"granted", "the refused caller keeps nobody from making it"
+    assert run.get_or_lease("a", early=1).fields[1] == b"granted", "the refused caller no longer holds the fill lease"
 
 
 def test_a_tag_can_be_removed_when_redis_has_no_memory_left(run: Runner) -> None:

@@ -1,4 +1,4 @@
-"""cache.expire: the value gets any lifetime, as a write that near caches hear of."""
+"""cache.expire: sets any TTL, as a write that near caches are notified of."""
 
 from tests.lua.runner import Reply, Runner
 
@@ -8,7 +8,7 @@ def expire(run: Runner, ttl_ms: int) -> Reply:
     return run.call("cache.expire", "a", ttl_ms=ttl_ms, name="a")
 
 
-def test_a_lifetime_becomes_shorter_longer_or_endless(run: Runner) -> None:
+def test_expire_shortens_extends_or_removes_the_ttl(run: Runner) -> None:
     (before,) = run.put_with_options("a", b"v", 60_000, stale_ms=5_000).fields
     for ttl_ms, left_ms in ((10_000, range(5_000, 10_001)), (0, [-1]), (90_000, range(80_000, 90_001))):
         (version,) = expire(run, ttl_ms).fields
@@ -21,13 +21,13 @@ def test_a_lifetime_becomes_shorter_longer_or_endless(run: Runner) -> None:
 def test_there_is_nothing_to_expire_without_a_fresh_value(run: Runner) -> None:
     assert expire(run, 0) == ("key_absent", [])
     run.granted_fill("a")
-    assert expire(run, 0) == ("key_absent", []), "there is a lease to fill"
+    assert expire(run, 0) == ("key_absent", []), "only a fill lease exists"
     run.put_with_options("a", b"v", 1_000, stale_ms=60_000)
     run.pass_time(1_001)
-    assert expire(run, 0) == ("key_absent", []), "it is kept, and has ended"
+    assert expire(run, 0) == ("key_absent", []), "the value is stale"
 
 
-def test_a_tag_finds_the_value_for_as_long_as_it_stays(run: Runner) -> None:
+def test_expire_extends_the_tags_of_the_value(run: Runner) -> None:
     run.put_with_options("a", b"v", 10_000, tags=["a"])
     expire(run, 0)
     run.pass_time(50_000)

@@ -1,4 +1,4 @@
-"""cache.find_stale: which copies are out of date, and how far the partition has counted."""
+"""cache.find_stale: reports outdated near-cache copies and the partition's version counter."""
 
 from tests.lua.cache.test_get import counter
 from tests.lua.runner import Runner
@@ -11,6 +11,6 @@ def test_copies_are_compared_by_version(run: Runner) -> None:
     assert run.compare(a=old, b=b // 10, gone=b).fields == [counter(3), 0, 0, 0]
 
 
-def test_without_copies_the_counter_alone_is_told(run: Runner) -> None:
+def test_without_copies_only_the_version_counter_is_returned(run: Runner) -> None:
     run.put("a")
     assert run.compare().fields == [counter(1)]

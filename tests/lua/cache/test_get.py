@@ -1,4 +1,4 @@
-"""cache.get: the latest values of one moment, and how far the partition has counted then."""
+"""cache.get: returns a consistent snapshot of values, with the partition's version counter."""
 
 from tests.lua.runner import COUNTER_BITS, GENERATION, Runner
 
@@ -21,18 +21,18 @@ def test_values_come_in_the_order_asked_with_the_counter(run: Runner) -> None:
 
 def test_a_value_that_the_caller_has_is_not_sent_again(run: Runner) -> None:
     version = run.put("a", b"value", ttl_ms=60_000).fields[0]
-    _, told, left_ms = run.read("a", known=[version]).fields
-    assert (told, left_ms) == (b"=", -1), "its lifetime is not looked up: it has not changed either"
+    _, entry, left_ms = run.read("a", known=[version]).fields
+    assert (entry, left_ms) == (b"=", -1), "its lifetime is not looked up: it has not changed either"
 
 
 def test_a_value_that_was_replaced_is_sent(run: Runner) -> None:
     old = run.put("a", b"1").fields[0]
     new = run.put("a", b"2").fields[0]
     assert run.read("a", known=[old]).fields[1] == b"%d 2" % new
-    assert run.read("a", known=[new // 10]).fields[1] == b"%d 2" % new, "its first digits are not the version"
+    assert run.read("a", known=[new // 10]).fields[1] == b"%d 2" % new, "a prefix of the version does not match"
 
 
-def test_a_value_that_begins_with_digits_does_not_pass_for_its_version(run: Runner) -> None:
+def test_leading_digits_of_a_value_are_not_mistaken_for_its_version(run: Runner) -> None:
     version = run.put("a", b"99 1").fields[0]
     assert run.read("a", known=[99]).fields[1] == b"%d 99 1" % version
 

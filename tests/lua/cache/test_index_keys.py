@@ -1,9 +1,9 @@
-"""cache.index_keys: names are whole once every key was looked at, and not before."""
+"""cache.index_keys: the key index is complete only after every key was scanned."""
 
 from tests.lua.runner import Runner
 
 
-def test_names_are_not_told_before_they_are_whole(run: Runner) -> None:
+def test_keys_are_not_listed_before_the_index_is_complete(run: Runner) -> None:
     run.put("old")
     run.begin_key_index()
     run.put_with_options("new")
@@ -14,14 +14,14 @@ def test_names_are_not_told_before_they_are_whole(run: Runner) -> None:
     assert run.keys_with_prefix() == [b"new", b"old"]
 
 
-def test_many_names_are_added_at_once(run: Runner) -> None:
+def test_many_keys_are_indexed_in_one_call(run: Runner) -> None:
     run.put_many(a=(b"1", 0, ""), b=(b"1", 0, ""))
     run.keep_names("a", "gone", "b")
     assert run.keys_with_prefix() == [b"a", b"b"]
-    assert run.redis.zcard(run.key("names")) == 3, "and one that says that they are whole"
+    assert run.redis.zcard(run.key("names")) == 3, "two keys and the completion marker"
 
 
-def test_a_look_that_began_before_the_names_did_is_refused(run: Runner) -> None:
+def test_a_scan_from_an_earlier_index_build_is_refused(run: Runner) -> None:
     run.put("a")
     run.begin_key_index("b1")
     run.redis.delete(run.key("names"))

@@ -1,11 +1,11 @@
-"""cache.invalidate: what is gone, and that every near cache hears of it."""
+"""cache.invalidate: removes values and notifies every near cache."""
 
 from tests.lua.runner import CHANNEL, COUNTER_BITS, GENERATION, Runner, heard
 
 FLOOR = GENERATION << COUNTER_BITS
 
 
-def test_every_key_is_published_also_one_that_redis_no_longer_had(run: Runner) -> None:
+def test_an_invalidation_is_published_even_for_a_missing_key(run: Runner) -> None:
     run.put("a")
     with heard(run, CHANNEL) as messages:
         run.invalidate("a", "none")
@@ -19,13 +19,13 @@ def test_a_removal_is_published_above_the_version_it_removed(run: Runner) -> Non
     assert int(messages[0].partition(b" ")[0]) > version
 
 
-def test_a_thousand_keys_go_together(run: Runner) -> None:
+def test_a_thousand_keys_are_invalidated_in_one_call(run: Runner) -> None:
     run.redis.mset({run.key("entry", f"k{number}"): b"1 x" for number in range(1_000)})
     assert run.invalidate(*(f"k{number}" for number in range(1_000))).fields == [1_000]
     assert run.kinds() == set()
 
 
-def test_a_repeat_does_not_remove_what_was_put_since(run: Runner) -> None:
+def test_a_retry_does_not_remove_a_value_stored_since(run: Runner) -> None:
     run.put("a")
     assert run.invalidate("a", request_id="r1").fields == [1]
     run.put("a", b"2")
@@ -35,7 +35,7 @@ def test_a_repeat_does_not_remove_what_was_put_since(run: Runner) -> None:
     assert run.get("a") == (FLOOR + 3, b"2")
 
 
-def test_a_value_is_removed_only_in_the_version_that_is_named(run: Runner) -> None:
+def test_if_version_removes_only_the_matching_version(run: Runner) -> None:
     first = run.put("a").fields[0]
     second = run.put("a", b"2").fields[0]
     with heard(run, CHANNEL) as messages:
@@ -46,7 +46,7 @@ def test_a_value_is_removed_only_in_the_version_that_is_named(run: Runner) -> No
     assert run.get("a") is None
 
 
-def test_a_lease_that_is_given_back_leaves_nothing(run: Runner) -> None:
+def test_releasing_a_fill_lease_leaves_no_keys(run: Runner) -> None:
     token = run.granted_fill("a")
     with heard(run, CHANNEL) as messages:
         assert run.invalidate("a", fill_token=token) == ("ok", [0])
@@ -55,7 +55,7 @@ def test_a_lease_that_is_given_back_leaves_nothing(run: Runner) -> None:
     assert run.granted_fill("a", nonce="b2") != token
 
 
-def test_only_the_latest_lease_can_be_given_back(run: Runner) -> None:
+def test_only_the_latest_fill_lease_can_be_released(run: Runner) -> None:
     token = run.granted_fill("a")
     run.invalidate("a")
     later = run.granted_fill("a", nonce="b2")
@@ -66,7 +66,7 @@ def test_only_the_latest_lease_can_be_given_back(run: Runner) -> None:
     assert run.get("a") == (version, b"new")
 
 
-def test_a_value_outlives_the_lease_to_renew_it(run: Runner) -> None:
+def test_releasing_an_early_refresh_lease_keeps_the_value(run: Runner) -> None:
     version = run.put_with_options("a", b"old", 10_000, stale_ms=60_000).fields[0]
     token = run.granted_fill("a", early=1)
     with heard(run, CHANNEL) as messages:

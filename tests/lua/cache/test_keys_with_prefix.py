@@ -9,7 +9,7 @@ from tests.lua.runner import Runner
     ("prefix", "found"),
     [("", "A a a: a:1 a:2 ab b é éa"), ("a", "a a: a:1 a:2 ab"), ("a:", "a: a:1 a:2"), ("é", "é éa"), ("c", "")],
 )
-def test_a_prefix_finds_the_names_that_begin_so_in_order(run: Runner, prefix: str, found: str) -> None:
+def test_keys_with_the_prefix_are_listed_in_order_and_in_pages(run: Runner, prefix: str, found: str) -> None:
     run.keep_names()
     for name in ("éa", "b", "a:2", "A", "a", "ab", "a:1", "é", "a:"):
         run.put_with_options(name)

@@ -1,4 +1,4 @@
-"""cache.put: what is stored under which version, and that every near cache hears of it."""
+"""cache.put: stores a value under a new version and notifies every near cache."""
 
 import pytest
 
@@ -18,13 +18,13 @@ def test_a_value_is_kept_byte_for_byte(run: Runner, data: bytes) -> None:
     assert run.get("a") == (FLOOR + 1, data)
 
 
-def test_if_version_of_a_key_that_is_gone_is_refused_with_nought(run: Runner) -> None:
+def test_if_version_on_an_expired_key_is_refused_with_version_zero(run: Runner) -> None:
     version = run.put("a", ttl_ms=1_000).fields[0]
     run.pass_time(1_001)
     assert run.put("a", if_version=version) == ("version_mismatch", [b"0"])
 
 
-def test_a_value_that_begins_with_digits_does_not_pass_for_its_version(run: Runner) -> None:
+def test_leading_digits_of_a_value_are_not_mistaken_for_its_version(run: Runner) -> None:
     version = run.put("a", b"99 1").fields[0]
     assert run.put("a", if_version=99).code == "version_mismatch"
     assert run.put("a", if_version=version).code == "ok"
@@ -46,12 +46,12 @@ def test_the_largest_version_is_exact_everywhere(run: Runner) -> None:
     largest = 2**53 - 1
     run.redis.set(run.key("versions"), largest - 1)
     assert run.put_with_options("a", b"x", request_id="r1").fields == [largest]
-    assert run.put_with_options("a", b"x", request_id="r1").fields == [largest], "through the kept outcome"
+    assert run.put_with_options("a", b"x", request_id="r1").fields == [largest], "from the stored outcome"
     assert run.get("a") == (largest, b"x")
     assert run.put("a", if_version=1) == ("version_mismatch", [b"9007199254740991"])
 
 
-def test_a_repeat_neither_stores_nor_publishes_again(run: Runner) -> None:
+def test_a_retry_neither_stores_nor_publishes_again(run: Runner) -> None:
     first = run.put("a", b"1", request_id="r1")
     run.put("a", b"2")
     with heard(run, CHANNEL) as messages:
@@ -60,7 +60,7 @@ def test_a_repeat_neither_stores_nor_publishes_again(run: Runner) -> None:
     assert run.get("a") == (FLOOR + 2, b"2")
 
 
-def test_a_value_that_is_kept_after_its_lifetime_counts_as_absent(run: Runner) -> None:
+def test_a_stale_value_counts_as_absent(run: Runner) -> None:
     version = run.put_with_options("a", ttl_ms=1_000, stale_ms=60_000).fields[0]
     run.pass_time(2_000)
     assert run.put("a", b"2", if_version=version) == ("version_mismatch", [b"0"])

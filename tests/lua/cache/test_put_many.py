@@ -1,4 +1,4 @@
-"""cache.put_many: several values in one step, each judged by itself."""
+"""cache.put_many: stores several values in one call and checks each one separately."""
 
 from tests.lua.runner import CHANNEL, COUNTER_BITS, GENERATION, Runner, heard
 
@@ -14,7 +14,7 @@ def test_all_are_stored_and_published_in_order(run: Runner) -> None:
     assert 50_000 < run.redis.pttl(run.key("entry", "b")) <= 60_000
 
 
-def test_one_that_is_refused_leaves_the_others_alone(run: Runner) -> None:
+def test_a_version_mismatch_of_one_item_does_not_affect_the_others(run: Runner) -> None:
     version = run.put("a").fields[0]
     assert run.put_many(a=(b"2", 0, version + 1), b=(b"2", 0, 0)).fields == [0, version, 1, version + 1]
     assert run.put_many(a=(b"2", 0, version), b=(b"3", 0, 0)).fields == [1, version + 2, 0, version + 1]

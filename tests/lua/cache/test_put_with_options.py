@@ -1,22 +1,22 @@
-"""cache.put_with_options: what a put with more than a value stores."""
+"""cache.put_with_options: a put with tags, a stale period or a fill token."""
 
 from tests.lua.runner import CHANNEL, COUNTER_BITS, GENERATION, Runner, heard
 
 FLOOR = GENERATION << COUNTER_BITS
 
 
-def test_without_more_it_stores_what_a_plain_put_stores(run: Runner) -> None:
+def test_without_options_it_stores_the_same_as_a_plain_put(run: Runner) -> None:
     run.put_with_options("a", b"v", 60_000)
     assert run.redis.get(run.key("entry", "a")) == b"%d v" % (FLOOR + 1)
 
 
-def test_it_is_published_like_every_write(run: Runner) -> None:
+def test_the_write_is_published_to_near_caches(run: Runner) -> None:
     with heard(run, CHANNEL) as messages:
         version = run.put_with_options("a", stale_ms=5, ttl_ms=5_000).fields[0]
     assert messages == [b"%d %s" % (version, run.key("entry", "a"))]
 
 
-def test_the_time_that_making_took_stands_with_the_value(run: Runner) -> None:
+def test_the_fill_duration_is_stored_with_the_value(run: Runner) -> None:
     token = run.granted_fill("a")
     granted_ms, _, rest = token.partition("-")
     earlier = f"{int(granted_ms) - 250}-{rest}"
@@ -27,13 +27,13 @@ def test_the_time_that_making_took_stands_with_the_value(run: Runner) -> None:
     assert 250 <= delta_ms < 15_000
 
 
-def test_that_there_is_no_value_is_known_until_its_time_is_over(run: Runner) -> None:
+def test_a_negative_entry_is_cached_until_its_ttl_expires(run: Runner) -> None:
     version = run.put_with_options("a", b"", 5_000).fields[0]
     assert run.get("a") is None
-    told, left_ms = run.read("a").fields[1:]
-    assert told.endswith(b".%d " % version)
+    entry, left_ms = run.read("a").fields[1:]
+    assert entry.endswith(b".%d " % version)
     assert 0 < left_ms <= 5_000
-    assert run.get_or_lease("a").fields[1] == b"fresh", "nobody is to make it"
+    assert run.get_or_lease("a").fields[1] == b"fresh", "no fill lease is granted"
     assert run.compare(a=version).fields[1] == 1
     assert run.read("a", known=[version]).fields[1] == b"="
     assert run.put("a", if_version=0).code == "ok", "it does not exist"
@@ -42,7 +42,7 @@ def test_that_there_is_no_value_is_known_until_its_time_is_over(run: Runner) -> 
     assert run.get_or_lease("a").fields[1] == b"granted"
 
 
-def test_another_version_is_refused_untouched(run: Runner) -> None:
+def test_a_version_mismatch_changes_nothing(run: Runner) -> None:
     version = run.put("a").fields[0]
     before = run.snapshot()
     assert run.put_with_options("a", if_version=version + 1, tags=("t",)) == ("version_mismatch", [b"%d" % version])

@@ -11,7 +11,7 @@ def ask(run: Runner, limit: int = 3, cost: int = 1, **more: object) -> Reply:
     return run.call("cache.rate_limit", "a", limit=limit, per_ms=HOUR_MS, cost=cost, **more)
 
 
-def test_refusal_counts_nothing_and_says_when_the_cost_fits(run: Runner) -> None:
+def test_a_refusal_consumes_nothing_and_reports_retry_after(run: Runner) -> None:
     assert ask(run).fields == [1, 2, 0]
     run.pass_time(HOUR_MS // 2)
     assert ask(run).fields == [1, 1, 0]
@@ -48,7 +48,7 @@ def test_no_window_admits_more_than_the_limit_and_the_log_stays_short(run: Runne
     assert run.kinds() == set()
 
 
-def test_short_memory_refuses_only_a_new_count(run: Runner) -> None:
+def test_low_memory_refuses_only_a_new_rate_limit_key(run: Runner) -> None:
     assert ask(run, is_short_of_memory=1).code == "store_nearly_full"
     with out_of_memory(run):
         assert [ask(run).fields, ask(run, is_short_of_memory=1).fields] == [[1, 2, 0], [1, 1, 0]]

@@ -1,9 +1,9 @@
-"""cache.remove_tagged: the values of a tag go, and no others."""
+"""cache.remove_tagged: removes only the values that have the tag."""
 
 from tests.lua.runner import CHANNEL, Runner, heard
 
 
-def test_the_values_of_a_tag_go_and_every_near_cache_is_told(run: Runner) -> None:
+def test_tagged_values_are_removed_and_near_caches_are_notified(run: Runner) -> None:
     for key in "ab":
         run.put_with_options(key, tags=("t",))
     run.put("c")
@@ -23,6 +23,6 @@ def test_a_value_stored_since_without_the_tag_stays(run: Runner) -> None:
     assert run.keys_with_tag("t") == [b"0"]
 
 
-def test_the_knowledge_that_there_is_none_can_be_removed_by_tag(run: Runner) -> None:
+def test_a_negative_entry_can_be_removed_by_tag(run: Runner) -> None:
     run.put_with_options("a", b"", 5_000, tags=("t",))
     assert run.remove_tagged("t", "a") == ("ok", [1])

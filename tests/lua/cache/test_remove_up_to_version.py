@@ -1,11 +1,11 @@
-"""cache.remove_up_to_version: what was written up to a version goes, and every near cache is told."""
+"""cache.remove_up_to_version: removes values written up to a version and notifies near caches."""
 
 from tests.lua.runner import CHANNEL, COUNTER_BITS, GENERATION, Runner, heard
 
 FLOOR = GENERATION << COUNTER_BITS
 
 
-def test_values_go_and_every_near_cache_is_told(run: Runner) -> None:
+def test_values_are_removed_and_near_caches_are_notified(run: Runner) -> None:
     run.keep_names()
     for name in "abc":
         run.put_with_options(name)
@@ -16,21 +16,21 @@ def test_values_go_and_every_near_cache_is_told(run: Runner) -> None:
     assert (run.get("a"), run.get("b"), run.keys_with_prefix()) == (None, None, [b"c"])
 
 
-def test_a_lease_to_fill_ends_with_its_prefix(run: Runner) -> None:
+def test_prefix_removal_supersedes_a_fill_lease(run: Runner) -> None:
     run.keep_names()
     token = run.granted_fill("a")
     assert run.remove_up_to_version("a") == ("ok", [0])
     assert run.put_with_options("a", fill_token=token).code == "fill_superseded"
 
 
-def test_the_knowledge_that_there_is_no_value_goes_too(run: Runner) -> None:
+def test_negative_entries_are_removed_too(run: Runner) -> None:
     run.keep_names()
     run.put_with_options("a", b"", 5_000)
     assert run.remove_up_to_version("a") == ("ok", [0])
     assert run.read("a").fields[1:] == [b"", -1]
 
 
-def test_a_thousand_go_in_one_call(run: Runner) -> None:
+def test_a_thousand_values_are_removed_in_one_call(run: Runner) -> None:
     run.keep_names()
     run.redis.mset({run.key("entry", f"k{number}"): b"%d x" % (FLOOR + 1) for number in range(1_000)})
     names = [f"k{number}" for number in range(1_000)]

@@ -1,4 +1,4 @@
-"""fence.check: what the leader learns of a partition, which it does not change by asking."""
+"""fence.check: reports the state of a partition to the leader, without changing it."""
 
 import pytest
 
@@ -6,18 +6,18 @@ from tests.lua.runner import COUNTER_BITS, GENERATION, QUARANTINE_MS, Reply, Run
 
 
 def checked(run: Runner, cluster_id: str = "ours") -> Reply:
-    """The answer, which left everything as it was."""
+    """Run the check and assert that it changed nothing."""
     before = run.snapshot()
     reply = run.check(cluster_id)
     assert run.snapshot() == before
     return reply
 
 
-def test_a_partition_in_order_has_no_quarantine(run: Runner) -> None:
+def test_a_healthy_partition_has_no_quarantine(run: Runner) -> None:
     assert checked(run) == ("ok", [-1])
 
 
-def test_a_quarantine_is_told_with_the_time_it_has_left(run: Runner) -> None:
+def test_a_quarantine_is_reported_with_its_remaining_time(run: Runner) -> None:
     run.lose_everything(60_000)
     run.pass_time(30_000)
     code, (left_ms,) = checked(run)
@@ -25,7 +25,7 @@ def test_a_quarantine_is_told_with_the_time_it_has_left(run: Runner) -> None:
     assert 10_000 < left_ms <= 30_000
 
 
-def test_a_quarantine_that_is_over_stays_until_somebody_ends_it(run: Runner) -> None:
+def test_an_expired_quarantine_stays_until_it_is_ended_explicitly(run: Runner) -> None:
     run.lose_everything(60_000)
     run.pass_time(90_000)
     assert checked(run) == ("ok", [0])
@@ -34,19 +34,21 @@ def test_a_quarantine_that_is_over_stays_until_somebody_ends_it(run: Runner) -> 
 
 
 @pytest.mark.parametrize("expected", [f"{GENERATION}.set2", f"{GENERATION + 1}.set1", f"{GENERATION - 1}.set1"])
-def test_another_fence_is_told(run: Runner, expected: str) -> None:
+def test_a_different_fence_is_reported_as_stale(run: Runner, expected: str) -> None:
     installed, run.fence = run.fence, expected
     assert checked(run) == ("fence_stale", [installed.encode()])
 
 
-def test_a_partition_without_a_fence_says_so(run: Runner) -> None:
+def test_a_missing_fence_is_reported(run: Runner) -> None:
     run.redis.flushall()
     assert checked(run) == ("fence_missing", [])
 
 
 @pytest.mark.parametrize("in_quarantine", [False, True])
 @pytest.mark.parametrize("counter", ["tokens", "versions"])
-def test_a_counter_that_is_missing_or_below_its_floor_is_told(run: Runner, counter: str, in_quarantine: bool) -> None:
+def test_a_counter_that_is_missing_or_below_its_floor_is_reported(
+    run: Runner, counter: str, in_quarantine: bool
+) -> None:
     if in_quarantine:
         run.lose_everything()
     set_aside, key = in_quarantine and counter == "tokens", run.key(counter)
@@ -59,19 +61,19 @@ def test_a_counter_that_is_missing_or_below_its_floor_is_told(run: Runner, count
     assert checked(run).code == "ok"
 
 
-def test_another_clusters_data_are_told_before_anything_else(run: Runner) -> None:
+def test_foreign_cluster_data_is_reported_before_other_errors(run: Runner) -> None:
     assert checked(run, "theirs") == ("cluster_foreign", [b"ours", run.fence.encode()])
     run.redis.delete(run.key("tokens"))
     installed, run.fence = run.fence, f"{GENERATION + 1}.set1"
     assert checked(run, "theirs") == ("cluster_foreign", [b"ours", installed.encode()])
 
 
-def test_another_clusters_data_without_a_fence_are_told_too(run: Runner) -> None:
+def test_foreign_cluster_data_without_a_fence_is_reported(run: Runner) -> None:
     run.redis.delete(run.key("fence"))
     assert checked(run, "theirs") == ("cluster_foreign", [b"ours", b""])
 
 
-def test_data_of_no_known_cluster_are_judged_by_their_fence(run: Runner) -> None:
+def test_data_without_a_cluster_id_is_checked_by_its_fence_alone(run: Runner) -> None:
     """An id that was lost on its own comes back with the next fence."""
     run.redis.delete(run.key("cluster"))
     assert checked(run, "theirs").code == "ok"

@@ -1,4 +1,4 @@
-"""fence.install: generations only rise, and so does everything that is counted under them."""
+"""fence.install: generations only increase, and so do the token and version counters."""
 
 import pytest
 
@@ -8,7 +8,7 @@ FLOOR = GENERATION << COUNTER_BITS
 GENERATION_MAX = 2 ** (53 - COUNTER_BITS) - 1
 
 
-def test_a_first_fence_brings_its_counters_at_the_floor(run: Runner) -> None:
+def test_the_first_fence_initializes_the_counters_at_the_floor(run: Runner) -> None:
     run.redis.flushall()
     assert run.install(5) == ("ok", [])
     assert run.redis.get(run.key("fence")) == b"5.set1"
@@ -16,7 +16,7 @@ def test_a_first_fence_brings_its_counters_at_the_floor(run: Runner) -> None:
     assert int(run.redis.get(run.key("tokens"))) == (5 << COUNTER_BITS) + 1, "the next one"
 
 
-def test_an_older_generation_is_refused_with_the_fence_it_met(run: Runner) -> None:
+def test_an_older_generation_is_refused_with_the_installed_fence(run: Runner) -> None:
     before = run.snapshot()
     assert run.install(GENERATION - 1, "set2") == ("fence_stale", [f"{GENERATION}.set1".encode()])
     assert run.snapshot() == before
@@ -34,7 +34,7 @@ def test_another_script_set_of_the_same_generation_is_installed(run: Runner) -> 
     assert run.granted("a", resource="other") == token + 1
 
 
-def test_a_repeat_changes_nothing(run: Runner) -> None:
+def test_a_retry_changes_nothing(run: Runner) -> None:
     run.granted("a")
     before = run.snapshot()
     assert run.install(GENERATION).code == "ok"
@@ -55,7 +55,7 @@ def test_a_counter_above_the_floor_stays(run: Runner) -> None:
     assert run.granted("a") == ahead
 
 
-def test_tokens_rise_over_the_loss_of_a_counter(run: Runner) -> None:
+def test_tokens_keep_increasing_after_the_counter_is_lost(run: Runner) -> None:
     tokens = []
     for generation in range(GENERATION + 1, GENERATION + 4):
         run.redis.delete(run.key("tokens"))
@@ -66,14 +66,14 @@ def test_tokens_rise_over_the_loss_of_a_counter(run: Runner) -> None:
     assert tokens == sorted(set(tokens))
 
 
-def test_tokens_rise_over_the_loss_of_everything(run: Runner) -> None:
+def test_tokens_keep_increasing_after_all_data_is_lost(run: Runner) -> None:
     first = run.granted("a")
     run.redis.flushall()
     run.install(GENERATION + 1)
     assert run.granted("a") > first
 
 
-def test_a_counter_lost_under_a_generation_does_not_come_back_under_it(run: Runner) -> None:
+def test_a_lost_counter_is_not_recreated_in_the_same_generation(run: Runner) -> None:
     for counter in ("tokens", "versions"):
         run.redis.delete(run.key(counter))
         before = run.snapshot()
@@ -83,19 +83,19 @@ def test_a_counter_lost_under_a_generation_does_not_come_back_under_it(run: Runn
         run.redis.set(run.key(counter), FLOOR)
 
 
-def test_the_last_generation_still_counts_exactly(run: Runner) -> None:
+def test_tokens_are_exact_in_the_highest_generation(run: Runner) -> None:
     run.install(GENERATION_MAX)
     floor = GENERATION_MAX << COUNTER_BITS
     assert [run.granted("a", resource=f"r{number}") for number in (1, 2)] == [floor + 1, floor + 2]
 
 
-def test_a_first_fence_brings_the_id_of_its_cluster(run: Runner) -> None:
+def test_the_first_fence_stores_the_cluster_id(run: Runner) -> None:
     run.redis.flushall()
     run.install(1, cluster_id="c1")
     assert run.redis.get(run.key("cluster")) == b"c1"
 
 
-def test_an_id_that_was_lost_comes_back(run: Runner) -> None:
+def test_a_lost_cluster_id_is_restored(run: Runner) -> None:
     run.redis.delete(run.key("cluster"))
     run.install(GENERATION)
     assert run.redis.get(run.key("cluster")) == CLUSTER_ID.encode()
@@ -117,7 +117,7 @@ def test_another_clusters_data_without_a_fence_are_not_fenced_either(run: Runner
     assert run.snapshot() == before
 
 
-def test_an_adopted_clusters_data_are_taken_over_for_good(run: Runner) -> None:
+def test_adopting_a_clusters_data_is_permanent(run: Runner) -> None:
     token = run.granted("a")
     assert run.install(GENERATION + 1, cluster_id="theirs", adopted=CLUSTER_ID).code == "ok"
     assert run.redis.get(run.key("cluster")) == b"theirs"
@@ -132,14 +132,14 @@ def test_an_adopted_clusters_data_are_taken_over_for_good(run: Runner) -> None:
 def test_an_adopted_clusters_data_need_a_higher_generation_than_theirs(
     run: Runner, generation: int, script_set: str
 ) -> None:
-    """Under an equal one neither its counters would be lifted nor its locks held back."""
+    """An equal generation would neither raise the counters nor quarantine the locks."""
     before = run.snapshot()
     reply = run.install(generation, script_set, cluster_id="theirs", adopted=CLUSTER_ID, quarantine_ms=QUARANTINE_MS)
     assert reply == ("fence_stale", [run.fence.encode()])
     assert run.snapshot() == before
 
 
-def test_once_taken_over_data_are_fenced_again_under_the_same_generation(run: Runner) -> None:
+def test_adopted_data_can_be_fenced_again_in_the_same_generation(run: Runner) -> None:
     run.install(GENERATION + 1, cluster_id="theirs", adopted=CLUSTER_ID, quarantine_ms=QUARANTINE_MS)
     before = run.snapshot()
     assert run.install(GENERATION + 1, cluster_id="theirs", adopted=CLUSTER_ID).code == "ok"
@@ -147,7 +147,7 @@ def test_once_taken_over_data_are_fenced_again_under_the_same_generation(run: Ru
     assert run.install(GENERATION + 1, "set2", cluster_id="theirs", adopted=CLUSTER_ID).code == "ok"
 
 
-def test_a_new_generation_forgets_which_assignment_did_the_duties(run: Runner) -> None:
+def test_a_new_generation_resets_the_stored_partition_assignment(run: Runner) -> None:
     """The assignments of an adopted cluster are counted in another log."""
     assert run.end_quarantine(assignment=1_000_000).code == "ok"
     assert run.install(GENERATION, "set2").code == "ok"
@@ -210,7 +210,7 @@ def test_a_refused_fence_begins_no_quarantine(run: Runner) -> None:
     assert run.snapshot() == before
 
 
-def test_a_version_counter_is_never_lowered_and_never_set_aside(run: Runner) -> None:
+def test_the_version_counter_is_never_lowered_or_quarantined(run: Runner) -> None:
     ahead = (GENERATION + 9) << COUNTER_BITS
     run.redis.set(run.key("versions"), ahead)
     run.install(GENERATION + 1, quarantine_ms=QUARANTINE_MS)
@@ -218,13 +218,13 @@ def test_a_version_counter_is_never_lowered_and_never_set_aside(run: Runner) -> 
 
 
 @pytest.mark.parametrize("lost", ["fence", "tokens", "versions"])
-def test_a_partition_that_lost_data_meanwhile_is_held_back_or_refused(run: Runner, lost: str) -> None:
+def test_a_partition_that_lost_data_meanwhile_is_quarantined_or_refused(run: Runner, lost: str) -> None:
     run.redis.delete(run.key(lost))
     assert run.install(GENERATION, lost_ms=-1).code == "fence_missing"
     assert run.install(GENERATION + 1, lost_ms=5_000).code == "ok"
     assert run.acquire("a").code == "lock_quarantine"
 
 
-def test_a_partition_that_lost_nothing_is_not_held_back(run: Runner) -> None:
+def test_a_partition_that_lost_nothing_is_not_quarantined(run: Runner) -> None:
     run.install(GENERATION + 1, lost_ms=5_000)
     assert run.check() == ("ok", [-1])

@@ -1,4 +1,4 @@
-"""fence.restore_hold: what nodes know of a hold is merged with what Redis has, and nothing goes back."""
+"""fence.restore_hold: merges the nodes' record of a hold with the one in Redis, without rolling anything back."""
 
 from typing import Any
 
@@ -16,7 +16,7 @@ each_mode = pytest.mark.parametrize("mode", SIZES)
 
 
 @each_mode
-def test_a_lost_hold_comes_back_as_it_was_and_ends_with_its_lease(run: Runner, mode: str) -> None:
+def test_a_lost_hold_is_restored_unchanged_and_expires_with_its_lease(run: Runner, mode: str) -> None:
     known = {"entries": 5, "exits": 2, "hold_left_ms": 900_000, "first_token": OLD - 1, **SIZES[mode]}
     run.restore("a", OLD, mode, 600_000, left_ms=100_000, **known)
     held = run.held("a")
@@ -43,7 +43,7 @@ def test_a_hold_that_redis_kept_loses_nothing(run: Runner, mode: str) -> None:
 
 @each_mode
 @pytest.mark.parametrize(("later", "exits", "holds"), [(0, 1, 1), (0, 2, 0), (0, ENDED, 0), (1, 0, 0), (-1, ENDED, 2)])
-def test_an_end_that_nodes_know_counts_for_that_hold_and_earlier_ones(
+def test_a_known_release_applies_to_that_hold_and_earlier_ones(
     run: Runner, mode: str, later: int, exits: int, holds: int
 ) -> None:
     for _ in range(2):
@@ -64,7 +64,7 @@ def test_a_hold_that_has_ended_is_not_restored_and_displaces_nobody(run: Runner,
     ("earlier", "later", "stay"),
     [("exclusive", "exclusive", "b"), ("shared", "exclusive", "b"), ("exclusive", "shared", "ab")],
 )
-def test_of_holds_that_exclude_each_other_the_later_stays_and_a_writer_may_have_become_a_reader(
+def test_the_later_of_two_conflicting_holds_wins_unless_the_writer_may_have_downgraded(
     run: Runner, earlier: str, later: str, stay: str, *, is_later_first: bool
 ) -> None:
     largest = 2**53 - 1
@@ -74,14 +74,14 @@ def test_of_holds_that_exclude_each_other_the_later_stays_and_a_writer_may_have_
 
 
 @pytest.mark.parametrize(("there", "comes"), [("exclusive", "exclusive"), ("exclusive", "shared")])
-def test_of_two_holds_with_one_token_the_one_that_is_there_stays(run: Runner, there: str, comes: str) -> None:
+def test_the_stored_hold_wins_when_two_holds_have_the_same_token(run: Runner, there: str, comes: str) -> None:
     run.restore("a", OLD, there)
     run.restore("b", OLD, comes)
     assert run.holders() == {"a": OLD}
 
 
 @pytest.mark.parametrize("modes", [("exclusive", "shared"), ("shared", "exclusive")])
-def test_a_downgrade_stays_whoever_knows_it(run: Runner, modes: tuple[str, str]) -> None:
+def test_a_downgrade_is_kept_in_either_restore_order(run: Runner, modes: tuple[str, str]) -> None:
     for mode in modes:
         run.restore("a", OLD, mode)
     assert run.held("a").mode == "shared"
@@ -102,7 +102,7 @@ def test_a_hold_that_was_released_once_is_not_ended_by_a_late_withdrawal(run: Ru
     assert run.held("a").holds == 1
 
 
-def test_a_semaphore_beyond_its_limit_is_not_entered_again_until_it_is_within(run: Runner) -> None:
+def test_a_semaphore_over_its_limit_refuses_reentry_until_it_is_within_the_limit(run: Runner) -> None:
     for number, owner in enumerate("abc"):
         run.restore(owner, OLD + number, "semaphore", entries=1, **SIZES["semaphore"])
     again = detail(reentrant=True, **SIZES["semaphore"])
@@ -112,7 +112,7 @@ def test_a_semaphore_beyond_its_limit_is_not_entered_again_until_it_is_within(ru
     assert run.granted("a", "semaphore", detail=again) == OLD
 
 
-def test_a_hold_that_only_keeps_others_out_is_neither_renewed_nor_entered(run: Runner) -> None:
+def test_a_hold_restored_only_to_block_others_cannot_be_renewed_or_reentered(run: Runner) -> None:
     run.restore("a", OLD, entries=1, hold_left_ms=1)
     assert run.renew("a", OLD).code == "lock_hold_exceeded"
     assert run.acquire("a", detail=detail(reentrant=True)).code == "lock_held"
@@ -120,7 +120,7 @@ def test_a_hold_that_only_keeps_others_out_is_neither_renewed_nor_entered(run: R
     assert run.renew("a", OLD).code == "ok", "a node that was missing knows a renewal"
 
 
-def test_a_lease_that_redis_has_kept_is_not_in_doubt(run: Runner) -> None:
+def test_a_hold_that_redis_kept_stays_renewable(run: Runner) -> None:
     token = run.granted("a")
     run.restore("a", token, left_ms=10, hold_left_ms=1)
     assert run.renew("a", token).code == "ok"
@@ -148,7 +148,7 @@ def take_step(run: Runner, known: dict[str, dict[str, Any]], owner: str, step: s
 
 @settings(max_examples=40, derandomize=True, database=None, deadline=None, suppress_health_check=list(HealthCheck))
 @given(copied=st.lists(STEPS, max_size=4), lost=st.lists(STEPS, min_size=3, max_size=10), order=st.permutations("abc"))
-def test_from_any_copy_and_in_any_order_the_holds_become_as_they_were_and_a_repeat_changes_nothing(
+def test_restoring_onto_any_snapshot_in_any_order_recovers_the_holds_idempotently(
     run: Runner, copied: list[tuple[str, str]], lost: list[tuple[str, str]], order: list[str]
 ) -> None:
     def holds() -> dict[str, tuple[Any, ...]]:
@@ -172,7 +172,7 @@ def test_from_any_copy_and_in_any_order_the_holds_become_as_they_were_and_a_repe
 
 
 @pytest.mark.parametrize(("stored_ms", "known_ms"), [(100_000, 500_000), (500_000, 100_000)])
-def test_a_plain_hold_that_redis_kept_gets_the_later_end(run: Runner, stored_ms: int, known_ms: int) -> None:
+def test_a_plain_hold_that_redis_kept_gets_the_later_expiry(run: Runner, stored_ms: int, known_ms: int) -> None:
     for left_ms in (stored_ms, known_ms):
         run.restore("a", OLD, ttl_ms=600_000, left_ms=left_ms)
     assert run.held("a").expires_in_ms > 400_000

@@ -1,4 +1,4 @@
-"""fence.shorten_quarantine: a quarantine ends earlier, never later, and those who wait hear of it."""
+"""fence.shorten_quarantine: shortens a quarantine, never extends it, and notifies the waiters."""
 
 import pytest
 
@@ -6,7 +6,7 @@ from tests.lua.runner import COUNTER_BITS, QUARANTINE_MS, WAKE_CHANNEL, Runner, 
 
 
 def beginning(run: Runner) -> bytes:
-    """What is published for all locks of the partition: a beginning of their keys."""
+    """The wake message for all locks of the partition: the prefix of their keys."""
     return b"*" + run.key("fence").removesuffix(b"fence")
 
 
@@ -49,7 +49,7 @@ def test_without_a_quarantine_nothing_is_done(run: Runner) -> None:
     assert run.snapshot() == before
 
 
-def test_the_counter_that_stands_aside_is_kept(run: Runner) -> None:
+def test_shortening_keeps_the_quarantined_token_counter(run: Runner) -> None:
     run.granted("a")
     run.release("a")
     run.install(run.generation + 1, quarantine_ms=QUARANTINE_MS)
@@ -57,7 +57,7 @@ def test_the_counter_that_stands_aside_is_kept(run: Runner) -> None:
     assert run.granted("a") == (run.generation << COUNTER_BITS) + 1
 
 
-def test_those_who_wait_anywhere_in_the_partition_are_told(run: Runner) -> None:
+def test_all_waiters_in_the_partition_are_notified(run: Runner) -> None:
     run.lose_everything()
     with heard(run, WAKE_CHANNEL) as messages:
         run.shorten_quarantine(1_000)
@@ -66,7 +66,7 @@ def test_those_who_wait_anywhere_in_the_partition_are_told(run: Runner) -> None:
 
 
 @pytest.mark.parametrize("quarantine_ms", [-1, QUARANTINE_MS], ids=["no quarantine", "none shortened"])
-def test_nobody_is_told_of_nothing(run: Runner, quarantine_ms: int) -> None:
+def test_nobody_is_notified_if_nothing_was_shortened(run: Runner, quarantine_ms: int) -> None:
     if quarantine_ms > 0:
         run.lose_everything(quarantine_ms)
     with heard(run, WAKE_CHANNEL) as messages:

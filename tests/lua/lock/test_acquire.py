@@ -1,4 +1,4 @@
-"""lock.acquire: who is granted what, and what a refusal says."""
+"""lock.acquire: which requests are granted, and what a refusal reports."""
 
 import pytest
 
@@ -30,7 +30,7 @@ def test_a_refusal_changes_nothing(run: Runner) -> None:
 @pytest.mark.parametrize("linger", [False, True])
 @pytest.mark.parametrize("later", MODES)
 @pytest.mark.parametrize("earlier", MODES)
-def test_a_lease_that_ended_is_taken_over_whole(run: Runner, earlier: str, later: str, linger: bool) -> None:
+def test_an_expired_lease_is_replaced_completely(run: Runner, earlier: str, later: str, linger: bool) -> None:
     first = run.granted("a", earlier, ttl_ms=1_000)
     run.pass_lease(1_000, linger=linger)
     second = run.granted("b", later)
@@ -42,12 +42,12 @@ def test_a_lease_that_ended_is_taken_over_whole(run: Runner, earlier: str, later
     assert run.kinds() == set()
 
 
-def test_an_exclusive_lease_ends_by_itself_in_redis(run: Runner) -> None:
+def test_an_exclusive_lease_expires_by_redis_ttl(run: Runner) -> None:
     run.granted("a", ttl_ms=5_000)
-    assert 5_000 < run.redis.pttl(run.key("hold", "res")) <= in_redis(5_000), "longer than the holder counts on it"
+    assert 5_000 < run.redis.pttl(run.key("hold", "res")) <= in_redis(5_000), "longer than the holder's own deadline"
 
 
-def test_shared_leases_end_by_themselves_with_the_longest(run: Runner) -> None:
+def test_the_keys_of_a_shared_lock_expire_with_the_longest_lease(run: Runner) -> None:
     run.granted("a", "shared", ttl_ms=9_000)
     run.granted("b", "shared", ttl_ms=5_000)
     for kind in ("hold", "readers"):
@@ -72,7 +72,7 @@ def test_the_10001st_reader_is_refused(run: Runner) -> None:
     assert run.kinds() == {"lock", "readers", "reader_holds"}
 
 
-def test_readers_whose_lease_ended_do_not_count_and_leave_a_hundred_at_a_time(run: Runner) -> None:
+def test_expired_readers_do_not_count_and_are_removed_a_hundred_at_a_time(run: Runner) -> None:
     run.granted("a", "shared", ttl_ms=60_000)
     _add_readers(run, 250, ends_in_ms=-1_000)
     for left in (150, 50, 0):
@@ -92,7 +92,7 @@ def test_the_largest_token_is_exact_everywhere(run: Runner, mode: str) -> None:
     largest = 2**53 - 1
     run.redis.set(run.key("tokens"), largest)
     assert run.granted("a", mode, request_id="r1") == largest
-    assert run.granted("a", mode, request_id="r1") == largest, "through the kept outcome"
+    assert run.granted("a", mode, request_id="r1") == largest, "from the stored outcome"
     assert run.holders() == {"a": largest}
     assert run.renew("a", largest).code == "ok"
     assert run.release("a", largest - 1).code == "token_stale"
@@ -102,8 +102,8 @@ def test_the_largest_token_is_exact_everywhere(run: Runner, mode: str) -> None:
 
 @pytest.mark.parametrize("kept_again", [False, True])
 @pytest.mark.parametrize("mode", MODES)
-def test_a_repeat_is_not_granted_in_quarantine_what_redis_shows(run: Runner, mode: str, kept_again: bool) -> None:
-    """A copy that lacks the end of the hold, and a grant to somebody else since, shows it as if it ran."""
+def test_a_retry_in_quarantine_is_refused_even_if_redis_has_the_hold(run: Runner, mode: str, kept_again: bool) -> None:
+    """A stale replica may have missed the release and a later grant, so the hold only appears active."""
     token = run.granted("a", mode, request_id="r1", ttl_ms=90_000)
     run.install(GENERATION + 1, quarantine_ms=QUARANTINE_MS)
     if kept_again:
@@ -118,7 +118,7 @@ def test_a_repeat_is_not_granted_in_quarantine_what_redis_shows(run: Runner, mod
 
 @pytest.mark.parametrize("is_waiting", [False, True])
 @pytest.mark.parametrize("changes", [("down",), ("up",), ("down", "up"), ("up", "down"), ("up", "down", "up")])
-def test_a_repeat_after_changes_of_mode_is_told_of_the_hold_as_it_is(
+def test_a_retry_after_mode_changes_returns_the_current_hold(
     run: Runner, changes: tuple[str, ...], is_waiting: bool
 ) -> None:
     asked = "exclusive" if changes[0] == "down" else "shared"
@@ -141,7 +141,7 @@ def test_a_repeat_after_changes_of_mode_is_told_of_the_hold_as_it_is(
 
 
 @pytest.mark.parametrize("is_released", [True, False])
-def test_a_repeat_never_gets_the_hold_that_came_after_an_upgraded_one(run: Runner, is_released: bool) -> None:
+def test_a_retry_never_returns_a_later_hold_than_the_upgraded_one(run: Runner, is_released: bool) -> None:
     """Redis keeps the records of a shared lock for as long as another reader has it."""
     token = run.granted("a", "shared", request_id="r1", ttl_ms=20_000)
     run.downgrade("a", run.upgrade("a", token, ttl_ms=20_000).fields[0])
@@ -154,7 +154,7 @@ def test_a_repeat_never_gets_the_hold_that_came_after_an_upgraded_one(run: Runne
     assert run.acquire("a", "shared", request_id="r1").code == "lock_released"
 
 
-def test_owner_names_that_look_like_fields_do_not_meet(run: Runner) -> None:
+def test_owner_names_that_look_like_record_fields_do_not_collide(run: Runner) -> None:
     names = ["x1 2 0 b", "s0 0 1 ", "0", "a", "a b", " "]
     tokens = {owner: run.granted(owner, "shared") for owner in names}
     assert run.holders() == tokens
@@ -168,7 +168,7 @@ def test_owner_names_that_look_like_fields_do_not_meet(run: Runner) -> None:
 
 
 @pytest.mark.parametrize("held", ["x", "y", "z"])
-def test_when_one_is_held_none_is_granted_and_its_holder_is_named(run: Runner, held: str) -> None:
+def test_multi_lock_acquire_grants_nothing_and_names_the_holder_when_one_lock_is_held(run: Runner, held: str) -> None:
     token = run.granted("b", resource=held)
     before = run.snapshot()
     code, fields = run.acquire_all("a", "xyz")
@@ -177,7 +177,7 @@ def test_when_one_is_held_none_is_granted_and_its_holder_is_named(run: Runner, h
     assert run.snapshot() == before
 
 
-def test_the_10001st_holder_of_one_is_refused_all(run: Runner) -> None:
+def test_multi_lock_acquire_grants_nothing_when_one_lock_has_10000_holders(run: Runner) -> None:
     run.granted("first", "shared", resource="y", ttl_ms=60_000)
     ends_at = run.redis.zscore(run.key("readers", "y"), "first")
     run.redis.zadd(run.key("readers", "y"), {f"r{number}": ends_at for number in range(9_999)})
@@ -185,7 +185,7 @@ def test_the_10001st_holder_of_one_is_refused_all(run: Runner) -> None:
     assert run.holders("x") == {}
 
 
-def test_a_retry_after_changes_of_mode_is_told_of_the_holds_as_they_are(run: Runner) -> None:
+def test_a_multi_lock_retry_after_mode_changes_returns_the_current_holds(run: Runner) -> None:
     tokens = run.granted_all("a", "xy", ttl_ms=20_000)
     run.downgrade("a", tokens[0], resource="x")
     assert run.acquire_all("a", "xy").fields[2::3] == [b"shared 0 0 0 0 0,0,", b""]
@@ -194,7 +194,7 @@ def test_a_retry_after_changes_of_mode_is_told_of_the_holds_as_they_are(run: Run
     assert run.granted_all("a", "xy") == [upgraded, tokens[1]]
 
 
-def test_a_retry_in_quarantine_is_not_granted_what_redis_shows(run: Runner) -> None:
+def test_a_multi_lock_retry_in_quarantine_is_refused_even_if_redis_has_the_holds(run: Runner) -> None:
     run.granted_all("a", "xy", ttl_ms=90_000)
     run.install(run.generation + 1, quarantine_ms=QUARANTINE_MS)
     assert run.acquire_all("a", "xy").code == run.wait_all("a", "xy").code == "lock_quarantine"
@@ -202,7 +202,7 @@ def test_a_retry_in_quarantine_is_not_granted_what_redis_shows(run: Runner) -> N
     assert run.acquire_all("a", "xy").code == "ok"
 
 
-def test_a_retry_keeps_the_outcome_no_longer(run: Runner) -> None:
+def test_a_retry_does_not_extend_the_ttl_of_the_stored_outcome(run: Runner) -> None:
     run.granted_all("a", "xy", ttl_ms=2 * KEEP_MS)
     run.pass_time(KEEP_MS - 1_000)
     assert run.acquire_all("a", "xy", caller="07e4").code == "ok"
@@ -210,7 +210,7 @@ def test_a_retry_keeps_the_outcome_no_longer(run: Runner) -> None:
     assert run.acquire_all("a", "xy").code == "lock_held"
 
 
-def test_in_quarantine_none_of_several_is_granted(run: Runner) -> None:
+def test_multi_lock_acquire_is_refused_in_quarantine(run: Runner) -> None:
     run.lose_everything(QUARANTINE_MS)
     code, (left_ms,) = run.acquire_all("a", "xy")
     assert code == "lock_quarantine"
@@ -225,7 +225,7 @@ def test_sixteen_locks_are_granted_in_one_call(run: Runner) -> None:
     assert all(run.holders(name) for name in names)
 
 
-def test_owner_names_with_spaces_hold_and_wait_for_all(run: Runner) -> None:
+def test_owner_names_with_spaces_work_in_multi_lock_acquire_and_wait(run: Runner) -> None:
     run.granted_all("b 0 c", "xy", request_id="1")
     assert [list(run.holders(name)) for name in "xy"] == [["b 0 c"]] * 2
     run.wait_all("x1 0 0 d", "xy", request_id="2")
@@ -233,7 +233,7 @@ def test_owner_names_with_spaces_hold_and_wait_for_all(run: Runner) -> None:
 
 
 def _add_readers(run: Runner, number: int, *, ends_in_ms: int) -> None:
-    """Readers as the script stores them, in one go."""
+    """Add readers in bulk, in the format that the script stores."""
     ends_at = now_ms(run) + ends_in_ms
     owners = [f"many{at}" for at in range(number)]
     run.redis.zadd(run.key("readers", "res"), dict.fromkeys(owners, ends_at))
@@ -241,7 +241,7 @@ def _add_readers(run: Runner, number: int, *, ends_in_ms: int) -> None:
 
 
 @pytest.mark.parametrize("options", ["", detail(metadata="job 7")])
-def test_a_refusal_says_the_same_of_an_exclusive_hold_in_either_mode(run: Runner, options: str) -> None:
+def test_a_refusal_describes_an_exclusive_hold_the_same_in_either_requested_mode(run: Runner, options: str) -> None:
     run.granted("a", detail=options)
     run.waiting("w")
     exclusive, shared = (run.acquire_all("b", ["res"], mode).fields for mode in MODES)

@@ -1,4 +1,4 @@
-"""lock.downgrade: a writer becomes a reader, and the readers behind it come in."""
+"""lock.downgrade: a writer becomes a reader, and the readers queued behind it are admitted."""
 
 import pytest
 
@@ -18,7 +18,7 @@ def test_the_writer_becomes_a_reader_with_its_token_and_lease(run: Runner) -> No
     assert run.renew("a", token) == ("ok", [20_000, b"shared"])
 
 
-def test_readers_at_the_head_come_in_at_once_and_no_writer(run: Runner) -> None:
+def test_downgrade_admits_the_queued_readers_up_to_the_first_writer(run: Runner) -> None:
     token = run.granted("a")
     for owner, mode in (("r1", "shared"), ("r2", "shared"), ("w", "exclusive"), ("r3", "shared")):
         run.waiting(owner, mode)
@@ -35,7 +35,7 @@ def test_only_an_exclusive_hold_is_downgraded(run: Runner, mode: str) -> None:
     assert run.snapshot() == before
 
 
-def test_a_stranger_and_an_old_token_are_refused(run: Runner) -> None:
+def test_a_non_holder_and_a_stale_token_are_refused(run: Runner) -> None:
     token = run.granted("a")
     before = run.snapshot()
     assert run.downgrade("b", token).code == "lock_not_held"
@@ -44,14 +44,14 @@ def test_a_stranger_and_an_old_token_are_refused(run: Runner) -> None:
     assert run.snapshot() == before
 
 
-def test_what_redis_shows_of_an_older_generation_is_no_proof(run: Runner) -> None:
+def test_downgrade_is_refused_in_quarantine_even_if_redis_has_the_hold(run: Runner) -> None:
     token = run.granted("a")
     run.install(GENERATION + 1, quarantine_ms=QUARANTINE_MS)
     assert run.downgrade("a", token).code == "lock_quarantine"
     assert run.held("a").mode == "exclusive"
 
 
-def test_nobody_is_let_in_without_the_counter(run: Runner) -> None:
+def test_no_waiter_is_admitted_without_the_token_counter(run: Runner) -> None:
     token = run.granted("a")
     run.waiting("r", "shared")
     run.redis.delete(run.key("tokens"))
@@ -59,7 +59,7 @@ def test_nobody_is_let_in_without_the_counter(run: Runner) -> None:
     assert list(run.holders()) == ["a"]
 
 
-def test_count_metadata_and_longest_time_stay(run: Runner) -> None:
+def test_downgrade_keeps_the_hold_count_metadata_and_max_hold(run: Runner) -> None:
     token = run.granted("a", detail=detail(reentrant=True, max_hold_ms=40_000, metadata='"m"'))
     run.acquire("a", detail=detail(reentrant=True))
     *_, holds, _, _, hold_left_ms = run.downgrade("a", token).fields
@@ -69,7 +69,7 @@ def test_count_metadata_and_longest_time_stay(run: Runner) -> None:
     assert (held.mode, held.holds, held.metadata) == ("shared", 2, '"m"')
 
 
-def test_up_and_down_and_up_again(run: Runner) -> None:
+def test_repeated_upgrades_and_downgrades_give_increasing_tokens(run: Runner) -> None:
     token = run.granted("a", "shared")
     tokens = [token]
     for _ in range(3):
@@ -80,11 +80,11 @@ def test_up_and_down_and_up_again(run: Runner) -> None:
     assert run.kinds() == set()
 
 
-def test_a_repeat_lets_nobody_in_again_and_is_no_proof_of_what_ended(run: Runner) -> None:
+def test_a_retry_returns_the_remaining_lease_and_is_refused_after_release(run: Runner) -> None:
     token = run.granted("a")
     run.downgrade("a", token, request_id="r1")
     run.pass_time(20_000)
     _, left_ms = run.downgrade("a", token, request_id="r1").fields
-    assert 9_000 < left_ms <= 10_500, "what is left"
+    assert 9_000 < left_ms <= 10_500, "the remaining lease"
     run.release("a")
     assert run.downgrade("a", token, request_id="r1").code == "lock_not_held"

@@ -1,4 +1,4 @@
-"""lock.end_quarantine: the owner of a partition ends its quarantine, at its time and not for an owner of before."""
+"""lock.end_quarantine: only the current partition owner ends a quarantine, and only after it has expired."""
 
 import pytest
 
@@ -15,7 +15,7 @@ def test_a_quarantine_does_not_end_before_its_time(run: Runner) -> None:
     assert run.acquire("a").code == "lock_quarantine"
 
 
-def test_a_quarantine_ends_at_its_time_and_nothing_is_granted_by_that(run: Runner) -> None:
+def test_ending_an_expired_quarantine_restores_the_counter_and_grants_nothing(run: Runner) -> None:
     run.lose_everything(60_000)
     run.pass_time(60_000)
     assert run.end_quarantine() == ("ok", [0])
@@ -30,7 +30,7 @@ def test_without_a_quarantine_the_counter_is_let_alone(run: Runner) -> None:
     assert run.granted("a", resource="other") == token + 1
 
 
-def test_a_second_lift_does_not_bring_the_old_counter_back(run: Runner) -> None:
+def test_ending_a_quarantine_twice_does_not_reset_the_counter(run: Runner) -> None:
     run.lose_everything(1_000)
     run.pass_time(1_000)
     run.end_quarantine()
@@ -39,7 +39,7 @@ def test_a_second_lift_does_not_bring_the_old_counter_back(run: Runner) -> None:
     assert run.granted("a", resource="other") == token + 1
 
 
-def test_those_who_wait_are_woken_when_it_ends_and_only_then(run: Runner) -> None:
+def test_waiters_are_woken_only_when_the_quarantine_ends(run: Runner) -> None:
     with heard(run, WAKE_CHANNEL) as messages:
         run.end_quarantine()
         run.lose_everything(1_000)
@@ -55,7 +55,7 @@ def test_those_who_wait_are_woken_when_it_ends_and_only_then(run: Runner) -> Non
     [(6, "n1"), (6, "n2"), (7, "n2"), (7, "n"), (7, "n10"), (0, "")],
     ids=["earlier", "earlier, of another", "another node's", "beginning of a name", "longer name", "none"],
 )
-def test_who_is_not_the_owner_any_more_is_refused_untouched(run: Runner, assignment: int, node: str) -> None:
+def test_a_former_partition_owner_is_refused_without_changes(run: Runner, assignment: int, node: str) -> None:
     run.end_quarantine(7, "n1")
     run.lose_everything(1_000)
     run.end_quarantine(7, "n1")
@@ -81,7 +81,7 @@ def test_assignments_are_compared_as_numbers(run: Runner) -> None:
     assert run.end_quarantine(9, "n1") == ("duty_stale", [b"10 n2"])
 
 
-def test_the_same_node_with_a_newer_assignment_goes_on(run: Runner) -> None:
+def test_the_same_node_with_a_newer_assignment_is_accepted(run: Runner) -> None:
     run.end_quarantine(7, "n1")
     assert run.end_quarantine(8, "n1").code == "ok"
     assert run.end_quarantine(7, "n1").code == "duty_stale"

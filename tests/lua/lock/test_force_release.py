@@ -1,4 +1,4 @@
-"""lock.force_release: the holds that are named end, and no others."""
+"""lock.force_release: ends only the named holds."""
 
 import pytest
 
@@ -23,7 +23,7 @@ def test_only_the_holds_that_are_named_end(run: Runner) -> None:
 
 
 def test_an_upgraded_hold_ends_and_a_later_one_of_the_same_owner_stays(run: Runner) -> None:
-    """Which both have another token than the one that the operator saw."""
+    """Both have a different token from the one that the operator saw."""
     seen = run.granted("a", "shared")
     upgraded = run.upgrade("a", seen).fields[0]
     run.downgrade("a", upgraded)
@@ -34,7 +34,7 @@ def test_an_upgraded_hold_ends_and_a_later_one_of_the_same_owner_stays(run: Runn
     assert run.holders() == {"a": later}
 
 
-def test_a_forced_release_hands_over_and_a_repeat_does_nothing(run: Runner) -> None:
+def test_a_forced_release_hands_over_and_a_retry_does_nothing(run: Runner) -> None:
     token = run.granted("a")
     run.waiting("b")
     with heard(run, HANDED) as handed:

@@ -55,7 +55,7 @@ def test_each_lock_of_a_request_is_guarded(run: Runner) -> None:
     assert run.acquire_all("b", "zy", guard=1).code == "lock_quarantine"
 
 
-def test_a_lock_that_was_evicted_stays_blocked_for_as_long_as_a_restored_hold_runs(run: Runner) -> None:
+def test_an_evicted_lock_stays_blocked_until_a_restored_hold_expires(run: Runner) -> None:
     token = run.granted("a", ttl_ms=100_000, guard=1)
     run.redis.delete(run.key("hold", "res"))
     run.restore("a", token, ttl_ms=LEASE_MS, guard=1)
@@ -64,7 +64,7 @@ def test_a_lock_that_was_evicted_stays_blocked_for_as_long_as_a_restored_hold_ru
 
 
 @pytest.mark.parametrize("mode", ASKED)
-def test_a_release_takes_the_guard_away(run: Runner, mode: str) -> None:
+def test_a_release_removes_the_guard(run: Runner, mode: str) -> None:
     hold(run, mode)
     run.release("a")
     run.release("b")

@@ -1,11 +1,11 @@
-"""lock.inspect: who is shown, and that looking changes nothing."""
+"""lock.inspect: lists holders and waiters, and changes nothing."""
 
 import pytest
 
 from tests.lua.runner import Runner, in_redis
 
 FREE = [b"", 0, 0, 0, [], 0]
-"""Mode, limit, how many hold it, how many wait, who, and how long a holder may be left that Redis forgot."""
+"""Mode, limit, holder count, waiter count, waiters, and how long a holder that Redis lost may remain."""
 
 
 def test_a_free_lock_has_no_mode_and_no_holders(run: Runner) -> None:
@@ -16,10 +16,10 @@ def test_a_writer_is_shown_with_token_and_time_left(run: Runner) -> None:
     token = run.granted("a", ttl_ms=20_000)
     *state, owner, shown, left_ms, about = run.call("lock.inspect", "res").fields
     assert (state, owner, int(shown), about) == ([b"exclusive", 0, 1, 0, [], 0], b"a", token, b"")
-    assert 20_000 < left_ms <= in_redis(20_000), "when others may have it, which is later than the holder counts on it"
+    assert 20_000 < left_ms <= in_redis(20_000), "the expiry in Redis, which is later than the holder's own deadline"
 
 
-def test_readers_are_shown_the_last_to_end_first(run: Runner) -> None:
+def test_readers_are_listed_latest_expiry_first(run: Runner) -> None:
     for number in (2, 3, 1):
         run.granted(f"o{number}", "shared", ttl_ms=number * 10_000)
     fields = run.call("lock.inspect", "res").fields
@@ -50,7 +50,7 @@ def test_no_more_holders_are_named_than_asked_for(run: Runner) -> None:
     assert len(fields) == 10
 
 
-def test_it_says_for_how_long_a_holder_may_be_left_that_redis_forgot(run: Runner) -> None:
+def test_inspect_reports_how_long_a_holder_lost_by_redis_may_remain(run: Runner) -> None:
     run.granted("a", ttl_ms=60_000)
     run.lose_everything(60_000)
     *nobody, forgotten_ms = run.call("lock.inspect", "res").fields
@@ -60,7 +60,7 @@ def test_it_says_for_how_long_a_holder_may_be_left_that_redis_forgot(run: Runner
     assert run.call("lock.inspect", "res") == ("ok", FREE)
 
 
-def test_it_says_how_long_each_request_has_waited(run: Runner) -> None:
+def test_inspect_reports_how_long_each_request_has_waited(run: Runner) -> None:
     run.granted("a", ttl_ms=60_000)
     run.waiting("b")
     run.advance_clock(51)

@@ -8,7 +8,7 @@ MODES = ("exclusive", "shared")
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_the_first_request_after_its_time_ends_it_and_is_granted(run: Runner, mode: str) -> None:
+def test_the_first_acquire_after_a_quarantine_expires_ends_it_and_is_granted(run: Runner, mode: str) -> None:
     run.lose_everything(60_000)
     run.pass_time(60_000)
     assert run.granted("a", mode) == (run.generation << COUNTER_BITS) + 1
@@ -27,8 +27,8 @@ def test_a_refusal_does_not_end_a_quarantine_that_is_over(run: Runner) -> None:
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_a_hold_that_redis_kept_is_shown_to_those_who_ask_in_quarantine(run: Runner, mode: str) -> None:
-    """An older copy came back: what it knows still stands, and its end may be waited for."""
+def test_a_refusal_in_quarantine_reports_a_hold_that_redis_kept(run: Runner, mode: str) -> None:
+    """Redis was restored from an older copy: its holds still block others, who may wait for them."""
     token = run.granted("a", mode)
     run.install(GENERATION + 1, quarantine_ms=QUARANTINE_MS)
     code, fields = run.acquire("w")
@@ -38,7 +38,7 @@ def test_a_hold_that_redis_kept_is_shown_to_those_who_ask_in_quarantine(run: Run
     assert run.acquire("w").code == "lock_quarantine"
 
 
-def test_queue_and_cache_go_on_in_quarantine(run: Runner) -> None:
+def test_queue_and_cache_keep_working_in_quarantine(run: Runner) -> None:
     version = run.put("k").fields[0]
     run.lose_everything()
     assert run.publish("m1").code == "ok"
@@ -46,7 +46,7 @@ def test_queue_and_cache_go_on_in_quarantine(run: Runner) -> None:
     assert run.put("k").fields[0] > version
 
 
-def test_a_counter_ahead_of_the_floor_goes_on_after_a_quarantine(run: Runner) -> None:
+def test_a_counter_above_the_floor_continues_after_a_quarantine(run: Runner) -> None:
     ahead = (GENERATION + 9) << COUNTER_BITS
     run.redis.set(run.key("tokens"), ahead)
     for _ in range(2):
@@ -56,7 +56,7 @@ def test_a_counter_ahead_of_the_floor_goes_on_after_a_quarantine(run: Runner) ->
     assert run.granted("a") == ahead
 
 
-def test_the_largest_counter_is_set_aside_exactly(run: Runner) -> None:
+def test_the_largest_counter_survives_a_quarantine_exactly(run: Runner) -> None:
     largest = 2**53 - 1
     run.redis.set(run.key("tokens"), largest)
     run.install(GENERATION + 1, quarantine_ms=QUARANTINE_MS)
@@ -66,7 +66,7 @@ def test_the_largest_counter_is_set_aside_exactly(run: Runner) -> None:
 
 
 @pytest.mark.parametrize("in_quarantine", [False, True])
-def test_a_counter_that_was_lost_is_a_loss_and_no_quarantine(run: Runner, in_quarantine: bool) -> None:
+def test_a_lost_counter_is_reported_as_fence_missing_not_as_quarantine(run: Runner, in_quarantine: bool) -> None:
     if in_quarantine:
         run.lose_everything()
     run.redis.delete(run.key("tokens"))

@@ -1,4 +1,4 @@
-"""lock.raise_token_counter: the counter shows data that went back in time.
+"""lock.raise_token_counter: the counter reveals that data was rolled back.
 
 It rises even when nothing is granted, and no script grants while it is lower than a token that its caller knows of."""
 

@@ -1,4 +1,4 @@
-"""What a hold may have beside mode and lease: metadata and a longest time."""
+"""Optional attributes of a hold: metadata and a maximum hold time."""
 
 from typing import Any
 
@@ -27,7 +27,7 @@ def test_metadata_is_shown_byte_for_byte(run: Runner, mode: str) -> None:
 
 
 @each_mode
-def test_metadata_stays_over_renewals_and_a_wait(run: Runner, mode: str) -> None:
+def test_metadata_survives_a_wait_and_a_renewal(run: Runner, mode: str) -> None:
     run.granted("x")
     run.waiting("a b", mode, detail=asked(mode, metadata=METADATA))
     run.release("x")
@@ -40,7 +40,7 @@ def test_metadata_stays_over_renewals_and_a_wait(run: Runner, mode: str) -> None
 
 
 @each_mode
-def test_the_next_holder_has_none_of_it(run: Runner, mode: str) -> None:
+def test_the_next_holder_does_not_inherit_metadata(run: Runner, mode: str) -> None:
     run.granted("a", mode, detail=asked(mode, metadata=METADATA))
     run.release("a")
     assert run.kinds() == set()
@@ -48,31 +48,31 @@ def test_the_next_holder_has_none_of_it(run: Runner, mode: str) -> None:
     assert run.held("a").metadata == ""
 
 
-def test_many_of_the_holders_have_some(run: Runner) -> None:
+def test_each_reader_has_its_own_metadata(run: Runner) -> None:
     for number in range(5):
         run.granted(f"r{number}", "shared", detail=detail(metadata=str(number)) if number % 2 else "")
     assert [run.held(f"r{number}").metadata for number in range(5)] == ["", "1", "", "3", ""]
 
 
-def test_an_exclusive_hold_with_more_ends_by_itself(run: Runner) -> None:
+def test_an_exclusive_hold_with_metadata_expires_without_leaving_keys(run: Runner) -> None:
     run.granted("a", detail=detail(metadata="1"), ttl_ms=1_000)
     run.pass_lease(1_000)
     assert run.kinds() == set()
     run.granted("b")
 
 
-# -- the longest time
+# -- maximum hold time
 
 
 @each_mode
-def test_no_renewal_reaches_past_the_longest_time(run: Runner, mode: str) -> None:
+def test_a_renewal_is_capped_at_max_hold(run: Runner, mode: str) -> None:
     token = run.granted("a", mode, ttl_ms=30_000, detail=asked(mode, max_hold_ms=50_000))
     assert run.renew("a", token, 45_000).fields[0] == 45_000
     run.pass_time(30_000)
     reply = run.renew("a", token, 45_000)
     assert reply.code == "ok"
     assert 15_000 < reply.fields[0] <= 20_000
-    assert reply.fields[-1] == reply.fields[0], "what is left of it"
+    assert reply.fields[-1] == reply.fields[0], "the remaining max hold"
     assert run.lease_left_ms("a") <= 20_000
     run.pass_lease(20_000)
     assert run.renew("a", token, 45_000).code == "lock_lost"
@@ -80,7 +80,7 @@ def test_no_renewal_reaches_past_the_longest_time(run: Runner, mode: str) -> Non
 
 
 @each_mode
-def test_a_repeat_is_told_what_is_left_of_the_longest_time(run: Runner, mode: str) -> None:
+def test_a_retry_returns_the_remaining_max_hold(run: Runner, mode: str) -> None:
     run.granted("a", mode, ttl_ms=30_000, detail=asked(mode, max_hold_ms=50_000), request_id="r1")
     run.pass_time(10_000)
     reply = run.acquire("a", mode, ttl_ms=30_000, detail=asked(mode, max_hold_ms=50_000), request_id="r1")
@@ -88,14 +88,14 @@ def test_a_repeat_is_told_what_is_left_of_the_longest_time(run: Runner, mode: st
 
 
 @each_mode
-def test_the_time_left_is_shown(run: Runner, mode: str) -> None:
+def test_inspect_shows_the_remaining_max_hold(run: Runner, mode: str) -> None:
     run.granted("a", mode, detail=asked(mode, max_hold_ms=50_000))
     run.pass_time(10_000)
     assert 35_000 < run.held("a").hold_left_ms <= 40_000
 
 
 @each_mode
-def test_the_longest_time_of_one_that_waited_begins_when_it_comes(run: Runner, mode: str) -> None:
+def test_a_waiters_max_hold_starts_when_it_claims_the_lock(run: Runner, mode: str) -> None:
     run.granted("x")
     run.waiting("a", mode, detail=asked(mode, max_hold_ms=40_000))
     run.comes_at_once = False
@@ -107,7 +107,7 @@ def test_the_longest_time_of_one_that_waited_begins_when_it_comes(run: Runner, m
 
 
 @each_mode
-def test_entering_again_begins_no_new_time(run: Runner, mode: str) -> None:
+def test_reentry_does_not_restart_max_hold(run: Runner, mode: str) -> None:
     again = asked(mode, reentrant=True, max_hold_ms=50_000)
     run.granted("a", mode, ttl_ms=30_000, detail=again)
     run.pass_time(25_000)
@@ -118,7 +118,7 @@ def test_entering_again_begins_no_new_time(run: Runner, mode: str) -> None:
 
 
 @each_mode
-def test_the_longest_time_outlives_a_loss(run: Runner, mode: str) -> None:
+def test_max_hold_survives_a_data_loss(run: Runner, mode: str) -> None:
     token = run.granted("a", mode, detail=asked(mode))
     run.lose_everything()
     permits, limit = (1, 3) if mode == "semaphore" else (0, 0)
@@ -127,6 +127,6 @@ def test_the_longest_time_outlives_a_loss(run: Runner, mode: str) -> None:
     assert run.held("a").hold_left_ms <= 9_000
 
 
-def test_a_release_says_how_often_a_lock_is_still_held_only_if_it_can_be_entered_again(run: Runner) -> None:
+def test_release_returns_no_hold_count_for_a_non_reentrant_lock(run: Runner) -> None:
     run.granted("a", detail=detail(metadata="m"))
     assert run.release("a") == ("ok", [])

@@ -1,4 +1,4 @@
-"""Re-entrant holds: one owner takes a lock again and again, and gives it back as often."""
+"""Reentrant holds: an owner acquires a lock several times and releases it as many times."""
 
 from typing import Any
 
@@ -19,13 +19,13 @@ def enter(run: Runner, owner: str, mode: str, **args: Any) -> Reply:
 
 
 def holds(reply: Reply) -> int:
-    """As a grant says it."""
+    """The hold count in a grant."""
     assert reply.code == "ok", reply
     return int(reply.fields[3])
 
 
 @each_mode
-def test_all_ends_a_hold_however_often_it_was_taken(run: Runner, mode: str) -> None:
+def test_release_with_all_ends_a_hold_whatever_its_count(run: Runner, mode: str) -> None:
     for _ in range(3):
         enter(run, "a", mode)
     assert run.release("a", all=1) == ("ok", [0])
@@ -51,7 +51,7 @@ def test_entering_never_shortens_a_lease(run: Runner, mode: str) -> None:
 
 
 @each_mode
-def test_a_repeated_request_enters_once(run: Runner, mode: str) -> None:
+def test_a_retried_acquire_counts_once(run: Runner, mode: str) -> None:
     enter(run, "a", mode)
     first = enter(run, "a", mode, request_id="r1")
     again = enter(run, "a", mode, request_id="r1")
@@ -60,7 +60,7 @@ def test_a_repeated_request_enters_once(run: Runner, mode: str) -> None:
 
 
 @each_mode
-def test_a_repeated_release_gives_back_once(run: Runner, mode: str) -> None:
+def test_a_retried_release_counts_once(run: Runner, mode: str) -> None:
     for _ in range(3):
         enter(run, "a", mode)
     for _ in range(2):
@@ -69,14 +69,14 @@ def test_a_repeated_release_gives_back_once(run: Runner, mode: str) -> None:
 
 
 @each_mode
-def test_nothing_is_entered_in_quarantine(run: Runner, mode: str) -> None:
+def test_reentry_is_refused_in_quarantine(run: Runner, mode: str) -> None:
     enter(run, "a", mode)
     run.install(GENERATION + 1, quarantine_ms=QUARANTINE_MS)
     assert enter(run, "a", mode).code == "lock_quarantine"
 
 
 @each_mode
-def test_a_hold_that_is_taken_up_again_has_its_count(run: Runner, mode: str) -> None:
+def test_a_restored_hold_keeps_its_count(run: Runner, mode: str) -> None:
     token = enter(run, "a", mode).fields[0]
     enter(run, "a", mode)
     run.lose_everything()

@@ -1,4 +1,4 @@
-"""lock.release: whose hold ends, and who is told."""
+"""lock.release: which hold ends, and who is notified."""
 
 from typing import Any
 
@@ -11,7 +11,7 @@ from tests.lua.runner import HANDED, WAKE_CHANNEL, Ending, Runner, detail, heard
 MODES = ("exclusive", "shared")
 
 
-def test_the_last_live_reader_frees_the_lock_of_ended_ones_too(run: Runner) -> None:
+def test_releasing_the_last_live_reader_also_removes_expired_readers(run: Runner) -> None:
     run.granted("short", "shared", ttl_ms=1_000)
     run.granted("long", "shared")
     run.pass_lease(1_000)
@@ -38,7 +38,7 @@ def test_a_refused_release_hands_nothing_over(run: Runner, mode: str) -> None:
     assert run.snapshot() == before
 
 
-def test_a_repeated_release_does_not_end_the_next_hold(run: Runner) -> None:
+def test_a_retried_release_does_not_end_the_next_hold(run: Runner) -> None:
     run.granted("a")
     assert run.release("a", request_id="r1").code == "ok"
     token = run.granted("a")
@@ -70,20 +70,20 @@ def test_all_holds_end_together(run: Runner, mode: str) -> None:
     assert [run.holders(name) for name in "xyz"] == [{}, {}, {}]
 
 
-def test_what_became_of_each_is_said_and_what_is_held_ends(run: Runner) -> None:
+def test_multi_lock_release_reports_each_result_and_ends_the_valid_holds(run: Runner) -> None:
     token_x, _, token_z = run.granted_all("a", "xyz")
     run.release("a", resource="y")
     assert codes(run, "a", "xyz", token_x, 1, token_z - 1) == ["ok", "lock_not_held", "token_stale"]
     assert (run.holders("x"), run.holders("z")) == ({}, {"a": token_z})
 
 
-def test_the_first_with_an_old_token_stays_held(run: Runner) -> None:
+def test_multi_lock_release_keeps_the_first_lock_if_its_token_is_stale(run: Runner) -> None:
     first, second = run.granted_all("a", "xy")
     assert codes(run, "a", "xy", first - 1, second) == ["token_stale", "ok"]
     assert run.holders("x") == {"a": first}
 
 
-def test_by_owner_alone_whatever_it_holds_ends(run: Runner) -> None:
+def test_release_without_tokens_ends_every_hold_of_the_owner(run: Runner) -> None:
     run.granted("a", resource="x")
     run.granted("a", "shared", resource="y")
     run.granted("b", "shared", resource="y")
@@ -92,7 +92,7 @@ def test_by_owner_alone_whatever_it_holds_ends(run: Runner) -> None:
     assert (set(run.holders("y")), set(run.holders("z"))) == ({"b"}, {"b"})
 
 
-def test_each_goes_to_the_next_in_its_line(run: Runner) -> None:
+def test_multi_lock_release_hands_each_lock_to_its_next_waiter(run: Runner) -> None:
     run.granted_all("a", "xyz")
     run.waiting("s", resource="x")
     run.wait_all("m", "yz")
@@ -102,7 +102,7 @@ def test_each_goes_to_the_next_in_its_line(run: Runner) -> None:
     assert [list(run.holders(name)) for name in "xyz"] == [["s"], ["m"], ["m"]]
 
 
-def test_a_reader_that_leaves_several_tells_when_the_rest_ends_sooner(run: Runner) -> None:
+def test_multi_lock_release_notifies_nodes_when_the_remaining_readers_expire_sooner(run: Runner) -> None:
     run.granted("b", "shared", resource="x", ttl_ms=5_000)
     run.granted_all("a", "xy", "shared", ttl_ms=50_000)
     run.waiting("w", resource="x")
@@ -116,7 +116,7 @@ def test_when_nothing_was_held_no_outcome_is_kept(run: Runner) -> None:
     assert run.kinds() == set()
 
 
-def test_a_repeated_release_of_several_does_not_end_the_next_holds(run: Runner) -> None:
+def test_a_retried_multi_lock_release_does_not_end_the_next_holds(run: Runner) -> None:
     run.granted_all("a", "xy", request_id="")
     assert run.release_all("a", "xy", request_id="r1") == (False, [Ending("ok")] * 2)
     _, token = run.granted_all("a", "xy", request_id="")
@@ -152,7 +152,7 @@ def test_an_entry_is_released_although_the_lease_ends_during_the_script(run: Run
 
 
 @pytest.mark.parametrize("mode", ["exclusive", "shared"])
-def test_a_lock_passes_on_when_redis_is_full(run: Runner, mode: str) -> None:
+def test_a_lock_is_handed_over_when_redis_is_out_of_memory(run: Runner, mode: str) -> None:
     run.granted("a")
     run.waiting("b", mode)
     with out_of_memory(run):

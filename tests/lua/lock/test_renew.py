@@ -8,14 +8,14 @@ MODES = ("exclusive", "shared")
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_a_renewal_never_shortens_a_lease_and_says_what_is_left(run: Runner, mode: str) -> None:
+def test_a_renewal_never_shortens_a_lease_and_returns_the_remaining_time(run: Runner, mode: str) -> None:
     token = run.granted("a", mode, ttl_ms=60_000)
     run.pass_time(20_000)
     left_ms, *_ = run.renew("a", token, 5_000).fields
     assert 39_000 < left_ms <= 40_500
     assert 39_000 < run.lease_left_ms("a") <= 40_500
     run.pass_time(left_ms - 2_000)
-    assert run.renew("a", token, 5_000).fields[0] == 5_000, "which is longer by now"
+    assert run.renew("a", token, 5_000).fields[0] == 5_000, "the new TTL now exceeds the remaining time"
 
 
 @pytest.mark.parametrize("mode", MODES)
@@ -31,7 +31,7 @@ def test_redis_keeps_a_lease_for_longer_than_a_holder_with_a_slow_clock(run: Run
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_a_repeat_does_not_renew_a_second_time_and_tells_what_is_left(run: Runner, mode: str) -> None:
+def test_a_retry_does_not_renew_again_and_returns_the_remaining_time(run: Runner, mode: str) -> None:
     token = run.granted("a", mode, ttl_ms=30_000)
     assert run.renew("a", token, 40_000, request_id="r1") == ("ok", [40_000, mode.encode()])
     run.pass_time(30_000)
@@ -43,7 +43,9 @@ def test_a_repeat_does_not_renew_a_second_time_and_tells_what_is_left(run: Runne
 
 @pytest.mark.parametrize("ttl_ms", ["", 20_000])
 @pytest.mark.parametrize("mode", MODES)
-def test_a_hold_that_redis_may_have_lost_is_told_from_one_that_ended(run: Runner, mode: str, ttl_ms: str | int) -> None:
+def test_a_hold_that_redis_may_have_lost_gets_lock_quarantine_not_lock_lost(
+    run: Runner, mode: str, ttl_ms: str | int
+) -> None:
     token = run.granted("a", mode)
     run.lose_everything()
     before = run.snapshot()
@@ -58,7 +60,7 @@ def test_a_hold_that_redis_may_have_lost_is_told_from_one_that_ended(run: Runner
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_another_hold_in_its_place_may_have_come_first(run: Runner, mode: str) -> None:
+def test_a_token_mismatch_in_quarantine_is_not_reported_as_lock_lost(run: Runner, mode: str) -> None:
     """fence.restore_hold compares the tokens, renew does not."""
     low, high = (GENERATION << COUNTER_BITS) + 5, (GENERATION << COUNTER_BITS) + 7
     run.lose_everything()
@@ -67,7 +69,7 @@ def test_another_hold_in_its_place_may_have_come_first(run: Runner, mode: str) -
     assert run.renew("b", high).code == "lock_quarantine"
 
 
-def test_a_token_of_this_generation_was_not_lost(run: Runner) -> None:
+def test_an_unknown_token_of_the_current_generation_is_lock_lost_even_in_quarantine(run: Runner) -> None:
     run.lose_everything()
     floor = run.generation << COUNTER_BITS
     for token in (floor, floor + 1):
@@ -76,7 +78,7 @@ def test_a_token_of_this_generation_was_not_lost(run: Runner) -> None:
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_a_hold_that_redis_shows_is_no_proof_in_quarantine(run: Runner, mode: str) -> None:
+def test_renewal_is_refused_in_quarantine_even_if_redis_has_the_hold(run: Runner, mode: str) -> None:
     """It may be a copy from before the hold ended. After the quarantine no lease runs that
     is not in Redis, and none that began before it is shown."""
     token = run.granted("a", mode, ttl_ms=90_000)
@@ -93,13 +95,13 @@ def test_a_hold_that_redis_shows_is_no_proof_in_quarantine(run: Runner, mode: st
 # -- several at once: all or none
 
 
-def test_a_stranger_or_an_old_token_renews_none(run: Runner) -> None:
+def test_multi_lock_renewal_fails_for_a_non_holder_or_one_stale_token(run: Runner) -> None:
     tokens = run.granted_all("a", "xy")
     assert run.renew_all("b", "xy", *tokens) == ("lock_lost", [b"lock_lost", b"lock_lost"])
     assert run.renew_all("a", "xy", tokens[0], tokens[1] - 1) == ("lock_lost", [b"ok", b"lock_lost"])
 
 
-def test_a_repeat_for_several_renews_nothing_and_is_refused_once_one_has_ended(run: Runner) -> None:
+def test_a_multi_lock_retry_renews_nothing_and_is_refused_once_one_hold_has_ended(run: Runner) -> None:
     tokens = run.granted_all("a", "xy")
     run.renew_all("a", "xy", *tokens, ttl_ms=40_000, request_id="r1")
     run.pass_time(20_000)
@@ -111,7 +113,7 @@ def test_a_repeat_for_several_renews_nothing_and_is_refused_once_one_has_ended(r
     assert run.renew_all("a", "xy", *tokens, ttl_ms=40_000, request_id="r1").code == "lock_lost"
 
 
-def test_none_of_several_is_renewed_in_quarantine_by_what_redis_shows(run: Runner) -> None:
+def test_multi_lock_renewal_is_refused_in_quarantine_even_if_redis_has_the_holds(run: Runner) -> None:
     tokens = run.granted_all("a", "xy")
     run.install(GENERATION + 1, quarantine_ms=QUARANTINE_MS)
     code, (left_ms,) = run.renew_all("a", "xy", *tokens)

@@ -1,4 +1,4 @@
-"""What a lock script does is the same work with ten who wait or hold as with thousands."""
+"""A lock script does the same amount of work with ten waiters or holders as with thousands."""
 
 from statistics import median
 
@@ -12,7 +12,9 @@ SHOWN_MAX = 100
 
 
 @pytest.mark.slow
-def test_no_script_gives_more_commands_to_thousands_than_to_ten(servers: dict[str, RedisServer]) -> None:
+def test_the_command_count_of_lock_scripts_does_not_grow_with_holders_or_waiters(
+    servers: dict[str, RedisServer],
+) -> None:
     client = servers[DEFAULT_FLAVOUR].kept_client()
     few, many = (measure(client, size, turns=5) for size in (10, 2_000))
     assert set(few) == set(many)

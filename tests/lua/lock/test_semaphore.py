@@ -1,4 +1,4 @@
-"""Semaphores: so many permits, to be held by many, each with a lease of its own."""
+"""Semaphores: a fixed number of permits, shared by holders that each have their own lease."""
 
 from typing import Any
 
@@ -29,7 +29,7 @@ def taken(run: Runner, owner: str, permits: int = 1, limit: int = 3, **args: Any
     return int(reply.fields[0])
 
 
-def stand(run: Runner, owner: str, permits: int = 1, limit: int = 3, **args: Any) -> int:
+def enqueue(run: Runner, owner: str, permits: int = 1, limit: int = 3, **args: Any) -> int:
     return run.waiting(owner, "semaphore", detail=detail(limit=limit, permits=permits), **args)
 
 
@@ -37,7 +37,7 @@ def stored(run: Runner) -> bytes:
     return bytes(run.redis.get(run.key("hold", "res")))
 
 
-def test_permits_are_taken_and_given_back_together(run: Runner) -> None:
+def test_a_holders_permits_are_acquired_and_released_together(run: Runner) -> None:
     taken(run, "a", 2, limit=5)
     taken(run, "b", 3, limit=5)
     assert take(run, "c", 1, limit=5).code == "lock_held"
@@ -79,19 +79,19 @@ def test_the_limit_is_fixed_while_anybody_holds(run: Runner) -> None:
 
 def test_the_limit_is_fixed_while_anybody_waits(run: Runner) -> None:
     run.granted("x")
-    stand(run, "a", limit=3)
-    stand(run, "b", limit=3)
+    enqueue(run, "a", limit=3)
+    enqueue(run, "b", limit=3)
     assert run.wait("c", "semaphore", detail=detail(limit=4)) == ("limit_mismatch", [3])
     run.withdraw("a")
     assert run.wait("c", "semaphore", detail=detail(limit=4)) == ("limit_mismatch", [3])
     run.withdraw("b")
-    assert stand(run, "c", limit=4) == 1
+    assert enqueue(run, "c", limit=4) == 1
     run.release("x")
     assert run.held("c").limit == 4
 
 
 @pytest.mark.parametrize("linger", [False, True])
-def test_ended_permits_are_free_again_and_only_once(run: Runner, linger: bool) -> None:
+def test_expired_permits_are_freed_exactly_once(run: Runner, linger: bool) -> None:
     taken(run, "short", 2, ttl_ms=1_000)
     taken(run, "long", 1, ttl_ms=60_000)
     run.pass_lease(1_000, linger=linger)
@@ -114,14 +114,14 @@ def test_the_key_lives_as_long_as_the_last_lease(run: Runner) -> None:
     assert run.kinds() == set()
 
 
-def test_a_holder_itself_takes_no_second_hold(run: Runner) -> None:
+def test_a_holder_cannot_acquire_a_second_hold(run: Runner) -> None:
     taken(run, "a")
     assert take(run, "a").code == "lock_held"
 
 
 def test_ended_holds_are_cleared_a_thousand_at_a_time(run: Runner) -> None:
     taken(run, "live", 1, limit=5_000, ttl_ms=60_000)
-    _many(run, 2_500, ends_in_ms=-1_000, limit=5_000)
+    _add_holders(run, 2_500, ends_in_ms=-1_000, limit=5_000)
     assert stored(run).startswith(b"p2501 5000 ")
     assert take(run, "a", 4_900, limit=5_000).code == "lock_held"
     assert run.redis.zcard(run.key("readers", "res")) == 1_501
@@ -134,31 +134,31 @@ def test_ended_holds_are_cleared_a_thousand_at_a_time(run: Runner) -> None:
 
 def test_the_largest_semaphore_is_full_when_all_its_permits_are_taken(run: Runner) -> None:
     taken(run, "a", 1, limit=10_000, ttl_ms=60_000)
-    _many(run, 9_999, ends_in_ms=50_000, limit=10_000)
+    _add_holders(run, 9_999, ends_in_ms=50_000, limit=10_000)
     assert take(run, "b", limit=10_000).code == "lock_held"
-    stand(run, "b", limit=10_000)
-    assert run.hand_over().fields[0] <= 50_000, "any of them may be the one to make room"
+    enqueue(run, "b", limit=10_000)
+    assert run.hand_over().fields[0] <= 50_000, "any holder's expiry may free a permit"
     run.release("a")
     assert run.line() == []
 
 
-def test_a_refusal_lists_those_first_that_make_room_first(run: Runner) -> None:
+def test_a_refusal_lists_holders_earliest_expiry_first(run: Runner) -> None:
     for owner, ttl_ms in (("a", 20_000), ("b", 10_000), ("c", 30_000)):
         taken(run, owner, ttl_ms=ttl_ms)
     refused = take(run, "d")
-    assert [one.decode() for one in refused.fields[2:-1:3]] == ["b", "a", "c"]
-    _many(run, 147, ends_in_ms=40_000, limit=150)
+    assert [name.decode() for name in refused.fields[2:-1:3]] == ["b", "a", "c"]
+    _add_holders(run, 147, ends_in_ms=40_000, limit=150)
     assert take(run, "d", limit=150).fields[2] == b"b"
 
 
-# -- in line
+# -- waiting
 
 
-def test_one_that_wants_many_is_not_overtaken_by_those_who_want_few(run: Runner) -> None:
+def test_a_waiter_for_many_permits_is_not_overtaken_by_smaller_requests(run: Runner) -> None:
     taken(run, "a", 1)
     taken(run, "b", 1)
-    stand(run, "big", 3)
-    stand(run, "small", 1)
+    enqueue(run, "big", 3)
+    enqueue(run, "small", 1)
     assert take(run, "late", 1).code == "lock_held"
     run.release("a")
     assert set(run.holders()) == {"b"}
@@ -167,33 +167,33 @@ def test_one_that_wants_many_is_not_overtaken_by_those_who_want_few(run: Runner)
     assert run.line() == ["small"]
 
 
-def test_a_lease_that_ended_hands_its_permits_over_while_others_run(run: Runner) -> None:
+def test_an_expired_lease_hands_its_permits_over_while_other_holds_continue(run: Runner) -> None:
     taken(run, "short", 2, ttl_ms=1_000)
     taken(run, "long", 1, ttl_ms=60_000)
-    stand(run, "w", 2)
+    enqueue(run, "w", 2)
     left_ms, waiters = run.hand_over().fields
     assert waiters == 1
-    assert 0 < left_ms <= in_redis(1_000), "the first end may do"
+    assert 0 < left_ms <= in_redis(1_000), "the first expiry may free enough permits"
     run.pass_lease(1_000)
     run.hand_over()
     assert set(run.holders()) == {"w", "long"}
 
 
-def test_one_that_holds_a_permit_waits_for_the_end_of_its_own_hold(run: Runner) -> None:
+def test_a_waiter_that_already_holds_a_permit_waits_for_its_own_hold_to_end(run: Runner) -> None:
     taken(run, "a", ttl_ms=5_000)
     taken(run, "b", ttl_ms=1_000)
-    stand(run, "a")
+    enqueue(run, "a")
     assert in_redis(1_000) < run.hand_over().fields[0] <= in_redis(5_000)
     run.pass_lease(5_000)
     run.hand_over()
     assert set(run.holders()) == {"a"}
 
 
-def test_permits_are_kept_for_those_whose_turn_it_is_and_free_when_they_do_not_come(run: Runner) -> None:
+def test_permits_are_reserved_for_notified_waiters_and_freed_if_unclaimed(run: Runner) -> None:
     taken(run, "a", 3)
-    stand(run, "b", 2)
-    stand(run, "c", 1)
-    stand(run, "d", 1)
+    enqueue(run, "b", 2)
+    enqueue(run, "c", 1)
+    enqueue(run, "d", 1)
     run.comes_at_once = False
     run.release("a")
     assert run.wait("c", "semaphore", detail=detail(limit=3, permits=1)).code == "ok"
@@ -205,10 +205,10 @@ def test_permits_are_kept_for_those_whose_turn_it_is_and_free_when_they_do_not_c
     assert stored(run).startswith(b"p2 3 ")
 
 
-def test_one_that_leaves_when_it_is_its_turn_frees_its_permits_at_once(run: Runner) -> None:
+def test_a_notified_waiter_that_withdraws_frees_its_permits_at_once(run: Runner) -> None:
     run.granted("x")
-    stand(run, "a", 2)
-    stand(run, "b", 2)
+    enqueue(run, "a", 2)
+    enqueue(run, "b", 2)
     run.comes_at_once = False
     run.release("x")
     run.withdraw("a")
@@ -217,19 +217,19 @@ def test_one_that_leaves_when_it_is_its_turn_frees_its_permits_at_once(run: Runn
     assert stored(run).startswith(b"p2 3 ")
 
 
-def test_dead_waiters_are_passed_over_and_fix_no_limit_any_more(run: Runner) -> None:
+def test_dead_waiters_are_skipped_and_no_longer_fix_the_limit(run: Runner) -> None:
     run.granted("x", ttl_ms=60_000)
-    stand(run, "d", limit=7, session=DEAD, session_ms=1)
+    enqueue(run, "d", limit=7, session=DEAD, session_ms=1)
     run.pass_time(2)
     run.release("x")
     assert run.kinds() == set()
     taken(run, "a", limit=3)
 
 
-def test_the_end_of_a_lease_shorter_than_was_said_is_told(run: Runner) -> None:
+def test_nodes_are_notified_when_a_new_lease_expires_sooner_than_announced(run: Runner) -> None:
     taken(run, "a", 3, ttl_ms=60_000)
-    stand(run, "b", ttl_ms=3_000)
-    stand(run, "c", 3)
+    enqueue(run, "b", ttl_ms=3_000)
+    enqueue(run, "c", 3)
     with heard(run, WAKE_CHANNEL) as messages:
         run.release("a")
     assert messages == [run.key("hold", "res")]
@@ -239,7 +239,7 @@ def test_releases_among_many_wake_no_other_node(run: Runner) -> None:
     for owner in ("a", "b", "c"):
         taken(run, owner)
     for number in range(6):
-        stand(run, f"w{number}")
+        enqueue(run, f"w{number}")
     with heard(run, WAKE_CHANNEL) as messages:
         for _ in range(6):
             run.release(next(iter(run.holders())))
@@ -260,7 +260,7 @@ def test_permits_are_restored(run: Runner) -> None:
     assert stored(run).startswith(b"p3 3 ")
 
 
-def test_of_two_limits_the_one_of_the_higher_token_stands(run: Runner) -> None:
+def test_restore_keeps_the_limit_of_the_hold_with_the_higher_token(run: Runner) -> None:
     old = (GENERATION << 36) + 5
     run.lose_everything()
     run.restore("a", old, "semaphore", permits=1, limit=3)
@@ -296,8 +296,8 @@ def test_an_owners_own_earlier_hold_makes_room_for_its_later_one(run: Runner) ->
     assert stored(run).startswith(b"p3 3 ")
 
 
-def _many(run: Runner, number: int, *, ends_in_ms: int, limit: int) -> None:
-    """Holds of one permit each as the script stores them, in one go."""
+def _add_holders(run: Runner, number: int, *, ends_in_ms: int, limit: int) -> None:
+    """Add holds of one permit each in bulk, in the format that the script stores."""
     owners = [f"many{at}" for at in range(number)]
     run.redis.zadd(run.key("readers", "res"), dict.fromkeys(owners, now_ms(run) + ends_in_ms))
     run.redis.hset(run.key("reader_holds", "res"), mapping=dict.fromkeys(owners, "1 1000 0 1 1 0 "))

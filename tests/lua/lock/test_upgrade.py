@@ -23,7 +23,7 @@ from tests.lua.runner import (
 WAIT_MS = 60_000
 
 
-def stand(run: Runner, owner: str, token: int, **args: Any) -> Reply:
+def wait_for_upgrade(run: Runner, owner: str, token: int, **args: Any) -> Reply:
     """Wait for the other readers."""
     reply = run.upgrade(owner, token, wait_ms=WAIT_MS, **args)
     assert reply.code == "lock_held", reply
@@ -43,8 +43,8 @@ def test_the_only_reader_becomes_the_writer_with_a_higher_token(run: Runner) -> 
     assert run.kinds() == set()
 
 
-def test_who_did_not_hear_of_an_upgrade_can_go_on_with_an_earlier_token(run: Runner) -> None:
-    """The answer was lost, or only another part of the program got it."""
+def test_earlier_tokens_of_a_hold_stay_valid_after_an_upgrade(run: Runner) -> None:
+    """The response was lost, or only another part of the program received it."""
     first = run.granted("a", "shared")
     second = run.upgrade("a", first).fields[0]
     assert run.upgrade("a", first).fields[0] == second
@@ -61,8 +61,8 @@ def test_who_did_not_hear_of_an_upgrade_can_go_on_with_an_earlier_token(run: Run
     assert run.renew("a", third).code == "lock_lost", "that hold has ended"
 
 
-def test_an_earlier_token_does_not_outlive_a_hold_that_ended_by_itself(run: Runner) -> None:
-    """Nor among so many ended readers that not all are removed when their owner comes back."""
+def test_an_earlier_token_is_invalid_after_its_hold_expires(run: Runner) -> None:
+    """Even with so many expired readers that some are still stored when the owner acquires again."""
     first = run.granted("a", "shared", ttl_ms=2_000)
     run.downgrade("a", run.upgrade("a", first).fields[0])
     run.granted("stays", "shared", ttl_ms=60_000)
@@ -74,18 +74,18 @@ def test_an_earlier_token_does_not_outlive_a_hold_that_ended_by_itself(run: Runn
     assert run.renew("a", token).code == "ok"
 
 
-def test_it_waits_before_all_others_and_keeps_readers_out(run: Runner) -> None:
+def test_a_waiting_upgrade_goes_first_in_the_queue_and_blocks_new_readers(run: Runner) -> None:
     token = run.granted("a", "shared")
     run.granted("b", "shared")
     run.waiting("w")
-    stand(run, "a", token)
+    wait_for_upgrade(run, "a", token)
     assert run.line() == ["a", "w"]
     assert run.acquire("c", "shared").code == "lock_held"
     assert set(run.holders()) == {"a", "b"}, "its shared hold stays"
-    with heard(run, HANDED) as told:
+    with heard(run, HANDED) as notifications:
         run.release("b")
         run.hand_over()
-    assert told == [f"{waiter_of('upgradea')} ".encode()], "it is told of its turn, once"
+    assert notifications == [f"{waiter_of('upgradea')} ".encode()], "the waiter is notified once"
     code, (new, *_) = run.upgrade("a", token, wait_ms=WAIT_MS)
     assert (code, run.line()) == ("ok", ["w"])
     assert run.holders() == {"a": new}
@@ -93,39 +93,39 @@ def test_it_waits_before_all_others_and_keeps_readers_out(run: Runner) -> None:
     assert list(run.holders()) == ["w"]
 
 
-def test_its_place_is_kept_for_as_long_as_it_waits(run: Runner) -> None:
+def test_the_queue_position_of_an_upgrade_lasts_as_long_as_its_wait(run: Runner) -> None:
     token = run.granted("a", "shared")
     run.granted("b", "shared")
-    stand(run, "a", token)
+    wait_for_upgrade(run, "a", token)
     for kind in ("waiters", "waiter_info"):
         assert WAIT_MS < run.redis.pttl(run.key(kind, "res")) <= WAIT_MS + SESSION_MS
 
 
 def test_a_second_upgrade_is_refused_at_once(run: Runner) -> None:
     first, second = run.granted("a", "shared"), run.granted("b", "shared")
-    stand(run, "a", first)
+    wait_for_upgrade(run, "a", first)
     before = run.snapshot()
     for wait_ms in (0, WAIT_MS):
         assert run.upgrade("b", second, wait_ms=wait_ms) == ("lock_deadlock", [b"a"])
     assert run.snapshot() == before
     run.withdraw("a", waiter=waiter_of("upgradea"))
-    stand(run, "b", second)
+    wait_for_upgrade(run, "b", second)
 
 
-def test_an_upgrade_of_a_dead_node_is_in_nobodys_way(run: Runner) -> None:
+def test_an_upgrade_from_a_dead_node_blocks_nobody(run: Runner) -> None:
     first, second = run.granted("a", "shared"), run.granted("b", "shared")
-    stand(run, "a", first, session="dead", session_ms=1)
+    wait_for_upgrade(run, "a", first, session="dead", session_ms=1)
     run.pass_time(2)
-    stand(run, "b", second)
+    wait_for_upgrade(run, "b", second)
     assert run.line() == ["b", "a"]
     run.release("a")
     assert run.upgrade("b", second, wait_ms=WAIT_MS).code == "ok"
 
 
-def test_a_turn_that_nobody_takes_passes_on(run: Runner) -> None:
+def test_an_unclaimed_upgrade_passes_the_lock_to_the_next_waiter(run: Runner) -> None:
     token = run.granted("a", "shared")
     run.granted("b", "shared")
-    stand(run, "a", token)
+    wait_for_upgrade(run, "a", token)
     run.waiting("r", "shared")
     run.release("b")
     assert run.line() == ["a", "r"]
@@ -134,32 +134,32 @@ def test_a_turn_that_nobody_takes_passes_on(run: Runner) -> None:
     assert set(run.holders()) == {"a", "r"}
 
 
-def test_one_whose_own_lease_ends_while_it_waits_hears_of_it(run: Runner) -> None:
+def test_a_waiting_upgrade_is_notified_when_its_own_lease_expires(run: Runner) -> None:
     token = run.granted("a", "shared", ttl_ms=5_000)
     for other in ("b", "c"):
         run.granted(other, "shared", ttl_ms=60_000)
-    stand(run, "a", token)
+    wait_for_upgrade(run, "a", token)
     assert 0 < run.hand_over().fields[0] <= in_redis(5_000)
     run.pass_lease(5_000)
-    with heard(run, HANDED) as told:
+    with heard(run, HANDED) as notifications:
         run.hand_over()
-    assert told == [f"{waiter_of('upgradea')} ".encode()]
+    assert notifications == [f"{waiter_of('upgradea')} ".encode()]
     assert run.upgrade("a", token, wait_ms=WAIT_MS).code == "lock_not_held"
 
 
 @pytest.mark.parametrize(("own_ms", "other_ms"), [(60_000, 20_000), (20_000, 60_000)])
-def test_nodes_look_when_it_may_be_its_turn(run: Runner, own_ms: int, other_ms: int) -> None:
+def test_the_next_check_is_due_when_the_upgrade_may_become_possible(run: Runner, own_ms: int, other_ms: int) -> None:
     token = run.granted("a", "shared", ttl_ms=own_ms)
     run.granted("b", "shared", ttl_ms=other_ms)
     run.granted("c", "shared", ttl_ms=1_000)
-    stand(run, "a", token)
+    wait_for_upgrade(run, "a", token)
     assert 10_000 < run.hand_over().fields[0] <= in_redis(20_000)
 
 
-def test_attending_tells_of_a_turn_whose_message_was_lost(run: Runner) -> None:
+def test_session_renewal_reports_a_handover_whose_notification_was_lost(run: Runner) -> None:
     token = run.granted("a", "shared")
     run.granted("b", "shared")
-    stand(run, "a", token)
+    wait_for_upgrade(run, "a", token)
     run.hand_over()
     assert run.renew_session(SESSION).fields[2:] == []
     run.release("b")
@@ -176,7 +176,7 @@ def test_only_a_shared_hold_is_upgraded(run: Runner, mode: str) -> None:
     assert run.snapshot() == before
 
 
-def test_a_stranger_and_an_old_token_are_refused(run: Runner) -> None:
+def test_a_non_holder_and_a_stale_token_are_refused(run: Runner) -> None:
     token = run.granted("a", "shared")
     before = run.snapshot()
     assert run.upgrade("b", token).code == "lock_not_held"
@@ -195,7 +195,7 @@ def test_nothing_is_upgraded_in_quarantine(run: Runner, is_repeat: bool) -> None
     assert run.upgrade("a", token, resource="lost").code == "lock_quarantine", "its lease may run"
 
 
-def test_count_metadata_and_longest_time_stay(run: Runner) -> None:
+def test_upgrade_keeps_the_hold_count_metadata_and_max_hold(run: Runner) -> None:
     token = run.granted("a", "shared", detail=detail(reentrant=True, max_hold_ms=40_000, metadata='"m"'))
     run.acquire("a", "shared", detail=detail(reentrant=True))
     reply = run.upgrade("a", token, ttl_ms=90_000)
@@ -207,24 +207,24 @@ def test_count_metadata_and_longest_time_stay(run: Runner) -> None:
     assert run.held("a").mode == "exclusive"
 
 
-def test_a_repeat_gets_its_grant_and_never_a_dead_one(run: Runner) -> None:
+def test_a_retry_returns_its_grant_only_while_the_hold_is_active(run: Runner) -> None:
     token = run.granted("a", "shared")
     first = run.upgrade("a", token, request_id="r1")
     run.pass_time(20_000)
     new, left_ms, *_ = run.upgrade("a", token, request_id="r1").fields
-    assert (new, 9_000 < left_ms <= 10_500) == (first.fields[0], True), "with what is left of it"
+    assert (new, 9_000 < left_ms <= 10_500) == (first.fields[0], True), "with the remaining lease"
     run.release("a")
     assert run.upgrade("a", token, request_id="r1") == ("lock_released", [str(first.fields[0]).encode()])
 
 
-def test_a_place_is_not_taken_up_by_another_request(run: Runner) -> None:
+def test_a_different_request_with_the_same_id_cannot_take_the_queue_position(run: Runner) -> None:
     token = run.granted("a", "shared")
     run.granted("b", "shared")
-    stand(run, "a", token, request_id="r1")
+    wait_for_upgrade(run, "a", token, request_id="r1")
     assert run.upgrade("a", token, request_id="r1", fingerprint="other").code == "request_id_reused"
 
 
-def test_a_sooner_end_than_was_said_in_a_quarantine_is_told(run: Runner) -> None:
+def test_nodes_are_notified_of_an_earlier_expiry_than_announced_in_quarantine(run: Runner) -> None:
     token = run.granted("a", "shared")
     run.lose_everything(60_000)
     run.waiting("w")

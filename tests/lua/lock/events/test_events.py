@@ -1,4 +1,4 @@
-"""What is recorded of locks, who is told, and reading on in it: lib/event and lock.events."""
+"""Recording, publishing and reading lock events: lib/event and lock.events."""
 
 import pytest
 
@@ -7,9 +7,9 @@ from tests.lua.runner import Event, Runner, heard
 MODES = ("exclusive", "shared")
 
 
-def told(run: Runner, after: str = "") -> list[tuple[str, str, int]]:
-    """Event, owner and token of all that is recorded after the beginning."""
-    return [(one.event, one.owner, one.token) for one in run.events(after) if one.event != "recording"]
+def recorded(run: Runner, after: str = "") -> list[tuple[str, str, int]]:
+    """Event, owner and token of every entry except the start marker."""
+    return [(entry.event, entry.owner, entry.token) for entry in run.events(after) if entry.event != "recording"]
 
 
 def last_id(run: Runner) -> str:
@@ -17,7 +17,7 @@ def last_id(run: Runner) -> str:
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_nothing_is_recorded_that_nobody_asked_for(run: Runner, mode: str) -> None:
+def test_nothing_is_recorded_unless_recording_was_requested(run: Runner, mode: str) -> None:
     token = run.granted("a", mode)
     run.renew("a", token, 1_000)
     run.release("a")
@@ -35,13 +35,13 @@ def test_a_grant_and_its_release_are_recorded(run: Runner, mode: str, request_id
     assert released[1:] == ("released", "res", "a", token, mode, {})
 
 
-def test_a_token_of_sixteen_digits_is_recorded_digit_by_digit(run: Runner) -> None:
+def test_a_sixteen_digit_token_is_recorded_exactly(run: Runner) -> None:
     run.install(131_071)
     run.record()
     for mode in MODES:
         token = run.granted("a", mode)
         run.release("a")
-        assert {one.token for one in run.events()[-2:]} == {token}
+        assert {entry.token for entry in run.events()[-2:]} == {token}
         assert token > 10**15
 
 
@@ -49,7 +49,7 @@ def test_changes_of_mode_are_recorded(run: Runner) -> None:
     run.record()
     low = run.granted("a", "shared", ttl_ms=5_000)
     high = run.upgrade("a", low).fields[0]
-    assert [one[1:] for one in run.events()[-2:]] == [
+    assert [entry[1:] for entry in run.events()[-2:]] == [
         ("released", "res", "a", low, "shared", {}),
         ("granted", "res", "a", high, "exclusive", {"ttl_ms": "5000"}),
     ]
@@ -58,7 +58,7 @@ def test_changes_of_mode_are_recorded(run: Runner) -> None:
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_refusals_and_repeats_are_not_recorded(run: Runner, mode: str) -> None:
+def test_refusals_and_retries_are_not_recorded(run: Runner, mode: str) -> None:
     run.record()
     token = run.granted("a", mode, request_id="r1")
     before = run.events()
@@ -82,15 +82,15 @@ def test_a_renewal_is_recorded_when_it_is_longer_than_any_before(run: Runner, mo
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_who_waited_is_granted_the_lock_when_it_comes(run: Runner, mode: str) -> None:
+def test_a_waiters_grant_is_recorded_only_when_it_claims_the_lock(run: Runner, mode: str) -> None:
     run.record()
     first = run.granted("a")
     run.waiting("b", mode, ttl_ms=7_000)
     run.comes_at_once = False
     run.release("a")
-    assert told(run) == [("granted", "a", first), ("released", "a", first)]
+    assert recorded(run) == [("granted", "a", first), ("released", "a", first)]
     run.come()
-    assert told(run)[2:] == [("granted", "b", run.holders()["b"])]
+    assert recorded(run)[2:] == [("granted", "b", run.holders()["b"])]
     assert run.events()[-1].more == {"ttl_ms": "7000"}
 
 
@@ -102,10 +102,10 @@ def test_holds_that_are_restored_and_those_that_had_ended_are_recorded(run: Runn
         run.restore("b", high)
         run.restore("a", low)
     run.restore("b", high, "", 0, exits=1)
-    assert told(run) == [("reattached", "b", high), ("released", "b", high)]
+    assert recorded(run) == [("reattached", "b", high), ("released", "b", high)]
 
 
-def test_who_listens_hears_the_lock_of_every_entry(run: Runner) -> None:
+def test_subscribers_receive_the_lock_key_for_every_event(run: Runner) -> None:
     channel = run.key("lock_events").decode()
     with heard(run, channel) as before:
         run.granted("a")
@@ -118,7 +118,7 @@ def test_who_listens_hears_the_lock_of_every_entry(run: Runner) -> None:
     assert (before, messages) == ([], [run.key("hold", "res")] * 2)
 
 
-def test_the_oldest_entries_give_way_to_new_ones(run: Runner) -> None:
+def test_the_oldest_events_are_trimmed(run: Runner) -> None:
     run.record()
     first = run.events()[0].id
     for _ in range(700):
@@ -129,7 +129,7 @@ def test_the_oldest_entries_give_way_to_new_ones(run: Runner) -> None:
     assert run.redis.pttl(run.key("lock_events")) > 0
 
 
-def test_reading_goes_on_where_it_stopped_and_takes_256_entries_at_the_most(run: Runner) -> None:
+def test_reading_resumes_at_the_cursor_and_returns_at_most_256_entries(run: Runner) -> None:
     run.record()
     for _ in range(150):
         run.granted("a")
@@ -139,10 +139,12 @@ def test_reading_goes_on_where_it_stopped_and_takes_256_entries_at_the_most(run:
         assert len(page) <= 256
         seen += page
     assert len(seen) == 301
-    assert [one.id for one in seen] == sorted({one.id for one in seen}, key=lambda one: tuple(map(int, one.split("-"))))
+    assert [entry.id for entry in seen] == sorted(
+        {entry.id for entry in seen}, key=lambda id_: tuple(map(int, id_.split("-")))
+    )
 
 
-def test_reading_after_an_entry_that_is_gone_is_a_gap(run: Runner) -> None:
+def test_reading_after_a_trimmed_entry_reports_a_gap(run: Runner) -> None:
     assert run.call("lock.events", "", after="5-0", most=10).fields == [1]
     run.record()
     assert run.call("lock.events", "", after="5-0", most=10).fields == [1]
@@ -152,4 +154,4 @@ def test_reading_after_an_entry_that_is_gone_is_a_gap(run: Runner) -> None:
 def test_a_grant_of_several_locks_is_recorded_for_each(run: Runner) -> None:
     run.record()
     tokens = run.granted_all("a", "xy")
-    assert told(run) == [("granted", "a", token) for token in tokens]
+    assert recorded(run) == [("granted", "a", token) for token in tokens]

@@ -1,4 +1,4 @@
-"""lock.note_end: the end of a hold that nobody ended is recorded, once."""
+"""lock.note_end: records the expiry of a hold that was not released, once."""
 
 import pytest
 
@@ -12,7 +12,7 @@ def last_id(run: Runner) -> str:
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_the_end_of_a_lease_is_noted_once(run: Runner, mode: str) -> None:
+def test_a_lease_expiry_is_recorded_once(run: Runner, mode: str) -> None:
     run.record()
     token = run.granted("a", mode, ttl_ms=1_000)
     seen = last_id(run)
@@ -23,7 +23,7 @@ def test_the_end_of_a_lease_is_noted_once(run: Runner, mode: str) -> None:
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_a_hold_that_runs_is_left_alone(run: Runner, mode: str) -> None:
+def test_an_active_hold_is_left_alone(run: Runner, mode: str) -> None:
     run.record()
     token = run.granted("a", mode, ttl_ms=5_000)
     before = run.events()
@@ -34,7 +34,7 @@ def test_a_hold_that_runs_is_left_alone(run: Runner, mode: str) -> None:
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_an_end_that_is_recorded_already_is_not_noted(run: Runner, mode: str) -> None:
+def test_a_released_hold_is_not_recorded_as_expired(run: Runner, mode: str) -> None:
     run.record()
     token = run.granted("a", mode)
     seen = last_id(run)
@@ -44,17 +44,17 @@ def test_an_end_that_is_recorded_already_is_not_noted(run: Runner, mode: str) ->
     assert run.events() == before
 
 
-def test_what_happens_to_other_locks_does_not_keep_an_end_from_being_noted(run: Runner) -> None:
+def test_events_of_other_locks_do_not_prevent_recording_an_expiry(run: Runner) -> None:
     run.record()
     token = run.granted("a", ttl_ms=1_000)
     seen = last_id(run)
     run.granted("b", resource="other")
     run.pass_lease(1_000)
     run.note_end("a", token, seen)
-    assert [one.event for one in run.events(seen)] == ["granted", "expired"]
+    assert [entry.event for entry in run.events(seen)] == ["granted", "expired"]
 
 
-def test_who_is_far_behind_reads_on_before_it_notes_anything(run: Runner) -> None:
+def test_a_caller_far_behind_in_the_stream_records_nothing(run: Runner) -> None:
     run.record()
     token = run.granted("a", ttl_ms=1_000)
     seen = last_id(run)
@@ -75,11 +75,11 @@ def test_a_hold_of_an_older_generation_is_lost_once_its_quarantine_is_over(run: 
     assert 9_000 < run.note_end("a", token, seen) <= 10_000
     run.pass_lease(10_000)
     assert run.note_end("a", token, seen) == 0
-    assert [(one.event, one.token) for one in run.events(seen)] == [("lost", token)]
+    assert [(entry.event, entry.token) for entry in run.events(seen)] == [("lost", token)]
     assert token >> 36 == GENERATION
 
 
-def test_an_end_is_noted_only_where_events_are_recorded(run: Runner) -> None:
+def test_an_expiry_is_not_recorded_while_recording_is_off(run: Runner) -> None:
     token = run.granted("a", ttl_ms=1_000)
     run.pass_lease(1_000)
     assert run.note_end("a", token, "0-0") == 0

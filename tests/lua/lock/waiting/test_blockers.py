@@ -1,4 +1,4 @@
-"""lock.blockers: everybody who holds a lock and everybody who waits for it, and nobody else."""
+"""lock.blockers: lists exactly the live holders and waiters of a lock."""
 
 import pytest
 
@@ -6,7 +6,7 @@ from tests.lua.runner import SESSION_MS, Runner, detail, in_redis, now_ms, waite
 
 
 def owners(seen: list[tuple[object, ...]], at: int) -> list[object]:
-    return [one[at] for one in seen]
+    return [row[at] for row in seen]
 
 
 def test_a_writer_and_those_behind_it_are_shown_in_order(run: Runner) -> None:
@@ -18,11 +18,11 @@ def test_a_writer_and_those_behind_it_are_shown_in_order(run: Runner) -> None:
     ((owner, shown, left_ms, mode, _),) = seen.holders
     assert (owner, int(shown), mode) == (b"a", token, b"exclusive")
     assert 0 < left_ms <= in_redis(5_000)
-    assert [(one[0], one[2], one[3]) for one in seen.waiters] == [
+    assert [(row[0], row[2], row[3]) for row in seen.waiters] == [
         (waiter_of("b").encode(), b"b", b"shared"),
         (waiter_of("c").encode(), b"c", b"exclusive"),
     ]
-    places = [int(one[1]) for one in seen.waiters]
+    places = [int(row[1]) for row in seen.waiters]
     assert before * 1000 <= places[0] < places[1] <= (seen.now_ms + 1) * 1000, "a place is the time of joining"
     assert (seen.cursor, seen.after) == (b"", b"")
 
@@ -54,8 +54,8 @@ def test_a_semaphore_is_shown_with_its_limit_and_everybodys_permits(run: Runner)
     run.pass_time(SESSION_MS - 1_000)
     seen = run.blockers()
     assert seen.limit == 3
-    assert {(one[0], one[3], one[4]) for one in seen.holders} == {(b"a", b"semaphore", 2), (b"b", b"semaphore", 1)}
-    assert [one[2:] for one in seen.waiters] == [(b"c", b"semaphore", 3), (b"w", b"exclusive", 1)]
+    assert {(row[0], row[3], row[4]) for row in seen.holders} == {(b"a", b"semaphore", 2), (b"b", b"semaphore", 1)}
+    assert [row[2:] for row in seen.waiters] == [(b"c", b"semaphore", 3), (b"w", b"exclusive", 1)]
     run.withdraw("c")
     assert run.blockers().limit == 3, "as long as it is held so"
 
@@ -68,7 +68,7 @@ def test_a_semaphore_that_is_only_waited_for_is_shown_with_its_limit(run: Runner
     assert run.blockers().limit == 0
 
 
-def test_a_hold_with_more_to_it_is_shown_as_any_other(run: Runner) -> None:
+def test_a_hold_with_metadata_is_listed_like_any_other(run: Runner) -> None:
     token = run.granted("a", detail=detail(reentrant=True, metadata='{"job":1}'))
     run.waiting("b")
     ((owner, shown, *_),) = run.blockers().holders
@@ -81,7 +81,7 @@ def test_a_free_lock_shows_nobody(run: Runner) -> None:
 
 
 @pytest.mark.slow
-def test_a_long_line_is_read_in_pages_and_no_one_is_missed(run: Runner) -> None:
+def test_a_long_wait_queue_is_paged_without_missing_a_waiter(run: Runner) -> None:
     run.granted("a", ttl_ms=600_000)
     for number in range(2_001):
         run.waiting(f"w{number}")

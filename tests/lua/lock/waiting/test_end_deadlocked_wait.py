@@ -1,4 +1,4 @@
-"""lock.end_deadlocked_wait: ends a wait that stands in a deadlock, and no other one."""
+"""lock.end_deadlocked_wait: ends a wait only if it is still part of the deadlock."""
 
 import pytest
 
@@ -7,7 +7,7 @@ from tests.lua.runner import HANDED, SESSION, SESSION_MS, Runner, detail, heard,
 NOTHING = -1
 
 
-def test_its_node_is_told_why_and_the_line_moves_up(run: Runner) -> None:
+def test_the_waiters_node_receives_the_reason_and_the_queue_advances(run: Runner) -> None:
     token = run.granted("a")
     run.waiting("b")
     run.waiting("c")
@@ -19,7 +19,7 @@ def test_its_node_is_told_why_and_the_line_moves_up(run: Runner) -> None:
 
 
 @pytest.mark.parametrize("behind", ["shared", "exclusive"])
-def test_who_was_kept_waiting_only_by_it_gets_the_lock_at_once(run: Runner, behind: str) -> None:
+def test_a_waiter_blocked_only_by_the_ended_wait_gets_the_lock_at_once(run: Runner, behind: str) -> None:
     token = run.granted("a", "shared")
     run.waiting("w")
     run.waiting("b", behind)
@@ -61,7 +61,7 @@ def test_a_blocker_whose_lease_ended_blocks_nobody(run: Runner, mode: str) -> No
     assert run.end_deadlocked_wait("b", "a", token) == NOTHING
 
 
-def test_a_wait_that_left_and_came_again_is_another_one(run: Runner) -> None:
+def test_a_wait_that_was_withdrawn_and_requeued_is_not_ended(run: Runner) -> None:
     token = run.granted("a")
     run.waiting("b")
     place = run.place("b")
@@ -72,7 +72,7 @@ def test_a_wait_that_left_and_came_again_is_another_one(run: Runner) -> None:
     assert run.line() == ["b"]
 
 
-def test_one_that_waits_behind_another_is_ended_because_of_that(run: Runner) -> None:
+def test_a_wait_blocked_by_an_earlier_waiter_can_be_ended(run: Runner) -> None:
     run.granted("a", "shared")
     run.waiting("w")
     run.waiting("b", "shared")
@@ -80,18 +80,18 @@ def test_one_that_waits_behind_another_is_ended_because_of_that(run: Runner) -> 
     assert run.line() == ["w"]
 
 
-def test_one_whose_forerunner_left_is_not_ended(run: Runner) -> None:
+def test_a_wait_is_not_ended_after_the_blocking_waiter_has_left(run: Runner) -> None:
     run.granted("a")
     for owner in ("w", "b"):
         run.waiting(owner)
     run.withdraw("w")
     assert run.end_deadlocked_wait("b", "w") == NOTHING
-    assert run.end_deadlocked_wait("b", "b") == NOTHING, "nobody stands ahead of itself"
+    assert run.end_deadlocked_wait("b", "b") == NOTHING, "a waiter cannot block itself"
     assert run.line() == ["b"]
 
 
 @pytest.mark.parametrize("who", ["blocker", "waiter"])
-def test_the_dead_neither_block_nor_are_ended(run: Runner, who: str) -> None:
+def test_waiters_of_dead_sessions_neither_block_nor_are_ended(run: Runner, who: str) -> None:
     run.granted("a", ttl_ms=60_000)
     run.waiting("w", session="dead" if who == "blocker" else SESSION)
     run.waiting("b", session="dead" if who == "waiter" else SESSION)
@@ -103,7 +103,7 @@ def test_the_dead_neither_block_nor_are_ended(run: Runner, who: str) -> None:
     assert run.line() == ["w", "b"]
 
 
-def test_what_the_message_did_not_bring_attending_does(run: Runner) -> None:
+def test_session_renewal_reports_an_ended_wait_whose_notification_was_lost(run: Runner) -> None:
     token = run.granted("a")
     run.waiting("b")
     run.end_deadlocked_wait("b", "a", token)
@@ -115,7 +115,7 @@ def test_what_the_message_did_not_bring_attending_does(run: Runner) -> None:
     assert run.holders() == {"a": token}
 
 
-def test_what_nobody_takes_note_of_goes_by_itself(run: Runner) -> None:
+def test_an_unacknowledged_deadlock_notice_expires(run: Runner) -> None:
     token = run.granted("a", ttl_ms=1_000)
     run.waiting("b")
     run.end_deadlocked_wait("b", "a", token)
@@ -134,7 +134,7 @@ def test_a_retry_of_an_ended_wait_begins_anew(run: Runner, request_id: str) -> N
 
 
 @pytest.mark.parametrize("is_held", [True, False])
-def test_it_is_recorded_with_whom_it_waited_for(run: Runner, is_held: bool) -> None:
+def test_the_deadlock_event_names_the_blocker(run: Runner, is_held: bool) -> None:
     run.record()
     token = run.granted("a", "shared")
     run.waiting("w")
@@ -143,17 +143,17 @@ def test_it_is_recorded_with_whom_it_waited_for(run: Runner, is_held: bool) -> N
         run.end_deadlocked_wait("w", "a", token)
     else:
         run.end_deadlocked_wait("b", "w")
-    (told,) = [one for one in run.events() if one.event == "deadlock"]
-    assert (told.lock, told.owner, told.token, told.mode) == (
+    (deadlock,) = [entry for entry in run.events() if entry.event == "deadlock"]
+    assert (deadlock.lock, deadlock.owner, deadlock.token, deadlock.mode) == (
         "res",
         "w" if is_held else "b",
         0,
         "exclusive" if is_held else "shared",
     )
-    assert told.more == {"because_of": "a" if is_held else "w"}
+    assert deadlock.more == {"because_of": "a" if is_held else "w"}
 
 
-def test_a_repeat_ends_nothing_else(run: Runner) -> None:
+def test_a_retry_ends_nothing_else(run: Runner) -> None:
     token = run.granted("a")
     run.waiting("b")
     place = run.place("b")
@@ -163,7 +163,7 @@ def test_a_repeat_ends_nothing_else(run: Runner) -> None:
     assert run.snapshot() == before
 
 
-def test_with_the_last_that_waits_for_a_semaphore_its_limit_goes(run: Runner) -> None:
+def test_ending_the_last_semaphore_wait_clears_the_limit(run: Runner) -> None:
     token = run.granted("a")
     run.waiting("b", "semaphore", detail=detail(limit=3))
     run.waiting("c")
@@ -171,7 +171,7 @@ def test_with_the_last_that_waits_for_a_semaphore_its_limit_goes(run: Runner) ->
     assert run.blockers().limit == 0
 
 
-def test_a_holder_of_permits_keeps_waiting_who_wants_more(run: Runner) -> None:
+def test_a_wait_blocked_by_a_semaphore_holder_can_be_ended(run: Runner) -> None:
     token = run.granted("a", "semaphore", detail=detail(limit=2, permits=2))
     run.waiting("b", "semaphore", detail=detail(limit=2))
     run.waiting("c", "semaphore", detail=detail(limit=2))
@@ -187,7 +187,7 @@ def test_in_a_quarantine_a_wait_is_ended_and_nothing_granted(run: Runner) -> Non
     assert (run.line(), run.holders()) == (["w"], {})
 
 
-def test_the_last_one_leaves_no_line_behind(run: Runner) -> None:
+def test_ending_the_last_wait_removes_the_wait_queue(run: Runner) -> None:
     token = run.granted("a")
     run.waiting("b")
     run.end_deadlocked_wait("b", "a", token)

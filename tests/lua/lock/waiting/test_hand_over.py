@@ -1,4 +1,4 @@
-"""How a lock passes on, by lock.release, lock.withdraw or lock.hand_over: to whom, to how many, and who is told."""
+"""Handover by lock.release, lock.withdraw or lock.hand_over: which waiters get the lock, and who is notified."""
 
 import pytest
 
@@ -14,14 +14,14 @@ def test_a_reader_waits_for_the_end_of_its_own_hold_and_those_behind_it_too(run:
     run.waiting("a", "shared")
     left_ms, waiters = run.hand_over().fields
     assert waiters == 1
-    assert 0 < left_ms <= in_redis(5_000), "of the two it is its own hold that keeps it out"
+    assert 0 < left_ms <= in_redis(5_000), "its own hold blocks it, not the other reader's"
     run.pass_lease(5_000)
     run.hand_over()
     assert set(run.holders()) == {"a", "b"}
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_a_lease_that_ended_is_handed_on_by_whoever_looks(run: Runner, mode: str) -> None:
+def test_hand_over_passes_an_expired_lease_to_the_next_waiter(run: Runner, mode: str) -> None:
     run.granted("a", mode, ttl_ms=5_000)
     run.waiting("b")
     left_ms, waiters = run.hand_over().fields
@@ -30,19 +30,19 @@ def test_a_lease_that_ended_is_handed_on_by_whoever_looks(run: Runner, mode: str
     run.pass_lease(5_000)
     code, (left_ms, waiters) = run.hand_over()
     assert (code, waiters) == ("ok", 1)
-    assert 0 < left_ms <= 2_000, "so long its turn may stay unused"
+    assert 0 < left_ms <= 2_000, "the time that the waiter has to claim the lock"
     assert set(run.holders()) == {"b"}
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_a_turn_that_nobody_uses_passes_on(run: Runner, mode: str) -> None:
+def test_an_unclaimed_handover_passes_to_the_next_waiter(run: Runner, mode: str) -> None:
     run.granted("a")
     run.waiting("b", mode)
     run.waiting("c")
     run.comes_at_once = False
     run.release("a")
-    assert (run.holders(), run.line()) == ({}, ["b", "c"]), "it is told, not given"
-    assert run.acquire("late").code == "lock_held", "and nobody passes it"
+    assert (run.holders(), run.line()) == ({}, ["b", "c"]), "the waiter is notified, not yet granted"
+    assert run.acquire("late").code == "lock_held", "nobody overtakes it"
     run.pass_time(1_500)
     run.hand_over()
     assert run.line() == ["b", "c"]
@@ -50,11 +50,11 @@ def test_a_turn_that_nobody_uses_passes_on(run: Runner, mode: str) -> None:
     run.hand_over()
     run.come()
     assert set(run.holders()) == {"c"}
-    assert run.waiting("b", mode) == 1, "who comes too late begins anew"
+    assert run.waiting("b", mode) == 1, "a late waiter joins the queue again"
 
 
 @pytest.mark.parametrize("first", ["r1", "r2", "r3"])
-def test_those_whose_turn_it_is_come_in_any_order(run: Runner, first: str) -> None:
+def test_notified_readers_can_claim_the_lock_in_any_order(run: Runner, first: str) -> None:
     run.granted("a")
     for owner in ("r1", "r2", "r3"):
         run.waiting(owner, "shared")
@@ -68,7 +68,7 @@ def test_those_whose_turn_it_is_come_in_any_order(run: Runner, first: str) -> No
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_the_dead_are_passed_over_in_the_call_that_hands_over(run: Runner, mode: str) -> None:
+def test_dead_waiters_are_skipped_during_the_handover(run: Runner, mode: str) -> None:
     run.granted("a")
     for number in range(50):
         run.waiting(f"d{number}", MODES[number % 2], session=DEAD)
@@ -81,7 +81,7 @@ def test_the_dead_are_passed_over_in_the_call_that_hands_over(run: Runner, mode:
     assert set(run.holders()) == {"b"}
 
 
-def test_a_thousand_dead_are_removed_in_one_call_and_the_rest_in_the_next(run: Runner) -> None:
+def test_a_thousand_dead_waiters_are_removed_in_one_call_and_the_rest_in_the_next(run: Runner) -> None:
     run.granted("a", ttl_ms=60_000)
     for number in range(1_001):
         run.waiting(f"d{number}", session=DEAD, session_ms=1)
@@ -89,13 +89,13 @@ def test_a_thousand_dead_are_removed_in_one_call_and_the_rest_in_the_next(run: R
     run.waiting("b")
     with heard(run, WAKE_CHANNEL) as messages:
         run.release("a")
-    assert messages == [run.key("hold", "res")], "nodes go on with it"
+    assert messages == [run.key("hold", "res")], "nodes are woken to continue"
     assert run.line() == ["d1000", "b"]
     run.hand_over()
     assert set(run.holders()) == {"b"}
 
 
-def test_a_line_of_the_dead_alone_is_gone_after_one_look(run: Runner) -> None:
+def test_a_queue_of_only_dead_waiters_is_removed_by_one_hand_over(run: Runner) -> None:
     run.granted("a", ttl_ms=1_000)
     run.waiting("d", session=DEAD, session_ms=500)
     run.pass_lease(1_000)
@@ -105,13 +105,13 @@ def test_a_line_of_the_dead_alone_is_gone_after_one_look(run: Runner) -> None:
     assert run.acquire("b").code == "ok"
 
 
-def test_a_hundred_readers_are_told_by_one_call_and_the_rest_by_the_next(run: Runner) -> None:
+def test_a_hundred_readers_are_notified_by_one_call_and_the_rest_by_the_next(run: Runner) -> None:
     run.granted("a")
     for number in range(130):
         run.waiting(f"r{number}", "shared")
     with heard(run, WAKE_CHANNEL) as messages:
         run.release("a")
-    assert messages == [run.key("hold", "res")], "nodes go on with it"
+    assert messages == [run.key("hold", "res")], "nodes are woken to continue"
     assert len(run.line()) == 30
     run.hand_over()
     assert run.line() == []
@@ -150,10 +150,10 @@ def test_the_largest_token_is_handed_over_exactly(run: Runner) -> None:
     assert run.wait("b", request_id="r1").fields[0] == largest
 
 
-# -- nodes look when a hold ends, and hear of it when it ends sooner
+# -- nodes check a lock when its hold expires, and are notified if it expires sooner
 
 
-def test_a_sooner_end_than_was_said_in_a_quarantine_is_told_by_the_next_look(run: Runner) -> None:
+def test_hand_over_notifies_nodes_of_an_earlier_expiry_than_announced_in_quarantine(run: Runner) -> None:
     token = run.granted("a")
     run.lose_everything(60_000)
     run.waiting("b")
@@ -165,7 +165,7 @@ def test_a_sooner_end_than_was_said_in_a_quarantine_is_told_by_the_next_look(run
     assert messages == [run.key("hold", "res")], "once"
 
 
-def test_a_short_lease_after_a_long_one_is_told_when_it_begins(run: Runner) -> None:
+def test_nodes_are_notified_when_a_short_lease_follows_a_long_one(run: Runner) -> None:
     run.granted("a", ttl_ms=60_000)
     run.waiting("b", ttl_ms=3_000)
     run.waiting("c")
@@ -174,7 +174,7 @@ def test_a_short_lease_after_a_long_one_is_told_when_it_begins(run: Runner) -> N
     assert messages == [run.key("hold", "res")]
 
 
-def test_leases_of_one_length_are_handed_on_without_a_word_to_other_nodes(run: Runner) -> None:
+def test_handovers_between_equal_leases_do_not_notify_other_nodes(run: Runner) -> None:
     run.granted("a")
     for owner in ("b", "c", "d"):
         run.waiting(owner)

@@ -1,4 +1,4 @@
-"""lock.renew_session: a node keeps its places, and hears what it missed."""
+"""lock.renew_session: keeps a node's waiters queued, and returns the notifications that it missed."""
 
 import pytest
 
@@ -7,7 +7,7 @@ from tests.lua.runner import SESSION_MS, Runner, waiter_of
 OTHER = "07e4"
 
 
-def test_attending_keeps_a_session_alive(run: Runner) -> None:
+def test_renewal_keeps_a_session_alive(run: Runner) -> None:
     run.granted("a", ttl_ms=60_000)
     run.waiting("b")
     for _ in range(3):
@@ -18,7 +18,7 @@ def test_attending_keeps_a_session_alive(run: Runner) -> None:
 
 
 @pytest.mark.parametrize("linger", [False, True])
-def test_a_session_that_had_ended_is_told_so(run: Runner, linger: bool) -> None:
+def test_renewal_reports_that_the_session_had_expired(run: Runner, linger: bool) -> None:
     run.granted("a", ttl_ms=60_000)
     run.waiting("b")
     run.pass_time(SESSION_MS, linger=linger)
@@ -26,7 +26,7 @@ def test_a_session_that_had_ended_is_told_so(run: Runner, linger: bool) -> None:
     assert run.renew_session().fields[0] == 0
 
 
-def test_one_whose_turn_it_is_is_named_until_it_comes(run: Runner) -> None:
+def test_a_notified_waiter_is_reported_until_it_claims_the_lock(run: Runner) -> None:
     run.granted("a")
     run.waiting("b")
     run.comes_at_once = False
@@ -37,17 +37,17 @@ def test_one_whose_turn_it_is_is_named_until_it_comes(run: Runner) -> None:
     assert run.renew_session().fields == [0, b"0"]
 
 
-def test_an_unused_turn_of_another_session_is_named_by_its_lock(run: Runner) -> None:
+def test_an_unclaimed_handover_of_another_session_is_reported_by_its_lock_key(run: Runner) -> None:
     run.granted("a")
     run.waiting("b", session=OTHER)
     run.comes_at_once = False
     run.release("a")
-    assert run.renew_session().fields[2:] == [], "it may still come"
+    assert run.renew_session().fields[2:] == [], "the waiter may still claim it"
     run.pass_time(2_001)
     assert run.renew_session().fields[2:] == [b"", run.key("hold", "res")]
 
 
-def test_an_unused_turn_is_forgotten_once_its_session_must_have_heard_of_it(run: Runner) -> None:
+def test_an_unclaimed_handover_is_forgotten_after_the_session_timeout(run: Runner) -> None:
     run.granted("a")
     run.waiting("b")
     run.comes_at_once = False
@@ -58,17 +58,17 @@ def test_an_unused_turn_is_forgotten_once_its_session_must_have_heard_of_it(run:
 
 
 @pytest.mark.slow
-def test_more_turns_than_fit_one_reply_are_told_in_parts(run: Runner) -> None:
+def test_handovers_that_do_not_fit_in_one_reply_are_paged(run: Runner) -> None:
     run.comes_at_once = False
     for number in range(1_500):
         run.granted("a", resource=f"r{number}")
         run.wait(f"w{number}", resource=f"r{number}")
         run.release("a", resource=f"r{number}")
-    heard: set[bytes] = set()
+    notified: set[bytes] = set()
     cursor, calls = "0", 0
     while not calls or cursor != "0":
-        _, told, *named = run.renew_session(cursor=cursor).fields
-        cursor, calls = told.decode(), calls + 1
-        heard |= set(named[::2])
-    assert heard == {waiter_of(f"w{number}").encode() for number in range(1_500)}
+        _, next_cursor, *named = run.renew_session(cursor=cursor).fields
+        cursor, calls = next_cursor.decode(), calls + 1
+        notified |= set(named[::2])
+    assert notified == {waiter_of(f"w{number}").encode() for number in range(1_500)}
     assert calls > 1

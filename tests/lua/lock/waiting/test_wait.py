@@ -1,4 +1,4 @@
-"""lock.wait: who stands where in a line, that a request has one place in it, and who may take several locks."""
+"""lock.wait: queue positions, one position per request, and waiting for several locks."""
 
 import pytest
 
@@ -19,7 +19,7 @@ MODES = ("exclusive", "shared")
 ELSEWHERE = "e15e"
 
 
-def test_the_reply_says_the_position_and_how_long_the_hold_lasts(run: Runner) -> None:
+def test_the_reply_has_the_queue_position_and_the_remaining_lease(run: Runner) -> None:
     run.granted("a", ttl_ms=20_000)
     run.waiting("b")
     code, (position, left_ms) = run.wait("c")
@@ -27,24 +27,24 @@ def test_the_reply_says_the_position_and_how_long_the_hold_lasts(run: Runner) ->
     assert 10_000 < left_ms <= in_redis(20_000)
 
 
-def test_who_is_refused_for_the_line_alone_is_told_of_no_holder(run: Runner) -> None:
+def test_a_refusal_caused_only_by_waiters_lists_no_holder(run: Runner) -> None:
     run.granted("a", ttl_ms=1_000)
     run.waiting("w")
     run.pass_lease(1_000)
     assert run.acquire("late") == ("lock_held", [b"", 0, 1])
 
 
-def test_a_place_taken_up_elsewhere_is_told_there(run: Runner) -> None:
+def test_a_wait_resumed_on_another_node_is_notified_there(run: Runner) -> None:
     run.granted("a")
     run.waiting("b", request_id="r1")
     run.waiting("b", request_id="r1", session=ELSEWHERE)
-    assert run.withdraw("b") == 0, "the first node has no say in it any more"
+    assert run.withdraw("b") == 0, "the first node no longer owns the wait"
     with heard(run, HANDED) as here, heard(run, HANDED.replace(SESSION, ELSEWHERE)) as there:
         run.release("a")
     assert (len(here), len(there)) == (0, 1)
 
 
-def test_the_10001st_waiter_is_refused_and_one_that_waits_is_not(run: Runner) -> None:
+def test_the_10001st_waiter_is_refused_but_a_queued_one_can_retry(run: Runner) -> None:
     run.granted("a")
     run.waiting("first")
     place = run.place("first")
@@ -56,7 +56,7 @@ def test_the_10001st_waiter_is_refused_and_one_that_waits_is_not(run: Runner) ->
     assert run.waiting("first") == 1
 
 
-def test_a_line_is_kept_for_its_most_patient(run: Runner) -> None:
+def test_the_wait_queue_expires_with_the_longest_wait(run: Runner) -> None:
     run.granted("a")
     run.waiting("b", wait_ms=60_000)
     run.waiting("c", wait_ms=5_000)
@@ -65,7 +65,7 @@ def test_a_line_is_kept_for_its_most_patient(run: Runner) -> None:
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_in_quarantine_all_stand_in_line_and_nothing_is_granted(run: Runner, mode: str) -> None:
+def test_in_quarantine_requests_are_queued_and_nothing_is_granted(run: Runner, mode: str) -> None:
     run.lose_everything(QUARANTINE_MS)
     code, (position, left_ms) = run.wait("a", mode)
     assert (code, position) == ("lock_held", 1)
@@ -82,14 +82,14 @@ def test_in_quarantine_all_stand_in_line_and_nothing_is_granted(run: Runner, mod
     assert list(run.holders()) == ["a"]
 
 
-def test_a_session_lives_for_its_time_from_the_last_word_of_its_node(run: Runner) -> None:
+def test_waiting_sets_the_expiry_of_the_nodes_session(run: Runner) -> None:
     run.granted("a")
     run.waiting("b")
     ends_at = run.redis.zscore(run.key("sessions"), SESSION)
     assert SESSION_MS - 5_000 < ends_at - now_ms(run) <= SESSION_MS
 
 
-def test_owner_names_with_spaces_stand_in_line_whole(run: Runner) -> None:
+def test_owner_names_with_spaces_are_queued_intact(run: Runner) -> None:
     run.granted("a")
     names = ["b c", "x1 2 0 b", " ", "exclusive 5  x"]
     for owner in names:
@@ -98,7 +98,7 @@ def test_owner_names_with_spaces_stand_in_line_whole(run: Runner) -> None:
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_the_lease_begins_when_the_waiter_comes(run: Runner, mode: str) -> None:
+def test_the_lease_starts_when_the_waiter_claims_the_lock(run: Runner, mode: str) -> None:
     run.granted("a")
     run.waiting("b", mode, ttl_ms=20_000)
     run.comes_at_once = False
@@ -111,7 +111,7 @@ def test_the_lease_begins_when_the_waiter_comes(run: Runner, mode: str) -> None:
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_a_retry_gets_the_grant_and_after_its_end_hears_of_that(run: Runner, mode: str) -> None:
+def test_a_retry_returns_the_grant_and_after_release_returns_lock_released(run: Runner, mode: str) -> None:
     run.granted("a")
     run.waiting("b", mode, request_id="r1", ttl_ms=20_000)
     run.release("a")
@@ -119,15 +119,15 @@ def test_a_retry_gets_the_grant_and_after_its_end_hears_of_that(run: Runner, mod
     run.pass_time(5_000)
     for ask in (run.wait, run.acquire):
         code, (again, left_ms) = ask("b", mode, request_id="r1", ttl_ms=20_000, caller="07e4")
-        assert (code, again, 14_000 < left_ms <= 15_200) == ("ok", token, True), "a repeat prolongs nothing"
+        assert (code, again, 14_000 < left_ms <= 15_200) == ("ok", token, True), "a retry does not extend the lease"
     run.release("b")
     assert run.wait("b", mode, request_id="r1") == ("lock_released", [str(token).encode()])
 
 
-# -- several at once: first in all lines, or none
+# -- several at once: first in all queues, or none
 
 
-def told(owner: str) -> bytes:
+def notification(owner: str) -> bytes:
     return f"{waiter_of(owner)} ".encode()
 
 
@@ -141,7 +141,7 @@ def positions(run: Runner, owner: str, names: str, **args: object) -> list[int]:
     return reply.fields[::2]
 
 
-def test_it_stands_in_all_lines_and_is_told_each_place_and_when_each_is_free(run: Runner) -> None:
+def test_multi_lock_wait_joins_every_queue_and_returns_each_position_and_expiry(run: Runner) -> None:
     run.granted("a", resource="x", ttl_ms=5_000)
     run.granted("b", resource="y", ttl_ms=50_000)
     run.waiting("s", resource="y")
@@ -152,20 +152,20 @@ def test_it_stands_in_all_lines_and_is_told_each_place_and_when_each_is_free(run
     assert run.holders("z") == {}, "all or none"
 
 
-def test_its_turn_is_told_not_given_and_it_takes_all_when_it_asks(run: Runner) -> None:
+def test_a_multi_lock_waiter_is_notified_and_claims_all_locks_in_its_next_call(run: Runner) -> None:
     run.granted("a", resource="x")
     run.wait_all("m", "xy")
     run.comes_at_once = False
     with heard(run, HANDED) as messages:
         run.release("a", resource="x")
-    assert messages == [told("m")]
+    assert messages == [notification("m")]
     assert (run.holders("x"), run.holders("y")) == ({}, {})
     assert run.wait_all("m", "xy").code == "ok"
     assert list(run.holders("x")) == list(run.holders("y")) == ["m"]
     assert places(run, "xy") == [[], []]
 
 
-def test_its_turn_in_one_line_is_told_once_and_in_the_last_again(run: Runner) -> None:
+def test_a_multi_lock_waiter_is_notified_once_for_each_lock_that_becomes_free(run: Runner) -> None:
     run.granted("a", resource="x")
     run.granted("b", resource="y")
     run.wait_all("m", "xy")
@@ -176,14 +176,14 @@ def test_its_turn_in_one_line_is_told_once_and_in_the_last_again(run: Runner) ->
         assert positions(run, "m", "xy") == [1, 1]
         for _ in range(3):
             run.hand_over("x")
-    assert messages == [told("m")]
+    assert messages == [notification("m")]
     with heard(run, HANDED) as messages:
         run.release("b", resource="y")
-    assert messages == [told("m")]
+    assert messages == [notification("m")]
     assert run.wait_all("m", "xy").code == "ok"
 
 
-def test_who_stands_behind_a_free_lock_looks_again_when_the_one_before_may_be_gone(run: Runner) -> None:
+def test_a_waiter_for_a_free_lock_rechecks_when_the_session_ahead_may_have_expired(run: Runner) -> None:
     run.granted("b", resource="y", ttl_ms=100_000)
     run.wait_all("m", "xy")
     left_ms = run.wait("s", resource="x").fields[1]
@@ -191,10 +191,10 @@ def test_who_stands_behind_a_free_lock_looks_again_when_the_one_before_may_be_go
     run.pass_time(SESSION_MS)
     run.renew_session("07e4")
     run.waiting("s", resource="y", session="07e4")
-    assert run.wait("s", resource="x", session="07e4").code == "ok", "the dead one is passed over"
+    assert run.wait("s", resource="x", session="07e4").code == "ok", "the dead waiter is skipped"
 
 
-def test_a_turn_that_nobody_uses_passes_on(run: Runner) -> None:
+def test_an_unclaimed_multi_lock_handover_passes_to_the_next_waiter(run: Runner) -> None:
     run.granted("a", resource="x")
     run.wait_all("m", "xy")
     run.waiting("s", resource="x")
@@ -210,16 +210,16 @@ def test_a_turn_that_nobody_uses_passes_on(run: Runner) -> None:
     assert places(run, "xy") == [[], ["m"]]
 
 
-def test_places_are_taken_up_elsewhere_and_told_there(run: Runner) -> None:
+def test_a_multi_lock_wait_resumed_on_another_node_is_notified_there(run: Runner) -> None:
     run.granted("a", resource="x")
     run.wait_all("m", "xy")
     assert positions(run, "m", "xy", session=ELSEWHERE) == [1, 1]
     with heard(run, HANDED) as here, heard(run, HANDED.replace(SESSION, ELSEWHERE)) as there:
         run.release("a", resource="x")
-    assert (here, there) == ([], [told("m")])
+    assert (here, there) == ([], [notification("m")])
 
 
-def test_a_lost_word_is_named_to_the_node_that_attends_until_it_asks(run: Runner) -> None:
+def test_session_renewal_repeats_a_lost_notification_until_the_waiter_claims(run: Runner) -> None:
     run.granted("a", resource="x")
     run.wait_all("m", "xy")
     run.comes_at_once = False
@@ -230,7 +230,7 @@ def test_a_lost_word_is_named_to_the_node_that_attends_until_it_asks(run: Runner
     assert run.renew_session().fields[2:] == []
 
 
-def test_a_place_is_not_taken_up_by_another_request(run: Runner) -> None:
+def test_a_different_request_with_the_same_id_cannot_take_the_queue_position(run: Runner) -> None:
     run.granted("a", resource="x")
     run.wait_all("m", "xy")
     before = run.snapshot()
@@ -238,7 +238,7 @@ def test_a_place_is_not_taken_up_by_another_request(run: Runner) -> None:
     assert run.snapshot() == before
 
 
-def test_a_full_line_refuses_it_in_all_and_not_one_that_waits(run: Runner) -> None:
+def test_one_full_queue_refuses_a_new_multi_lock_wait_but_not_a_queued_one(run: Runner) -> None:
     run.granted("a", resource="y")
     run.wait_all("first", "xy")
     behind = run.place("first", "y") + 1
@@ -249,7 +249,7 @@ def test_a_full_line_refuses_it_in_all_and_not_one_that_waits(run: Runner) -> No
     assert positions(run, "first", "xy") == [1, 1]
 
 
-def test_a_reader_of_several_waits_for_the_end_of_its_own_hold(run: Runner) -> None:
+def test_a_shared_multi_lock_waiter_waits_for_its_own_hold_to_end(run: Runner) -> None:
     run.granted("m", "shared", resource="y", ttl_ms=5_000)
     run.granted("b", "shared", resource="y", ttl_ms=50_000)
     _, (_, left_x, _, left_y) = run.wait_all("m", "xy", "shared")
@@ -258,7 +258,7 @@ def test_a_reader_of_several_waits_for_the_end_of_its_own_hold(run: Runner) -> N
     assert run.wait_all("m", "xy", "shared").code == "ok"
 
 
-def test_who_waits_is_told_when_a_short_lease_takes_the_place_of_a_long_wait(run: Runner) -> None:
+def test_waiters_are_notified_when_a_long_wait_ahead_becomes_a_short_lease(run: Runner) -> None:
     run.granted("b", resource="y", ttl_ms=100_000)
     run.wait_all("m", "xy", ttl_ms=1_000)
     run.waiting("s", resource="x")
@@ -267,7 +267,7 @@ def test_who_waits_is_told_when_a_short_lease_takes_the_place_of_a_long_wait(run
     assert messages == [run.key("hold", "x")]
 
 
-def test_in_quarantine_it_stands_in_all_lines_and_is_granted_nothing(run: Runner) -> None:
+def test_multi_lock_wait_in_quarantine_joins_every_queue_and_is_granted_nothing(run: Runner) -> None:
     run.lose_everything(QUARANTINE_MS)
     code, (at_x, left_x, at_y, left_y) = run.wait_all("m", "xy")
     assert (code, at_x, at_y) == ("lock_held", 1, 1)

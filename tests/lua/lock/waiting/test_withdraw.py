@@ -1,4 +1,4 @@
-"""lock.withdraw: a request is taken back, its places and what it was granted, as if it had never been made."""
+"""lock.withdraw: undoes a request, both its queue positions and its grants."""
 
 import pytest
 
@@ -9,10 +9,10 @@ CALLER, OTHER_CALLER = "ca11e4", "07e4"
 NOTHING, ENDED = Ending("lock_not_held"), Ending("ok")
 
 
-# -- places
+# -- queue positions
 
 
-def test_a_place_in_a_line_that_redis_lost_is_given_up(run: Runner) -> None:
+def test_withdraw_cleans_up_after_a_wait_queue_that_redis_lost(run: Runner) -> None:
     run.granted("a")
     run.waiting("b")
     run.redis.delete(run.key("waiters", "res"))
@@ -21,7 +21,7 @@ def test_a_place_in_a_line_that_redis_lost_is_given_up(run: Runner) -> None:
 
 
 @pytest.mark.parametrize("mode", MODES)
-def test_who_leaves_when_it_is_its_turn_passes_it_on(run: Runner, mode: str) -> None:
+def test_a_notified_waiter_that_withdraws_passes_the_lock_on(run: Runner, mode: str) -> None:
     run.granted("a")
     run.waiting("b", mode)
     run.waiting("c")
@@ -32,14 +32,14 @@ def test_who_leaves_when_it_is_its_turn_passes_it_on(run: Runner, mode: str) -> 
     assert set(run.holders()) == {"c"}
 
 
-def test_who_never_waited_withdraws_nothing(run: Runner) -> None:
+def test_withdraw_of_an_unknown_waiter_changes_nothing(run: Runner) -> None:
     run.granted("a")
     before = run.snapshot()
     assert run.withdraw("b") == 0
     assert run.snapshot() == before
 
 
-def test_the_places_in_all_lines_are_given_up(run: Runner) -> None:
+def test_multi_lock_withdraw_leaves_every_queue(run: Runner) -> None:
     run.granted("a", resource="x")
     run.wait_all("m", "xyz")
     assert run.withdraw_all("m", "xyz") == ([1, 1, 1], [NOTHING] * 3)
@@ -61,7 +61,9 @@ def test_in_quarantine_nothing_is_handed_on(run: Runner) -> None:
 
 @pytest.mark.parametrize("request_id", ["", "r1"])
 @pytest.mark.parametrize("mode", MODES)
-def test_a_grant_that_nobody_heard_of_goes_to_the_next_at_once(run: Runner, mode: str, request_id: str) -> None:
+def test_a_grant_whose_response_was_lost_goes_to_the_next_waiter_at_once(
+    run: Runner, mode: str, request_id: str
+) -> None:
     token = run.granted("b", mode, request_id=request_id)
     run.waiting("c")
     named = "" if request_id else token
@@ -69,7 +71,7 @@ def test_a_grant_that_nobody_heard_of_goes_to_the_next_at_once(run: Runner, mode
     assert set(run.holders()) == {"c"}
 
 
-def test_a_repeat_of_what_was_taken_back_asks_anew(run: Runner) -> None:
+def test_a_retry_of_a_withdrawn_request_acquires_again(run: Runner) -> None:
     tokens = run.granted_all("a", "xy")
     assert run.withdraw_all("a", "xy") == ([0, 0], [ENDED, ENDED])
     assert run.granted_all("a", "xy") > tokens
@@ -77,7 +79,7 @@ def test_a_repeat_of_what_was_taken_back_asks_anew(run: Runner) -> None:
 
 @pytest.mark.parametrize("leaving", [(CALLER, OTHER_CALLER), (OTHER_CALLER, CALLER)])
 @pytest.mark.parametrize("how", ["acquire", "wait"])
-def test_a_grant_is_taken_back_when_all_callers_that_were_told_of_it_have_left(
+def test_a_grant_is_revoked_only_when_every_caller_that_received_it_has_withdrawn(
     run: Runner, how: str, leaving: tuple[str, str]
 ) -> None:
     tokens = run.granted_all("a", "xy", caller=CALLER)
@@ -91,7 +93,7 @@ def test_a_grant_is_taken_back_when_all_callers_that_were_told_of_it_have_left(
     assert run.holders("x") == run.holders("y") == {}
 
 
-def test_a_grant_that_very_many_callers_were_told_of_is_not_taken_back(run: Runner) -> None:
+def test_a_grant_sent_to_very_many_callers_is_not_revoked(run: Runner) -> None:
     callers = [f"{number:016x}" for number in range(100)]
     for caller in callers:
         run.acquire_all("a", "xy", caller=caller)
@@ -107,7 +109,7 @@ def test_only_the_grant_that_is_named_ends(run: Runner) -> None:
     assert run.holders() == {"b": later}
 
 
-def test_a_grant_taken_back_late_ends_no_later_hold(run: Runner) -> None:
+def test_a_late_withdrawal_does_not_end_a_later_hold(run: Runner) -> None:
     run.granted_all("a", "xy", ttl_ms=1_000)
     run.pass_lease(1_000)
     token = run.granted("a", resource="x")
@@ -122,7 +124,7 @@ def test_the_outcome_of_another_request_stays(run: Runner) -> None:
     assert run.snapshot() == before
 
 
-def test_a_hold_that_was_entered_again_loses_one_of_its_entries(run: Runner) -> None:
+def test_withdrawing_a_reentry_decrements_the_hold_count(run: Runner) -> None:
     asked = detail(reentrant=True)
     token = run.granted("b", detail=asked)
     assert run.granted("b", request_id="r2", detail=asked) == token

@@ -8,7 +8,7 @@ VALUES = 13
 
 
 @pytest.mark.parametrize("taken", [1, 1_250])
-def test_a_page_of_the_list_begins_behind_the_last_however_far_the_head_has_moved(run: Runner, taken: int) -> None:
+def test_export_resumes_after_the_last_page_however_far_the_head_has_moved(run: Runner, taken: int) -> None:
     ids = [f"m{number}" for number in range(1_400)]
     run.publish(*ids[:700])
     run.publish(*ids[700:])
@@ -18,5 +18,5 @@ def test_a_page_of_the_list_begins_behind_the_last_however_far_the_head_has_move
         more, member, place, *values = run.call(
             "queue.export", "topic", part="ready", member=member, place=place
         ).fields
-        shown += [one.decode() for one in values[::VALUES]]
+        shown += [message_id.decode() for message_id in values[::VALUES]]
     assert shown == ids[1_300:]

@@ -8,11 +8,11 @@ PLAIN = {"data": "1", "state": "ready", "published_ms": 5, "priority": 0, "expir
 
 
 def imported(run: Runner, *messages: dict, **args) -> Reply:
-    packed = msgspec.msgpack.encode([{**PLAIN, "attempts": 1, "consumer": "c", **one} for one in messages])
+    packed = msgspec.msgpack.encode([{**PLAIN, "attempts": 1, "consumer": "c", **fields} for fields in messages])
     return run.call("queue.import", "topic", messages=packed, **args)
 
 
-def test_settings_keep_no_message_out_and_drop_none(run: Runner) -> None:
+def test_import_ignores_pause_length_limit_and_deduplication_window(run: Runner) -> None:
     run.configure(max_length=1, overflow="drop_oldest", dedup_ms=60_000)
     run.publish("seen")
     run.purge("ready")
@@ -22,7 +22,7 @@ def test_settings_keep_no_message_out_and_drop_none(run: Runner) -> None:
     assert run.peek_ids("ready") == ["old", "seen"]
 
 
-def test_what_is_imported_ends_in_its_time_and_leaves_nothing(run: Runner) -> None:
+def test_imported_messages_expire_on_time_and_leave_no_keys(run: Runner) -> None:
     soon = run.redis.time()[0] * 1000 + 60_000
     run.configure(dead_retention_ms=1_000)
     kept = {"state": "finished", "at_ms": soon, "job": {"state": "done", "finished_ms": 6}, "result": "7"}

@@ -5,11 +5,11 @@ from tests.lua.runner import Message, Runner
 
 def bury(run: Runner, *ids: str) -> None:
     run.publish(*ids)
-    for one in run.consume(len(ids)):
-        run.hand_back(one.receipt, reason="bad")
+    for delivery in run.consume(len(ids)):
+        run.hand_back(delivery.receipt, reason="bad")
 
 
-def test_some_are_kicked_by_name_or_by_number_those_that_died_first(run: Runner) -> None:
+def test_dead_letters_are_kicked_by_id_or_by_count_oldest_first(run: Runner) -> None:
     for name in "abcd":
         bury(run, name)
         run.pass_time(1)
@@ -18,7 +18,7 @@ def test_some_are_kicked_by_name_or_by_number_those_that_died_first(run: Runner)
     assert run.consume_ids(9) == ["c", "a", "b"]
 
 
-def test_a_redriven_message_does_not_end_with_its_old_life(run: Runner) -> None:
+def test_a_redriven_message_does_not_expire_with_its_old_ttl(run: Runner) -> None:
     run.publish(Message("a", b"[]", ttl_ms=1_000, priority=2, headers=b"{}"))
     run.hand_back(run.receipt(), reason="bad")
     run.pass_time(5_000)

@@ -31,14 +31,14 @@ def test_a_dead_letter_shows_why_it_died_how_often_it_was_delivered_and_to_whom(
         assert record
 
 
-def test_pages_follow_each_other_through_both_kinds_of_ready(run: Runner) -> None:
+def test_paging_covers_ready_messages_with_and_without_priority(run: Runner) -> None:
     run.publish(*(Message(f"h{number}", priority=1) for number in range(5)), *(f"m{number}" for number in range(5)))
     seen: list[str] = []
     offset = 0
     while offset >= 0 and len(seen) < 20:
         reply = run.call("queue.peek", "topic", state="ready", offset=offset, limit=3)
         offset = reply.fields[0]
-        seen += [one.decode() for one in reply.fields[1][::7]]
+        seen += [message_id.decode() for message_id in reply.fields[1][::7]]
     assert seen == [f"h{number}" for number in range(5)] + [f"m{number}" for number in range(5)]
 
 
@@ -59,7 +59,7 @@ def test_a_topic_without_messages_shows_none(run: Runner, state: str) -> None:
     assert run.call("queue.peek", "topic", state=state, offset=0, limit=10).fields[:2] == [-1, []]
 
 
-def test_what_was_removed_and_published_again_is_shown_once_in_its_place(run: Runner) -> None:
+def test_a_removed_and_republished_message_is_shown_once_at_its_new_position(run: Runner) -> None:
     run.publish(*"abcd")
     run.purge("", "a", "b")
     run.publish("a", "e")
@@ -67,4 +67,4 @@ def test_what_was_removed_and_published_again_is_shown_once_in_its_place(run: Ru
     run.publish("a")
     assert run.peek_ids("ready") == ["c", "d", "e", "a"]
     pages = [run.peek_ids("ready", offset=offset, limit=2) for offset in range(0, 10, 2)]
-    assert [one for page in pages for one in page] == run.consume_ids(9)
+    assert [message_id for page in pages for message_id in page] == run.consume_ids(9)

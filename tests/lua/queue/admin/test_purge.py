@@ -1,4 +1,4 @@
-"""queue.purge: what is removed for good, and what stays."""
+"""queue.purge: which messages are deleted, and which stay."""
 
 import pytest
 
@@ -9,8 +9,8 @@ def fill(run: Runner) -> str:
     """Two messages in each state; a receipt of one in flight."""
     run.publish("dead1", "dead2", "fly1", "fly2")
     dead = run.consume(2)
-    for one in dead:
-        run.hand_back(one.receipt, reason="bad")
+    for delivery in dead:
+        run.hand_back(delivery.receipt, reason="bad")
     receipt = run.consume(2)[0].receipt
     run.publish("ready1", Message("ready2", priority=4))
     run.publish(Message("late1", delay_ms=60_000), Message("late2", delay_ms=60_000))
@@ -24,10 +24,10 @@ def states(run: Runner) -> dict[str, int]:
 
 
 @pytest.mark.parametrize("state", ["ready", "delayed", "waiting", "dead"])
-def test_only_what_is_in_the_state_is_removed(run: Runner, state: str) -> None:
+def test_purge_by_state_removes_only_messages_in_that_state(run: Runner, state: str) -> None:
     receipt = fill(run)
     before = states(run)
-    # The next of the key that was ready is ready then.
+    # Removing the ready message of an ordering key makes the next one ready.
     is_followed = state == "ready"
     assert run.purge(state).fields == [before[state], int(is_followed)]
     after = {**before, state: 0}
@@ -37,7 +37,7 @@ def test_only_what_is_in_the_state_is_removed(run: Runner, state: str) -> None:
     assert run.ack(receipt) == ["ok"]
 
 
-def test_some_are_removed_by_name_in_whatever_state_but_in_flight(run: Runner) -> None:
+def test_purge_by_id_removes_messages_in_any_state_except_in_flight(run: Runner) -> None:
     receipt = fill(run)
     assert run.purge("", "dead1", "fly1", "ready1", "ready2", "late1", "wait1", "none").fields == [5, 0, [b"fly1"]]
     assert states(run) == {"ready": 1, "delayed": 1, "inflight": 2, "waiting": 1, "dead": 1}
@@ -45,7 +45,7 @@ def test_some_are_removed_by_name_in_whatever_state_but_in_flight(run: Runner) -
     assert run.consume_ids(9) == ["k1"]
 
 
-def test_a_message_removed_by_name_is_not_counted_delivered_or_in_the_way(run: Runner) -> None:
+def test_a_message_purged_by_id_is_not_counted_or_delivered_and_its_id_is_reusable(run: Runner) -> None:
     run.publish(*"abc")
     run.purge("", "b")
     assert run.counts() == (2, 0, 0)
@@ -54,7 +54,7 @@ def test_a_message_removed_by_name_is_not_counted_delivered_or_in_the_way(run: R
     assert run.redis.exists(run.key("removed", "topic")) == 0
 
 
-def test_a_topic_goes_with_all_it_has(run: Runner) -> None:
+def test_deleting_a_topic_removes_all_its_keys(run: Runner) -> None:
     fill(run)
     run.configure(max_deliveries=3, dedup_ms=60_000)
     before = run.snapshot()
@@ -64,7 +64,7 @@ def test_a_topic_goes_with_all_it_has(run: Runner) -> None:
     assert run.kinds() == set()
 
 
-def test_a_large_topic_goes_in_several_calls_and_nothing_comes_back_meanwhile(run: Runner) -> None:
+def test_a_large_topic_is_deleted_in_several_calls(run: Runner) -> None:
     for batch in range(3):
         run.publish(*(f"m{batch}-{number}" for number in range(1_000)))
     calls = 0
@@ -83,7 +83,7 @@ def test_a_thousand_are_removed_at_the_most(run: Runner) -> None:
     assert run.counts() == (1_000, 0, 0)
 
 
-def test_a_topic_of_which_there_is_nothing_cannot_be_deleted(run: Runner) -> None:
+def test_deleting_an_unknown_topic_is_refused(run: Runner) -> None:
     assert run.purge("topic").code == "topic_unknown"
     run.configure(max_deliveries=3)
     assert run.purge("topic") == ("ok", [0, 0])
@@ -101,8 +101,8 @@ def test_a_thousand_of_a_state_are_removed_at_a_time(run: Runner) -> None:
 
 def test_a_named_dead_letter_that_was_redriven_meanwhile_stays(run: Runner) -> None:
     run.publish("a", "b")
-    for one in run.consume(2):
-        run.hand_back(one.receipt, reason="bad")
+    for delivery in run.consume(2):
+        run.hand_back(delivery.receipt, reason="bad")
     run.kick("dead", "a")
     assert run.purge("dead", "a", "b").fields[0] == 1
     assert run.consume_ids(9) == ["a"]

@@ -1,4 +1,4 @@
-"""queue.claim: a dead letter that is to move is in the hands of one."""
+"""queue.claim: only one caller at a time can claim a dead letter to move it."""
 
 import pytest
 
@@ -9,12 +9,12 @@ SENT = b'{"dead-reason":"bad"}'
 
 def bury(run: Runner, *messages: Message | str) -> None:
     run.publish(*messages)
-    for one in run.consume(len(messages)):
-        run.hand_back(one.receipt, reason="bad")
+    for delivery in run.consume(len(messages)):
+        run.hand_back(delivery.receipt, reason="bad")
 
 
 def ids(letters: list[tuple[bytes, ...]]) -> list[str]:
-    return [one[0].decode() for one in letters]
+    return [letter[0].decode() for letter in letters]
 
 
 def test_a_dead_letter_is_claimed_once_and_stays_until_it_has_moved(run: Runner) -> None:
@@ -23,28 +23,28 @@ def test_a_dead_letter_is_claimed_once_and_stays_until_it_has_moved(run: Runner)
     ((_, delivered, record, reason),) = claim.letters
     assert (claim.claimed, claim.more, reason) == (1, 1, b"bad")
     assert (delivered[:2], record.partition(b" ")[2]) == (b"1.", b"[1]")
-    assert run.kick("dead", "a") == ("ok", [0, 2]), "nor does anybody make it ready"
-    assert [one[4] for one in run.peek("dead")] == [b"bad", b"bad"]
+    assert run.kick("dead", "a") == ("ok", [0, 2]), "a claimed letter cannot be redriven"
+    assert [row[4] for row in run.peek("dead")] == [b"bad", b"bad"]
     assert ids(run.claim("dead").letters) == ["b"]
     assert run.end_claim(claim, has_moved=True) == 1
     assert run.peek_ids("dead") == ["b"]
 
 
-def test_what_another_topic_sent_here_is_a_dead_letter_also_while_it_is_ready(run: Runner) -> None:
+def test_a_dead_letter_from_another_topic_can_be_claimed_while_it_is_ready(run: Runner) -> None:
     run.move_in(("x~1", Message("", b"1", headers=SENT)), ("x~2", Message("", b"2", headers=SENT)))
     run.publish("own")
     bury(run, Message("died", priority=9))
     assert ids(run.claim("sent").letters) == ["x~1", "x~2"]
-    assert run.consume_ids(9) == ["own"], "nobody gets them any more"
+    assert run.consume_ids(9) == ["own"], "claimed letters are not delivered"
 
 
-def test_only_its_own_dead_letters_are_sent_on_from_a_topic(run: Runner) -> None:
+def test_claiming_dead_returns_only_the_topics_own_dead_letters(run: Runner) -> None:
     run.move_in(("x~1", Message("", headers=SENT)))
     bury(run, Message("died", priority=9))
     assert ids(run.claim("dead").letters) == ["died"]
 
 
-def test_those_that_are_named_are_claimed_if_they_are_dead(run: Runner) -> None:
+def test_claim_by_id_returns_only_dead_letters(run: Runner) -> None:
     run.move_in(("x~1", Message("", headers=SENT)), ("x~2", Message("", headers=SENT)))
     bury(run, Message("a", priority=9), Message("b", priority=9))
     run.publish("ready", Message("late", delay_ms=5_000))
@@ -52,7 +52,7 @@ def test_those_that_are_named_are_claimed_if_they_are_dead(run: Runner) -> None:
 
 
 @pytest.mark.parametrize("which", ["dead", "sent"])
-def test_a_repeat_claims_what_is_left_of_the_same(run: Runner, which: str) -> None:
+def test_a_retry_returns_the_unmoved_letters_of_the_same_claim(run: Runner, which: str) -> None:
     if which == "dead":
         bury(run, "a", "b", "c")
     else:
@@ -64,7 +64,7 @@ def test_a_repeat_claims_what_is_left_of_the_same(run: Runner, which: str) -> No
         assert (again.claimed, again.more, ids(again.letters)) == (2, first.more, ["b"])
 
 
-def test_a_repeat_leaves_a_letter_that_was_published_since_under_the_same_id(run: Runner) -> None:
+def test_a_retry_skips_a_letter_published_since_under_the_same_id(run: Runner) -> None:
     bury(run, "a")
     run.end_claim(run.claim("dead", request_id="r1"), has_moved=True)
     run.advance_clock(1)
@@ -80,7 +80,7 @@ def test_four_mebibytes_are_claimed_at_the_most(run: Runner) -> None:
     assert (len(claim.letters), claim.more) == (5, 1)
 
 
-def test_a_redrive_in_place_leaves_alone_what_another_topic_sent(run: Runner) -> None:
+def test_a_redrive_in_place_can_skip_letters_from_another_topic(run: Runner) -> None:
     run.move_in(("x~1", Message("", headers=SENT)))
     run.hand_back(run.receipt(), reason="worse")
     bury(run, "own")
@@ -89,20 +89,20 @@ def test_a_redrive_in_place_leaves_alone_what_another_topic_sent(run: Runner) ->
 
 
 @pytest.mark.parametrize("before", [[], ["own"]], ids=["at the head", "behind another"])
-def test_letters_behind_a_thousand_that_have_gone_are_found(run: Runner, before: list[str]) -> None:
+def test_letters_behind_a_thousand_removed_ones_are_found(run: Runner, before: list[str]) -> None:
     run.publish(*before)
     gone = [f"x~{number}" for number in range(1_000)]
     for start in range(0, 1_000, 100):
-        run.move_in(*((one, Message("", headers=SENT)) for one in gone[start : start + 100]))
+        run.move_in(*((move_id, Message("", headers=SENT)) for move_id in gone[start : start + 100]))
     run.move_in(("last", Message("", headers=SENT)))
     run.purge("", *gone)
     unseen = run.claim("sent")
-    assert (unseen.claimed, unseen.more) == (0, 2), "a call looks at a thousand"
+    assert (unseen.claimed, unseen.more) == (0, 2), "one call scans a thousand"
     found = run.claim("sent")
     assert (ids(found.letters), found.more) == (["last"], 0)
 
 
-def test_what_is_ready_and_was_not_looked_at_is_told_only_if_letters_were_sent_here(run: Runner) -> None:
+def test_unscanned_ready_messages_are_reported_only_if_the_topic_received_dead_letters(run: Runner) -> None:
     bury(run, "a", "b")
     run.publish(*(f"own{number}" for number in range(1_000)))
     assert run.claim("all", most=1).more == 1

@@ -1,4 +1,4 @@
-"""queue.end_claim: a dead letter that has moved is gone, and one that has not is as it was."""
+"""queue.end_claim: removes a dead letter that was moved, and restores one that was not."""
 
 import pytest
 
@@ -7,7 +7,7 @@ from tests.lua.runner import CLAIM_MS, SESSION, Message, Runner, heard
 
 
 @pytest.mark.parametrize("end", ["refused", "lapsed"])
-def test_a_dead_letter_that_did_not_move_is_there_for_the_next(run: Runner, end: str) -> None:
+def test_a_dead_letter_that_was_not_moved_can_be_claimed_again(run: Runner, end: str) -> None:
     bury(run, "a")
     claim = run.claim("dead")
     if end == "refused":
@@ -15,15 +15,15 @@ def test_a_dead_letter_that_did_not_move_is_there_for_the_next(run: Runner, end:
     else:
         run.pass_time(CLAIM_MS + 1)
     again = run.claim("dead", claim_ms=CLAIM_MS + 1)
-    assert [one[3] for one in again.letters] == [b"bad"]
-    assert run.end_claim(claim, has_moved=True) == 0, "it is another's now"
+    assert [letter[3] for letter in again.letters] == [b"bad"]
+    assert run.end_claim(claim, has_moved=True) == 0, "another caller has claimed it"
     assert run.end_claim(again, has_moved=True) == 1
 
 
 @pytest.mark.parametrize(
     ("ended", "priority"), [("together", 0), ("together", 4), ("one by one", 0), ("by time", 0), ("by time", 4)]
 )
-def test_one_that_was_ready_is_ready_again_in_its_place(run: Runner, ended: str, priority: int) -> None:
+def test_an_unmoved_ready_letter_is_ready_again_at_its_old_position(run: Runner, ended: str, priority: int) -> None:
     letter = Message("", headers=SENT, priority=priority, key="k")
     run.configure(key_concurrency=2)
     run.move_in(("x~1", letter), ("x~2", letter))
@@ -31,7 +31,7 @@ def test_one_that_was_ready_is_ready_again_in_its_place(run: Runner, ended: str,
     claim = run.claim("sent")
     assert ids(claim.letters) == ["x~1", "x~2"]
     if ended == "by time":
-        assert run.consume_ids(9) == [], "they keep their turns"
+        assert run.consume_ids(9) == [], "they keep their key slots"
         run.pass_time(CLAIM_MS + 1)
         assert run.consume_ids(9) == ["x~1", "x~2"]
         assert run.end_claim(claim, has_moved=True) == 0
@@ -55,13 +55,13 @@ def test_the_next_of_an_ordering_key_is_ready_when_the_one_before_it_has_moved(r
     run.move_in(("x~1", Message("", headers=SENT, key="k")))
     run.publish(Message("own", key="k"))
     claim = run.claim("sent")
-    assert run.kick("delayed") == ("ok", [0, 1]), "nobody makes it ready"
+    assert run.kick("delayed") == ("ok", [0, 1]), "a claimed letter cannot be kicked"
     assert run.end_claim(claim, has_moved=True) == 1
     assert run.consume_ids(9) == ["own"]
     assert run.counts() == (0, 0, 1)
 
 
-def test_one_that_is_ready_again_is_no_dead_letter_and_wakes_who_waits_for_it(run: Runner) -> None:
+def test_a_letter_that_is_ready_again_wakes_a_consumer_and_no_longer_counts_as_dead(run: Runner) -> None:
     run.move_in(("x~1", Message("", headers=SENT)))
     claim = run.claim("sent")
     assert run.park() == []

@@ -1,4 +1,4 @@
-"""queue.move_in: a message that comes from another topic is no publish, and comes once."""
+"""queue.move_in: stores a message from another topic once, independently of publish deduplication."""
 
 import pytest
 
@@ -10,17 +10,17 @@ M = Message("m", b"moved")
 
 
 def contents(run: Runner, topic: str = "topic") -> dict[str, bytes]:
-    return {one.id: one.data for one in run.consume(9, topic=topic)}
+    return {delivery.id: delivery.data for delivery in run.consume(9, topic=topic)}
 
 
-def test_a_message_moves_in_whatever_the_topic_has_or_had(run: Runner) -> None:
+def test_a_move_is_stored_even_if_the_topic_has_or_had_the_same_id(run: Runner) -> None:
     run.configure(dedup_ms=ONE_HOUR)
     run.publish(Message("m", b"first"))
     run.ack(run.receipt())
     assert run.move_in(("m~1", M)) == ("ok", [1])
     assert run.move_in(("m~2", M)) == ("ok", [1])
     assert contents(run) == {"m": b"moved", "m~2": b"moved"}
-    assert run.publish(Message("m", b"again")).fields == [0], "a publish is still known as a repeat"
+    assert run.publish(Message("m", b"again")).fields == [0], "a publish is still deduplicated"
 
 
 @pytest.mark.parametrize("state", ["ready", "acknowledged"])
@@ -29,7 +29,7 @@ def test_a_repeated_move_is_recognised_for_an_hour(run: Runner, state: str) -> N
     if state == "acknowledged":
         run.ack(run.receipt())
     assert run.move_in(("m~1", M), ("n~1", Message("n"))) == ("ok", [1])
-    run.ack(*(one.receipt for one in run.consume(9)))
+    run.ack(*(delivery.receipt for delivery in run.consume(9)))
     run.pass_time(ONE_HOUR + 1)
     run.process_due()
     assert run.kinds() == set(), "nothing of it is left"
@@ -46,7 +46,7 @@ def test_nothing_is_stored_once_the_claim_has_ended(run: Runner) -> None:
 
 
 @pytest.mark.parametrize("why", ["topic_paused", "topic_full"])
-def test_a_topic_that_takes_nothing_refuses_all_untouched(run: Runner, why: str) -> None:
+def test_a_paused_or_full_topic_refuses_the_whole_move_without_changes(run: Runner, why: str) -> None:
     run.publish("there")
     run.configure(**({"paused_in": True} if why == "topic_paused" else {"max_length": 2}))
     before = run.snapshot()
@@ -71,7 +71,7 @@ def test_all_subscriptions_get_what_moves_to_their_topic(run: Runner) -> None:
     assert contents(run, B) == {"m": b"first", "m~1": b"moved"}
 
 
-def test_one_subscription_alone_gets_back_what_is_its_own(run: Runner) -> None:
+def test_a_move_to_one_subscription_reaches_only_that_subscription(run: Runner) -> None:
     subscribe(run, "a", "b")
     assert run.move_in(("m~1", M), to=("a",), subscription="a") == ("ok", [1])
     assert (contents(run, A), contents(run, B)) == ({"m": b"moved"}, {})
@@ -90,4 +90,4 @@ def test_a_subscription_that_is_gone_gets_nothing(run: Runner, name: str) -> Non
 def test_a_consumer_that_waits_gets_what_moves_in(run: Runner) -> None:
     assert run.park() == []
     run.move_in(("m~1", M))
-    assert [one.data for one in run.park()] == [b"moved"]
+    assert [delivery.data for delivery in run.park()] == [b"moved"]

@@ -47,7 +47,7 @@ def test_an_ack_passes_the_ordering_key_on(run: Runner, is_woken: bool) -> None:
     assert run.consume_ids() == ["second"]
 
 
-def test_a_message_that_can_expire_does_so_when_it_is_given_back(run: Runner) -> None:
+def test_a_message_past_its_ttl_expires_when_it_is_requeued(run: Runner) -> None:
     prepare(run, False)
     run.publish(Message("brief", ttl_ms=1_000))
     receipt = take(run, False).receipt
@@ -56,7 +56,7 @@ def test_a_message_that_can_expire_does_so_when_it_is_given_back(run: Runner) ->
     assert (run.counts(), run.counted()["expired"]) == ((0, 0, 1), 1)
 
 
-def test_a_message_whose_workers_vanished_comes_alone_at_last(run: Runner) -> None:
+def test_a_message_whose_workers_vanished_is_delivered_alone_on_its_last_attempt(run: Runner) -> None:
     prepare(run, False)
     run.publish("poison")
     for _ in range(MAX_DELIVERIES_DEFAULT - 1):
@@ -66,7 +66,7 @@ def test_a_message_whose_workers_vanished_comes_alone_at_last(run: Runner) -> No
     assert take(run, False).attempt == -MAX_DELIVERIES_DEFAULT
 
 
-def test_a_message_that_is_kept_for_another_is_not_taken(run: Runner) -> None:
+def test_a_message_reserved_for_a_woken_consumer_is_not_delivered_to_others(run: Runner) -> None:
     prepare(run, True)
     run.publish("kept")
     assert (run.consume(), run.park(2)) == ([], [])

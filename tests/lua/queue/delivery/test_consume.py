@@ -28,7 +28,7 @@ def test_a_thousand_are_delivered_at_the_most(run: Runner) -> None:
     assert len(run.consume(5_000)) == 1_000
 
 
-def test_a_batch_that_lapses_keeps_its_order(run: Runner) -> None:
+def test_a_batch_that_times_out_keeps_its_order(run: Runner) -> None:
     ids = [f"m-{number}" for number in range(1, 101)]
     run.publish(*ids)
     run.consume(100, visibility_ms=1_000)
@@ -36,7 +36,7 @@ def test_a_batch_that_lapses_keeps_its_order(run: Runner) -> None:
     assert run.consume_ids(100) == ids
 
 
-def test_of_many_due_messages_a_hundred_move_at_a_time(run: Runner) -> None:
+def test_due_messages_become_ready_a_hundred_at_a_time(run: Runner) -> None:
     run.publish(*(Message(f"m{number}", delay_ms=1_000) for number in range(250)))
     run.pass_time(2_000)
     for left in (150, 50, 0, 0):
@@ -44,7 +44,7 @@ def test_of_many_due_messages_a_hundred_move_at_a_time(run: Runner) -> None:
         assert run.redis.zcard(run.key("delayed", "topic")) == left
 
 
-def test_a_topic_drained_after_a_mass_lapse_loses_nothing(run: Runner) -> None:
+def test_no_message_is_lost_when_many_deliveries_time_out_together(run: Runner) -> None:
     ids = {f"m{number}" for number in range(250)}
     run.publish(*ids)
     for _ in range(3):
@@ -52,8 +52,8 @@ def test_a_topic_drained_after_a_mass_lapse_loses_nothing(run: Runner) -> None:
     run.pass_time(2_000)
     seen: list[str] = []
     while batch := run.consume(100):
-        seen += [one.id for one in batch]
-        run.ack(*(one.receipt for one in batch))
+        seen += [delivery.id for delivery in batch]
+        run.ack(*(delivery.receipt for delivery in batch))
     assert (len(seen), set(seen)) == (250, ids)
     assert run.kinds() == set()
 
@@ -65,21 +65,21 @@ def test_four_mebibytes_end_a_batch(run: Runner) -> None:
     assert run.counts() == (1, 0, 5)
 
 
-def test_four_mebibytes_end_a_batch_on_the_short_way(run: Runner) -> None:
+def test_four_mebibytes_end_a_batch_on_the_fast_path(run: Runner) -> None:
     run.publish("first", *(Message(f"m{number}", bytes(1_000_000)) for number in range(7)))
     run.consume(1)
     assert run.consume_ids(100) == [f"m{number}" for number in range(5)]
     assert run.consume_ids(100) == ["m5", "m6"]
 
 
-def test_an_id_whose_record_was_lost_is_passed_over(run: Runner) -> None:
+def test_an_id_whose_record_was_lost_is_skipped(run: Runner) -> None:
     run.publish("a", "b")
     run.redis.hdel(run.key("messages", "topic"), "a")
     assert run.consume_ids(2) == ["b"]
     assert run.counts() == (0, 0, 1)
 
 
-def test_a_repeat_gets_the_same_deliveries_and_no_others(run: Runner) -> None:
+def test_a_retry_returns_the_same_deliveries_and_no_others(run: Runner) -> None:
     run.publish(*"abc")
     first = run.consume(2, request_id="r1")
     run.install(GENERATION + 1)
@@ -88,7 +88,7 @@ def test_a_repeat_gets_the_same_deliveries_and_no_others(run: Runner) -> None:
 
 
 @pytest.mark.parametrize("end", ["ack", "nack", "lapse", "lapse and move"])
-def test_a_repeat_leaves_out_what_is_no_longer_in_flight(run: Runner, end: str) -> None:
+def test_a_retry_omits_messages_that_are_no_longer_in_flight(run: Runner, end: str) -> None:
     run.publish(*"ab")
     first, second = run.consume(2, visibility_ms=1_000, request_id="r1")
     run.extend(second.receipt, 60_000)
@@ -104,7 +104,7 @@ def test_a_repeat_leaves_out_what_is_no_longer_in_flight(run: Runner, end: str) 
     assert run.consume(2, visibility_ms=1_000, request_id="r1") == [second]
 
 
-def test_a_repeat_of_an_empty_delivery_is_judged_again(run: Runner) -> None:
+def test_a_retry_of_an_empty_consume_is_evaluated_again(run: Runner) -> None:
     assert run.consume(request_id="r1") == []
     run.publish("a")
     assert len(run.consume(request_id="r1")) == 1
@@ -117,14 +117,14 @@ def test_large_messages_come_in_several_replies_in_their_order(run: Runner, prio
     assert run.consume_ids(5) == ["d", "e"]
 
 
-def test_a_repeat_delivers_nothing_whose_message_redis_has_lost(run: Runner) -> None:
+def test_a_retry_omits_a_message_that_redis_has_lost(run: Runner) -> None:
     run.publish("a")
     assert run.consume_ids(request_id="r1") == ["a"]
     run.redis.delete(run.key("messages", "topic"))
     assert run.consume_ids(request_id="r1") == []
 
 
-def test_a_repeat_of_a_request_for_one_message_gets_the_same_delivery(run: Runner) -> None:
+def test_a_retry_of_a_single_message_consume_returns_the_same_delivery(run: Runner) -> None:
     run.publish(*"abc")
     run.consume()  # from the first delivery on it is known when something is due
     first = run.consume(request_id="r1")
@@ -137,12 +137,13 @@ def test_large_messages_that_do_not_fit_into_the_reply_are_not_read(run: Runner,
     run.publish("first")
     run.receipt()  # from now on a list takes the plain path
     ids = [f"m{number}" for number in range(9)]
-    run.publish(*(Message(one, b"1" * 2**20, priority=priority) for one in ids))
+    run.publish(*(Message(name, b"1" * 2**20, priority=priority) for name in ids))
     with run.redis.monitor() as monitor:
         assert run.consume_ids(9) == ids[:4]
         run.redis.echo("end")
         commands = [
-            one["command"].split() for one in takewhile(lambda one: one["command"] != "ECHO end", monitor.listen())
+            entry["command"].split()
+            for entry in takewhile(lambda entry: entry["command"] != "ECHO end", monitor.listen())
         ]
     assert [word for words in commands if words[0] in ("HGET", "HMGET") for word in words if word in ids] == ids[:4]
     assert run.consume_ids(9) == ids[4:8]

@@ -1,4 +1,4 @@
-"""queue.due_topics: which topics are due, when the next one is, and that the owner is told when one comes sooner."""
+"""queue.due_topics: lists due topics and the next due time. The partition owner is notified of earlier ones."""
 
 import pytest
 
@@ -6,16 +6,16 @@ from tests.lua.runner import Message, Runner, heard
 
 WAKE = "simpul:test:wake"
 NOTHING = ("ok", [-1])
-DUTIES = ("due_topics", "process_due", "due_schedules", "end_quarantine")
+OWNER_SCRIPTS = ("due_topics", "process_due", "due_schedules", "end_quarantine")
 
 
-def test_where_nothing_is_due_nothing_is_asked_again(run: Runner) -> None:
+def test_no_next_due_time_is_returned_when_nothing_is_pending(run: Runner) -> None:
     assert run.due_topics() == NOTHING
     run.publish("a")
     assert run.due_topics() == NOTHING
 
 
-def test_the_time_until_the_next_and_those_that_are_due_are_told(run: Runner) -> None:
+def test_the_reply_has_the_next_due_time_and_the_due_topics(run: Runner) -> None:
     run.publish(Message("a", delay_ms=60_000), topic="t1")
     run.publish(Message("a", delay_ms=30_000), topic="t2")
     (left_ms,) = run.due_topics().fields
@@ -27,7 +27,7 @@ def test_the_time_until_the_next_and_those_that_are_due_are_told(run: Runner) ->
     assert 0 < left_ms <= 20_000
 
 
-def test_the_owner_is_told_of_what_comes_sooner_and_of_nothing_else(run: Runner) -> None:
+def test_the_partition_owner_is_notified_only_of_an_earlier_due_time(run: Runner) -> None:
     run.due_topics()
     with heard(run, WAKE) as messages:
         run.publish(Message("a", delay_ms=60_000))
@@ -42,7 +42,7 @@ def test_the_owner_is_told_of_what_comes_sooner_and_of_nothing_else(run: Runner)
     assert len(messages) == 1
 
 
-def test_a_delivery_and_a_life_are_due_when_they_end(run: Runner) -> None:
+def test_visibility_timeouts_and_message_ttls_set_the_due_time(run: Runner) -> None:
     run.publish("a")
     run.consume(1, visibility_ms=60_000)
     assert 30_000 < run.due_topics().fields[0] <= 60_000
@@ -62,8 +62,8 @@ def test_a_topic_in_which_nothing_is_due_any_more_is_forgotten(run: Runner) -> N
     assert run.due_topics() == NOTHING
 
 
-@pytest.mark.parametrize("first", DUTIES)
-def test_a_newer_owner_takes_over_with_what_it_does_first_and_the_older_is_refused(run: Runner, first: str) -> None:
+@pytest.mark.parametrize("first", OWNER_SCRIPTS)
+def test_any_call_of_a_newer_partition_owner_fences_out_the_older_one(run: Runner, first: str) -> None:
     assert getattr(run, first)(assignment=2, node="n2").code == "ok"
-    for duty in DUTIES:
-        assert getattr(run, duty)(assignment=1, node="n1") == ("duty_stale", [b"2 n2"])
+    for script in OWNER_SCRIPTS:
+        assert getattr(run, script)(assignment=1, node="n1") == ("duty_stale", [b"2 n2"])

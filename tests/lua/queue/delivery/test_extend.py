@@ -1,9 +1,9 @@
-"""queue.extend: how long a delivery stays invisible after it. Refusals: test_queue_receipts.py."""
+"""queue.extend: how long a delivery stays invisible after it. Refusals: test_receipts.py."""
 
 from tests.lua.runner import Runner, delivery_named
 
 
-def test_an_extension_adds_nothing_to_what_was_left(run: Runner) -> None:
+def test_extensions_do_not_accumulate(run: Runner) -> None:
     run.publish("a")
     receipt = run.receipt(10_000)
     for _ in range(3):
@@ -14,7 +14,7 @@ def test_an_extension_adds_nothing_to_what_was_left(run: Runner) -> None:
     assert run.counts() == (1, 0, 0)
 
 
-def test_a_late_and_shorter_extension_undoes_no_other_and_tells_what_is_left(run: Runner) -> None:
+def test_a_shorter_extension_does_not_shorten_the_timeout_and_returns_the_remaining_time(run: Runner) -> None:
     run.publish("a")
     receipt = run.receipt(10_000)
     assert run.extend(receipt, 60_000) == "ok"
@@ -24,7 +24,7 @@ def test_a_late_and_shorter_extension_undoes_no_other_and_tells_what_is_left(run
     assert run.ack(receipt) == ["ok"]
 
 
-def test_a_repeat_never_calls_a_delivery_extended_that_has_lapsed_since(run: Runner) -> None:
+def test_a_retry_is_refused_after_the_delivery_has_timed_out(run: Runner) -> None:
     run.publish("a")
     receipt = run.receipt(5_000)
     assert run.extend(receipt, 10_000, request_id="r1") == "ok"
@@ -33,7 +33,7 @@ def test_a_repeat_never_calls_a_delivery_extended_that_has_lapsed_since(run: Run
     assert run.extend(receipt, 10_000, request_id="r1") == "receipt_expired"
 
 
-def test_a_repeat_does_not_extend_a_second_time(run: Runner) -> None:
+def test_a_retry_does_not_extend_again(run: Runner) -> None:
     run.publish("a")
     receipt = run.receipt()
     run.extend(receipt, 60_000, request_id="r1")

@@ -1,4 +1,4 @@
-"""The last errors of a topic, as queue.inspect tells them."""
+"""The last errors of a topic, as queue.inspect reports them."""
 
 import pytest
 from msgspec import msgpack
@@ -11,7 +11,9 @@ from tests.lua.runner import Message, Runner
 def errors(run: Runner) -> list[tuple[str, str, str]]:
     """Id, consumer and text of each."""
     packed = run.call("queue.inspect", "topic").fields[10]
-    return [(one, last_delivery(by.encode()).consumer, text) for one, _, by, text in msgpack.decode(packed)]
+    return [
+        (message_id, last_delivery(by.encode()).consumer, text) for message_id, _, by, text in msgpack.decode(packed)
+    ]
 
 
 def test_the_last_five_are_kept_newest_first(run: Runner) -> None:
@@ -22,7 +24,7 @@ def test_the_last_five_are_kept_newest_first(run: Runner) -> None:
     assert errors(run) == [("m", f"c{number}", f"e{number}") for number in (6, 5, 4, 3, 2)]
 
 
-def test_a_death_is_an_error_also_when_nobody_told_one(run: Runner) -> None:
+def test_dead_lettering_is_recorded_as_an_error_even_without_an_error_text(run: Runner) -> None:
     run.configure(max_deliveries=1)
     run.publish("lapses", "fails", "is buried", "says why")
     run.consume(visibility_ms=1_000)
@@ -31,7 +33,7 @@ def test_a_death_is_an_error_also_when_nobody_told_one(run: Runner) -> None:
     run.hand_back(run.receipt(), reason="no such customer", error="404")
     run.pass_time(1_001)
     run.process_due()
-    assert [(one, text) for one, _, text in errors(run)] == [
+    assert [(message_id, text) for message_id, _, text in errors(run)] == [
         ("lapses", "the worker vanished or took too long: it did not answer before the visibility timeout"),
         ("says why", "404"),
         ("is buried", "no such customer"),
@@ -40,14 +42,14 @@ def test_a_death_is_an_error_also_when_nobody_told_one(run: Runner) -> None:
 
 
 @pytest.mark.parametrize("any_server", FLAVOURS, indirect=True)
-def test_of_a_long_text_200_characters_are_kept(run: Runner) -> None:
+def test_a_long_error_is_truncated_to_200_characters(run: Runner) -> None:
     run.publish("m")
     for text in ("a" * 199 + "öß", "語" * 2_000, "🙂" * 200, "ö" * 199, "a\n"):
         run.nack(run.receipt(), error=text, uncounted="1")
         assert errors(run)[0][2] == text[:200]
 
 
-def test_they_go_with_a_topic_of_which_nothing_is_left(run: Runner) -> None:
+def test_last_errors_are_deleted_with_an_empty_topic(run: Runner) -> None:
     run.publish("m")
     run.nack(run.receipt(1_000), error="once")
     run.ack(run.receipt(1_000))

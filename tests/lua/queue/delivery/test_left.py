@@ -1,4 +1,4 @@
-"""queue.left: how long a delivery has left. Refusals: test_queue_receipts.py."""
+"""queue.left: how long a delivery has left. Refusals: test_receipts.py."""
 
 from tests.lua.runner import Runner, delivery_named
 
@@ -9,7 +9,7 @@ def left(run: Runner, receipt: str) -> list[int]:
     return reply.fields
 
 
-def test_what_is_left_and_since_when_is_told(run: Runner) -> None:
+def test_the_reply_has_the_remaining_and_the_elapsed_time(run: Runner) -> None:
     run.publish("a")
     receipt = run.receipt(60_000)
     left_ms, since_ms = left(run, receipt)
@@ -17,7 +17,7 @@ def test_what_is_left_and_since_when_is_told(run: Runner) -> None:
     assert 0 <= since_ms < 30_000
 
 
-def test_what_is_left_shrinks_with_time_and_grows_with_an_extension(run: Runner) -> None:
+def test_the_remaining_time_shrinks_with_time_and_grows_with_an_extension(run: Runner) -> None:
     run.publish("a")
     receipt = run.receipt(60_000)
     run.pass_time(50_000)

@@ -10,7 +10,7 @@ def keyed(*ids: str, key: str = "k") -> list[Message]:
 
 
 @pytest.mark.parametrize("end", ["ack", "bury", "death", "life", "purge"])
-def test_whatever_ends_a_message_lets_the_next_of_its_key_come(run: Runner, end: str) -> None:
+def test_every_way_to_end_a_message_unblocks_the_next_of_its_key(run: Runner, end: str) -> None:
     run.configure(max_deliveries=1)
     run.publish(Message("a", key="k", ttl_ms=10_000 if end == "life" else 0), *keyed("b", "c"))
     if end == "purge":
@@ -27,10 +27,10 @@ def test_whatever_ends_a_message_lets_the_next_of_its_key_come(run: Runner, end:
     assert run.consume_ids(9) == ["b"]
 
 
-def test_keys_that_begin_alike_do_not_meet(run: Runner) -> None:
+def test_keys_with_a_common_prefix_are_independent(run: Runner) -> None:
     run.publish(*keyed("a1", "a2", key="a"), *keyed("aa1", "aa2", key="aa"), *keyed("x", "y", key="a 1"))
     first = run.consume(9)
-    assert [one.id for one in first] == ["a1", "aa1", "x"]
+    assert [delivery.id for delivery in first] == ["a1", "aa1", "x"]
     run.ack(first[0].receipt)
     run.ack(run.consume(9)[0].receipt)
     assert run.consume_ids(9) == [], "a2 was the last of its key"
@@ -42,7 +42,7 @@ def test_keys_that_begin_alike_do_not_meet(run: Runner) -> None:
 def test_keys_leave_nothing_once_their_messages_are_gone(run: Runner) -> None:
     run.publish(*keyed("a", "b"), *keyed("c", key="other"))
     while batch := run.consume(9, visibility_ms=1_000):
-        run.ack(*(one.receipt for one in batch))
+        run.ack(*(delivery.receipt for delivery in batch))
     assert run.kinds() == {"settings", "flow"}
     run.pass_time(1_001)
     run.process_due()

@@ -1,4 +1,4 @@
-"""What a message may have beside its payload: priority, a life that ends, headers."""
+"""Optional attributes of a message: priority, TTL and headers."""
 
 import pytest
 
@@ -12,14 +12,14 @@ def test_a_delayed_message_keeps_its_priority(run: Runner) -> None:
     assert run.consume_ids(9) == ["high", "low"]
 
 
-def test_of_many_lives_that_ended_none_is_delivered_before_its_end_was_tended(run: Runner) -> None:
+def test_expired_messages_are_not_delivered_even_before_they_are_cleaned_up(run: Runner) -> None:
     run.publish(*(Message(f"m{number}", ttl_ms=1_000) for number in range(250)), "for ever")
     run.pass_time(1_001)
     assert run.consume_ids(9) == ["for ever"]
     assert run.counted()["expired"] == 250
 
 
-def test_a_life_that_ends_in_flight_lets_the_delivery_finish(run: Runner) -> None:
+def test_a_message_that_expires_in_flight_can_still_be_acknowledged(run: Runner) -> None:
     run.publish(Message("a", ttl_ms=1_000), Message("b", ttl_ms=1_000))
     first, second = run.consume(2, visibility_ms=5_000)
     run.pass_time(2_000)
@@ -31,7 +31,7 @@ def test_a_life_that_ends_in_flight_lets_the_delivery_finish(run: Runner) -> Non
     assert run.kinds() == set()
 
 
-def test_a_life_that_ended_in_flight_is_over_when_the_delivery_lapses(run: Runner) -> None:
+def test_a_message_that_expired_in_flight_is_dropped_when_its_delivery_times_out(run: Runner) -> None:
     run.publish(Message("a", ttl_ms=1_000), "b")
     run.consume(1, visibility_ms=5_000)
     run.pass_time(2_000)

@@ -10,7 +10,7 @@ def due_again(run: Runner) -> int:
 
 
 @pytest.mark.parametrize("who", ["tend", "consume"])
-def test_a_hundred_of_a_kind_are_tended_at_a_time_and_the_rest_is_due_at_once(run: Runner, who: str) -> None:
+def test_due_messages_are_processed_a_hundred_at_a_time_and_the_rest_stay_due(run: Runner, who: str) -> None:
     run.publish(*(Message(f"m{number}", delay_ms=1_000) for number in range(250)))
     run.pass_time(1_002)
     for left in (150, 50, 0):
@@ -22,15 +22,15 @@ def test_a_hundred_of_a_kind_are_tended_at_a_time_and_the_rest_is_due_at_once(ru
 
 
 @pytest.mark.parametrize("priority", [0, 5])
-def test_hundreds_of_deliveries_that_lapse_together_come_back_in_their_order(run: Runner, priority: int) -> None:
+def test_hundreds_of_deliveries_that_time_out_together_are_requeued_in_order(run: Runner, priority: int) -> None:
     names = [f"m{number}" for number in range(250)]
-    run.publish(*(Message(one, priority=priority) for one in names), Message("new", priority=priority))
+    run.publish(*(Message(name, priority=priority) for name in names), Message("new", priority=priority))
     assert run.consume_ids(250, visibility_ms=1_000) == names
     run.pass_time(1_001)
     assert run.consume_ids(300) == [*names, "new"]
 
 
-def test_more_messages_than_a_consumer_takes_at_once_come_back_in_their_order(run: Runner) -> None:
+def test_more_timed_out_messages_than_one_call_handles_are_requeued_in_order(run: Runner) -> None:
     names = [f"m{number}" for number in range(1_200)]
     run.publish(*names[:1_000])
     run.publish(*names[1_000:])
@@ -42,7 +42,7 @@ def test_more_messages_than_a_consumer_takes_at_once_come_back_in_their_order(ru
     assert run.consume_ids(1_000) + run.consume_ids(1_000) == names
 
 
-def test_hundreds_of_last_deliveries_that_lapse_together_are_dead_letters_after_several_calls(run: Runner) -> None:
+def test_hundreds_of_timed_out_last_attempts_are_dead_lettered_over_several_calls(run: Runner) -> None:
     run.configure(max_deliveries=1)
     run.publish(*(f"m{number}" for number in range(250)))
     run.consume(250, visibility_ms=1_000)
@@ -52,7 +52,7 @@ def test_hundreds_of_last_deliveries_that_lapse_together_are_dead_letters_after_
         assert run.counted()["dead"] == dead
 
 
-def test_dead_letters_go_when_they_are_too_old(run: Runner) -> None:
+def test_dead_letters_are_deleted_after_their_retention(run: Runner) -> None:
     run.configure(dead_retention_ms=10_000)
     run.publish("a")
     run.hand_back(run.receipt(), reason="bad")
@@ -63,18 +63,18 @@ def test_dead_letters_go_when_they_are_too_old(run: Runner) -> None:
     assert run.publish("a").fields == [1]
 
 
-def test_a_message_whose_life_ends_in_flight_keeps_nobody_busy(run: Runner) -> None:
+def test_a_message_that_expires_in_flight_causes_no_busy_loop(run: Runner) -> None:
     run.publish(Message("a", ttl_ms=1_000))
     run.consume(visibility_ms=60_000)
     run.pass_time(1_001)
     assert due_again(run) > 1_000
 
 
-def test_dead_letters_are_to_be_sent_where_it_is_set(run: Runner) -> None:
+def test_the_reply_names_the_dead_letter_topic_when_there_are_letters_to_move(run: Runner) -> None:
     run.configure(dead_letter_topic="graveyard")
     assert run.process_due().fields[2] == b""
     run.publish("a")
     run.hand_back(run.receipt(), reason="bad")
     assert run.due_topics().fields == [0, run.key("ready", "topic")]
     assert run.process_due().fields[2] == b"graveyard"
-    assert 0 < run.due_topics().fields[0] <= 1_000, "until they are gone it is tried again"
+    assert 0 < run.due_topics().fields[0] <= 1_000, "the move is retried until they are gone"

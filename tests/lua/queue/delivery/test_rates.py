@@ -10,11 +10,11 @@ HOUR_MS = 3_600_000
 def finish(run: Runner, most: int = 100) -> list[str]:
     taken = run.consume(most)
     if taken:
-        run.ack(*(one.receipt for one in taken))
-    return [one.id for one in taken]
+        run.ack(*(delivery.receipt for delivery in taken))
+    return [delivery.id for delivery in taken]
 
 
-def test_rate_per_s_lets_a_second_s_worth_come_at_once(run: Runner) -> None:
+def test_rate_per_s_allows_a_burst_of_one_second(run: Runner) -> None:
     run.configure(rate_per_s=3)
     run.publish(*"abcdefgh")
     assert run.consume_ids(9) == ["a", "b", "c"]
@@ -36,7 +36,7 @@ def test_no_window_has_more_than_the_rate_and_little_of_it_is_lost(run: Runner) 
     assert len(times) >= 180
 
 
-def test_a_message_that_was_given_back_uses_the_rates_again(run: Runner) -> None:
+def test_a_redelivery_counts_against_the_rate_limits(run: Runner) -> None:
     for limit in ("rate", "key_rate"):
         run.configure(topic=limit, per_ms=HOUR_MS, **{limit: 2})
         run.publish(Message("a", key="k"), topic=limit)
@@ -64,10 +64,10 @@ def test_messages_that_were_held_back_keep_their_order_and_attempts(run: Runner)
     assert finish(run) == ["a", "b"]
     assert finish(run) == []
     run.pass_time(HOUR_MS + 1)
-    assert [(one.id, one.attempt) for one in run.consume(9)] == [("c", 1), ("d", 1)]
+    assert [(delivery.id, delivery.attempt) for delivery in run.consume(9)] == [("c", 1), ("d", 1)]
 
 
-def test_a_held_message_that_is_removed_passes_its_turn_on(run: Runner) -> None:
+def test_removing_a_rate_limited_message_unblocks_the_next_of_its_key(run: Runner) -> None:
     run.configure(key_rate=1, per_ms=HOUR_MS)
     run.publish(*(Message(name, key="k") for name in "abc"))
     assert (finish(run), finish(run), run.peek_ids("delayed")) == (["a"], [], ["b"])
@@ -76,7 +76,7 @@ def test_a_held_message_that_is_removed_passes_its_turn_on(run: Runner) -> None:
     assert finish(run) == ["c"]
 
 
-def test_without_key_rate_a_held_message_comes_within_a_minute_and_its_log_goes_by_itself(run: Runner) -> None:
+def test_removing_key_rate_frees_held_messages_within_a_minute_and_the_log_expires(run: Runner) -> None:
     run.configure(key_rate=1, per_ms=HOUR_MS)
     run.publish(Message("a", key="k"), Message("b", key="k"))
     assert (finish(run), finish(run)) == (["a"], [])

@@ -34,7 +34,7 @@ def refused_untouched(run: Runner, settle: Settle, receipt: str) -> str:
 
 
 @each_settle
-def test_a_delivery_that_lapsed_is_refused(run: Runner, settle: Settle) -> None:
+def test_a_timed_out_delivery_is_refused(run: Runner, settle: Settle) -> None:
     run.publish("a")
     receipt = run.receipt(1_000)
     run.pass_time(1_001)
@@ -64,7 +64,7 @@ def test_a_receipt_stays_good_across_generations_while_redis_knows_its_delivery(
 
 
 @each_settle
-def test_a_delivery_after_a_loss_is_never_taken_for_one_of_before(run: Runner, settle: Settle) -> None:
+def test_a_receipt_from_before_a_data_loss_never_matches_a_later_delivery(run: Runner, settle: Settle) -> None:
     """The clock of a new primary may show the very millisecond again, and the first attempt comes again."""
     run.publish("a")
     lost = run.receipt()
@@ -80,9 +80,7 @@ def test_a_delivery_after_a_loss_is_never_taken_for_one_of_before(run: Runner, s
 
 
 @pytest.mark.parametrize("use", USES.values(), ids=USES.keys())
-def test_a_delivery_that_redis_lost_the_record_of_is_refused_as_one_that_may_not_be_the_latest(
-    run: Runner, use: Settle
-) -> None:
+def test_a_receipt_whose_delivery_record_was_lost_is_refused_as_superseded(run: Runner, use: Settle) -> None:
     run.publish("a")
     receipt = run.receipt()
     assert run.redis.hdel(run.key("messages", "topic"), "\1a")
@@ -98,7 +96,7 @@ def test_a_receipt_of_an_acknowledged_message_is_refused(run: Runner, settle: Se
 
 
 @each_settle
-def test_a_message_that_never_was_is_refused(run: Runner, settle: Settle) -> None:
+def test_a_receipt_of_an_unknown_message_is_refused(run: Runner, settle: Settle) -> None:
     assert refused_untouched(run, settle, f"{GENERATION}.1.1700000000000.none") == "already_acked"
 
 
@@ -109,7 +107,7 @@ def test_a_message_never_delivered_is_refused(run: Runner, settle: Settle) -> No
 
 
 @each_settle
-def test_a_message_given_back_is_refused(run: Runner, settle: Settle) -> None:
+def test_a_receipt_of_a_nacked_message_is_refused(run: Runner, settle: Settle) -> None:
     run.publish("a")
     receipt = run.receipt()
     run.nack(receipt)

@@ -1,11 +1,11 @@
-"""Several locks in one request beside holds and waits of other kinds."""
+"""Multi-lock requests together with holds and waits of other kinds."""
 
 import pytest
 
 from tests.lua.runner import Ending, Runner, detail, tokens_of
 
 
-def test_a_semaphore_that_is_held_keeps_several_out(run: Runner) -> None:
+def test_a_held_semaphore_blocks_a_multi_lock_acquire(run: Runner) -> None:
     run.granted("s", "semaphore", resource="y", detail=detail(limit=3, permits=1))
     for mode in ("exclusive", "shared"):
         code, fields = run.acquire_all("a", "xy", mode)
@@ -13,7 +13,7 @@ def test_a_semaphore_that_is_held_keeps_several_out(run: Runner) -> None:
     assert run.holders("x") == {}
 
 
-def test_several_and_a_semaphore_stand_in_one_line(run: Runner) -> None:
+def test_multi_lock_and_semaphore_waiters_share_one_queue(run: Runner) -> None:
     run.granted("s", "semaphore", resource="y", detail=detail(limit=2, permits=2))
     run.wait_all("m", "xy")
     assert run.waiting("t", "semaphore", resource="y", detail=detail(limit=2, permits=1)) == 2
@@ -23,7 +23,7 @@ def test_several_and_a_semaphore_stand_in_one_line(run: Runner) -> None:
     assert list(run.holders("y")) == ["t"]
 
 
-def test_re_entrant_holds_among_several_end_however_often_they_were_taken(run: Runner) -> None:
+def test_multi_lock_release_with_all_ends_reentrant_holds_whatever_their_count(run: Runner) -> None:
     for _ in range(3):
         run.acquire("a", resource="x", detail=detail(reentrant=True))
     run.granted("a", resource="y")
@@ -31,7 +31,7 @@ def test_re_entrant_holds_among_several_end_however_often_they_were_taken(run: R
     assert run.kinds() == set()
 
 
-def test_what_is_more_than_plain_is_told_of_each_that_is_renewed_and_kept(run: Runner) -> None:
+def test_multi_lock_renewal_returns_and_keeps_the_details_of_each_hold(run: Runner) -> None:
     first = run.granted("a", resource="x", detail=detail(reentrant=True))
     second = run.granted("a", "semaphore", resource="y", detail=detail(limit=5, permits=2))
     reply = run.renew_all("a", "xy", first, second, ttl_ms=90_000)
@@ -39,10 +39,10 @@ def test_what_is_more_than_plain_is_told_of_each_that_is_renewed_and_kept(run: R
     assert run.acquire("b", "semaphore", resource="y", detail=detail(limit=5, permits=4)).code == "lock_held"
 
 
-def test_one_that_was_held_as_long_as_it_may_be_keeps_all_from_being_renewed(run: Runner) -> None:
+def test_multi_lock_renewal_fails_when_one_lock_reaches_max_hold(run: Runner) -> None:
     token = run.granted("a", resource="x", ttl_ms=60_000, detail=detail(max_hold_ms=60_000))
     other = run.granted("a", resource="y", ttl_ms=90_000)
-    assert run.renew_all("a", "xy", token, other, ttl_ms=90_000).fields[1] <= 60_000, "as long as it may"
+    assert run.renew_all("a", "xy", token, other, ttl_ms=90_000).fields[1] <= 60_000, "capped at max hold"
     run.pass_time(59_970, linger=True)
     before = run.snapshot()
     code, (left_ms, *codes) = run.renew_all("a", "xy", token, other, ttl_ms=90_000)
@@ -53,7 +53,7 @@ def test_one_that_was_held_as_long_as_it_may_be_keeps_all_from_being_renewed(run
 
 
 @pytest.mark.parametrize("mode", ["exclusive", "shared"])
-def test_what_happens_to_each_of_several_is_recorded(run: Runner, mode: str) -> None:
+def test_multi_lock_requests_record_an_event_for_each_lock(run: Runner, mode: str) -> None:
     run.record()
     tokens = run.granted_all("a", "xy", mode)
     run.renew_all("a", "xy", *tokens)
@@ -61,8 +61,8 @@ def test_what_happens_to_each_of_several_is_recorded(run: Runner, mode: str) -> 
     run.release_all("a", "xy")
     again = tokens_of(run.wait_all("b", "xy", mode), "xy")
     run.withdraw_all("b", "xy")
-    told = [(one.event, one.lock, one.owner, one.token) for one in run.events()[1:]]
-    assert told == [
+    recorded = [(entry.event, entry.lock, entry.owner, entry.token) for entry in run.events()[1:]]
+    assert recorded == [
         (event, lock, owner, token)
         for event, owner, of in (
             ("granted", "a", tokens),

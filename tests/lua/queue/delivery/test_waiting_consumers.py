@@ -1,4 +1,4 @@
-"""Consumers that wait: whom a message wakes, and that each is kept for the one it woke."""
+"""Waiting consumers: which one a message wakes, and that the message is reserved for it."""
 
 from collections.abc import Callable
 from typing import Any
@@ -19,7 +19,7 @@ def park(run: Runner, *numbers: int, session: str = SESSION) -> None:
         assert run.park(number, session=session) == []
 
 
-def test_one_consumer_is_woken_for_each_message_in_the_order_of_their_coming(run: Runner) -> None:
+def test_one_consumer_is_woken_for_each_message_in_arrival_order(run: Runner) -> None:
     park(run, 1, 2, 3)
     with heard(run, CHANNEL) as messages:
         run.publish("a")
@@ -32,16 +32,16 @@ def test_one_consumer_is_woken_for_each_message_in_the_order_of_their_coming(run
     assert woken(messages) == [3]
 
 
-def test_a_consumer_that_comes_later_gets_no_message_kept_for_one_that_was_woken(run: Runner) -> None:
+def test_a_later_consumer_does_not_get_a_message_reserved_for_a_woken_one(run: Runner) -> None:
     park(run, 1)
     run.publish("a")
     assert run.consume_ids(9) == []
     run.publish("b")
-    assert run.consume_ids(9) == ["a"], "one of two is kept"
-    assert [one.id for one in run.park(1)] == ["b"]
+    assert run.consume_ids(9) == ["a"], "one of the two is reserved"
+    assert [delivery.id for delivery in run.park(1)] == ["b"]
 
 
-def test_a_consumer_woken_in_vain_is_the_first_in_line_again(run: Runner) -> None:
+def test_a_woken_consumer_that_finds_no_message_stays_first_in_the_queue(run: Runner) -> None:
     park(run, 1, 2)
     run.publish("a")
     run.purge("ready")
@@ -51,7 +51,7 @@ def test_a_consumer_woken_in_vain_is_the_first_in_line_again(run: Runner) -> Non
     assert woken(messages) == [1]
 
 
-def test_a_consumer_that_asks_again_keeps_its_place(run: Runner) -> None:
+def test_a_consumer_that_polls_again_keeps_its_position(run: Runner) -> None:
     park(run, 1, 2)
     park(run, 1)
     with heard(run, CHANNEL) as messages:
@@ -59,18 +59,18 @@ def test_a_consumer_that_asks_again_keeps_its_place(run: Runner) -> None:
     assert woken(messages) == [1]
 
 
-def test_a_message_kept_in_vain_is_offered_to_the_next(run: Runner) -> None:
+def test_an_unclaimed_reservation_is_offered_to_the_next_consumer(run: Runner) -> None:
     park(run, 1, 2)
     run.publish("a")
     run.pass_time(1_001)
     with heard(run, CHANNEL) as messages:
         run.process_due()
     assert woken(messages) == [2]
-    assert [one.id for one in run.park(2)] == ["a"]
-    assert [one.id for one in run.consume(1)] == []
+    assert [delivery.id for delivery in run.park(2)] == ["a"]
+    assert [delivery.id for delivery in run.consume(1)] == []
 
 
-def test_a_consumer_that_does_not_come_is_out_of_the_line(run: Runner) -> None:
+def test_a_woken_consumer_that_does_not_poll_is_removed_from_the_queue(run: Runner) -> None:
     park(run, 1)
     run.publish("a")
     run.pass_time(1_001)
@@ -79,7 +79,7 @@ def test_a_consumer_that_does_not_come_is_out_of_the_line(run: Runner) -> None:
     assert run.consume_ids(1) == ["a"]
 
 
-def test_a_consumer_of_a_node_that_is_gone_is_passed_over(run: Runner) -> None:
+def test_a_consumer_of_a_dead_node_is_skipped(run: Runner) -> None:
     park(run, 1, session="dead")
     run.pass_time(SESSION_MS + 1)
     park(run, 2)
@@ -89,7 +89,7 @@ def test_a_consumer_of_a_node_that_is_gone_is_passed_over(run: Runner) -> None:
     assert run.counted()["waiting_consumers"] == 1
 
 
-def test_a_thousand_consumers_of_nodes_that_are_gone_are_passed_over_at_a_time(run: Runner) -> None:
+def test_consumers_of_dead_nodes_are_skipped_a_thousand_at_a_time(run: Runner) -> None:
     park(run, 1)
     run.redis.zadd(
         run.key("waiting_consumers", "topic"), {f"dead:{number}": 1 + number / 10_000 for number in range(1_001)}
@@ -153,7 +153,7 @@ def test_whatever_makes_a_message_available_wakes_a_consumer(run: Runner, event:
     assert len(run.park(1)) == 1
 
 
-def test_nobody_is_woken_for_what_may_not_be_delivered(run: Runner) -> None:
+def test_no_consumer_is_woken_while_the_concurrency_limit_is_reached(run: Runner) -> None:
     run.configure(concurrency=1)
     run.publish("a")
     receipt = run.receipt()
@@ -185,11 +185,11 @@ def test_a_delivery_that_uses_up_the_rate_plans_the_wake_up_of_the_next_consumer
     park(run, 1, 2)
     run.process_due()
     run.publish("a", "b")
-    assert [one.id for one in run.park(1)] == ["a"]
+    assert [delivery.id for delivery in run.park(1)] == ["a"]
     assert run.due_topics().fields[0] <= 101
 
 
-def test_a_delivery_does_not_put_off_the_return_of_a_message_that_its_key_holds_back(run: Runner) -> None:
+def test_a_delivery_does_not_postpone_a_message_held_back_by_its_key_rate(run: Runner) -> None:
     run.configure(key_rate=1, key_concurrency=2, per_ms=600_000)
     run.publish(Message("a", key="k"), Message("held", key="k"), "other")
     run.process_due()
@@ -198,9 +198,7 @@ def test_a_delivery_does_not_put_off_the_return_of_a_message_that_its_key_holds_
 
 
 @pytest.mark.parametrize("limit", [{"concurrency": 1}, {"paused_out": True}])
-def test_a_free_rate_asks_for_no_work_while_another_limit_holds_messages_back(
-    run: Runner, limit: dict[str, Any]
-) -> None:
+def test_the_rate_schedules_no_wake_up_while_another_limit_blocks_delivery(run: Runner, limit: dict[str, Any]) -> None:
     run.configure(rate_per_s=100)
     run.publish("a", "b")
     run.consume(1, 60_000)
@@ -211,7 +209,7 @@ def test_a_free_rate_asks_for_no_work_while_another_limit_holds_messages_back(
     assert run.due_topics().fields[0] > 50_000
 
 
-def test_a_consumer_that_leaves_is_out_of_the_line(run: Runner) -> None:
+def test_a_consumer_that_stops_waiting_is_removed_from_the_queue(run: Runner) -> None:
     park(run, 1, 2)
     assert run.consume(1, consumer_id=f"{SESSION}:1") == []
     with heard(run, CHANNEL) as messages:
@@ -219,7 +217,7 @@ def test_a_consumer_that_leaves_is_out_of_the_line(run: Runner) -> None:
     assert woken(messages) == [2]
 
 
-def test_a_line_leaves_nothing(run: Runner) -> None:
+def test_the_consumer_queue_leaves_no_keys_behind(run: Runner) -> None:
     park(run, 1)
     run.publish("a")
     run.ack(run.park(1, visibility_ms=1_000)[0].receipt)

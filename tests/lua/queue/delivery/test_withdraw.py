@@ -3,14 +3,14 @@
 from tests.lua.runner import Runner
 
 
-def test_one_that_is_not_in_line_changes_nothing(run: Runner) -> None:
+def test_withdrawing_a_consumer_that_is_not_waiting_changes_nothing(run: Runner) -> None:
     run.park(1)
     before = run.snapshot()
     assert run.withdraw_taker(2) == 0
     assert run.snapshot() == before
 
 
-def test_one_that_withdraws_is_not_counted_any_more(run: Runner) -> None:
+def test_a_withdrawn_consumer_is_no_longer_counted(run: Runner) -> None:
     run.park(1)
     run.park(2)
     assert run.withdraw_taker(1) == 1

@@ -11,7 +11,7 @@ from tests.lua.runner import Message, Reply, Runner, pack
 def batch(run: Runner, *ids: str, closes: bool = False, ttl_ms: int = 0, **args: Any) -> Reply:
     """With `closes`, the last id is that of the message that follows."""
     options = [(0, ttl_ms, "", "")] * (len(ids) - closes) + [(0, 0, "", '{"batch":"b"}')] * closes
-    texts = pack_texts([part for one in ids for part in (one.encode(), b"0", b"1")])
+    texts = pack_texts([part for name in ids for part in (name.encode(), b"0", b"1")])
     given = {"name": "b", "is_new": 1, "open_ms": 5_000, "closes": 1 if closes else "", **args}
     return run.call("queue.batch", "topic", batch=texts, options=pack(options), **given)
 
@@ -38,7 +38,7 @@ def test_an_abandoned_batch_is_forgotten_and_its_members_stay(run: Runner) -> No
     assert run.kinds() == set()
 
 
-def test_what_follows_a_batch_stays_cancelled(run: Runner) -> None:
+def test_a_cancelled_follow_up_of_a_batch_stays_cancelled(run: Runner) -> None:
     batch(run, "a", "then", closes=True)
     run.call("queue.cancel", "topic", id="then")
     run.publish(Message("then", delay_ms=60_000))

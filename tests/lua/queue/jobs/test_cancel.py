@@ -7,14 +7,14 @@ def cancel(run: Runner, message_id: str) -> bytes:
     return bytes(run.call("queue.cancel", "topic", id=message_id).fields[0])
 
 
-def test_a_message_whose_delivery_has_lapsed_ends_at_once_and_frees_its_key(run: Runner) -> None:
+def test_cancelling_a_timed_out_delivery_ends_it_at_once_and_frees_its_key(run: Runner) -> None:
     run.publish(Message("m", key="k"), Message("next", key="k"))
     run.receipt()
     run.pass_time(60_002)
     assert (cancel(run, "m"), run.consume_ids(9)) == (b"cancelled", ["next"])
 
 
-def test_a_dead_letter_that_another_topic_may_have_already_is_not_cancelled(run: Runner) -> None:
+def test_a_claimed_dead_letter_is_not_cancelled(run: Runner) -> None:
     run.publish("m")
     run.nack(run.receipt(), reason="bad")
     run.claim("dead")

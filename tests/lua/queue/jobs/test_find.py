@@ -14,8 +14,8 @@ def test_a_message_is_found_in_each_state(run: Runner) -> None:
     run.publish("dead", "flying", "a", "b", Message("high", priority=5), Message("higher", priority=9))
     run.publish(Message("late", delay_ms=60_000), *(Message(f"k{number}", key="k") for number in range(3)))
     run.publish(Message("other", key="k "), Message("beside", key="k "))
-    assert [find(run, one) for one in ("higher", "high", "dead", "b")] == [("ready", at) for at in (0, 1, 2, 5)]
-    run.ack(*(one.receipt for one in run.consume(2)))
+    assert [find(run, name) for name in ("higher", "high", "dead", "b")] == [("ready", at) for at in (0, 1, 2, 5)]
+    run.ack(*(delivery.receipt for delivery in run.consume(2)))
     run.hand_back(run.receipt(), reason="why")
     run.consume()
     assert find(run, "dead") == ("dead", -1)
@@ -26,7 +26,7 @@ def test_a_message_is_found_in_each_state(run: Runner) -> None:
     assert run.call("queue.find", "topic", id="none") == ("message_unknown", [])
 
 
-def test_what_is_found_is_as_peek_shows_it(run: Runner) -> None:
+def test_find_returns_the_same_fields_as_peek(run: Runner) -> None:
     run.publish("a")
     run.hand_back(run.receipt(), reason="why", error="no paper")
     now_ms, _, _, died_ms, delivered, record, reason, *_ = run.call("queue.find", "topic", id="a").fields
@@ -36,7 +36,7 @@ def test_what_is_found_is_as_peek_shows_it(run: Runner) -> None:
     assert now_ms - 10_000 < delivered_ms <= int(died_ms) <= now_ms
 
 
-def test_a_place_that_is_not_known_without_a_search_is_not_told(run: Runner) -> None:
+def test_a_position_that_would_need_a_scan_is_reported_as_unknown(run: Runner) -> None:
     run.publish(*(f"m{number}" for number in range(1_001)))
     assert (find(run, "m999"), find(run, "m1000")) == (("ready", 999), ("ready", -1))
     run.purge("", "m0")

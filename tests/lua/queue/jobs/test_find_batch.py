@@ -4,7 +4,7 @@ from tests.lua.queue.jobs.test_batch import batch
 from tests.lua.runner import Runner
 
 
-def test_members_that_are_dropped_for_others_of_their_batch_have_failed(run: Runner) -> None:
+def test_members_dropped_on_overflow_count_as_failed(run: Runner) -> None:
     run.configure(max_length=2, overflow="drop_oldest")
     batch(run, "a", "b")
     batch(run, "c", is_new="")

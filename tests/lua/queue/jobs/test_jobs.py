@@ -11,10 +11,10 @@ def state(run: Runner, message_id: str) -> str:
     return (job_of(found.job).state or found.state) if found.is_ok else "gone"
 
 
-def test_finished_messages_go_by_themselves_a_hundred_at_a_time_and_leave_nothing(run: Runner) -> None:
+def test_finished_messages_expire_a_hundred_at_a_time_and_leave_no_keys(run: Runner) -> None:
     run.configure(keep_finished_ms=60_000)
     run.publish(*(f"m{number}" for number in range(150)))
-    run.ack(*(one.receipt for one in run.consume(150)))
+    run.ack(*(delivery.receipt for delivery in run.consume(150)))
     run.configure(keep_finished_ms="")
     moved, left_ms, *_ = run.process_due().fields
     assert (moved, state(run, "m0")) == (0, "done")
@@ -28,7 +28,7 @@ def test_finished_messages_go_by_themselves_a_hundred_at_a_time_and_leave_nothin
 def test_every_end_of_a_kept_message_is_announced(run: Runner) -> None:
     run.configure(keep_finished_ms=600_000, max_deliveries=1)
     run.publish(Message("cancelled", key="k"), "dead", "done", Message("next", key="k"))
-    receipts = {one.id: one.receipt for one in run.consume(3)}
+    receipts = {delivery.id: delivery.receipt for delivery in run.consume(3)}
     run.publish(Message("expired", ttl_ms=60_000), "gone")
     run.call("queue.cancel", "topic", id="cancelled")
     with heard(run, "simpul:test:wake:jobs") as notices:
@@ -37,6 +37,6 @@ def test_every_end_of_a_kept_message_is_announced(run: Runner) -> None:
         run.pass_time(60_002)
         run.process_due()
     ends = ["cancelled", "dead", "done", "expired", "gone"]
-    assert sorted(one.partition(b"\0")[2].decode() for one in notices) == ends
-    assert [state(run, one) for one in ends] == ends
+    assert sorted(notice.partition(b"\0")[2].decode() for notice in notices) == ends
+    assert [state(run, name) for name in ends] == ends
     assert run.consume_ids(9) == ["next"]

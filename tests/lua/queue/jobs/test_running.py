@@ -3,7 +3,7 @@
 from tests.lua.runner import Message, Runner
 
 
-def test_deliveries_are_shown_with_their_consumers_until_they_lapse(run: Runner) -> None:
+def test_deliveries_are_listed_with_their_consumers_until_they_time_out(run: Runner) -> None:
     run.publish("lapsed", "plain", Message("keyed", key="a key"))
     for visibility_ms, consumer in ((60_000, "c"), (600_000, "a 1"), (700_000, "2 b")):
         run.consume(1, visibility_ms, consumer=consumer)

@@ -28,17 +28,17 @@ def test_several_topics_are_counted_as_each_alone(run: Runner) -> None:
     topics = ["plain", "topic", "empty"]
     _, (_, *counts) = run.count(*topics, "none")
     for number, topic in enumerate(topics):
-        alone, told = run.counted(topic), dict(zip(COUNTS, counts[len(COUNTS) * number :], strict=False))
-        assert abs(alone.pop("age") - told.pop("age")) < 1_000
-        assert (told.pop("longest_delivery_ms") < 0) == (told["inflight"] == 0)
-        assert told.pop("is_full") == 0
-        assert told.items() <= alone.items()
+        alone, together = run.counted(topic), dict(zip(COUNTS, counts[len(COUNTS) * number :], strict=False))
+        assert abs(alone.pop("age") - together.pop("age")) < 1_000
+        assert (together.pop("longest_delivery_ms") < 0) == (together["inflight"] == 0)
+        assert together.pop("is_full") == 0
+        assert together.items() <= alone.items()
     assert counts[3 * len(COUNTS) :] == [-1, 0, 0, -1, 0, 0, 0, -1, 0], "a topic that does not exist"
 
 
-def test_the_longest_delivery_counts_from_its_begin_however_often_it_is_extended(run: Runner) -> None:
+def test_the_longest_delivery_is_measured_from_its_start_despite_extensions(run: Runner) -> None:
     def longest_ms() -> tuple[int, int]:
-        """As both scripts say."""
+        """According to queue.count and to queue.inspect."""
         return int(run.count("topic").fields[COUNTS.index("longest_delivery_ms") + 1]), int(
             run.call("queue.inspect", "topic").fields[-1]
         )
@@ -46,7 +46,7 @@ def test_the_longest_delivery_counts_from_its_begin_however_often_it_is_extended
     def is_longest(receipt: str) -> bool:
         began_ms = int(receipt.split(".")[2][:13])
         before_ms, lasts_ms, after_ms = now_ms(run), longest_ms(), now_ms(run)
-        return all(before_ms <= began_ms + one <= after_ms for one in lasts_ms)
+        return all(before_ms <= began_ms + duration_ms <= after_ms for duration_ms in lasts_ms)
 
     run.publish("a", "b")
     assert longest_ms() == (-1, -1)
@@ -58,7 +58,7 @@ def test_the_longest_delivery_counts_from_its_begin_however_often_it_is_extended
     run.ack(first)
     assert is_longest(second)
     run.pass_time(60_000)
-    assert longest_ms() == (-1, -1), "it has lapsed"
+    assert longest_ms() == (-1, -1), "it has timed out"
 
 
 @pytest.mark.parametrize("overflow", ["reject", "drop_oldest"])
@@ -82,14 +82,14 @@ def test_a_topic_is_full_while_the_next_publish_is_refused(run: Runner, overflow
     assert not is_full()
 
 
-def test_where_messages_are_large_the_first_topics_are_counted(run: Runner) -> None:
+def test_only_the_first_topics_are_counted_when_messages_are_large(run: Runner) -> None:
     topics = [f"t{number}" for number in range(5)]
     for topic in topics:
         run.publish(Message("m", data=b"x" * 200_000), topic=topic)
     assert len(run.count(*topics).fields) == 1 + 2 * len(COUNTS)
 
 
-def test_where_many_messages_are_in_flight_the_first_topics_are_counted(run: Runner) -> None:
+def test_only_the_first_topics_are_counted_when_many_messages_are_in_flight(run: Runner) -> None:
     topics = [f"t{number}" for number in range(8)]
     for topic in topics:
         run.publish(*map(str, range(25)), topic=topic)

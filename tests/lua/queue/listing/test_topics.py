@@ -22,17 +22,17 @@ BEGINNINGS: dict[str, Callable[[Runner], Any]] = {
 
 
 @pytest.mark.parametrize("beginning", BEGINNINGS)
-def test_a_topic_is_listed_as_soon_as_it_has_anything_and_stays_when_it_was_tended(run: Runner, beginning: str) -> None:
+def test_a_topic_is_listed_once_it_has_any_data_and_stays_listed_after_process_due(run: Runner, beginning: str) -> None:
     BEGINNINGS[beginning](run)
     assert run.topics() == {"topic"}
     run.pass_time(1_001)
     for _ in range(2):
         run.process_due()
         assert run.topics() == {"topic"}
-    assert run.due_topics().fields[1:] == [], "only what is due is told to the owner"
+    assert run.due_topics().fields[1:] == [], "only due topics are reported to the partition owner"
 
 
-def test_a_topic_is_listed_until_nothing_of_it_is_left_and_again_when_there_is(run: Runner) -> None:
+def test_a_topic_is_unlisted_when_empty_and_listed_again_when_reused(run: Runner) -> None:
     for _ in range(2):
         run.publish("m")
         run.ack(run.receipt(visibility_ms=100))
@@ -72,7 +72,7 @@ def test_a_topic_that_is_emptied_without_a_delivery_is_forgotten(run: Runner, en
 
 
 @pytest.mark.parametrize("leaves", [True, False], ids=["who leaves", "whose node is gone"])
-def test_a_topic_in_which_somebody_only_waited_is_forgotten(run: Runner, leaves: bool) -> None:
+def test_a_topic_that_only_had_a_waiting_consumer_is_forgotten(run: Runner, leaves: bool) -> None:
     run.park()
     if leaves:
         assert run.consume(1, consumer_id=f"{SESSION}:1") == []
@@ -92,16 +92,16 @@ def test_a_topic_and_its_subscriptions_are_listed_before_anything_is_published(r
     assert run.topics() == {"topic", "topic\1a"}
 
 
-def test_who_waits_in_a_topic_that_is_deleted_is_woken_by_the_next_message(run: Runner) -> None:
+def test_a_consumer_waiting_on_a_deleted_topic_is_woken_by_the_next_message(run: Runner) -> None:
     run.park()
     assert run.purge("topic").code == "ok"
     with heard(run, f"simpul:test:wake:{SESSION}") as messages:
         run.publish("n")
     assert len(messages) == 1
-    assert [one.id for one in run.park()] == ["n"]
+    assert [delivery.id for delivery in run.park()] == ["n"]
 
 
-def test_who_waits_in_a_topic_that_was_just_forgotten_is_woken(run: Runner) -> None:
+def test_a_consumer_waiting_on_a_just_forgotten_topic_is_woken(run: Runner) -> None:
     run.publish(Message("m", priority=1))
     run.ack(run.receipt(visibility_ms=100))
     run.pass_time(101)

@@ -1,4 +1,4 @@
-"""Fan-out: every subscription of a topic has every message once, and a payload lies there once for all of them."""
+"""Fan-out: every subscription of a topic gets each message once, and the payload is stored once for all."""
 
 from typing import Any
 
@@ -43,14 +43,14 @@ def payloads(run: Runner) -> dict[bytes, bytes]:
     return found
 
 
-def test_an_id_whose_message_is_a_dead_letter_of_a_subscription_is_told_apart(run: Runner) -> None:
+def test_a_duplicate_of_a_subscriptions_dead_letter_is_reported_as_dead(run: Runner) -> None:
     subscribe(run, "a", "b")
     fan(run, "m1", "m2")
     run.hand_back(run.consume(topic=B)[0].receipt, topic=B, reason="no such cat")
     assert fan(run, "m1", "m2", "m3").fields == [-1, 0, 1]
 
 
-def test_an_ack_that_asks_for_more_lets_go_and_brings_payloads_again_when_repeated(run: Runner) -> None:
+def test_ack_consume_releases_the_payload_and_a_retry_returns_the_next_payload_again(run: Runner) -> None:
     subscribe(run, "a", "b")
     fan(run, Message("m1", b"[1]"), Message("m2", b"[2]"))
     for topic in (A, B):
@@ -62,7 +62,7 @@ def test_an_ack_that_asks_for_more_lets_go_and_brings_payloads_again_when_repeat
     assert payloads(run) == {b"m2": b"[2]", b"\1m2": b"2"}
 
 
-def test_a_payload_lies_there_once_until_the_last_subscription_is_done(run: Runner) -> None:
+def test_a_payload_is_stored_once_until_the_last_subscription_acknowledges(run: Runner) -> None:
     subscribe(run, "a", "b")
     fan(run, Message("m1", b"[1234]"))
     stored = b"".join(run.redis.dump(key) for key in run.redis.keys("*"))
@@ -74,7 +74,7 @@ def test_a_payload_lies_there_once_until_the_last_subscription_is_done(run: Runn
 
 
 @pytest.mark.parametrize("end", ["purge", "by name", "life", "dead"])
-def test_however_a_message_ends_its_payload_goes_with_it(run: Runner, end: str) -> None:
+def test_every_way_to_end_a_message_deletes_its_payload(run: Runner, end: str) -> None:
     subscribe(run, "a")
     fan(run, Message("m1", b"[1]", ttl_ms=1_000 if end == "life" else 0), to=("a",))
     if end == "purge":
@@ -91,7 +91,7 @@ def test_however_a_message_ends_its_payload_goes_with_it(run: Runner, end: str) 
     assert payloads(run) == {}
 
 
-def test_what_is_given_back_lapses_or_dies_in_one_is_untouched_in_the_other(run: Runner) -> None:
+def test_nack_timeout_and_dead_lettering_in_one_subscription_do_not_affect_another(run: Runner) -> None:
     subscribe(run, "a", "b")
     fan(run, Message("m1", b"[1]"))
     run.hand_back(run.consume(topic=A)[0].receipt, topic=A)
@@ -104,7 +104,7 @@ def test_what_is_given_back_lapses_or_dies_in_one_is_untouched_in_the_other(run:
     assert run.peek("dead", topic=A)[0][3].endswith(b" [1]")
     assert run.consume(topic=B)[0].attempt == 1
     run.kick("dead", topic=A)
-    assert [(one.attempt, one.data) for one in run.consume(topic=A)] == [(1, b"[1]")]
+    assert [(delivery.attempt, delivery.data) for delivery in run.consume(topic=A)] == [(1, b"[1]")]
 
 
 def test_all_subscriptions_get_a_message_or_none_does(run: Runner) -> None:
@@ -126,7 +126,7 @@ def test_the_largest_batch_reaches_the_most_subscriptions(run: Runner) -> None:
     assert fan(run, *messages, to=names) == ("ok", [1] * 1000)
 
 
-def test_what_a_subscription_still_has_needs_no_room_in_another(run: Runner) -> None:
+def test_a_duplicate_of_one_subscriptions_message_needs_no_capacity_in_another(run: Runner) -> None:
     subscribe(run, "a", "b")
     run.configure(topic=B, max_length=1)
     fan(run, "m1")
@@ -137,7 +137,7 @@ def test_what_a_subscription_still_has_needs_no_room_in_another(run: Runner) -> 
     assert run.counted(B)["dropped"] == 0
 
 
-def test_what_is_dropped_for_others_is_not_stored_again_in_the_same_publish(run: Runner) -> None:
+def test_a_message_dropped_on_overflow_is_not_stored_again_by_the_same_publish(run: Runner) -> None:
     subscribe(run, "a", "b")
     run.configure(topic=A, max_length=1, overflow="drop_oldest")
     fan(run, "m1")
@@ -153,10 +153,10 @@ def test_a_message_is_stored_once_by_request_and_by_id(run: Runner) -> None:
     assert fan(run, "m1", request_id="r").fields == [1]
     assert fan(run, Message("m1", b"[other]")).fields == [0]
     assert run.counts(A) == (0, 0, 0)
-    assert [one.data for one in run.consume(9, topic=B)] == [b"{}"]
+    assert [delivery.data for delivery in run.consume(9, topic=B)] == [b"{}"]
 
 
-def test_a_publisher_that_knows_other_subscriptions_is_told_those_there_are(run: Runner) -> None:
+def test_a_publish_with_an_outdated_subscription_list_gets_the_current_list(run: Runner) -> None:
     assert fan(run, "m1", to=("a",)) == ("topic_subscribed", [])
     subscribe(run, "a", "b")
     before = run.snapshot()
@@ -187,7 +187,7 @@ def test_a_subscription_that_is_not_there_is_refused_by_every_script(run: Runner
     assert run.snapshot() == before
 
 
-def test_a_message_whose_payload_was_lost_is_passed_over_and_gone(run: Runner) -> None:
+def test_a_message_whose_payload_was_lost_is_skipped_and_removed(run: Runner) -> None:
     subscribe(run, "a")
     fan(run, "m1", "m2", to=("a",))
     run.redis.hdel(run.key("shared", "topic"), "m1")
@@ -203,7 +203,7 @@ def test_a_payload_without_its_message_is_neither_shown_nor_delivered(run: Runne
     assert run.consume_ids(9, topic=A) == ["m2"]
 
 
-def test_a_repeated_consume_gets_the_payload_again(run: Runner) -> None:
+def test_a_retried_consume_returns_the_payload_again(run: Runner) -> None:
     subscribe(run, "a")
     fan(run, Message("m1", b"[1]"), to=("a",))
     first = run.consume(topic=A, request_id="r")

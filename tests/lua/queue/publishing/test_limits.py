@@ -1,4 +1,4 @@
-"""What is set for a topic and holds for every call: length, concurrency, rate, pauses, duplicates, retention."""
+"""Topic settings that apply to every call: length, concurrency, rate, pauses, deduplication, retention."""
 
 import pytest
 
@@ -33,7 +33,7 @@ def test_a_full_topic_drops_its_oldest_of_the_lowest_priority_if_that_is_set(run
     assert run.consume_ids(9) == ["new0", "new1", "new2", "high", "low2"]
 
 
-def test_an_id_that_is_there_needs_no_room_in_a_full_topic(run: Runner) -> None:
+def test_a_duplicate_id_needs_no_capacity_in_a_full_topic(run: Runner) -> None:
     run.configure(max_length=3, dedup_ms=60_000)
     run.publish("gone", "a")
     run.ack(run.receipt())
@@ -47,7 +47,7 @@ def test_one_id_in_a_batch_twice_needs_room_once(run: Runner) -> None:
     assert run.publish("a", "a") == ("ok", [1, 0])
 
 
-def test_dead_letters_that_came_back_leave_no_room_and_an_id_that_is_there_needs_none(run: Runner) -> None:
+def test_a_duplicate_id_is_accepted_when_a_redrive_has_overfilled_the_topic(run: Runner) -> None:
     run.configure(max_length=1)
     run.publish("a")
     run.hand_back(run.receipt(), reason="bad")
@@ -56,7 +56,7 @@ def test_dead_letters_that_came_back_leave_no_room_and_an_id_that_is_there_needs
     assert run.publish("a") == ("ok", [0])
 
 
-def test_a_publish_passes_over_a_hundred_removed_messages_and_the_owner_over_the_rest(run: Runner) -> None:
+def test_a_publish_skips_a_hundred_removed_messages_and_process_due_skips_the_rest(run: Runner) -> None:
     ids = [f"m{number}" for number in range(350)]
     run.publish(*ids, "last")
     run.purge("", *ids)
@@ -68,7 +68,7 @@ def test_a_publish_passes_over_a_hundred_removed_messages_and_the_owner_over_the
     assert run.peek_ids("ready") == ["newer"]
 
 
-def test_a_publish_drops_a_hundred_more_than_it_stores_until_the_topic_has_its_length_again(run: Runner) -> None:
+def test_an_overfull_topic_drops_a_hundred_extra_messages_per_publish_until_it_fits(run: Runner) -> None:
     run.configure(max_deliveries=1)
     run.publish(*(f"m{number}" for number in range(250)))
     run.consume(250, visibility_ms=1_000)
@@ -84,7 +84,7 @@ def test_a_publish_drops_a_hundred_more_than_it_stores_until_the_topic_has_its_l
     assert lengths == [150, 50, 1]
 
 
-def test_what_is_too_old_for_the_topic_is_not_delivered(run: Runner) -> None:
+def test_a_message_older_than_the_retention_is_not_delivered(run: Runner) -> None:
     run.configure(retention_ms=5_000)
     run.publish("a", Message("shorter", ttl_ms=1_000), Message("longer", ttl_ms=60_000))
     run.pass_time(1_001)
@@ -94,7 +94,7 @@ def test_what_is_too_old_for_the_topic_is_not_delivered(run: Runner) -> None:
     assert run.counted()["expired"] == 2
 
 
-def test_a_visibility_of_the_topic_holds_where_none_is_asked_for(run: Runner) -> None:
+def test_the_topics_visibility_timeout_applies_unless_the_request_overrides_it(run: Runner) -> None:
     run.configure(visibility_ms=1_000)
     run.publish("a", "b")
     run.consume(1, visibility_ms=60_000, overrides="")
@@ -112,9 +112,9 @@ def test_a_back_off_doubles_up_to_its_maximum(run: Runner, attempts: int, delay_
     assert run.hand_back(run.receipt(), backs_off=1).fields == [b"delayed", delay_ms]
 
 
-def test_jitter_takes_off_up_to_so_many_percent(run: Runner) -> None:
+def test_jitter_shortens_the_backoff_by_up_to_the_configured_percentage(run: Runner) -> None:
     run.configure(backoff_ms=10_000, backoff_jitter=50)
     run.publish(*(f"m{number}" for number in range(20)))
-    delays = [run.hand_back(one.receipt, backs_off=1).fields[1] for one in run.consume(20)]
+    delays = [run.hand_back(delivery.receipt, backs_off=1).fields[1] for delivery in run.consume(20)]
     assert all(5_000 <= delay_ms <= 10_000 for delay_ms in delays)
     assert len(set(delays)) > 10

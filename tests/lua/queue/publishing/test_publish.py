@@ -36,7 +36,7 @@ def test_the_record_begins_with_the_publish_time_of_redis(run: Runner) -> None:
 def test_an_id_that_is_in_the_topic_is_not_stored_twice(run: Runner) -> None:
     assert run.publish(Message("a", b"1"), Message("b", b"2"), Message("a", b"3")) == ("ok", [1, 1, 0])
     assert run.publish(Message("a", b"4")).fields == [0]
-    assert [(one.id, one.data) for one in run.consume(10)] == [("a", b"1"), ("b", b"2")]
+    assert [(delivery.id, delivery.data) for delivery in run.consume(10)] == [("a", b"1"), ("b", b"2")]
 
 
 def test_an_id_that_is_in_the_topic_is_not_stored_twice_by_a_batch(run: Runner) -> None:
@@ -44,13 +44,13 @@ def test_an_id_that_is_in_the_topic_is_not_stored_twice_by_a_batch(run: Runner) 
     batch = [Message(f"m{number}", b"%d" % number) for number in range(120)]
     again = Message("m0", b"first chunk"), Message("m119", b"last chunk"), Message("a", b"before")
     assert run.publish(*batch, *again).fields == [1] * 120 + [0, 0, 0]
-    found = {one.id: one.data for one in run.consume(200)}
+    found = {delivery.id: delivery.data for delivery in run.consume(200)}
     assert len(found) == 121
     assert [found[name] for name in ("a", "m0", "m119")] == [b"1", b"0", b"119"]
     assert run.counts() == (0, 0, 121), "an id that is queued twice is delivered twice"
 
 
-def test_an_id_whose_message_is_a_dead_letter_is_told_apart(run: Runner) -> None:
+def test_a_duplicate_of_a_dead_letter_is_reported_as_dead(run: Runner) -> None:
     run.publish("dead", "alive")
     run.hand_back(run.receipt(), reason="no such cat")
     assert run.publish("dead").fields == [-1]
@@ -72,20 +72,20 @@ def test_a_thousand_messages_are_stored_together(run: Runner) -> None:
     assert run.counts() == (1_000, 0, 0)
 
 
-def test_a_repeat_stores_nothing_even_after_the_message_is_gone(run: Runner) -> None:
+def test_a_retry_stores_nothing_even_after_the_message_is_gone(run: Runner) -> None:
     first = run.publish("a", "b", request_id="r1")
-    run.ack(*(one.receipt for one in run.consume(2)))
+    run.ack(*(delivery.receipt for delivery in run.consume(2)))
     assert run.publish("a", "b", request_id="r1") == first
     assert run.counts() == (0, 0, 0)
 
 
-def test_a_repeat_reports_the_duplicates_of_the_first_time(run: Runner) -> None:
+def test_a_retry_reports_the_duplicates_of_the_first_attempt(run: Runner) -> None:
     run.publish("a")
     assert run.publish("a", "b", request_id="r1").fields == [0, 1]
     assert run.publish("a", "b", request_id="r1").fields == [0, 1]
 
 
-def test_a_repeat_of_one_duplicate_stores_nothing_after_the_message_is_gone(run: Runner) -> None:
+def test_a_retry_of_a_duplicate_stores_nothing_after_the_message_is_gone(run: Runner) -> None:
     run.publish("a")
     assert run.publish("a", request_id="r1").fields == [0]
     run.ack(run.receipt())

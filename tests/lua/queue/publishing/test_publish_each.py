@@ -1,4 +1,4 @@
-"""queue.publish_each: each request gets what queue.publish would answer, or is left to it."""
+"""queue.publish_each: each request gets the reply of queue.publish, or is left to that script."""
 
 import pytest
 
@@ -15,23 +15,23 @@ def test_messages_are_stored_in_order_each_with_its_own_attributes(run: Runner) 
     assert run.consume_ids(9) == ["late"]
 
 
-def test_a_duplicate_is_told_that_its_message_is_dead(run: Runner) -> None:
+def test_a_duplicate_of_a_dead_letter_is_reported_as_dead(run: Runner) -> None:
     run.publish("dead")
     run.hand_back(run.receipt(), reason="buried")
     assert run.publish_each("new", "dead") == ("ok", [1, -1])
 
 
-def test_a_repeat_through_the_script_for_one_request_gets_its_own_outcome(run: Runner) -> None:
+def test_a_retry_through_queue_publish_returns_its_own_outcome(run: Runner) -> None:
     run.publish("there")
     assert run.publish_each("m1", "m2", "there", ids="a b") == ("ok", [1, 1, 0])
     assert KEEP_MS - 10_000 < run.redis.pttl(run.key("outcome", "a")) <= KEEP_MS
-    run.ack(*(one.receipt for one in run.consume(9)))
+    run.ack(*(delivery.receipt for delivery in run.consume(9)))
     assert (run.publish("m1", request_id="a"), run.publish("there", request_id="b")) == (("ok", [1]), ("ok", [0]))
     assert run.counts() == (0, 0, 0)
 
 
 @pytest.mark.parametrize("ids", ["ak", "aa"], ids=["of an earlier request", "of each other"])
-def test_nothing_is_done_if_one_is_a_repeat(run: Runner, ids: str) -> None:
+def test_nothing_is_done_if_one_request_is_a_retry(run: Runner, ids: str) -> None:
     run.publish("first", request_id="k")
     before = run.snapshot()
     assert run.publish_each("m1", "m2", ids=ids) == ("ok", [])

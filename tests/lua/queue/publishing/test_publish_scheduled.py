@@ -16,7 +16,7 @@ def test_a_tick_is_published_once_and_the_next_one_waits(run: Runner) -> None:
     assert run.publish_scheduled(tick, tick + 60_000, "one") == ("ok", [1])
     assert run.publish_scheduled(tick, tick + 60_000, "two") == ("ok", [0])
     assert run.consume_ids(10) == ["one"]
-    assert [one[1] for one in run.schedules()] == [b"%d" % (tick + 60_000)]
+    assert [row[1] for row in run.schedules()] == [b"%d" % (tick + 60_000)]
 
 
 def test_nothing_is_published_before_its_time(run: Runner) -> None:
@@ -27,7 +27,7 @@ def test_nothing_is_published_before_its_time(run: Runner) -> None:
     assert run.snapshot() == before
 
 
-def test_a_schedule_that_was_said_anew_publishes_no_more_what_it_was(run: Runner) -> None:
+def test_a_replaced_schedule_does_not_publish_its_old_definition(run: Runner) -> None:
     tick = now_ms(run) - 5
     run.schedule(tick)
     run.schedule(tick, spec="another")
@@ -48,7 +48,7 @@ def test_a_schedule_without_a_next_tick_is_gone(run: Runner) -> None:
 @pytest.mark.parametrize(
     ("settings", "refusal"), [({"max_length": 1}, ("topic_full", [1])), ({"paused_in": True}, ("topic_paused", []))]
 )
-def test_a_topic_that_takes_nothing_keeps_the_tick_due(
+def test_a_full_or_paused_topic_keeps_the_tick_due(
     run: Runner, settings: dict[str, Any], refusal: tuple[str, list[int]]
 ) -> None:
     tick = now_ms(run) - 5
@@ -94,7 +94,7 @@ def test_a_tick_goes_to_all_subscriptions_and_its_payload_is_stored_once(run: Ru
     assert run.counts() == (0, 0, 0)
 
 
-def test_a_tick_is_refused_whole_while_one_subscription_takes_nothing(run: Runner) -> None:
+def test_a_tick_is_refused_for_all_subscriptions_while_one_is_paused(run: Runner) -> None:
     tick = now_ms(run) - 5
     run.schedule(tick)
     for name in ("a", "b"):

@@ -1,11 +1,11 @@
-"""queue.due_schedules: what is due is told to the owner of the partition, and what comes sooner than it thinks."""
+"""queue.due_schedules: lists due schedules. The partition owner is notified of earlier ticks."""
 
 from tests.lua.runner import Runner, heard, now_ms
 
 WAKE = "simpul:test:wake"
 
 
-def test_a_tick_that_has_come_is_told_with_what_the_schedule_is(run: Runner) -> None:
+def test_a_due_tick_is_returned_with_its_schedule_definition(run: Runner) -> None:
     now = now_ms(run)
     assert run.due_schedules().fields[0] == -1
     run.schedule(now + 60_000)
@@ -17,7 +17,7 @@ def test_a_tick_that_has_come_is_told_with_what_the_schedule_is(run: Runner) -> 
     assert run.due_schedules().fields[2:] == [b"topic\0other", b"%d" % (now - 5), b"T\nS"]
 
 
-def test_the_owner_is_told_of_what_comes_sooner_and_of_nothing_else(run: Runner) -> None:
+def test_the_partition_owner_is_notified_only_of_an_earlier_tick(run: Runner) -> None:
     run.due_schedules()
     now = now_ms(run)
     with heard(run, WAKE) as messages:
@@ -33,7 +33,7 @@ def test_the_owner_is_told_of_what_comes_sooner_and_of_nothing_else(run: Runner)
     assert len(messages) == 1
 
 
-def test_those_that_have_to_wait_can_be_passed_over(run: Runner) -> None:
+def test_passed_over_skips_the_first_due_schedules(run: Runner) -> None:
     now = now_ms(run)
     for number in range(18):
         run.schedule(now - 100 + number, f"s{number}")

@@ -12,12 +12,12 @@ def run_schedule(run: Runner, request_id: str, data: str = "1") -> Reply:
     return Reply(code.decode(), fields)
 
 
-def test_a_repeat_is_answered_even_if_the_schedule_is_gone(run: Runner) -> None:
+def test_a_retry_returns_the_stored_outcome_even_if_the_schedule_is_gone(run: Runner) -> None:
     assert run_schedule(run, "r1") == run_schedule(run, "r1", data="") == ("ok", [b"ran"])
     assert run_schedule(run, "r2", data="").code == "schedule_unknown"
     assert run.peek_ids("ready") == ["ran"]
 
 
-def test_a_paused_topic_refuses_it(run: Runner) -> None:
+def test_a_paused_topic_refuses_a_manual_run(run: Runner) -> None:
     run.configure(paused_in=True)
     assert run_schedule(run, "").code == "topic_paused"

@@ -1,9 +1,9 @@
-"""queue.unschedule: a schedule that was taken away publishes nothing."""
+"""queue.unschedule: deletes a schedule."""
 
 from tests.lua.runner import Runner, now_ms
 
 
-def test_one_that_was_taken_away_publishes_nothing(run: Runner) -> None:
+def test_a_deleted_schedule_publishes_nothing(run: Runner) -> None:
     tick = now_ms(run) - 5
     run.schedule(tick)
     assert run.unschedule().fields == [1]

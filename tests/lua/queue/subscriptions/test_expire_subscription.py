@@ -39,7 +39,7 @@ def test_a_temporary_subscription_ends_unless_it_is_in_use(run, use):
     assert fan(run, "next", to=("b",)).code == ("ok" if use == "none" else "topic_subscribed")
 
 
-def test_a_subscription_that_stays_is_not_made_temporary(run):
+def test_a_permanent_subscription_is_not_made_temporary(run):
     subscribe(run, "a")
     assert temporary(run) == ("ok", [0])
     leave_idle(run)
@@ -48,35 +48,35 @@ def test_a_subscription_that_stays_is_not_made_temporary(run):
 
 @pytest.mark.parametrize("setting", [{"max_length": 1}, {"paused_in": True}])
 @pytest.mark.parametrize("to", [("a",), ("a", "b")])
-def test_a_temporary_subscription_that_takes_nothing_refuses_no_publish(run, setting, to):
+def test_a_full_or_paused_temporary_subscription_does_not_block_a_publish(run, setting, to):
     temporary(run)
     subscribe(run, *to[1:])
     fan(run, "m1", to=to)
     run.configure(topic=A, **setting)
     assert fan(run, "m2", to=to) == ("ok", [1])
-    assert [run.counts(one)[0] for one in (A, B)] == [1, 2 if "b" in to else 0]
+    assert [run.counts(topic)[0] for topic in (A, B)] == [1, 2 if "b" in to else 0]
 
 
 @pytest.mark.parametrize("use", ["consume", "ack", "nack"])
 def test_the_idle_time_counts_from_the_last_request_of_a_consumer(run, use):
     temporary(run)
     fan(run, "m", to=("a",))
-    (one,) = run.consume(topic=A)
+    (delivery,) = run.consume(topic=A)
     if use == "consume":
-        run.ack(one.receipt, topic=A)
+        run.ack(delivery.receipt, topic=A)
     leave_idle(run)
     assert run.process_due(A).fields[-1] == 1
     {
         "consume": lambda: run.consume(topic=A),
-        "ack": lambda: run.ack(one.receipt, topic=A),
-        "nack": lambda: run.nack(one.receipt, topic=A),
+        "ack": lambda: run.ack(delivery.receipt, topic=A),
+        "nack": lambda: run.nack(delivery.receipt, topic=A),
     }[use]()
     _, left_ms, *_, is_idle = run.process_due(A).fields
     assert (left_ms, is_idle) == (pytest.approx(60_000, abs=20_000), 0)
     assert not has_ended(run)
 
 
-def test_its_messages_are_delivered_when_redis_is_full(run):
+def test_a_temporary_subscription_delivers_when_redis_is_out_of_memory(run):
     temporary(run)
     fan(run, "m1", to=("a",))
     with out_of_memory(run):

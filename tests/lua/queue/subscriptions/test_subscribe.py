@@ -4,7 +4,7 @@ from tests.lua.queue.publishing.test_fan_out import A, B, fan, subscribe, unsubs
 from tests.lua.runner import Runner
 
 
-def test_a_subscription_begins_now_and_with_what_is_set_for_the_topic(run: Runner) -> None:
+def test_a_new_subscription_starts_empty_and_inherits_the_topics_settings(run: Runner) -> None:
     run.publish("before")
     run.configure(max_deliveries=1, paused_out=True)
     assert subscribe(run, "a", "a") == [("ok", [1]), ("ok", [0])]
@@ -27,5 +27,5 @@ def test_the_second_try_of_a_publish_succeeds_while_subscriptions_come_and_go(ru
     unsubscribe(run, "a")
     assert fan(run, "m").code == "topic_subscribed"
     assert fan(run, "m", is_fresh="1") == ("ok", [1])
-    assert [run.counts(one)[0] for one in (A, B)] == [0, 1]
+    assert [run.counts(topic)[0] for topic in (A, B)] == [0, 1]
     assert fan(run, "lost", to=("a",), is_fresh="1").code == "topic_subscribed"

@@ -1,10 +1,10 @@
-"""queue.unsubscribe: a subscription goes, with what is in it."""
+"""queue.unsubscribe: deletes a subscription and its messages."""
 
 from tests.lua.queue.publishing.test_fan_out import A, B, fan, payloads, subscribe, unsubscribe
 from tests.lua.runner import Message, Runner
 
 
-def test_a_subscription_goes_with_what_is_in_it_and_the_last_leaves_the_topic_as_it_was(run: Runner) -> None:
+def test_unsubscribe_deletes_the_messages_and_the_last_one_makes_the_topic_plain_again(run: Runner) -> None:
     subscribe(run, "a", "b")
     fan(run, Message("m1", b"[1]"))
     run.consume(topic=A)
