@@ -14,7 +14,7 @@ from tests.model.test_modes_model import ModesMachine
 from tests.model.test_queue_model import QueueMachine
 from tests.model.test_several_model import SeveralMachine
 from tests.model.test_topic_model import TopicMachine
-from tests.model.world import STEPS_A_LIFE, World, explore
+from tests.model.world import STEPS_PER_RUN, World, explore
 
 MACHINES: dict[str, type[World]] = {
     "atomic": AtomicMachine,
@@ -26,7 +26,7 @@ MACHINES: dict[str, type[World]] = {
     "fan": FanMachine,
     "cache": CacheMachine,
 }
-LIVES_AT_ONCE = 100
+RUNS_PER_SEED = 100
 
 
 def main() -> int:
@@ -39,17 +39,17 @@ def main() -> int:
     options = parser.parse_args()
     with tempfile.TemporaryDirectory(prefix="simpul-model-") as folder, redis_server(Path(folder)) as server:
         for name in options.only or MACHINES:
-            hundreds = -(-options.steps // (STEPS_A_LIFE * LIVES_AT_ONCE))
+            hundreds = -(-options.steps // (STEPS_PER_RUN * RUNS_PER_SEED))
             for number in range(options.seed, options.seed + hundreds):
-                done = (number - options.seed) * STEPS_A_LIFE * LIVES_AT_ONCE
+                done = (number - options.seed) * STEPS_PER_RUN * RUNS_PER_SEED
                 print(f"\r{name}: {done:,} of {options.steps:,} steps", end="", file=sys.stderr, flush=True)
                 try:
-                    explore(MACHINES[name], server, examples_max=LIVES_AT_ONCE, seed=number)
+                    explore(MACHINES[name], server, examples_max=RUNS_PER_SEED, seed=number)
                 except BaseException:
                     again = f"python -m tests.model --only {name} --seed {number} --steps 1"
                     print(f"\n{name} failed; again: {again}", file=sys.stderr)
                     raise
-            print(f"\r{name}: {hundreds * STEPS_A_LIFE * LIVES_AT_ONCE:,} steps hold", file=sys.stderr)
+            print(f"\r{name}: {hundreds * STEPS_PER_RUN * RUNS_PER_SEED:,} steps hold", file=sys.stderr)
     return 0
 
 

@@ -1,7 +1,7 @@
 """Random groups of operations against what is promised of them: all or nothing, and the first that is refused is named.
 
-The model knows locks, messages and values plainly, judges each operation by the state before the group, and then does
-all of them or none. What a single operation does in detail is the matter of the other models.
+The model tracks locks, messages and values, checks each operation against the state before the group, and then
+applies all of them or none. The other models cover the details of single operations.
 """
 
 from dataclasses import dataclass
@@ -29,13 +29,13 @@ SPECS = st.lists(
 
 
 @dataclass
-class One:
+class StoredMessage:
     """A message that was not acknowledged yet."""
 
     attempt: int = 0
     receipt: str = ""
     ends: int = 0
-    """Of its delivery, in moments."""
+    """The end of its delivery, in moments."""
 
 
 @dataclass
@@ -46,8 +46,8 @@ class Hold:
 
 
 @dataclass
-class Asked:
-    """An operation, as it is sent, what it is about, and what stands against it."""
+class Planned:
+    """An operation as it is sent, its target, and the refusal that the model expects."""
 
     sent: Operation
     kind: str
@@ -62,7 +62,7 @@ class AtomicMachine(World):
     def begin(self) -> None:
         self.open()
         self.run.configure(topic="out", max_length=LENGTH_MAX["out"], max_deliveries=1_000)
-        self.topics: dict[str, dict[str, One]] = {topic: {} for topic in TOPICS}
+        self.topics: dict[str, dict[str, StoredMessage]] = {topic: {} for topic in TOPICS}
         self.receipts: list[tuple[str, str]] = []
         self.values: dict[str, int] = {}
         """Versions by key."""
@@ -81,7 +81,7 @@ class AtomicMachine(World):
             return "receipt_superseded"
         return "ok" if one.receipt == receipt and one.ends > self.now else "receipt_expired"
 
-    def check(self, pick: int, how: str) -> Asked:
+    def check(self, pick: int, how: str) -> Planned:
         lock = LOCKS[pick % 2]
         hold = self.holds.get(lock)
         token, owner = (hold.token, hold.owner) if hold else ((3 << 36) + 9_999, "a")
@@ -90,83 +90,83 @@ class AtomicMachine(World):
         if how == "any" and pick % 3:
             owner = ("x", "")[pick % 2]
         is_held = hold is not None and hold.ends > self.now and how != "bad" and owner in ("", hold.owner)
-        return Asked(groups.check(token, owner, lock), "check", ("lock", lock), None if is_held else ["lock_lost"])
+        return Planned(groups.check(token, owner, lock), "check", ("lock", lock), None if is_held else ["lock_lost"])
 
-    def ack(self, pick: int, how: str) -> Asked | None:
+    def ack(self, pick: int, how: str) -> Planned | None:
         known = [one for one in self.receipts if (self.verdict(*one) == "ok") == (how == "good") or how == "any"]
         if not known:
             return None
         topic, receipt = known[pick % len(known)]
         code = self.verdict(topic, receipt)
         thing = ("message", topic, receipt.split(".", 3)[3])
-        return Asked(groups.ack(receipt, topic), "ack", thing, None if code == "ok" else [code])
+        return Planned(groups.ack(receipt, topic), "ack", thing, None if code == "ok" else [code])
 
-    def publish(self, pick: int, _: str) -> Asked:
+    def publish(self, pick: int, _: str) -> Planned:
         topic, message_id = TOPICS[pick % 2], f"m{pick % 7}"
-        return Asked(groups.publish(message_id, topic), "publish", ("message", topic, message_id))
+        return Planned(groups.publish(message_id, topic), "publish", ("message", topic, message_id))
 
-    def put(self, pick: int, how: str) -> Asked:
+    def put(self, pick: int, how: str) -> Planned:
         key = KEYS[pick % 3]
         version = self.values.get(key, 0)
         conditions: dict[str, int | str] = {"good": version, "bad": version + 1, "any": ""}
         refusal = ["version_mismatch", str(version).encode()] if how == "bad" else None
-        return Asked(groups.put(key, b"%d" % pick, if_version=conditions[how]), "put", ("key", key), refusal)
+        return Planned(groups.put(key, b"%d" % pick, if_version=conditions[how]), "put", ("key", key), refusal)
 
-    def increment(self, pick: int, _: str) -> Asked:
+    def increment(self, pick: int, _: str) -> Planned:
         """Every value is an integer here."""
-        return Asked(groups.increment(KEYS[pick % 3], pick), "increment", ("key", KEYS[pick % 3]))
+        return Planned(groups.increment(KEYS[pick % 3], pick), "increment", ("key", KEYS[pick % 3]))
 
-    def invalidate(self, pick: int, _: str) -> Asked:
-        return Asked(groups.invalidate(KEYS[pick % 3]), "invalidate", ("key", KEYS[pick % 3]))
+    def invalidate(self, pick: int, _: str) -> Planned:
+        return Planned(groups.invalidate(KEYS[pick % 3]), "invalidate", ("key", KEYS[pick % 3]))
 
-    def asked(self, specs: list[tuple[str, int, str]]) -> list[Asked]:
-        """No thing twice, as the nodes see to."""
-        found: dict[tuple[str, ...], Asked] = {}
+    def asked(self, specs: list[tuple[str, int, str]]) -> list[Planned]:
+        """Build the operations, at most one per target, as nodes enforce."""
+        found: dict[tuple[str, ...], Planned] = {}
         for kind, pick, how in specs:
             one = getattr(self, kind)(pick, how)
             if one is not None:
                 found.setdefault(one.thing, one)
         return list(found.values())
 
-    def refusal(self, asked: list[Asked]) -> Reply | None:
-        for number, one in enumerate(asked):
-            told = one.refusal
-            if one.kind == "publish":
-                topic = one.thing[1]
-                about = [other for other in asked if other.thing[:2] == one.thing[:2]]
+    def refusal(self, asked: list[Planned]) -> Reply | None:
+        for number, operation in enumerate(asked):
+            refused = operation.refusal
+            if operation.kind == "publish":
+                topic = operation.thing[1]
+                about = [other for other in asked if other.thing[:2] == operation.thing[:2]]
                 new = [other for other in about if other.kind == "publish" and self.is_new(*other.thing[1:])]
                 acked = sum(other.kind == "ack" for other in about)
                 length = len(self.topics[topic])
                 most = LENGTH_MAX[topic]
                 if new and length + len(new) - acked > most:
-                    told = ["batch_too_large", most] if len(new) > most else ["topic_full", length]
-            if told:
-                return Reply(told[0], [number, *told[1:]])
+                    refused = ["batch_too_large", most] if len(new) > most else ["topic_full", length]
+            if refused:
+                return Reply(refused[0], [number, *refused[1:]])
         return None
 
     def is_new(self, topic: str, message_id: str) -> bool:
         return message_id not in self.topics[topic]
 
-    def do(self, one: Asked, result: int) -> None:
-        if one.kind == "ack":
-            del self.topics[one.thing[1]][one.thing[2]]
-        elif one.kind == "publish":
-            topic = self.topics[one.thing[1]]
-            assert result == int(one.thing[2] not in topic)
-            topic.setdefault(one.thing[2], One())
-        elif one.kind in ("put", "increment"):
-            key = one.thing[1]
+    def do(self, operation: Planned, result: int) -> None:
+        if operation.kind == "ack":
+            del self.topics[operation.thing[1]][operation.thing[2]]
+        elif operation.kind == "publish":
+            topic = self.topics[operation.thing[1]]
+            assert result == int(operation.thing[2] not in topic)
+            topic.setdefault(operation.thing[2], StoredMessage())
+        elif operation.kind in ("put", "increment"):
+            key = operation.thing[1]
             version, value = self.run.get(key) or (0, b"")
-            if one.kind == "put":
-                assert (result, one.sent.payload) == (version, value)
+            if operation.kind == "put":
+                assert (result, operation.sent.payload) == (version, value)
             else:
-                assert result == int(value) == self.sums.get(key, 0) + int(one.sent.asked.split()[1])
+                assert result == int(value) == self.sums.get(key, 0) + int(operation.sent.asked.split()[1])
             assert version > self.last_version
             self.last_version = self.values[key] = version
             self.sums[key] = int(value)
-        elif one.kind == "invalidate":
-            self.sums.pop(one.thing[1], None)
-            assert result == int(self.values.pop(one.thing[1], None) is not None)
+        elif operation.kind == "invalidate":
+            self.sums.pop(operation.thing[1], None)
+            assert result == int(self.values.pop(operation.thing[1], None) is not None)
         else:
             assert result == 1
 
@@ -177,7 +177,7 @@ class AtomicMachine(World):
         asked = self.asked(specs)
         if not asked or request_id in self.outcomes:
             return
-        sent = tuple(one.sent for one in asked)
+        sent = tuple(operation.sent for operation in asked)
         contents = mark(request_id, sent)
         expected = self.refusal(asked)
         before = self.run.snapshot() if expected else {}
@@ -187,9 +187,9 @@ class AtomicMachine(World):
             assert self.run.snapshot() == before
             return
         assert reply.code == "ok", reply
-        # Acknowledgements come first here, so that an order that nobody can tell in a group needs no model.
-        for one, result in sorted(zip(asked, reply.fields, strict=True), key=lambda pair: pair[0].kind != "ack"):
-            self.do(one, result)
+        # The model applies acks first, because the order within a group cannot be observed.
+        for operation, result in sorted(zip(asked, reply.fields, strict=True), key=lambda pair: pair[0].kind != "ack"):
+            self.do(operation, result)
         if request_id:
             self.outcomes[request_id] = (contents, reply)
             done = self.run.snapshot()
@@ -207,7 +207,7 @@ class AtomicMachine(World):
             assert reply == ("topic_full", [length]), "three messages at most are never too many"
             return
         for number in ids:
-            self.topics[topic].setdefault(f"m{number}", One())
+            self.topics[topic].setdefault(f"m{number}", StoredMessage())
 
     @rule(topic=st.sampled_from(TOPICS), most=st.integers(1, 4), visibility=st.integers(1, 3))
     def consume(self, topic: str, most: int, visibility: int) -> None:
@@ -223,7 +223,7 @@ class AtomicMachine(World):
             self.receipts.append((topic, one.receipt))
 
     @staticmethod
-    def may_come(topic: str, one: One) -> bool:
+    def may_come(topic: str, one: StoredMessage) -> bool:
         return topic == "out" or one.attempt < DELIVERIES_MAX
 
     @rule(lock=st.sampled_from(LOCKS), owner=st.sampled_from("ab"), lease=st.integers(1, 3))

@@ -1,4 +1,4 @@
-"""Random lives of a few cache keys against what the design promises: the latest write, its version, nothing older."""
+"""Random operations on a few cache keys against the guarantee: a read returns the latest write and its version."""
 
 from dataclasses import dataclass, field
 from typing import Any
@@ -24,7 +24,7 @@ CONDITIONS = st.sampled_from(["", "", "current", "older", "absent"])
 class Value:
     version: int
     data: bytes
-    """Empty: it is known that there is none."""
+    """Empty for a negative entry."""
     fresh_until: int | None
     kept_until: int | None
 
@@ -34,7 +34,7 @@ class Lease:
     token: str
     until: int
     removed_tags: set[str] = field(default_factory=set)
-    """Those whose values were removed since, within the moment in which it was granted."""
+    """The tags removed since, within the moment in which the lease was granted."""
 
 
 class CacheMachine(World):
@@ -51,7 +51,7 @@ class CacheMachine(World):
         self.tagged: dict[str, dict[str, int]] = {"t": {}, "u": {}}
         self.asked: dict[str, tuple[tuple[Any, ...], list[Any]]] = {}
         self.found: list[str] | None = None
-        """Keys that a look at all of them found, since names were begun."""
+        """The keys that the scan found, once the key index was begun."""
         self.names_are_whole = False
 
     # -- what is there
@@ -64,7 +64,7 @@ class CacheMachine(World):
         return value.fresh_until is None or value.fresh_until + later > self.now
 
     def lease(self, key: str) -> Lease | None:
-        """The latest, also one that is over: its token counts until the entry in which it stands is gone."""
+        """The latest fill lease, even an expired one: its token is valid until its entry is gone."""
         lease = self.leases.get(key)
         return lease if lease and (self.there(key) or lease.until > self.now) else None
 
@@ -119,7 +119,7 @@ class CacheMachine(World):
             assert reply == ("version_mismatch", [str(version).encode()])
             return
         if self.found is not None:
-            assert reply == ("ok", [0]), "a partition that keeps names is written by cache.put_with_options"
+            assert reply == ("ok", [0]), "a partition with a key index is written by cache.put_with_options"
             reply = self.run.put_with_options(*given, **args)
         assert reply.code == "ok"
         self.wrote(key, reply.fields[0], data, ttl)
@@ -241,14 +241,14 @@ class CacheMachine(World):
     @precondition(lambda self: self.names_are_whole)
     @rule(prefix=PREFIXES, before=st.booleans())
     def remove_prefix(self, prefix: str, before: bool) -> None:
-        """`before` the last write, or all."""
-        begin_so = [key for key in NAMES if key.startswith(prefix) and self.exists(key)]
+        """Remove the values written `before` the last write, or all."""
+        matching = [key for key in NAMES if key.startswith(prefix) and self.exists(key)]
         names = [name.decode() for name in self.run.keys_with_prefix(prefix)]
-        assert set(begin_so) <= set(names)
+        assert set(matching) <= set(names)
         assert names == sorted(names)
         assert all(name.startswith(prefix) for name in names)
         up_to = self.last_version - 1 if before else self.run.counter()
-        versions = {key: value.version if (value := self.there(key)) else 0 for key in begin_so}
+        versions = {key: value.version if (value := self.there(key)) else 0 for key in matching}
         gone = [key for key, version in versions.items() if version <= up_to]
         removed = sum(self.shown_version(key) > 0 for key in gone)
         if names:

@@ -1,4 +1,4 @@
-"""Random lives of a topic whose subscriptions each do what a topic does, and share the payloads."""
+"""Random operations on a topic whose subscriptions each behave like a topic and share the payloads."""
 
 from collections import Counter
 from collections.abc import Mapping
@@ -12,15 +12,15 @@ from tests.harness.support import RedisServer
 from tests.lua.queue.publishing.test_fan_out import fan, subscribe, unsubscribe
 from tests.lua.runner import Message, Reply, Runner
 from tests.model.test_topic_model import BATCHES, Letter, TopicMachine
-from tests.model.topic_oracle import One, Topic
+from tests.model.topic_oracle import StoredMessage, Topic
 from tests.model.world import MOMENT_MS, explore
 
 SOURCE = "source"
 NAMES = ("a", "b", "c")
 
 
-class OfOne(Runner):
-    """A runner whose calls are about one subscription where they name no other topic."""
+class SubscriptionRunner(Runner):
+    """A runner whose calls go to one subscription unless they name another topic."""
 
     subscription = NAMES[0]
 
@@ -37,8 +37,8 @@ class OfOne(Runner):
 class FanMachine(TopicMachine):
     """`topic` is the subscription that the rules of a topic are about; which one it is changes."""
 
-    runner = OfOne
-    run: OfOne
+    runner = SubscriptionRunner
+    run: SubscriptionRunner
 
     def found(self) -> None:
         self.subscriptions: dict[str, Topic] = {}
@@ -86,7 +86,7 @@ class FanMachine(TopicMachine):
 
     @rule()
     def sweep(self) -> None:
-        """What is in a subscription that leaves goes."""
+        """Purge the subscriptions that are being deleted."""
         while self.leaving:
             name, topic = self.leaving.popitem()
             self.run.subscription = name
@@ -113,7 +113,7 @@ class FanMachine(TopicMachine):
         for place, (name, delay, priority, life, key) in enumerate(batch):
             is_stored = False
             for topic in self.subscriptions.values() if name in new else ():
-                one = One(name, data, priority, key, topic.now + life if life else None)
+                one = StoredMessage(name, data, priority, key, topic.now + life if life else None)
                 is_stored = topic.store(one, delay, tick + place) or is_stored
             stored.append(1 if is_stored else -any(topic.has_died(name) for topic in self.subscriptions.values()))
         assert reply == ("ok", stored)
@@ -121,7 +121,7 @@ class FanMachine(TopicMachine):
     def source(self) -> str:
         return self.run.subscription
 
-    def take_back(self, letter: Letter, tick: int) -> list[object]:
+    def return_letter(self, letter: Letter, tick: int) -> list[object]:
         own = letter.source
         if own not in self.subscriptions:
             moved = (letter.name, Message(letter.id, letter.data))
@@ -129,7 +129,7 @@ class FanMachine(TopicMachine):
             return ["subscription_unknown"]
         before = self.run.subscription
         self.turn_to(own)
-        refusal = super().take_back(letter, tick)
+        refusal = super().return_letter(letter, tick)
         self.turn_to(before)
         return refusal
 
@@ -141,7 +141,7 @@ class FanMachine(TopicMachine):
         return self.run.move_in((own, message), to=(name,), subscription=name, topic=SOURCE)
 
     def held(self) -> Counter[str]:
-        """How many subscriptions have each message, those that leave among them."""
+        """How many subscriptions have each message, including those that are being deleted."""
         return Counter(name for topic in self.topics_there() for name in topic.messages)
 
     # -- what holds at any time
@@ -151,8 +151,8 @@ class FanMachine(TopicMachine):
         self.for_each(super().every_message_is_counted_in_its_state)
 
     @invariant()
-    def the_owner_is_told_of_all_that_will_be_due(self) -> None:
-        self.for_each(super().the_owner_is_told_of_all_that_will_be_due)
+    def all_due_work_is_scheduled(self) -> None:
+        self.for_each(super().all_due_work_is_scheduled)
 
     @invariant()
     def a_payload_is_there_once_for_those_that_have_its_message(self) -> None:

@@ -1,12 +1,11 @@
 """Random lives of two locks against what the design promises of them, over losses of data.
 
 The model knows holds as (owner, mode, token, end) and nothing of how Redis stores them. It says who may hold together,
-what ends a hold, that tokens only rise, and what a repeated request must hear.
+what ends a hold, that tokens only rise, and what a retry must return.
 
-It keeps two lists. `holds` is what Redis must show. `leases` is what clients were told and go by: a loss of data, of
-everything or back to an older copy, changes the first and not the second, and the promises are about the second: of two
-clients whose leases run, no two exclude each other, and none whose lease ended is told that it goes on, whatever Redis
-has forgotten or brought back.
+It keeps two lists. `holds` is what Redis must show. `leases` is what clients were granted and rely on. A data loss,
+total or back to an older copy, changes only the first. The guarantees are about the second: no two active leases
+conflict, and no expired lease is renewed, whatever Redis has lost or brought back.
 """
 
 from copy import deepcopy
@@ -167,7 +166,7 @@ class LockMachine(World):
 
     @rule(ttls=st.lists(MOMENTS, min_size=2, max_size=3))
     def readers_gather(self, ttls: list[int]) -> None:
-        """Several at a time, which single grants at random seldom come to."""
+        """Acquire several shared holds, which single random steps seldom do."""
         for owner, ttl in zip("abc", ttls, strict=False):
             self.acquire("r1", owner, "shared", ttl, "")
 
@@ -195,7 +194,7 @@ class LockMachine(World):
             assert reply.code == "ok"
             self.holds.remove(hold)
             for lease in self.running_leases():
-                # Whatever hold of its the owner meant by no token, it holds nothing any more.
+                # A release without a token ends whichever hold the owner had.
                 if (lease.resource, lease.owner) == (resource, owner) and token in ("", lease.token):
                     self.released[lease.token] = self.leases.pop(lease.token)
             self.remember(request_id, contents, None)
@@ -223,12 +222,12 @@ class LockMachine(World):
             assert is_left(reply.fields[0], hold.ends - self.now)
 
     def extend(self, hold: Hold, ttl: int) -> None:
-        """The client was told so, and goes by it; one that has released it does not."""
+        """The client relies on the renewal, unless it has released the lock."""
         hold.ttl, hold.ends = max(hold.ttl, ttl), max(hold.ends, self.now + ttl)
         assert hold.token in self.leases or hold.token in self.released
         lease = self.leases.get(hold.token)
         if lease:
-            assert lease.ends > self.now, "a lease that ended goes on"
+            assert lease.ends > self.now, "an expired lease was renewed"
             lease.ttl, lease.ends = hold.ttl, hold.ends
 
     def restore(self, lease: Hold) -> None:
@@ -243,7 +242,7 @@ class LockMachine(World):
         later = [other for other in others if other.token > lease.token]
         mode = "shared" if later or (kept and kept.mode == "shared") else known
         if any(other.mode == "exclusive" or other.owner == lease.owner for other in later):
-            assert lease.token not in self.leases, "a lease that runs was not restored"
+            assert lease.token not in self.leases, "an active lease was not restored"
             return
         assert self.run.held(lease.owner, lease.resource).mode == mode
         running = {one.token: one for one in self.running_leases()}
@@ -253,7 +252,7 @@ class LockMachine(World):
             assert other.mode == "shared" or other.token not in running or running[other.token].mode == "shared"
             other.mode = "shared"
         gone = [other for other in others if mode == "exclusive" or other.owner == lease.owner]
-        assert running.keys().isdisjoint(other.token for other in gone), "a lease that runs gave way"
+        assert running.keys().isdisjoint(other.token for other in gone), "an active lease was displaced"
         self.holds = [hold for hold in self.holds if hold is not kept and hold not in gone]
         there = kept or lease
         self.holds.append(replace(lease, mode=mode, ends=max(lease.ends, there.ends), ttl=max(lease.ttl, there.ttl)))
@@ -276,7 +275,7 @@ class LockMachine(World):
     @precondition(lambda self: self.asked)
     @rule(pick=st.integers(0, 9))
     def repeat(self, pick: int) -> None:
-        """A client that never heard the answer asks the very same thing again."""
+        """A client that never received the response retries the request."""
         request_id = sorted(self.asked)[pick % len(self.asked)]
         kind, *contents = self.asked[request_id].contents
         again: Any = {"acquire": self.acquire, "release": self.release_by, "renew": self.renew_by}[kind]
@@ -296,7 +295,7 @@ class LockMachine(World):
     def a_replica_misses_a_change_of_holders(
         self, *, pick: int, owner: str, mode: str, loss: Loss, is_newest_first: bool
     ) -> None:
-        """Which single steps at random seldom come to."""
+        """A sequence that single random steps seldom produce."""
         self.a_replica_falls_behind()
         leases = self.running_leases()
         lease = leases[pick % len(leases)]
@@ -329,7 +328,7 @@ class LockMachine(World):
 
     @rule(loss=st.sampled_from([Loss.NOTHING, Loss.NOTHING, *Loss]), longer=st.sampled_from([0, 0, 1]))
     def redis_forgets(self, loss: Loss, longer: int) -> None:
-        """The leader knows how long leases run that nodes granted, or reckons with `longer`."""
+        """The leader knows how long leases run that nodes granted, or overestimates it by `longer`."""
         longest = max(self.last_end(), self.now) + longer
         if loss is Loss.SINCE_THE_COPY and self.kept:
             self.bring_back(self.kept.copy)
@@ -364,7 +363,7 @@ class LockMachine(World):
 
     @precondition(lambda self: self.quarantine_ends)
     @rule()
-    def the_owner_does_its_duty(self) -> None:
+    def the_partition_owner_ends_the_quarantine(self) -> None:
         code, (left_ms,) = self.run.end_quarantine()
         assert code == "ok"
         assert (left_ms > 0) == self.in_quarantine()

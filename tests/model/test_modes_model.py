@@ -1,7 +1,7 @@
 """Random lives of one lock in all its modes: exclusive, shared, semaphores of two limits, re-entrant, up and down.
 
 The model is a list of holds and a list of those who wait. It knows nothing of records, scores and permits that are not
-cleared away yet. Every owner has at most one place of each kind in the line.
+cleared away yet. Every owner has at most one wait of each kind in the queue.
 """
 
 from dataclasses import dataclass
@@ -78,7 +78,7 @@ class ModesMachine(World):
         return next((one for one in self.line if (one.owner, one.is_upgrade) == (owner, is_upgrade)), None)
 
     def is_compatible(self, owner: str, kind: Kind) -> bool:
-        """But for the permits."""
+        """Whether the modes are compatible, ignoring permits."""
         if not self.holds:
             return True
         held = self.holds[0].kind
@@ -99,7 +99,7 @@ class ModesMachine(World):
         return token
 
     def hand_on(self) -> None:
-        """Those whose turn it is come in any order."""
+        """Grant the lock to the waiters at the head of the queue, which claim it in any order."""
         before = self.last_token
         while self.line:
             head = self.line[0]
@@ -107,7 +107,7 @@ class ModesMachine(World):
                 return
             self.line.pop(0)
             shown = self.run.holders()
-            assert head.owner in shown, "it is its turn"
+            assert head.owner in shown, "the first waiter must have the lock"
             token = shown[head.owner]
             assert token > before
             self.last_token = max(self.last_token, token)
@@ -156,7 +156,7 @@ class ModesMachine(World):
 
     @rule(kinds=st.lists(KINDS, min_size=2, max_size=3))
     def many_wait(self, kinds: list[Kind]) -> None:
-        """Behind a writer, which single steps at random seldom come to."""
+        """Queue several waiters behind a writer, which single random steps seldom do."""
         self.acquire("d", EXCLUSIVE, 2, False)
         for owner, kind in zip("abc", kinds, strict=False):
             self.wait(owner, kind, 1, False)
@@ -243,7 +243,7 @@ class ModesMachine(World):
             self.hand_on()
 
     @rule()
-    def look(self) -> None:
+    def hand_over(self) -> None:
         assert self.run.hand_over().code == "ok"
         self.hand_on()
 
@@ -251,7 +251,7 @@ class ModesMachine(World):
     def pass_time(self, moments: int, linger: bool) -> None:
         self.pass_moments(moments, linger=linger)
         self.holds = [hold for hold in self.holds if hold.ends > self.now]
-        # A turn that is told to an upgrade is unused after less than a moment. Here it is told again.
+        # An upgrade's handover times out in less than a moment. Reset it, so that the upgrade is notified again.
         places = self.run.key("waiter_info", "res")
         for waiter, info in self.run.redis.hgetall(places).items():
             if b" upgrade " in info:
@@ -268,5 +268,5 @@ class ModesMachine(World):
 
 
 @pytest.mark.slow
-def test_a_lock_in_all_its_modes_is_what_was_asked_of_it(any_server: RedisServer, examples_max: int) -> None:
+def test_a_lock_matches_the_model_in_all_its_modes(any_server: RedisServer, examples_max: int) -> None:
     explore(ModesMachine, any_server, examples_max=examples_max)

@@ -1,4 +1,4 @@
-"""Random lives of a topic that is only a list. Clients repeat requests, and acknowledge several messages at once."""
+"""Random operations on a topic without settings. Clients retry requests, and acknowledge several messages at once."""
 
 from typing import Any, NamedTuple
 
@@ -15,7 +15,7 @@ REPEATABLE = ("queue.publish", "queue.consume", "queue.ack_consume", "queue.nack
 
 
 class Asked(NamedTuple):
-    """A request with a request id, and what it was answered first."""
+    """A request with a request id, and its first reply."""
 
     script: str
     args: dict[str, Any]
@@ -23,7 +23,7 @@ class Asked(NamedTuple):
 
 
 def has_changed_something(script_name: str, fields: list[Any]) -> bool:
-    """Only then the outcome is kept for repeats."""
+    """Only then is the outcome stored for retries."""
     if script_name == "queue.ack_consume":
         return b"ok" in fields[0] or len(fields) > 1
     return bool(fields) or script_name != "queue.consume"
@@ -68,7 +68,7 @@ class QueueMachine(TopicMachine):
     @precondition(lambda self: self.run.asked)
     @rule(pick=PICKS, is_reused=st.booleans())
     def repeat(self, pick: int, is_reused: bool) -> None:
-        """A client that never heard the answer asks again, or another request has the same id."""
+        """A client that never received the response retries, or another request reuses the id."""
         asked = self.run.asked[-1 - pick % len(self.run.asked)]
         if is_reused:
             assert self.run.repeat(asked, fingerprint="another").code == "request_id_reused"

@@ -1,8 +1,8 @@
 """Random lives of three locks for which requests stand in line: for one of them, or for several.
 
 The model is a list for each lock. A request has an entry in each of its lists, or in none; it is granted when it asks,
-may hold all its locks, and nobody before it keeps it out; never in part. What is told to whom is part of the model, so
-that a word which is never said is seen. At the end of each life everybody goes on in turn until all lines are empty: no
+may hold all its locks, and no earlier waiter blocks it; never in part. Notifications are part of the model, so that
+a missing one is detected. At the end of each run, the waiters proceed until all queues are empty, which shows that no
 two requests can wait for each other.
 """
 
@@ -52,13 +52,13 @@ class Waiter:
 
 @dataclass
 class Request:
-    """What a request knows and was told; it has the same waiter in all lines."""
+    """The state of a request. It has the same waiter id in all queues."""
 
     number: int = 1
-    """Of the request of this owner: a new one after each that ended."""
+    """The number of this owner's request, which increases after each one that ended."""
     tokens: list[int] = field(default_factory=list)
     turns: dict[str, int | None] = field(default_factory=dict)
-    """By lock: when it was told that it is its turn there. None: it has come, and waits for other locks."""
+    """By lock: when the waiter was notified. None: it has responded, and waits for other locks."""
 
 
 class SeveralMachine(World):
@@ -73,7 +73,7 @@ class SeveralMachine(World):
         self.lines: dict[str, list[Waiter]] = {resource: [] for resource in RESOURCES}
         self.requests = {owner: Request() for owner in WANTS}
         self.ended: set[str] = set()
-        """Whose wait was ended, until they take note of it."""
+        """The owners whose wait was ended, until they acknowledge it."""
         self.sessions: dict[str, int] = {}
         self.last_token = 0
 
@@ -83,7 +83,7 @@ class SeveralMachine(World):
         return self.sessions.get(waiter.session, 0) > self.now
 
     def may_hold(self, resource: str, owner: str, *before: str) -> bool:
-        """`before`: those whose turn it is, too."""
+        """`before`: the earlier waiters that are admitted too."""
         others = [*self.holds[resource], *before]
         return not others or (is_shared(owner) and owner not in others and all(map(is_shared, others)))
 
@@ -95,7 +95,7 @@ class SeveralMachine(World):
         return self.requests[owner].turns.get(resource, -1) in (None, self.now)
 
     def hand_on(self, resource: str, asking: str = "") -> bool:
-        """Tell those whose turn it is. Whether it is that of the one that asks."""
+        """Notify the waiters at the head of the queue. Returns whether `asking` is one of them."""
         line, next_ = self.lines[resource], 0
         while next_ < len(line) and all(map(is_shared, (*self.holds[resource], *(one.owner for one in line[:next_])))):
             head, turns = line[next_], self.requests[line[next_].owner].turns
@@ -128,7 +128,7 @@ class SeveralMachine(World):
         self.requests[owner].tokens = tokens
 
     def is_settled_before(self, owner: str, reply: Reply) -> bool:
-        """A repeat is told its tokens, or that they are gone; then its owner makes another request."""
+        """Check a retry: it gets its tokens, or lock_released, after which its owner makes a new request."""
         request = self.requests[owner]
         if not request.tokens:
             return False
@@ -158,7 +158,7 @@ class SeveralMachine(World):
         behind = [bool(self.lines[resource]) for resource in WANTS[owner]]
         if any(kept_out) or any(behind):
             number = (kept_out if any(kept_out) else behind).index(True) + 1
-            assert (reply.code, reply.fields[0]) == ("lock_held", number), "nobody passes a line"
+            assert (reply.code, reply.fields[0]) == ("lock_held", number), "nobody overtakes the queue"
         else:
             self.grant(owner, reply, ttl)
 
@@ -179,8 +179,8 @@ class SeveralMachine(World):
             return
         self.ended.discard(owner)
         places = [self.place(resource, owner) for resource in wants]
-        was_told = all(places) and all(request.turns.get(resource) == self.now for resource in wants)
-        if not (was_told and all(self.may_hold(resource, owner) for resource in wants)):
+        was_notified = all(places) and all(request.turns.get(resource) == self.now for resource in wants)
+        if not (was_notified and all(self.may_hold(resource, owner) for resource in wants)):
             self.sessions[session] = self.now + SESSION_MOMENTS
             request.turns = {}
             for resource, place in zip(wants, places, strict=True):
@@ -204,7 +204,7 @@ class SeveralMachine(World):
 
     @rule(ttl=MOMENTS)
     def many_wait(self, ttl: int) -> None:
-        """A line of readers and writers, which single steps at random seldom come to."""
+        """Queue readers and writers, which single random steps seldom do."""
         self.acquire("w3", ttl)
         for owner, session in (("r3", "a1"), ("q1", "b2"), ("m2", "a1"), ("r1", "b2"), ("w1", "a1"), ("r2", "a1")):
             self.wait(owner, session, ttl)
@@ -212,7 +212,7 @@ class SeveralMachine(World):
     @rule(owner=OWNERS, session=SESSIONS)
     def withdraw(self, owner: str, session: str) -> None:
         request, wants = self.requests[owner], WANTS[owner]
-        told, endings = self.run.withdraw_all(owner, wants, session=session, **self.named(owner))
+        reported, endings = self.run.withdraw_all(owner, wants, session=session, **self.named(owner))
         positions = []
         for resource in wants:
             place = self.place(resource, owner)
@@ -221,7 +221,7 @@ class SeveralMachine(World):
                 self.lines[resource].remove(place)
                 request.turns.pop(resource, None)
                 self.hand_on(resource)
-        assert told == positions
+        assert reported == positions
         self.ended.discard(owner)
         held = [
             bool(request.tokens) and self.holds[resource].get(owner, (0, 0))[0] == request.tokens[number]
@@ -288,26 +288,26 @@ class SeveralMachine(World):
     # -- time and nodes
 
     @rule(resource=ONE)
-    def look(self, resource: str) -> None:
+    def hand_over(self, resource: str) -> None:
         reply = self.run.hand_over(resource)
         self.hand_on(resource)
         assert (reply.code, reply.fields[1]) == ("ok", len(self.lines[resource]))
         if self.lines[resource]:
-            assert reply.fields[0] > 0, "there is a time to look again"
+            assert reply.fields[0] > 0, "the next check is scheduled"
 
     @rule(session=SESSIONS)
-    def attend(self, session: str) -> None:
+    def renew_session(self, session: str) -> None:
         _, (_, cursor, *named) = self.run.renew_session(session, session_ms=SESSION_MOMENTS * MOMENT_MS)
         assert cursor == b"0"
         self.sessions[session] = self.now + SESSION_MOMENTS
         own = {(waiter, why) for waiter, why in zip(named[::2], named[1::2], strict=True) if waiter}
-        told = {
+        notified = {
             waiter_of(one.owner).encode()
             for resource, line in self.lines.items()
             for one in line
             if one.session == session and self.requests[one.owner].turns.get(resource) == self.now
         }
-        assert {waiter for waiter, why in own if not why} >= told, "a lost word is said again"
+        assert {waiter for waiter, why in own if not why} >= notified, "a lost notification is repeated"
         assert {waiter for waiter, why in own if why} <= {waiter_of(owner).encode() for owner in self.ended}
 
     def session_of(self, owner: str) -> str | None:
@@ -330,19 +330,19 @@ class SeveralMachine(World):
 
     def teardown(self) -> None:
         if hasattr(self, "lines"):
-            self.all_come_to_their_turn()
+            self.drain_queues()
         super().teardown()
 
-    def all_come_to_their_turn(self) -> None:
-        """Those who are told ask, those who hold release. One that knows of its turn in a line asks by itself after a
-        while, for it may have lost its place in another; nobody else does anything."""
+    def drain_queues(self) -> None:
+        """Notified waiters claim, and holders release. A waiter that is first in one queue retries by itself after a
+        while, because it may have lost its position in another. Nobody else does anything."""
         for session in {waiter.session for line in self.lines.values() for waiter in line}:
-            self.attend(session)
+            self.renew_session(session)
         for _ in range(TURNS_MAX):
             if not any(self.lines.values()):
                 break
             for resource in RESOURCES:
-                self.look(resource)
+                self.hand_over(resource)
             for owner, request in self.requests.items():
                 there = self.session_of(owner)
                 if there and request.turns:

@@ -1,4 +1,4 @@
-"""Random lives of a topic that uses everything: priorities, ordering keys, lives that end, dead letters, limits."""
+"""Random operations on a topic that uses everything: priorities, ordering keys, TTLs, dead letters, limits."""
 
 from typing import Any, NamedTuple
 
@@ -8,7 +8,7 @@ from hypothesis.stateful import initialize, invariant, rule
 
 from tests.harness.support import RedisServer
 from tests.lua.runner import Delivered, Message, Reply, now_ms
-from tests.model.topic_oracle import One, Settings, Topic
+from tests.model.topic_oracle import Settings, StoredMessage, Topic
 from tests.model.world import MOMENT_MS, World, explore
 
 MOMENTS = st.integers(1, 3)
@@ -19,7 +19,7 @@ BATCHES = st.lists(
         IDS,
         st.sampled_from([0, 0, 0, 1, 2]),  # delay
         st.sampled_from([0, 0, 1, 9]),  # priority
-        st.sampled_from([0, 0, 0, 2, 4]),  # life
+        st.sampled_from([0, 0, 0, 2, 4]),  # TTL
         st.sampled_from(["", "", "k", "k 2"]),
     ),
     min_size=1,
@@ -76,7 +76,7 @@ PROFILES: list[dict[str, Any]] = [
     {"is_rated": True},
     {"concurrency": 2},
 ]
-"""What a life begins with: each is about something."""
+"""The initial settings of a run. Each profile exercises one feature."""
 CHANGES = st.sampled_from([(name, value) for name, values in VALUES.items() for value in values])
 SENT_AS = {name: f"{name}_ms" for name in ("backoff", "retention", "dead_retention", "dedup")} | {
     "is_rated": "rate_per_s",
@@ -86,7 +86,7 @@ SENT_AS = {name: f"{name}_ms" for name in ("backoff", "retention", "dead_retenti
 
 def as_sent(name: str, value: Any) -> dict[str, Any]:
     if name == "is_rated":
-        # Slower than the API allows, so that the real time of a life adds nothing.
+        # Slower than the API allows, so that the real time of a run adds nothing.
         return {"rate_per_s": 1000 / MOMENT_MS if value else ""}
     if value is None or value is False:
         return {SENT_AS.get(name, name): ""}
@@ -108,7 +108,7 @@ class TopicMachine(World):
     def begin(self, batch: list[tuple[str, int, int, int, str]], profile: dict[str, Any]) -> None:
         self.open()
         self.receipts: list[str] = []
-        self.batches: list[list[tuple[One, str]]] = []
+        self.batches: list[list[tuple[StoredMessage, str]]] = []
         self.letters: list[Letter] = []
         self.elsewhere: dict[str, bytes] = {}
         self.moved: dict[str, int] = {}
@@ -157,14 +157,14 @@ class TopicMachine(World):
         topic.drop(topic.excess(ids))
         stored = []
         for place, (name, delay, priority, life, key) in enumerate(batch):
-            one = One(name, data, priority, key, topic.now + life if life else None)
+            one = StoredMessage(name, data, priority, key, topic.now + life if life else None)
             is_stored = name not in present and topic.store(one, delay, tick + place)
             stored.append(1 if is_stored else -topic.has_died(name))
         assert reply == ("ok", stored)
 
     @rule(name=IDS, key=st.sampled_from(["", "k"]))
     def publish_one(self, name: str, key: str) -> None:
-        """A second rule for what must happen often enough, whatever else a life is about."""
+        """A second publish rule, so that publishes are frequent enough in every run."""
         self.publish([(name, 0, 0, 0, key)])
 
     @rule(most=st.integers(1, 3))
@@ -178,11 +178,13 @@ class TopicMachine(World):
     def consume(self, most: int, visibility: int) -> None:
         self.deliver(most, visibility)
 
-    def deliver(self, most: int, visibility: int) -> list[One]:
+    def deliver(self, most: int, visibility: int) -> list[StoredMessage]:
         tick = self.tick()
         return self.expect_deliveries(self.run.consume(most, visibility * MOMENT_MS), most, visibility, tick)
 
-    def expect_deliveries(self, delivered: list[Delivered], most: int, visibility: int, tick: int) -> list[One]:
+    def expect_deliveries(
+        self, delivered: list[Delivered], most: int, visibility: int, tick: int
+    ) -> list[StoredMessage]:
         self.topic.tend(tick)
         expected = self.topic.take(most)
         assert [one.id for one in delivered] == [one.id for one in expected]
@@ -193,18 +195,18 @@ class TopicMachine(World):
         self.batches.append([(one, one.receipt) for one in expected])
         return expected
 
-    def note(self, got: Delivered, one: One) -> None:
+    def note(self, got: Delivered, one: StoredMessage) -> None:
         one.attempt += 1
         one.receipt = got.receipt
         assert (got.attempt, got.data) == (-one.attempt if one.comes_alone else one.attempt, one.data)
         assert got.receipt not in self.receipts
         self.receipts.append(got.receipt)
 
-    def verdict(self, receipt: str) -> tuple[str, One | None]:
+    def verdict(self, receipt: str) -> tuple[str, StoredMessage | None]:
         one = self.topic.messages.get(receipt.split(".", 3)[3])
         if one is None:
             return "already_acked", None
-        if one.receipt == f"unheard {receipt}":
+        if one.receipt == f"undelivered {receipt}":
             return "receipt_expired", one
         if one.receipt and one.receipt != receipt:
             return "receipt_superseded", one
@@ -246,31 +248,31 @@ class TopicMachine(World):
         backs_off = "1" if delay is None else ""
         if not counts:
             delay, reason, backs_off = delay or 0, "", ""
-        told = {"uncounted": "" if counts else "1", "error": "" if counts else "boom"}
-        reply = self.run.hand_back(receipt, (delay or 0) * MOMENT_MS, reason=reason, backs_off=backs_off, **told)
+        options = {"uncounted": "" if counts else "1", "error": "" if counts else "boom"}
+        reply = self.run.hand_back(receipt, (delay or 0) * MOMENT_MS, reason=reason, backs_off=backs_off, **options)
         assert reply.code == expected
         if expected != "ok" or one is None:
             return
         one.comes_alone = False
         if not counts:
-            one.attempt, one.receipt = one.attempt - 1, f"unheard {one.receipt}"
+            one.attempt, one.receipt = one.attempt - 1, f"undelivered {one.receipt}"
         delay = self.topic.back_off(one) if delay is None else delay
         if reason:
             self.topic.bury(one, tick, reason)
         else:
-            self.topic.give_back(one, delay, tick)
+            self.topic.requeue(one, delay, tick)
         state = one.state if one.id in self.topic.messages else "expired"
         assert reply.fields == [state.encode(), delay * MOMENT_MS if state == "delayed" else 0]
 
     @rule(pick=PICKS)
-    def go_unheard(self, pick: int) -> None:
-        """The client of one of the last deliveries was gone before the answer."""
+    def lose_response(self, pick: int) -> None:
+        """The client of a recent delivery disconnected before the response."""
         if len(self.batches) <= pick % 3 or not (batch := self.batches[-1 - pick % 3]):
             return
         self.tick()
-        taken_back = [one for one, receipt in batch if self.verdict(receipt) == ("ok", one)]
-        assert self.run.undeliver(*(receipt for _, receipt in batch)) == len(taken_back)
-        self.topic.undeliver(taken_back)
+        requeued = [one for one, receipt in batch if self.verdict(receipt) == ("ok", one)]
+        assert self.run.undeliver(*(receipt for _, receipt in batch)) == len(requeued)
+        self.topic.undeliver(requeued)
 
     @rule(pick=PICKS, visibility=st.sampled_from([1, 2, 3, TOTAL_MOST - 1, TOTAL_MOST]))
     def extend(self, pick: int, visibility: int) -> None:
@@ -303,7 +305,7 @@ class TopicMachine(World):
 
     @rule(most=st.integers(1, 2), dies=st.booleans(), comes_back=st.booleans())
     def fail(self, most: int, dies: bool, comes_back: bool) -> None:
-        """A second rule for dead letters on their way, as they would be few."""
+        """A second rule for moving dead letters, which would otherwise be rare."""
         for one in self.deliver(most, 1):
             tick = self.tick()  # a lapsed delivery may have become a dead letter in the call before
             assert self.run.nack(one.receipt, reason="bad") == "ok"
@@ -313,7 +315,7 @@ class TopicMachine(World):
             self.send_home(2, self.tick())
 
     def redrive(self, most: int) -> None:
-        """Those that somebody is about to move stay."""
+        """Dead letters that are claimed for a move stay."""
         chosen = [one for one in self.topic.dead()[:most] if one.claimed != self.topic.now]
         reply = self.run.kick("dead", most=most)
         for one in chosen:
@@ -321,7 +323,7 @@ class TopicMachine(World):
         assert reply == ("ok", [len(chosen), len(self.topic.dead())])
 
     def send_dead(self, most: int, *, dies: bool) -> None:
-        """To the topic where those of all sources meet, each by a name of its own. Who moves them may die before they
+        """Move dead letters to the shared dead-letter topic, each under its own name. The mover may crash before they
         are removed here."""
         chosen = [one for one in self.topic.dead() if one.claimed != self.topic.now][:most]
         claim = self.run.claim("dead", most=most)
@@ -342,8 +344,8 @@ class TopicMachine(World):
             self.topic.remove_all(chosen)
 
     def send_home(self, most: int, tick: int, *, dies: bool = False) -> None:
-        """To where they died, by their old names where these are free. The others keep their places, also when somebody
-        died before who was to move them."""
+        """Move dead letters back to their source, under their old ids if those are free. Refused ones keep their
+        positions, even if an earlier mover crashed."""
         for _ in range(2):
             claim = self.run.claim("sent", most=most, topic=OTHER)
             chosen = self.letters[:most]
@@ -355,14 +357,14 @@ class TopicMachine(World):
             tick, dies = self.tick(), False
         left = []
         for place, letter in enumerate(chosen):
-            refusal = self.take_back(letter, tick + place)
+            refusal = self.return_letter(letter, tick + place)
             left += [letter] if refusal else []
             one = claim._replace(letters=[claim.letters[place]])
             assert self.run.end_claim(one, has_moved=not refusal, topic=OTHER) == 1
         self.letters = left + self.letters[most:]
 
-    def take_back(self, letter: Letter, tick: int) -> list[object]:
-        """What the topic says against it, if anything."""
+    def return_letter(self, letter: Letter, tick: int) -> list[object]:
+        """Move one letter back to its source. Returns the refusal, if any."""
         topic, own = self.topic, f"{letter.name}~back"
         reply = self.move_home(own, Message(letter.id, letter.data))
         if refusal := topic.refusal([own]):
@@ -372,11 +374,11 @@ class TopicMachine(World):
         name = letter.id if self.is_free(letter.id) else own
         topic.drop(topic.excess([own]))
         topic.seen.pop(name, None)
-        assert topic.store(One(name, letter.data, 0, "", None), 0, tick)
+        assert topic.store(StoredMessage(name, letter.data, 0, "", None), 0, tick)
         return []
 
     def source(self) -> str:
-        """What tells the messages of one source from those of another in the topic where they meet."""
+        """What distinguishes the messages of this source in the shared dead-letter topic."""
         return ""
 
     def is_free(self, name: str) -> bool:
@@ -451,7 +453,7 @@ class TopicMachine(World):
     def configure(self, change: tuple[str, Any]) -> None:
         topic, (name, value) = self.topic, change
         reply = self.run.configure(**as_sent(name, value))
-        if name == "key_concurrency" and (value or 1) != (topic.settings.key_concurrency or 1) and topic.under_way:
+        if name == "key_concurrency" and (value or 1) != (topic.settings.key_concurrency or 1) and topic.key_slots_used:
             assert reply == ("topic_in_use", [b"key_concurrency"])
         elif name == "max_length" and value is not None and value < topic.length():
             assert reply == ("topic_in_use", [b"max_length"])
@@ -491,14 +493,14 @@ class TopicMachine(World):
         assert (counted["expired"], counted["dropped"]) == (topic.expired, topic.dropped)
 
     @invariant()
-    def the_owner_is_told_of_all_that_will_be_due(self) -> None:
+    def all_due_work_is_scheduled(self) -> None:
         due_at = self.topic.next_due()
         if due_at is None:
             return
-        told = self.run.redis.zscore(self.run.key("due"), self.run.key("ready", "topic"))
-        assert told is not None, "nobody will tend it"
+        scheduled_at = self.run.redis.zscore(self.run.key("due"), self.run.key("ready", "topic"))
+        assert scheduled_at is not None, "the topic is not scheduled as due"
         left_ms = (due_at - self.topic.now) * MOMENT_MS
-        assert told - now_ms(self.run) <= max(left_ms, 0) + MOMENT_MS / 10
+        assert scheduled_at - now_ms(self.run) <= max(left_ms, 0) + MOMENT_MS / 10
 
     def teardown(self) -> None:
         """Whatever happened: what is left comes, each once, those of one key in order, and then nothing is left."""
@@ -520,11 +522,11 @@ class TopicMachine(World):
         assert self.topic.messages == {}
 
     def end(self) -> None:
-        assert self.run.configure(key_concurrency="").code == "ok", "no key has anything under way"
+        assert self.run.configure(key_concurrency="").code == "ok", "no key has a pending message"
         self.run.process_due()
 
     def come_to_rest(self) -> None:
-        """Nothing is limited any more, and nothing is under way."""
+        """Remove all limits, and let all deliveries and delays end."""
         self.run.configure(**NOTHING_SET)
         self.topic.settings = Settings(key_concurrency=self.topic.settings.key_concurrency)
         self.move_on(TOTAL_MOST)
@@ -546,7 +548,7 @@ class TopicMachine(World):
 
 
 @pytest.mark.slow
-def test_a_topic_keeps_order_turns_and_limits_in_any_order_of_events(
+def test_a_topic_keeps_order_key_concurrency_and_limits_in_any_order_of_events(
     any_server: RedisServer, examples_max: int
 ) -> None:
     explore(TopicMachine, any_server, examples_max=examples_max)

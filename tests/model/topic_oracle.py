@@ -16,7 +16,7 @@ BACKOFF_MOST = 60 * 60 * 1000 // MOMENT_MS
 
 
 @dataclass
-class One:
+class StoredMessage:
     """A message from its publication until it is gone."""
 
     id: str
@@ -28,11 +28,11 @@ class One:
     attempt: int = 0
     receipt: str = ""
     ends: int = 0
-    """Of its delay or its delivery, or the time of its death."""
+    """The end of its delay or delivery, or the time at which it was dead-lettered."""
     since: int = 0
     """When that began: of two that end in one moment, the one that began first ends first."""
     place: int | None = None
-    """When it was first delivered: what comes back unheard stands in this order."""
+    """When it was first delivered. Undelivered messages are requeued in this order."""
     reason: str = ""
     comes_alone: bool = False
     """The worker vanished before its last delivery."""
@@ -64,10 +64,12 @@ class Settings:
 class Topic:
     now: int = 0
     settings: Settings = field(default_factory=Settings)
-    messages: dict[str, One] = field(default_factory=dict)
-    ready: dict[int, list[One]] = field(default_factory=lambda: {priority: [] for priority in range(9, -1, -1)})
-    waiting: dict[str, list[One]] = field(default_factory=dict)
-    under_way: Counter[str] = field(default_factory=Counter)
+    messages: dict[str, StoredMessage] = field(default_factory=dict)
+    ready: dict[int, list[StoredMessage]] = field(
+        default_factory=lambda: {priority: [] for priority in range(9, -1, -1)}
+    )
+    waiting: dict[str, list[StoredMessage]] = field(default_factory=dict)
+    key_slots_used: Counter[str] = field(default_factory=Counter)
     seen: dict[str, int] = field(default_factory=dict)
     """Until when an id is not stored again."""
     rated_at: int = -1
@@ -77,7 +79,7 @@ class Topic:
 
     # -- what there is
 
-    def of(self, state: str) -> list[One]:
+    def of(self, state: str) -> list[StoredMessage]:
         """Those in a state whose time counts, in the order in which it ends."""
         found = [one for one in self.messages.values() if one.state == state]
         return sorted(found, key=lambda one: (one.ends, one.since))
@@ -85,22 +87,22 @@ class Topic:
     def has_died(self, name: str) -> bool:
         return name in self.messages and self.messages[name].state == "dead"
 
-    def dead(self) -> list[One]:
+    def dead(self) -> list[StoredMessage]:
         found = [one for one in self.messages.values() if one.state == "dead"]
         return sorted(found, key=lambda one: (one.since, one.id))
 
-    def line(self) -> list[One]:
+    def line(self) -> list[StoredMessage]:
         """All that are ready, in the order in which they are delivered."""
         return [one for priority in self.ready.values() for one in priority]
 
-    def in_line(self) -> list[One]:
+    def in_line(self) -> list[StoredMessage]:
         """All that wait for their key, by key."""
         return [one for key in sorted(self.waiting) for one in self.waiting[key]]
 
-    def is_over(self, one: One) -> bool:
+    def is_over(self, one: StoredMessage) -> bool:
         return one.expires is not None and one.expires <= self.now
 
-    def is_flying(self, one: One) -> bool:
+    def is_flying(self, one: StoredMessage) -> bool:
         return one.state == "inflight" and one.ends > self.now
 
     def flying(self) -> int:
@@ -110,7 +112,7 @@ class Topic:
         return sum(one.state != "dead" for one in self.messages.values())
 
     def next_due(self) -> int | None:
-        """When something is to be done for which nobody asks."""
+        """When the next background work is due."""
         times = [one.ends for one in self.messages.values() if one.state in ("inflight", "delayed")]
         times += [one.expires for one in self.messages.values() if one.expires is not None and one.state != "inflight"]
         times += self.seen.values()
@@ -121,13 +123,13 @@ class Topic:
     def dead_kept(self) -> int:
         return FOREVER if self.settings.dead_retention is None else self.settings.dead_retention
 
-    def is_last(self, one: One) -> bool:
+    def is_last(self, one: StoredMessage) -> bool:
         return one.attempt >= (self.settings.max_deliveries or 5)
 
     # -- what happens to one
 
     def refusal(self, ids: Iterable[str]) -> list[object]:
-        """Of a publish of these, or nothing."""
+        """The refusal for a publish of these ids, or an empty list."""
         if self.settings.paused_in:
             return ["topic_paused"]
         names, most = self.new(ids), self.settings.max_length
@@ -142,7 +144,7 @@ class Topic:
         return {name for name in ids if name not in self.messages and not self.was_seen(name)}
 
     def excess(self, ids: Iterable[str]) -> int:
-        """Of what would be stored of these, what there is no room for."""
+        """How many of the new messages exceed the maximum length."""
         most, new = self.settings.max_length, self.new(ids)
         return max(self.length() + len(new) - most, 0) if most is not None and new else 0
 
@@ -155,7 +157,7 @@ class Topic:
             self.remove(next(of[0] for of in reversed(self.ready.values()) if of))
             self.dropped += 1
 
-    def store(self, one: One, delay: int, tick: int) -> bool:
+    def store(self, one: StoredMessage, delay: int, tick: int) -> bool:
         """Whether it was not there yet."""
         settings = self.settings
         if one.id in self.messages or self.was_seen(one.id):
@@ -172,51 +174,51 @@ class Topic:
             self.enter(one)
         return True
 
-    def enter(self, one: One) -> None:
-        """Ready, or in line behind others of its key."""
-        if one.key and self.under_way[one.key] >= (self.settings.key_concurrency or 1):
+    def enter(self, one: StoredMessage) -> None:
+        """Make the message ready, or queue it behind others of its key."""
+        if one.key and self.key_slots_used[one.key] >= (self.settings.key_concurrency or 1):
             one.state = "waiting"
             self.waiting.setdefault(one.key, []).append(one)
             return
         if one.key:
-            self.under_way[one.key] += 1
+            self.key_slots_used[one.key] += 1
         self.queue(one)
 
-    def queue(self, one: One, *, first: bool = False) -> None:
+    def queue(self, one: StoredMessage, *, first: bool = False) -> None:
         one.state = "ready"
         self.ready[one.priority].insert(0 if first else len(self.ready[one.priority]), one)
 
-    def pass_turn(self, key: str) -> None:
+    def release_key_slot(self, key: str) -> None:
         if not key:
             return
         if self.waiting.get(key):
             self.queue(self.waiting[key].pop(0))
         else:
-            self.under_way[key] -= 1
-            self.under_way += Counter()  # those of which nothing is under way are gone
+            self.key_slots_used[key] -= 1
+            self.key_slots_used += Counter()  # drops the keys whose count is zero
 
-    def remove(self, one: One) -> None:
-        has_turn = one.state in ("ready", "inflight") or (one.state == "delayed" and one.place is not None)
+    def remove(self, one: StoredMessage) -> None:
+        has_key_slot = one.state in ("ready", "inflight") or (one.state == "delayed" and one.place is not None)
         if one.state == "ready":
             self.ready[one.priority].remove(one)
         elif one.state == "waiting":
             self.waiting[one.key].remove(one)
         del self.messages[one.id]
-        if has_turn:
-            self.pass_turn(one.key)
+        if has_key_slot:
+            self.release_key_slot(one.key)
 
-    def remove_all(self, chosen: Iterable[One]) -> int:
+    def remove_all(self, chosen: Iterable[StoredMessage]) -> int:
         chosen = list(chosen)
         for one in chosen:
             self.remove(one)
         return len(chosen)
 
-    def bury(self, one: One, tick: int, reason: str = "max_deliveries") -> None:
+    def bury(self, one: StoredMessage, tick: int, reason: str = "max_deliveries") -> None:
         one.state, one.since, one.ends, one.reason, one.expires = "dead", tick, self.now, reason, None
-        self.pass_turn(one.key)
+        self.release_key_slot(one.key)
 
-    def come_back(self, one: One, tick: int) -> None:
-        """From a delivery, without a delay."""
+    def come_back(self, one: StoredMessage, tick: int) -> None:
+        """Requeue a delivered message without a delay."""
         if self.is_over(one):
             self.expire(one)
         elif self.is_last(one):
@@ -224,16 +226,16 @@ class Topic:
         else:
             self.queue(one, first=True)
 
-    def give_back(self, one: One, delay: int, tick: int) -> None:
+    def requeue(self, one: StoredMessage, delay: int, tick: int) -> None:
         if delay and not self.is_over(one) and not self.is_last(one):
             one.state, one.ends, one.since = "delayed", self.now + delay, tick
         else:
             self.come_back(one, tick)
 
-    def undeliver(self, batch: Iterable[One]) -> None:
+    def undeliver(self, batch: Iterable[StoredMessage]) -> None:
         """As if they had not been delivered."""
         for one in reversed(list(batch)):
-            one.attempt, one.receipt = one.attempt - 1, f"unheard {one.receipt}"
+            one.attempt, one.receipt = one.attempt - 1, f"undelivered {one.receipt}"
             if self.is_over(one):
                 self.expire(one)
                 continue
@@ -243,20 +245,20 @@ class Topic:
             one.state = "ready"
             line.insert(at, one)
 
-    def back_off(self, one: One) -> int:
+    def back_off(self, one: StoredMessage) -> int:
         """Twice as long for each delivery."""
         return min((self.settings.backoff or 0) << (one.attempt - 1), BACKOFF_MOST)
 
-    def expire(self, one: One) -> None:
+    def expire(self, one: StoredMessage) -> None:
         self.remove(one)
         self.expired += 1
 
-    def redrive(self, one: One) -> None:
+    def redrive(self, one: StoredMessage) -> None:
         one.attempt, one.receipt, one.reason, one.place, one.comes_alone = 0, "", "", None, False
         self.enter(one)
 
-    def end_delay(self, one: One) -> None:
-        """One that was given back has its turn already."""
+    def end_delay(self, one: StoredMessage) -> None:
+        """A nacked message already has its key slot."""
         if one.place is not None:
             self.queue(one)
         else:
@@ -276,7 +278,7 @@ class Topic:
         self.remove_all([one for one in self.dead() if one.ends + self.dead_kept() <= self.now])
         self.seen = {name: until for name, until in self.seen.items() if until > self.now}
 
-    def take(self, most: int) -> list[One]:
+    def take(self, most: int) -> list[StoredMessage]:
         if self.settings.paused_out:
             return []
         if self.settings.concurrency is not None:
@@ -293,6 +295,6 @@ class Topic:
         return taken
 
     def purge_ready(self) -> int:
-        """What becomes ready meanwhile stays, but for those that lose their turn to the first of them."""
+        """Messages that become ready meanwhile stay, except those that an urgent message's removal unblocks."""
         urgent = [one for priority, of in self.ready.items() if priority for one in of]
         return self.remove_all(urgent) + self.remove_all(list(self.ready[0]))

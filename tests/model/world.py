@@ -64,7 +64,7 @@ class World(RuleBasedStateMachine):
         self.run.pass_time(self.travelled_ms - copy.travelled_ms + MOMENT_MS // 50)
 
 
-STEPS_A_LIFE = 40
+STEPS_PER_RUN = 40
 
 
 def explore(
@@ -74,25 +74,25 @@ def explore(
     examples_max: int,
     seed: int | None = None,
 ) -> None:
-    """Live that many lives, always the same ones, or those of a seed."""
+    """Run that many examples: always the same ones, or those of a seed."""
     bounded = settings(
         max_examples=examples_max,
-        stateful_step_count=STEPS_A_LIFE,
+        stateful_step_count=STEPS_PER_RUN,
         derandomize=seed is None,
         database=None,
         deadline=None,
         phases=[Phase.generate, Phase.shrink],
         suppress_health_check=list(HealthCheck),
     )
-    lives = type("Machine", (machine,), {"server": server})
+    machine_class = type("Machine", (machine,), {"server": server})
     if seed is not None:
-        lives = hypothesis.seed(seed)(lives)
-    run_state_machine_as_test(lives, settings=bounded)
+        machine_class = hypothesis.seed(seed)(machine_class)
+    run_state_machine_as_test(machine_class, settings=bounded)
 
 
-def is_left(told_ms: int, moments: int) -> bool:
-    """Whether that is what a lease has left, but for the time that the calls take."""
-    return moments * MOMENT_MS - MOMENT_MS // 10 < told_ms <= moments * MOMENT_MS
+def is_left(reported_ms: int, moments: int) -> bool:
+    """Whether that is the remaining lease, apart from the time that the calls take."""
+    return moments * MOMENT_MS - MOMENT_MS // 10 < reported_ms <= moments * MOMENT_MS
 
 
 def mark(request_id: str, contents: tuple[Any, ...]) -> str:
