@@ -351,7 +351,7 @@ class Runner:
         # Any: the declared types of redis-py do not know that this client returns bytes.
         self.redis: Any = server.kept_client()
         self._server = server
-        self.comes_at_once = True
+        self.claims_at_once = True
         """Whether notified waiters claim their locks before the next call."""
         self._waits: dict[bytes, tuple[str, list[str], dict[str, Any]]] = {}
         """The last lock.wait call of each waiter."""
@@ -423,15 +423,15 @@ class Runner:
         reply = self._send(script, make(*known, keys, item_values, **mine))
         if reply[0] == b"topic_keys_wanted":
             reply = self._send(script, commands.with_all_keys(*known, keys, item_values, **mine))
-        if self._waits and self.comes_at_once and script_name.startswith("lock."):
-            self.come()
+        if self._waits and self.claims_at_once and script_name.startswith("lock."):
+            self.claim_locks()
         return Reply(reply[0].decode(), reply[1:])
 
     def _send(self, script: LuaScript, command: tuple[Any, ...]) -> list[Any]:
         _, _, count, *rest = command
         return self.evalsha(script, rest[:count], rest[count:])
 
-    def come(self) -> None:
+    def claim_locks(self) -> None:
         """Let every notified waiter claim its locks, as its node would."""
         waits, self._waits = self._waits, {}
         while True:
@@ -1128,7 +1128,7 @@ def out_of_memory(run: Runner) -> Iterator[None]:
 
 
 @contextmanager
-def heard(run: Runner, channel: str) -> Iterator[list[bytes]]:
+def published_on(run: Runner, channel: str) -> Iterator[list[bytes]]:
     """Collect the messages published on a channel inside the block. The list is complete after the block."""
     messages: list[bytes] = []
     with run.redis.pubsub() as subscriber:

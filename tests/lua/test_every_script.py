@@ -1,4 +1,4 @@
-"""What every script promises alike: the fence comes first, a request id acts once, and nothing is left behind."""
+"""Guarantees of every script: the fence is checked first, a request id takes effect once, and no keys are leaked."""
 
 from collections.abc import Callable
 from typing import Any
@@ -124,7 +124,7 @@ STATES: dict[str, Callable[[Runner], Reply]] = {
         "lock.note_end", "res", owner="a", token=OLD_TOKEN, mode="exclusive", after="0-0"
     ),
 }
-"""Work of the cluster itself, which brings about a state."""
+"""Idempotent background work of the cluster."""
 LINES: dict[str, Callable[[Runner], Reply]] = {
     "lock.withdraw": lambda run: run.call(
         "lock.withdraw", "res", owner="last", waiter=waiter_of("last"), session=SESSION, items=[{"token": ""}]
@@ -176,8 +176,8 @@ LINES: dict[str, Callable[[Runner], Reply]] = {
     "lock.force_release": lambda run: run.force_release(("a", token_of(run))),
     "lock.raise_token_counter": lambda run: run.call("lock.raise_token_counter", ""),
 }
-"""Known by their waiter, caller or session instead of a request id: a repeat finds what the first call did. Or, as of
-lock.raise_token_counter, a repeat does no harm. Scripts for several requests leave repeats to others."""
+"""Deduplicated by waiter, caller or session instead of a request id, or harmless to retry, like
+lock.raise_token_counter. Scripts for several requests leave retries to the single-request scripts."""
 FENCES = {"fence.install", "fence.check", "fence.check_writable", "fence.remove"}
 """They are about the fence itself: each has tests of its own."""
 COUNTING = ["lock.acquire", "lock.wait", "lock.upgrade", "lock.hand_over"]
@@ -193,7 +193,7 @@ LEASES_AT = {
     "lock.upgrade": (1,),
     "lock.downgrade": (1,),
 }
-"""Where a reply says how long a lease runs from now: a repeat is told what is left."""
+"""The index of the lease duration in a reply. A retry returns the remaining time there."""
 everywhere = pytest.mark.parametrize("any_server", FLAVOURS, indirect=True)
 each_mutation = pytest.mark.parametrize("name", MUTATIONS)
 
@@ -203,7 +203,7 @@ def bare(message_id: str) -> dict[str, Any]:
 
 
 def receipt_of(run: Runner, message_id: str) -> str:
-    """Of its delivery, if it is there yet."""
+    """The receipt of the message's delivery, or a placeholder if it has none."""
     delivered = run.redis.hget(run.key("messages", "topic"), f"\1{message_id}") or b"1.5 "
     return f"{GENERATION}.{delivered.split(b' ')[0].decode()}.{message_id}"
 
@@ -224,7 +224,7 @@ def prepare(run: Runner, name: str = "", ordering_key: str = "") -> None:
         run.granted("r", "shared", resource="up")
     if name in LINES or name == "lock.hand_over":
         run.waiting("last")
-    run.publish(*(Message(one, key=ordering_key) for one in ("m1", "m2", "m3")), Message("m4", delay_ms=60_000))
+    run.publish(*(Message(id_, key=ordering_key) for id_ in ("m1", "m2", "m3")), Message("m4", delay_ms=60_000))
     run.consume(1)
     run.put("k")
     if name in ("queue.fan_out", "queue.unsubscribe", "queue.expire_subscription"):
@@ -243,7 +243,7 @@ def test_the_tables_above_name_every_script() -> None:
 
 @everywhere
 @pytest.mark.parametrize("name", [*MUTATIONS, *READS, *STATES, *LINES])
-def test_another_fence_and_a_missing_one_are_refused_before_anything_is_touched(run: Runner, name: str) -> None:
+def test_a_stale_or_missing_fence_is_refused_without_changes(run: Runner, name: str) -> None:
     prepare(run, name)
     ours = run.fence
     for request_id in ("", "known"):
@@ -260,7 +260,7 @@ def test_another_fence_and_a_missing_one_are_refused_before_anything_is_touched(
     assert run.snapshot() == before
 
 
-def test_a_fence_is_another_one_whatever_differs(run: Runner) -> None:
+def test_any_difference_in_the_fence_is_refused_as_stale(run: Runner) -> None:
     ours = run.fence
     for theirs in (f"{GENERATION - 1}.set1", f"{GENERATION + 1}.set1", f"{ours}0", ours[:-1], ""):
         run.fence = theirs
@@ -269,7 +269,7 @@ def test_a_fence_is_another_one_whatever_differs(run: Runner) -> None:
 
 @pytest.mark.parametrize("name", READS)
 @pytest.mark.parametrize("linger", [False, True])
-def test_a_read_changes_nothing_not_even_what_has_ended(run: Runner, name: str, linger: bool) -> None:
+def test_a_read_changes_nothing_not_even_expired_data(run: Runner, name: str, linger: bool) -> None:
     prepare(run)
     run.pass_time(65_000, linger=linger)
     before = run.snapshot()
@@ -287,37 +287,37 @@ def test_a_lost_counter_is_a_loss_of_data(run: Runner, name: str) -> None:
 
 
 @pytest.mark.parametrize("name", [*MUTATIONS, *STATES, *LINES])
-def test_a_script_does_its_whole_work_when_redis_refuses_what_it_publishes(run: Runner, name: str) -> None:
+def test_a_script_completes_when_redis_denies_its_publish_commands(run: Runner, name: str) -> None:
     prepare(run, name)
     run.record()
     run.park(1, topic="new")
     run.channels = "resetchannels"
-    call(run, name)  # one that fails, fails the test
+    call(run, name)  # a script error fails the test
 
 
 @everywhere
 @each_mutation
-def test_a_repeated_request_gets_the_first_outcome_and_changes_nothing(run: Runner, name: str) -> None:
+def test_a_retry_returns_the_stored_outcome_and_changes_nothing(run: Runner, name: str) -> None:
     prepare(run, name)
     first = call(run, name, "r1")
     assert first.code == "ok"
     assert KEEP_MS - 10_000 < run.redis.pttl(run.key("outcome", "r1")) <= KEEP_MS
     before = run.snapshot()
     assert repeated(run, name, first) == first
-    # That it was told again may be noted with the outcome: see lock.withdraw, queue.undeliver.
-    told = run.snapshot()
-    assert told.keys() == before.keys()
-    assert {key for key in told if told[key] != before[key]} <= {run.key("outcome", "r1")}
+    # The retry may be recorded in the stored outcome: see lock.withdraw, queue.undeliver.
+    after_retry = run.snapshot()
+    assert after_retry.keys() == before.keys()
+    assert {key for key in after_retry if after_retry[key] != before[key]} <= {run.key("outcome", "r1")}
     assert repeated(run, name, first) == first
-    told_again = run.snapshot()
-    assert {key for key in told_again if told_again[key] != told[key]} <= {run.key("outcome", "r1")}
+    after_second = run.snapshot()
+    assert {key for key in after_second if after_second[key] != after_retry[key]} <= {run.key("outcome", "r1")}
 
 
 def repeated(run: Runner, name: str, first: Reply) -> Reply:
-    """The answer to a repeat, with its leases as long as at first if they are that but for the time gone by."""
+    """Retry the call. Lease durations that differ only by the elapsed time are reset to those of the first reply."""
     again = call(run, name, "r1")
     if name == "lock.release":
-        assert again.fields == [0, 1, 0, b"ok", -1, b""], "a repeat that ended no hold itself"
+        assert again.fields == [0, 1, 0, b"ok", -1, b""], "a retry that ended no hold itself"
         return first
     for place in LEASES_AT.get(name, ()):
         assert first.fields[place] - DEADLINE_S * 1_000 < again.fields[place] <= first.fields[place]
@@ -326,7 +326,7 @@ def repeated(run: Runner, name: str, first: Reply) -> Reply:
 
 
 @pytest.mark.parametrize("name", STATES)
-def test_the_clusters_own_work_done_twice_is_done_once(run: Runner, name: str) -> None:
+def test_background_scripts_are_idempotent(run: Runner, name: str) -> None:
     prepare(run, name)
     first = call(run, name)
     before = run.snapshot()
@@ -337,7 +337,7 @@ def test_the_clusters_own_work_done_twice_is_done_once(run: Runner, name: str) -
 
 
 @each_mutation
-def test_a_request_id_used_for_something_else_is_refused_untouched(run: Runner, name: str) -> None:
+def test_a_reused_request_id_is_refused_without_changes(run: Runner, name: str) -> None:
     prepare(run, name)
     run.put("elsewhere", request_id="r1", fingerprint="another request")
     before = run.snapshot()
@@ -347,13 +347,13 @@ def test_a_request_id_used_for_something_else_is_refused_untouched(run: Runner, 
 
 
 @each_mutation
-def test_without_a_request_id_nothing_is_kept(run: Runner, name: str) -> None:
+def test_no_outcome_is_stored_without_a_request_id(run: Runner, name: str) -> None:
     prepare(run, name)
     assert call(run, name, "").code == "ok"
     assert "outcome" not in run.kinds()
 
 
-def test_a_refusal_is_not_kept(run: Runner) -> None:
+def test_a_refusal_is_not_stored_as_an_outcome(run: Runner) -> None:
     prepare(run)
     refusals = [
         run.acquire("b", request_id="r1").code,
@@ -379,7 +379,7 @@ def test_a_refusal_is_not_kept(run: Runner) -> None:
     assert "outcome" not in run.kinds()
 
 
-def test_what_is_settled_leaves_only_the_fence_the_counters_and_the_outcomes(run: Runner) -> None:
+def test_completed_operations_leave_only_the_fence_the_counters_and_the_outcomes(run: Runner) -> None:
     for mode in ("exclusive", "shared"):
         run.granted("a", mode, request_id=f"1{mode}")
         run.waiting("w")
@@ -388,7 +388,7 @@ def test_what_is_settled_leaves_only_the_fence_the_counters_and_the_outcomes(run
     run.publish("m1", "m2", Message("m3", delay_ms=1_000), request_id="3")
     run.nack(run.receipt(), 1_000, request_id="4")
     run.pass_time(1_002)
-    run.ack(*(one.receipt for one in run.consume(10, request_id="5")), request_id="6")
+    run.ack(*(delivery.receipt for delivery in run.consume(10, request_id="5")), request_id="6")
     run.put("k", request_id="7")
     run.invalidate("k", request_id="8")
     assert run.kinds() == {"outcome", "sessions"}
@@ -396,7 +396,7 @@ def test_what_is_settled_leaves_only_the_fence_the_counters_and_the_outcomes(run
     assert run.kinds() == set()
 
 
-def test_a_line_leaves_nothing_once_all_were_served_or_left(run: Runner) -> None:
+def test_a_wait_queue_leaves_no_keys_once_all_waiters_were_served_or_withdrew(run: Runner) -> None:
     run.granted("a")
     for owner, mode in (("b", "exclusive"), ("c", "shared"), ("d", "shared"), ("e", "exclusive")):
         run.waiting(owner, mode)
@@ -409,7 +409,7 @@ def test_a_line_leaves_nothing_once_all_were_served_or_left(run: Runner) -> None
     assert run.kinds() == set()
 
 
-def test_a_line_whose_nodes_are_gone_ends_by_itself(run: Runner) -> None:
+def test_a_wait_queue_of_dead_nodes_expires(run: Runner) -> None:
     run.granted("a", ttl_ms=1_000)
     run.waiting("b", wait_ms=20_000)
     run.waiting("c", wait_ms=60_000)
@@ -419,7 +419,7 @@ def test_a_line_whose_nodes_are_gone_ends_by_itself(run: Runner) -> None:
     assert run.kinds() == set()
 
 
-def test_leases_that_end_unattended_leave_nothing(run: Runner) -> None:
+def test_expired_leases_leave_no_keys(run: Runner) -> None:
     run.granted("a", ttl_ms=1_000)
     run.granted("r1", "shared", resource="other", ttl_ms=1_000)
     run.granted("r2", "shared", resource="other", ttl_ms=2_000)

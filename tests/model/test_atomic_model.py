@@ -1,4 +1,4 @@
-"""Random groups of operations against what is promised of them: all or nothing, and the first that is refused is named.
+"""Random groups of operations against their guarantees: all or nothing, and the first refusal is reported.
 
 The model tracks locks, messages and values, checks each operation against the state before the group, and then
 applies all of them or none. The other models cover the details of single operations.

@@ -1,4 +1,4 @@
-"""Random lives of two locks against what the design promises of them, over losses of data.
+"""Random operations on two locks against their guarantees, across data losses.
 
 The model knows holds as (owner, mode, token, end) and nothing of how Redis stores them. It says who may hold together,
 what ends a hold, that tokens only rise, and what a retry must return.

@@ -1,4 +1,4 @@
-"""Random lives of one lock in all its modes: exclusive, shared, semaphores of two limits, re-entrant, up and down.
+"""Random operations on one lock in all modes: exclusive, shared, two semaphore limits, reentrant, up- and downgrade.
 
 The model is a list of holds and a list of those who wait. It knows nothing of records, scores and permits that are not
 cleared away yet. Every owner has at most one wait of each kind in the queue.

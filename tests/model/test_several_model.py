@@ -1,4 +1,4 @@
-"""Random lives of three locks for which requests stand in line: for one of them, or for several.
+"""Random operations on three locks, with requests that wait for one of them or for several.
 
 The model is a list for each lock. A request has an entry in each of its lists, or in none; it is granted when it asks,
 may hold all its locks, and no earlier waiter blocks it; never in part. Notifications are part of the model, so that
@@ -67,7 +67,7 @@ class SeveralMachine(World):
     @initialize()
     def begin(self) -> None:
         self.open()
-        self.run.comes_at_once = False
+        self.run.claims_at_once = False
         self.holds: dict[str, dict[str, tuple[int, int]]] = {resource: {} for resource in RESOURCES}
         """Token and end by owner."""
         self.lines: dict[str, list[Waiter]] = {resource: [] for resource in RESOURCES}

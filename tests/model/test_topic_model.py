@@ -213,7 +213,7 @@ class TopicMachine(World):
         return ("ok" if one.receipt == receipt and self.topic.is_flying(one) else "receipt_expired"), one
 
     def some_receipt(self, pick: int) -> str | None:
-        """One that counts half of the time, else any that was ever given out, the latest more often."""
+        """A valid receipt half of the time, else any that was ever issued, preferring recent ones."""
         if pick % 2:
             current = self.topic.of("inflight") or self.deliver(2, 2)
             if current:

@@ -1,4 +1,4 @@
-"""What is promised of a topic, as plainly as it can be said.
+"""The guarantees of a topic, as a simple model.
 
 The model keeps each message in one state, and for each priority the order of those that are ready. It knows nothing of
 how Redis stores them, nor that a message which was removed leaves its id behind in a list. Its time is in moments.

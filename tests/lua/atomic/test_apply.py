@@ -15,8 +15,8 @@ from tests.lua.runner import (
     Message,
     Runner,
     detail,
-    heard,
     out_of_memory,
+    published_on,
 )
 
 OWNER = "simpul:test:wake"
@@ -132,7 +132,7 @@ def test_one_refused_operation_leaves_all_data_unchanged(
     refused = refusing(run)
     operations.insert(index, refused)
     before = run.snapshot()
-    with heard(run, CHANNEL) as invalidations, heard(run, OWNER) as notifications:
+    with published_on(run, CHANNEL) as invalidations, published_on(run, OWNER) as notifications:
         reply = apply(run, *operations, request_id="r1")
     assert (reply.code, reply.fields[0]) == (code, index)
     assert run.snapshot() == before
@@ -188,7 +188,7 @@ def test_a_token_from_before_a_data_loss_is_valid_again_after_the_quarantine(run
 def test_a_parked_consumer_is_woken_for_each_message(run: Runner) -> None:
     for number in (1, 2, 3):
         run.park(number, topic="out")
-    with heard(run, WOKEN) as woken:
+    with published_on(run, WOKEN) as woken:
         assert apply(run, publish("a", "out"), put("k"), publish("b", "out")).code == "ok"
     assert woken == [f"{SESSION}:{number}".encode() for number in (1, 2)]
     assert [run.park(number, topic="out")[0].id for number in (1, 2)] == ["a", "b"]
@@ -196,7 +196,7 @@ def test_a_parked_consumer_is_woken_for_each_message(run: Runner) -> None:
 
 def test_a_refused_group_wakes_nobody(run: Runner) -> None:
     run.park(topic="out")
-    with heard(run, WOKEN) as woken:
+    with published_on(run, WOKEN) as woken:
         assert apply(run, publish("a", "out"), check(1 << 40)).code == "lock_lost"
     assert woken == []
 
@@ -264,7 +264,7 @@ def test_an_ack_unblocks_the_next_message_of_its_ordering_key(run: Runner) -> No
     run.publish(Message("k1", key="k"), Message("k2", key="k", ttl_ms=60_000))
     receipt = run.receipt()
     run.park()
-    with heard(run, WOKEN) as woken:
+    with published_on(run, WOKEN) as woken:
         assert apply(run, ack(receipt), publish(Message("k3", key="k"))).code == "ok"
     assert woken == [f"{SESSION}:1".encode()]
     assert [message.id for message in run.park()] == ["k2"]
@@ -274,17 +274,17 @@ def test_an_ack_unblocks_the_next_message_of_its_ordering_key(run: Runner) -> No
 def test_the_partition_owner_is_notified_only_of_an_earlier_due_time(run: Runner) -> None:
     apply(run, publish(Message("late", delay_ms=5_000)))
     run.due_topics()
-    with heard(run, OWNER) as notifications:
+    with published_on(run, OWNER) as notifications:
         apply(run, publish(Message("later", delay_ms=9_000)))
     assert notifications == []
-    with heard(run, OWNER) as notifications:
+    with published_on(run, OWNER) as notifications:
         apply(run, publish(Message("sooner", delay_ms=1_000)))
     assert notifications == [b"@" + run.key("due")]
 
 
 def test_near_caches_receive_invalidations_in_version_order(run: Runner) -> None:
     run.put("old")
-    with heard(run, CHANNEL) as invalidations:
+    with published_on(run, CHANNEL) as invalidations:
         _, results = apply(run, put("k"), invalidate("old"), invalidate("none"), put("k2"))
     first = results[0]
     assert results == [first, 1, 0, first + 3]

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.runner import CHANNEL, Reply, Runner, heard
+from tests.lua.runner import CHANNEL, Reply, Runner, published_on
 
 
 def increment(run: Runner, by: int = 1, ttl_ms: int = 0, request_id: str = "") -> Reply:
@@ -60,7 +60,7 @@ def test_an_integer_that_lua_cannot_represent_is_left_alone(run: Runner) -> None
 
 
 def test_increment_notifies_near_caches_and_tags_the_value(run: Runner) -> None:
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         version = increment(run).fields[0]
     assert messages == [b"%d %s" % (version, run.key("entry", "a"))]
     assert run.call("cache.begin_tag_removal", "a", max=9).fields == [1, b"a"]

@@ -1,20 +1,20 @@
 """cache.invalidate: removes values and notifies every near cache."""
 
-from tests.lua.runner import CHANNEL, COUNTER_BITS, GENERATION, Runner, heard
+from tests.lua.runner import CHANNEL, COUNTER_BITS, GENERATION, Runner, published_on
 
 FLOOR = GENERATION << COUNTER_BITS
 
 
 def test_an_invalidation_is_published_even_for_a_missing_key(run: Runner) -> None:
     run.put("a")
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         run.invalidate("a", "none")
     assert messages == [b"%d %s" % (FLOOR + 2, run.key("entry", "a")), b"%d %s" % (FLOOR + 3, run.key("entry", "none"))]
 
 
 def test_a_removal_is_published_above_the_version_it_removed(run: Runner) -> None:
     version = run.put("a").fields[0]
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         run.invalidate("a")
     assert int(messages[0].partition(b" ")[0]) > version
 
@@ -29,7 +29,7 @@ def test_a_retry_does_not_remove_a_value_stored_since(run: Runner) -> None:
     run.put("a")
     assert run.invalidate("a", request_id="r1").fields == [1]
     run.put("a", b"2")
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         assert run.invalidate("a", request_id="r1").fields == [1]
     assert messages == []
     assert run.get("a") == (FLOOR + 3, b"2")
@@ -38,7 +38,7 @@ def test_a_retry_does_not_remove_a_value_stored_since(run: Runner) -> None:
 def test_if_version_removes_only_the_matching_version(run: Runner) -> None:
     first = run.put("a").fields[0]
     second = run.put("a", b"2").fields[0]
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         assert run.invalidate("a", if_version=first) == ("version_mismatch", [b"%d" % second])
         assert run.invalidate("none", if_version=first) == ("version_mismatch", [b"0"])
     assert (messages, run.get("a")) == ([], (second, b"2"))
@@ -48,7 +48,7 @@ def test_if_version_removes_only_the_matching_version(run: Runner) -> None:
 
 def test_releasing_a_fill_lease_leaves_no_keys(run: Runner) -> None:
     token = run.granted_fill("a")
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         assert run.invalidate("a", fill_token=token) == ("ok", [0])
     assert messages == [b"%d %s" % (FLOOR + 1, run.key("entry", "a"))], "readers wait for it"
     assert run.kinds() == set()
@@ -69,7 +69,7 @@ def test_only_the_latest_fill_lease_can_be_released(run: Runner) -> None:
 def test_releasing_an_early_refresh_lease_keeps_the_value(run: Runner) -> None:
     version = run.put_with_options("a", b"old", 10_000, stale_ms=60_000).fields[0]
     token = run.granted_fill("a", early=1)
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         assert run.invalidate("a", fill_token=token) == ("ok", [0])
     assert len(messages) == 1
     assert run.get("a") == (version, b"old")

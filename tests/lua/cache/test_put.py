@@ -3,7 +3,7 @@
 import pytest
 
 from tests.lua.queue.publishing.test_publish import PAYLOADS
-from tests.lua.runner import CHANNEL, COUNTER_BITS, GENERATION, Runner, heard
+from tests.lua.runner import CHANNEL, COUNTER_BITS, GENERATION, Runner, published_on
 
 FLOOR = GENERATION << COUNTER_BITS
 
@@ -31,13 +31,13 @@ def test_leading_digits_of_a_value_are_not_mistaken_for_its_version(run: Runner)
 
 
 def test_every_put_is_published_with_version_and_key(run: Runner) -> None:
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         versions = [run.put("a").fields[0], run.put("a").fields[0]]
     assert messages == [b"%d %s" % (version, run.key("entry", "a")) for version in versions]
 
 
 def test_a_refused_put_is_not_published(run: Runner) -> None:
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         run.put("a", if_version=5)
     assert messages == []
 
@@ -54,7 +54,7 @@ def test_the_largest_version_is_exact_everywhere(run: Runner) -> None:
 def test_a_retry_neither_stores_nor_publishes_again(run: Runner) -> None:
     first = run.put("a", b"1", request_id="r1")
     run.put("a", b"2")
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         assert run.put("a", b"1", request_id="r1") == first
     assert messages == []
     assert run.get("a") == (FLOOR + 2, b"2")

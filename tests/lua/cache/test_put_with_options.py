@@ -1,6 +1,6 @@
 """cache.put_with_options: a put with tags, a stale period or a fill token."""
 
-from tests.lua.runner import CHANNEL, COUNTER_BITS, GENERATION, Runner, heard
+from tests.lua.runner import CHANNEL, COUNTER_BITS, GENERATION, Runner, published_on
 
 FLOOR = GENERATION << COUNTER_BITS
 
@@ -11,7 +11,7 @@ def test_without_options_it_stores_the_same_as_a_plain_put(run: Runner) -> None:
 
 
 def test_the_write_is_published_to_near_caches(run: Runner) -> None:
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         version = run.put_with_options("a", stale_ms=5, ttl_ms=5_000).fields[0]
     assert messages == [b"%d %s" % (version, run.key("entry", "a"))]
 

@@ -1,13 +1,13 @@
 """cache.remove_tagged: removes only the values that have the tag."""
 
-from tests.lua.runner import CHANNEL, Runner, heard
+from tests.lua.runner import CHANNEL, Runner, published_on
 
 
 def test_tagged_values_are_removed_and_near_caches_are_notified(run: Runner) -> None:
     for key in "ab":
         run.put_with_options(key, tags=("t",))
     run.put("c")
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         assert run.remove_tagged("t", "a", "b", "c") == ("ok", [2])
     assert [message.partition(b" ")[2] for message in messages] == [run.key("entry", "a"), run.key("entry", "b")]
     assert (run.get("a"), run.get("b")) == (None, None)

@@ -1,6 +1,6 @@
 """cache.remove_up_to_version: removes values written up to a version and notifies near caches."""
 
-from tests.lua.runner import CHANNEL, COUNTER_BITS, GENERATION, Runner, heard
+from tests.lua.runner import CHANNEL, COUNTER_BITS, GENERATION, Runner, published_on
 
 FLOOR = GENERATION << COUNTER_BITS
 
@@ -10,7 +10,7 @@ def test_values_are_removed_and_near_caches_are_notified(run: Runner) -> None:
     for name in "abc":
         run.put_with_options(name)
     counter = run.counter()
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         assert run.remove_up_to_version("a", "b", "none") == ("ok", [2])
     assert messages == [b"%d %s" % (counter + n, run.key("entry", key)) for n, key in ((1, "a"), (2, "b"))]
     assert (run.get("a"), run.get("b"), run.keys_with_prefix()) == (None, None, [b"c"])

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.runner import COUNTER_BITS, QUARANTINE_MS, WAKE_CHANNEL, Runner, heard
+from tests.lua.runner import COUNTER_BITS, QUARANTINE_MS, WAKE_CHANNEL, Runner, published_on
 
 
 def beginning(run: Runner) -> bytes:
@@ -59,7 +59,7 @@ def test_shortening_keeps_the_quarantined_token_counter(run: Runner) -> None:
 
 def test_all_waiters_in_the_partition_are_notified(run: Runner) -> None:
     run.lose_everything()
-    with heard(run, WAKE_CHANNEL) as messages:
+    with published_on(run, WAKE_CHANNEL) as messages:
         run.shorten_quarantine(1_000)
     assert messages == [beginning(run)]
     assert run.key("hold", "res").startswith(messages[0][1:])
@@ -69,6 +69,6 @@ def test_all_waiters_in_the_partition_are_notified(run: Runner) -> None:
 def test_nobody_is_notified_if_nothing_was_shortened(run: Runner, quarantine_ms: int) -> None:
     if quarantine_ms > 0:
         run.lose_everything(quarantine_ms)
-    with heard(run, WAKE_CHANNEL) as messages:
+    with published_on(run, WAKE_CHANNEL) as messages:
         run.shorten_quarantine(QUARANTINE_MS + 1)
     assert messages == []

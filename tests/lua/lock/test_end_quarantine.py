@@ -3,7 +3,7 @@
 import pytest
 
 from tests.lua.fence.test_shorten_quarantine import beginning
-from tests.lua.runner import COUNTER_BITS, WAKE_CHANNEL, Runner, heard
+from tests.lua.runner import COUNTER_BITS, WAKE_CHANNEL, Runner, published_on
 
 
 def test_a_quarantine_does_not_end_before_its_time(run: Runner) -> None:
@@ -40,7 +40,7 @@ def test_ending_a_quarantine_twice_does_not_reset_the_counter(run: Runner) -> No
 
 
 def test_waiters_are_woken_only_when_the_quarantine_ends(run: Runner) -> None:
-    with heard(run, WAKE_CHANNEL) as messages:
+    with published_on(run, WAKE_CHANNEL) as messages:
         run.end_quarantine()
         run.lose_everything(1_000)
         run.end_quarantine()
@@ -61,7 +61,7 @@ def test_a_former_partition_owner_is_refused_without_changes(run: Runner, assign
     run.end_quarantine(7, "n1")
     run.pass_time(1_000)
     before = run.snapshot()
-    with heard(run, WAKE_CHANNEL) as messages:
+    with published_on(run, WAKE_CHANNEL) as messages:
         assert run.end_quarantine(assignment, node) == ("duty_stale", [b"7 n1"])
     assert messages == []
     assert run.snapshot() == before

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.runner import HANDED, KEEP_MS, Runner, heard
+from tests.lua.runner import HANDED, KEEP_MS, Runner, published_on
 
 MODES = ("exclusive", "shared")
 
@@ -37,7 +37,7 @@ def test_an_upgraded_hold_ends_and_a_later_one_of_the_same_owner_stays(run: Runn
 def test_a_forced_release_hands_over_and_a_retry_does_nothing(run: Runner) -> None:
     token = run.granted("a")
     run.waiting("b")
-    with heard(run, HANDED) as handed:
+    with published_on(run, HANDED) as handed:
         assert run.force_release(("a", token)).fields == [1]
     assert len(handed) == 1
     assert list(run.holders()) == ["b"]

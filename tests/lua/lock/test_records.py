@@ -98,11 +98,11 @@ def test_inspect_shows_the_remaining_max_hold(run: Runner, mode: str) -> None:
 def test_a_waiters_max_hold_starts_when_it_claims_the_lock(run: Runner, mode: str) -> None:
     run.granted("x")
     run.waiting("a", mode, detail=asked(mode, max_hold_ms=40_000))
-    run.comes_at_once = False
+    run.claims_at_once = False
     run.pass_time(9_000)
     run.release("x")
     run.pass_time(900)
-    run.come()
+    run.claim_locks()
     assert 39_000 < run.held("a").hold_left_ms <= 40_000
 
 

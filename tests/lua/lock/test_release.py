@@ -6,7 +6,7 @@ import pytest
 
 from simpul_server.limits import LEASE_MS_SHORT
 from simpul_server.store.lua_build import bundle
-from tests.lua.runner import HANDED, WAKE_CHANNEL, Ending, Runner, detail, heard, out_of_memory, waiter_of
+from tests.lua.runner import HANDED, WAKE_CHANNEL, Ending, Runner, detail, out_of_memory, published_on, waiter_of
 
 MODES = ("exclusive", "shared")
 
@@ -21,7 +21,7 @@ def test_releasing_the_last_live_reader_also_removes_expired_readers(run: Runner
 
 @pytest.mark.parametrize("mode", MODES)
 def test_a_release_that_nobody_waits_for_publishes_nothing(run: Runner, mode: str) -> None:
-    with heard(run, WAKE_CHANNEL) as woken, heard(run, HANDED) as handed:
+    with published_on(run, WAKE_CHANNEL) as woken, published_on(run, HANDED) as handed:
         run.granted("a", mode)
         run.acquire("b")
         run.release("a")
@@ -96,7 +96,7 @@ def test_multi_lock_release_hands_each_lock_to_its_next_waiter(run: Runner) -> N
     run.granted_all("a", "xyz")
     run.waiting("s", resource="x")
     run.wait_all("m", "yz")
-    with heard(run, HANDED) as messages:
+    with published_on(run, HANDED) as messages:
         run.release_all("a", "xyz")
     assert messages == [f"{waiter_of(owner)} ".encode() for owner in "smm"]
     assert [list(run.holders(name)) for name in "xyz"] == [["s"], ["m"], ["m"]]
@@ -106,7 +106,7 @@ def test_multi_lock_release_notifies_nodes_when_the_remaining_readers_expire_soo
     run.granted("b", "shared", resource="x", ttl_ms=5_000)
     run.granted_all("a", "xy", "shared", ttl_ms=50_000)
     run.waiting("w", resource="x")
-    with heard(run, WAKE_CHANNEL) as messages:
+    with published_on(run, WAKE_CHANNEL) as messages:
         run.release_all("a", "xy")
     assert messages == [run.key("hold", "x")]
 

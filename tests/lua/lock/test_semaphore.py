@@ -10,9 +10,9 @@ from tests.lua.runner import (
     Reply,
     Runner,
     detail,
-    heard,
     in_redis,
     now_ms,
+    published_on,
 )
 
 OTHERS = ("exclusive", "shared")
@@ -194,13 +194,13 @@ def test_permits_are_reserved_for_notified_waiters_and_freed_if_unclaimed(run: R
     enqueue(run, "b", 2)
     enqueue(run, "c", 1)
     enqueue(run, "d", 1)
-    run.comes_at_once = False
+    run.claims_at_once = False
     run.release("a")
     assert run.wait("c", "semaphore", detail=detail(limit=3, permits=1)).code == "ok"
     assert run.waiting("d", "semaphore", detail=detail(limit=3, permits=1)) == 2, "the rest is b's"
     run.pass_time(2_001)
     run.hand_over()
-    run.come()
+    run.claim_locks()
     assert set(run.holders()) == {"c", "d"}
     assert stored(run).startswith(b"p2 3 ")
 
@@ -209,10 +209,10 @@ def test_a_notified_waiter_that_withdraws_frees_its_permits_at_once(run: Runner)
     run.granted("x")
     enqueue(run, "a", 2)
     enqueue(run, "b", 2)
-    run.comes_at_once = False
+    run.claims_at_once = False
     run.release("x")
     run.withdraw("a")
-    run.come()
+    run.claim_locks()
     assert set(run.holders()) == {"b"}
     assert stored(run).startswith(b"p2 3 ")
 
@@ -230,7 +230,7 @@ def test_nodes_are_notified_when_a_new_lease_expires_sooner_than_announced(run: 
     taken(run, "a", 3, ttl_ms=60_000)
     enqueue(run, "b", ttl_ms=3_000)
     enqueue(run, "c", 3)
-    with heard(run, WAKE_CHANNEL) as messages:
+    with published_on(run, WAKE_CHANNEL) as messages:
         run.release("a")
     assert messages == [run.key("hold", "res")]
 
@@ -240,7 +240,7 @@ def test_releases_among_many_wake_no_other_node(run: Runner) -> None:
         taken(run, owner)
     for number in range(6):
         enqueue(run, f"w{number}")
-    with heard(run, WAKE_CHANNEL) as messages:
+    with published_on(run, WAKE_CHANNEL) as messages:
         for _ in range(6):
             run.release(next(iter(run.holders())))
     assert messages == []

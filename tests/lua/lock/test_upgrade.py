@@ -15,8 +15,8 @@ from tests.lua.runner import (
     Reply,
     Runner,
     detail,
-    heard,
     in_redis,
+    published_on,
     waiter_of,
 )
 
@@ -82,7 +82,7 @@ def test_a_waiting_upgrade_goes_first_in_the_queue_and_blocks_new_readers(run: R
     assert run.line() == ["a", "w"]
     assert run.acquire("c", "shared").code == "lock_held"
     assert set(run.holders()) == {"a", "b"}, "its shared hold stays"
-    with heard(run, HANDED) as notifications:
+    with published_on(run, HANDED) as notifications:
         run.release("b")
         run.hand_over()
     assert notifications == [f"{waiter_of('upgradea')} ".encode()], "the waiter is notified once"
@@ -141,7 +141,7 @@ def test_a_waiting_upgrade_is_notified_when_its_own_lease_expires(run: Runner) -
     wait_for_upgrade(run, "a", token)
     assert 0 < run.hand_over().fields[0] <= in_redis(5_000)
     run.pass_lease(5_000)
-    with heard(run, HANDED) as notifications:
+    with published_on(run, HANDED) as notifications:
         run.hand_over()
     assert notifications == [f"{waiter_of('upgradea')} ".encode()]
     assert run.upgrade("a", token, wait_ms=WAIT_MS).code == "lock_not_held"
@@ -230,7 +230,7 @@ def test_nodes_are_notified_of_an_earlier_expiry_than_announced_in_quarantine(ru
     run.waiting("w")
     run.restore("a", token, "shared", 5_000)
     run.shorten_quarantine(0)
-    with heard(run, WAKE_CHANNEL) as messages:
+    with published_on(run, WAKE_CHANNEL) as messages:
         run.upgrade("a", token)
     assert messages == [run.key("hold", "res")]
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.runner import Event, Runner, heard
+from tests.lua.runner import Event, Runner, published_on
 
 MODES = ("exclusive", "shared")
 
@@ -86,10 +86,10 @@ def test_a_waiters_grant_is_recorded_only_when_it_claims_the_lock(run: Runner, m
     run.record()
     first = run.granted("a")
     run.waiting("b", mode, ttl_ms=7_000)
-    run.comes_at_once = False
+    run.claims_at_once = False
     run.release("a")
     assert recorded(run) == [("granted", "a", first), ("released", "a", first)]
-    run.come()
+    run.claim_locks()
     assert recorded(run)[2:] == [("granted", "b", run.holders()["b"])]
     assert run.events()[-1].more == {"ttl_ms": "7000"}
 
@@ -107,11 +107,11 @@ def test_holds_that_are_restored_and_those_that_had_ended_are_recorded(run: Runn
 
 def test_subscribers_receive_the_lock_key_for_every_event(run: Runner) -> None:
     channel = run.key("lock_events").decode()
-    with heard(run, channel) as before:
+    with published_on(run, channel) as before:
         run.granted("a")
         run.release("a")
     run.record()
-    with heard(run, channel) as messages:
+    with published_on(run, channel) as messages:
         run.granted("a")
         run.release("a")
         run.release("a")

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.runner import HANDED, SESSION, SESSION_MS, Runner, detail, heard, waiter_of
+from tests.lua.runner import HANDED, SESSION, SESSION_MS, Runner, detail, published_on, waiter_of
 
 NOTHING = -1
 
@@ -11,7 +11,7 @@ def test_the_waiters_node_receives_the_reason_and_the_queue_advances(run: Runner
     token = run.granted("a")
     run.waiting("b")
     run.waiting("c")
-    with heard(run, HANDED) as messages:
+    with published_on(run, HANDED) as messages:
         waited_ms = run.end_deadlocked_wait("b", "a", token)
     assert messages == [f"{waiter_of('b')} because".encode()]
     assert 0 <= waited_ms < 15_000
@@ -33,7 +33,7 @@ def test_a_wait_that_was_granted_meanwhile_is_not_ended(run: Runner) -> None:
     place = run.place("b")
     run.release("a")
     before = run.snapshot()
-    with heard(run, HANDED) as messages:
+    with published_on(run, HANDED) as messages:
         assert run.end_deadlocked_wait("b", "a", token, place=place) == NOTHING
     assert messages == []
     assert run.snapshot() == before

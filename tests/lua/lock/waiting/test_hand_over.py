@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.runner import WAKE_CHANNEL, Runner, heard, in_redis, now_ms
+from tests.lua.runner import WAKE_CHANNEL, Runner, in_redis, now_ms, published_on
 
 MODES = ("exclusive", "shared")
 DEAD = "dead"
@@ -39,7 +39,7 @@ def test_an_unclaimed_handover_passes_to_the_next_waiter(run: Runner, mode: str)
     run.granted("a")
     run.waiting("b", mode)
     run.waiting("c")
-    run.comes_at_once = False
+    run.claims_at_once = False
     run.release("a")
     assert (run.holders(), run.line()) == ({}, ["b", "c"]), "the waiter is notified, not yet granted"
     assert run.acquire("late").code == "lock_held", "nobody overtakes it"
@@ -48,7 +48,7 @@ def test_an_unclaimed_handover_passes_to_the_next_waiter(run: Runner, mode: str)
     assert run.line() == ["b", "c"]
     run.pass_time(501)
     run.hand_over()
-    run.come()
+    run.claim_locks()
     assert set(run.holders()) == {"c"}
     assert run.waiting("b", mode) == 1, "a late waiter joins the queue again"
 
@@ -59,11 +59,11 @@ def test_notified_readers_can_claim_the_lock_in_any_order(run: Runner, first: st
     for owner in ("r1", "r2", "r3"):
         run.waiting(owner, "shared")
     run.waiting("w")
-    run.comes_at_once = False
+    run.claims_at_once = False
     run.release("a")
     assert run.wait(first, "shared").code == "ok"
     assert run.waiting("late", "shared") == 4, "no other reader goes with them"
-    run.come()
+    run.claim_locks()
     assert (set(run.holders()), run.line()) == ({"r1", "r2", "r3"}, ["w", "late"])
 
 
@@ -87,7 +87,7 @@ def test_a_thousand_dead_waiters_are_removed_in_one_call_and_the_rest_in_the_nex
         run.waiting(f"d{number}", session=DEAD, session_ms=1)
     run.pass_time(2)
     run.waiting("b")
-    with heard(run, WAKE_CHANNEL) as messages:
+    with published_on(run, WAKE_CHANNEL) as messages:
         run.release("a")
     assert messages == [run.key("hold", "res")], "nodes are woken to continue"
     assert run.line() == ["d1000", "b"]
@@ -109,7 +109,7 @@ def test_a_hundred_readers_are_notified_by_one_call_and_the_rest_by_the_next(run
     run.granted("a")
     for number in range(130):
         run.waiting(f"r{number}", "shared")
-    with heard(run, WAKE_CHANNEL) as messages:
+    with published_on(run, WAKE_CHANNEL) as messages:
         run.release("a")
     assert messages == [run.key("hold", "res")], "nodes are woken to continue"
     assert len(run.line()) == 30
@@ -159,7 +159,7 @@ def test_hand_over_notifies_nodes_of_an_earlier_expiry_than_announced_in_quarant
     run.waiting("b")
     run.restore("a", token, ttl_ms=5_000)
     run.shorten_quarantine(0)
-    with heard(run, WAKE_CHANNEL) as messages:
+    with published_on(run, WAKE_CHANNEL) as messages:
         run.hand_over()
         run.hand_over()
     assert messages == [run.key("hold", "res")], "once"
@@ -169,7 +169,7 @@ def test_nodes_are_notified_when_a_short_lease_follows_a_long_one(run: Runner) -
     run.granted("a", ttl_ms=60_000)
     run.waiting("b", ttl_ms=3_000)
     run.waiting("c")
-    with heard(run, WAKE_CHANNEL) as messages:
+    with published_on(run, WAKE_CHANNEL) as messages:
         run.release("a")
     assert messages == [run.key("hold", "res")]
 
@@ -178,7 +178,7 @@ def test_handovers_between_equal_leases_do_not_notify_other_nodes(run: Runner) -
     run.granted("a")
     for owner in ("b", "c", "d"):
         run.waiting(owner)
-    with heard(run, WAKE_CHANNEL) as messages:
+    with published_on(run, WAKE_CHANNEL) as messages:
         run.release("a")
         for owner in ("b", "c", "d"):
             run.release(owner)

@@ -29,7 +29,7 @@ def test_renewal_reports_that_the_session_had_expired(run: Runner, linger: bool)
 def test_a_notified_waiter_is_reported_until_it_claims_the_lock(run: Runner) -> None:
     run.granted("a")
     run.waiting("b")
-    run.comes_at_once = False
+    run.claims_at_once = False
     run.release("a")
     for _ in range(2):
         assert run.renew_session().fields == [0, b"0", waiter_of("b").encode(), b""]
@@ -40,7 +40,7 @@ def test_a_notified_waiter_is_reported_until_it_claims_the_lock(run: Runner) -> 
 def test_an_unclaimed_handover_of_another_session_is_reported_by_its_lock_key(run: Runner) -> None:
     run.granted("a")
     run.waiting("b", session=OTHER)
-    run.comes_at_once = False
+    run.claims_at_once = False
     run.release("a")
     assert run.renew_session().fields[2:] == [], "the waiter may still claim it"
     run.pass_time(2_001)
@@ -50,7 +50,7 @@ def test_an_unclaimed_handover_of_another_session_is_reported_by_its_lock_key(ru
 def test_an_unclaimed_handover_is_forgotten_after_the_session_timeout(run: Runner) -> None:
     run.granted("a")
     run.waiting("b")
-    run.comes_at_once = False
+    run.claims_at_once = False
     run.release("a")
     run.pass_time(2_001 + SESSION_MS)
     assert run.renew_session().fields[2::2] == [waiter_of("b").encode()]
@@ -59,7 +59,7 @@ def test_an_unclaimed_handover_is_forgotten_after_the_session_timeout(run: Runne
 
 @pytest.mark.slow
 def test_handovers_that_do_not_fit_in_one_reply_are_paged(run: Runner) -> None:
-    run.comes_at_once = False
+    run.claims_at_once = False
     for number in range(1_500):
         run.granted("a", resource=f"r{number}")
         run.wait(f"w{number}", resource=f"r{number}")

@@ -9,9 +9,9 @@ from tests.lua.runner import (
     SESSION_MS,
     WAKE_CHANNEL,
     Runner,
-    heard,
     in_redis,
     now_ms,
+    published_on,
     waiter_of,
 )
 
@@ -39,7 +39,7 @@ def test_a_wait_resumed_on_another_node_is_notified_there(run: Runner) -> None:
     run.waiting("b", request_id="r1")
     run.waiting("b", request_id="r1", session=ELSEWHERE)
     assert run.withdraw("b") == 0, "the first node no longer owns the wait"
-    with heard(run, HANDED) as here, heard(run, HANDED.replace(SESSION, ELSEWHERE)) as there:
+    with published_on(run, HANDED) as here, published_on(run, HANDED.replace(SESSION, ELSEWHERE)) as there:
         run.release("a")
     assert (len(here), len(there)) == (0, 1)
 
@@ -101,10 +101,10 @@ def test_owner_names_with_spaces_are_queued_intact(run: Runner) -> None:
 def test_the_lease_starts_when_the_waiter_claims_the_lock(run: Runner, mode: str) -> None:
     run.granted("a")
     run.waiting("b", mode, ttl_ms=20_000)
-    run.comes_at_once = False
+    run.claims_at_once = False
     run.release("a")
     run.pass_time(1_500)
-    run.come()
+    run.claim_locks()
     assert 19_000 < run.lease_left_ms("b") <= 20_000
     assert run.renew("b", run.holders()["b"]).fields[0] == 20_000, "its length is known"
     assert run.kinds() - {"readers", "reader_holds"} == {"lock", "sessions"}
@@ -155,8 +155,8 @@ def test_multi_lock_wait_joins_every_queue_and_returns_each_position_and_expiry(
 def test_a_multi_lock_waiter_is_notified_and_claims_all_locks_in_its_next_call(run: Runner) -> None:
     run.granted("a", resource="x")
     run.wait_all("m", "xy")
-    run.comes_at_once = False
-    with heard(run, HANDED) as messages:
+    run.claims_at_once = False
+    with published_on(run, HANDED) as messages:
         run.release("a", resource="x")
     assert messages == [notification("m")]
     assert (run.holders("x"), run.holders("y")) == ({}, {})
@@ -169,7 +169,7 @@ def test_a_multi_lock_waiter_is_notified_once_for_each_lock_that_becomes_free(ru
     run.granted("a", resource="x")
     run.granted("b", resource="y")
     run.wait_all("m", "xy")
-    with heard(run, HANDED) as messages:
+    with published_on(run, HANDED) as messages:
         run.release("a", resource="x")
         for _ in range(3):
             run.hand_over("x")
@@ -177,7 +177,7 @@ def test_a_multi_lock_waiter_is_notified_once_for_each_lock_that_becomes_free(ru
         for _ in range(3):
             run.hand_over("x")
     assert messages == [notification("m")]
-    with heard(run, HANDED) as messages:
+    with published_on(run, HANDED) as messages:
         run.release("b", resource="y")
     assert messages == [notification("m")]
     assert run.wait_all("m", "xy").code == "ok"
@@ -198,7 +198,7 @@ def test_an_unclaimed_multi_lock_handover_passes_to_the_next_waiter(run: Runner)
     run.granted("a", resource="x")
     run.wait_all("m", "xy")
     run.waiting("s", resource="x")
-    run.comes_at_once = False
+    run.claims_at_once = False
     run.release("a", resource="x")
     left_ms, waiters = run.hand_over("x").fields
     assert (1_000 < left_ms <= 2_000, waiters) == (True, 2)
@@ -214,7 +214,7 @@ def test_a_multi_lock_wait_resumed_on_another_node_is_notified_there(run: Runner
     run.granted("a", resource="x")
     run.wait_all("m", "xy")
     assert positions(run, "m", "xy", session=ELSEWHERE) == [1, 1]
-    with heard(run, HANDED) as here, heard(run, HANDED.replace(SESSION, ELSEWHERE)) as there:
+    with published_on(run, HANDED) as here, published_on(run, HANDED.replace(SESSION, ELSEWHERE)) as there:
         run.release("a", resource="x")
     assert (here, there) == ([], [notification("m")])
 
@@ -222,7 +222,7 @@ def test_a_multi_lock_wait_resumed_on_another_node_is_notified_there(run: Runner
 def test_session_renewal_repeats_a_lost_notification_until_the_waiter_claims(run: Runner) -> None:
     run.granted("a", resource="x")
     run.wait_all("m", "xy")
-    run.comes_at_once = False
+    run.claims_at_once = False
     run.release("a", resource="x")
     for _ in range(2):
         assert run.renew_session().fields[2:] == [waiter_of("m").encode(), b""]
@@ -262,7 +262,7 @@ def test_waiters_are_notified_when_a_long_wait_ahead_becomes_a_short_lease(run: 
     run.granted("b", resource="y", ttl_ms=100_000)
     run.wait_all("m", "xy", ttl_ms=1_000)
     run.waiting("s", resource="x")
-    with heard(run, WAKE_CHANNEL) as messages:
+    with published_on(run, WAKE_CHANNEL) as messages:
         run.release("b", resource="y")
     assert messages == [run.key("hold", "x")]
 

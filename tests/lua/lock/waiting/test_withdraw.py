@@ -25,10 +25,10 @@ def test_a_notified_waiter_that_withdraws_passes_the_lock_on(run: Runner, mode: 
     run.granted("a")
     run.waiting("b", mode)
     run.waiting("c")
-    run.comes_at_once = False
+    run.claims_at_once = False
     run.release("a")
     assert run.withdraw("b") == 1
-    run.come()
+    run.claim_locks()
     assert set(run.holders()) == {"c"}
 
 

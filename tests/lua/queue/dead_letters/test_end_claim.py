@@ -3,7 +3,7 @@
 import pytest
 
 from tests.lua.queue.dead_letters.test_claim import SENT, bury, ids
-from tests.lua.runner import CLAIM_MS, SESSION, Message, Runner, heard
+from tests.lua.runner import CLAIM_MS, SESSION, Message, Runner, published_on
 
 
 @pytest.mark.parametrize("end", ["refused", "lapsed"])
@@ -65,7 +65,7 @@ def test_a_letter_that_is_ready_again_wakes_a_consumer_and_no_longer_counts_as_d
     run.move_in(("x~1", Message("", headers=SENT)))
     claim = run.claim("sent")
     assert run.park() == []
-    with heard(run, f"simpul:test:wake:{SESSION}") as messages:
+    with published_on(run, f"simpul:test:wake:{SESSION}") as messages:
         run.end_claim(claim, has_moved=False)
     assert len(messages) == 1
     assert run.publish("x~1").fields == [0], "it would be -1 for a dead letter"

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from tests.lua.queue.delivery.test_waiting_consumers import CHANNEL, park, woken
-from tests.lua.runner import Message, Runner, deliveries_of, heard
+from tests.lua.runner import Message, Runner, deliveries_of, published_on
 
 THROUGH = ("plain", "special")
 each_way = pytest.mark.parametrize("way", THROUGH)
@@ -127,7 +127,7 @@ def test_a_freed_concurrency_slot_goes_to_the_waiting_consumer_first(run: Runner
     run.publish("a", "b", "c")
     receipt = run.receipt()
     park(run, 1)
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         assert ack_consume(run, receipt) == (["ok"], [])
     assert woken(messages) == [1]
     assert [delivery.id for delivery in run.park(1)] == ["b"]

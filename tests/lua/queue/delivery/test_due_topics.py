@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.lua.runner import Message, Runner, heard
+from tests.lua.runner import Message, Runner, published_on
 
 WAKE = "simpul:test:wake"
 NOTHING = ("ok", [-1])
@@ -29,15 +29,15 @@ def test_the_reply_has_the_next_due_time_and_the_due_topics(run: Runner) -> None
 
 def test_the_partition_owner_is_notified_only_of_an_earlier_due_time(run: Runner) -> None:
     run.due_topics()
-    with heard(run, WAKE) as messages:
+    with published_on(run, WAKE) as messages:
         run.publish(Message("a", delay_ms=60_000))
     assert messages == [b"@" + run.key("due")]
     run.due_topics()
-    with heard(run, WAKE) as messages:
+    with published_on(run, WAKE) as messages:
         run.publish(Message("b", delay_ms=70_000))
         run.publish(Message("c", delay_ms=70_000), topic="other")
     assert messages == []
-    with heard(run, WAKE) as messages:
+    with published_on(run, WAKE) as messages:
         run.publish(Message("d", delay_ms=50_000))
     assert len(messages) == 1
 

@@ -1,6 +1,6 @@
 """queue.renew_session: the session that keeps a node's waiting consumers queued."""
 
-from tests.lua.runner import SESSION, SESSION_MS, Runner, heard
+from tests.lua.runner import SESSION, SESSION_MS, Runner, published_on
 
 
 def renew(run: Runner) -> int:
@@ -12,7 +12,7 @@ def test_a_session_lives_as_long_as_it_is_renewed(run: Runner) -> None:
     for _ in range(3):
         run.pass_time(SESSION_MS - 1_000)
         assert renew(run) == 0
-    with heard(run, f"simpul:test:wake:{SESSION}") as messages:
+    with published_on(run, f"simpul:test:wake:{SESSION}") as messages:
         run.publish("a")
     assert len(messages) == 1
 

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from tests.lua.runner import SESSION, SESSION_MS, Message, Runner, heard
+from tests.lua.runner import SESSION, SESSION_MS, Message, Runner, published_on
 
 CHANNEL = f"simpul:test:wake:{SESSION}"
 
@@ -21,13 +21,13 @@ def park(run: Runner, *numbers: int, session: str = SESSION) -> None:
 
 def test_one_consumer_is_woken_for_each_message_in_arrival_order(run: Runner) -> None:
     park(run, 1, 2, 3)
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         run.publish("a")
     assert woken(messages) == [1]
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         run.publish("b")
     assert woken(messages) == [2]
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         run.publish("c", "d", "e")
     assert woken(messages) == [3]
 
@@ -46,7 +46,7 @@ def test_a_woken_consumer_that_finds_no_message_stays_first_in_the_queue(run: Ru
     run.publish("a")
     run.purge("ready")
     park(run, 1)
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         run.publish("b")
     assert woken(messages) == [1]
 
@@ -54,7 +54,7 @@ def test_a_woken_consumer_that_finds_no_message_stays_first_in_the_queue(run: Ru
 def test_a_consumer_that_polls_again_keeps_its_position(run: Runner) -> None:
     park(run, 1, 2)
     park(run, 1)
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         run.publish("a")
     assert woken(messages) == [1]
 
@@ -63,7 +63,7 @@ def test_an_unclaimed_reservation_is_offered_to_the_next_consumer(run: Runner) -
     park(run, 1, 2)
     run.publish("a")
     run.pass_time(1_001)
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         run.process_due()
     assert woken(messages) == [2]
     assert [delivery.id for delivery in run.park(2)] == ["a"]
@@ -83,7 +83,7 @@ def test_a_consumer_of_a_dead_node_is_skipped(run: Runner) -> None:
     park(run, 1, session="dead")
     run.pass_time(SESSION_MS + 1)
     park(run, 2)
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         run.publish("a")
     assert woken(messages) == [2]
     assert run.counted()["waiting_consumers"] == 1
@@ -108,7 +108,7 @@ def test_a_consumer_that_waits_for_the_rate_is_woken_when_it_allows(run: Runner)
     left_ms, *_ = run.due_topics().fields
     assert 0 < left_ms <= 1_000
     run.pass_time(left_ms + 1)
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         run.process_due()
     assert woken(messages) == [1]
 
@@ -147,7 +147,7 @@ def test_whatever_makes_a_message_available_wakes_a_consumer(run: Runner, event:
         "key": lambda: run.ack(receipt),
         "withdraw": lambda: run.withdraw_taker(9),
     }
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         acts[event]()
     assert woken(messages) == [1]
     assert len(run.park(1)) == 1
@@ -158,10 +158,10 @@ def test_no_consumer_is_woken_while_the_concurrency_limit_is_reached(run: Runner
     run.publish("a")
     receipt = run.receipt()
     park(run, 1, 2)
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         run.publish("b", "c")
     assert messages == []
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         run.ack(receipt)
     assert woken(messages) == [1]
 
@@ -175,7 +175,7 @@ def test_a_consumer_that_waits_for_the_rate_is_woken_at_its_time(run: Runner, li
     left_ms = run.due_topics().fields[0]
     assert 0 <= left_ms <= 1_001
     run.pass_time(1_001)
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         run.process_due()
     assert woken(messages) == [1]
 
@@ -212,7 +212,7 @@ def test_the_rate_schedules_no_wake_up_while_another_limit_blocks_delivery(run: 
 def test_a_consumer_that_stops_waiting_is_removed_from_the_queue(run: Runner) -> None:
     park(run, 1, 2)
     assert run.consume(1, consumer_id=f"{SESSION}:1") == []
-    with heard(run, CHANNEL) as messages:
+    with published_on(run, CHANNEL) as messages:
         run.publish("a")
     assert woken(messages) == [2]
 

@@ -2,7 +2,7 @@
 
 from simpul_server.queue.records import job_of
 from tests.harness.script_replies import read_reply
-from tests.lua.runner import Message, Runner, heard
+from tests.lua.runner import Message, Runner, published_on
 
 
 def state(run: Runner, message_id: str) -> str:
@@ -31,7 +31,7 @@ def test_every_end_of_a_kept_message_is_announced(run: Runner) -> None:
     receipts = {delivery.id: delivery.receipt for delivery in run.consume(3)}
     run.publish(Message("expired", ttl_ms=60_000), "gone")
     run.call("queue.cancel", "topic", id="cancelled")
-    with heard(run, "simpul:test:wake:jobs") as notices:
+    with published_on(run, "simpul:test:wake:jobs") as notices:
         run.ack(receipts["done"])
         run.purge("", "gone")
         run.pass_time(60_002)

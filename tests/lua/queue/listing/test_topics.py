@@ -7,7 +7,7 @@ import pytest
 
 from tests.lua import groups
 from tests.lua.queue.publishing.test_fan_out import fan, subscribe, unsubscribe
-from tests.lua.runner import SESSION, Message, Runner, heard
+from tests.lua.runner import SESSION, Message, Runner, published_on
 
 BEGINNINGS: dict[str, Callable[[Runner], Any]] = {
     "a message": lambda run: run.publish("m"),
@@ -95,7 +95,7 @@ def test_a_topic_and_its_subscriptions_are_listed_before_anything_is_published(r
 def test_a_consumer_waiting_on_a_deleted_topic_is_woken_by_the_next_message(run: Runner) -> None:
     run.park()
     assert run.purge("topic").code == "ok"
-    with heard(run, f"simpul:test:wake:{SESSION}") as messages:
+    with published_on(run, f"simpul:test:wake:{SESSION}") as messages:
         run.publish("n")
     assert len(messages) == 1
     assert [delivery.id for delivery in run.park()] == ["n"]
@@ -106,6 +106,6 @@ def test_a_consumer_waiting_on_a_just_forgotten_topic_is_woken(run: Runner) -> N
     run.ack(run.receipt(visibility_ms=100))
     run.pass_time(101)
     assert run.park() == []
-    with heard(run, f"simpul:test:wake:{SESSION}") as messages:
+    with published_on(run, f"simpul:test:wake:{SESSION}") as messages:
         run.publish("n")
     assert len(messages) == 1

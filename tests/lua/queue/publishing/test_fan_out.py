@@ -6,7 +6,7 @@ import msgspec
 import pytest
 
 from simpul_server.queue.topics import QUEUE_KEYS
-from tests.lua.runner import KEEP_MS, SESSION, Message, Reply, Runner, as_sent, heard
+from tests.lua.runner import KEEP_MS, SESSION, Message, Reply, Runner, as_sent, published_on
 
 A, B = "topic\1a", "topic\1b"
 
@@ -171,7 +171,7 @@ def test_a_consumer_that_waits_is_woken_in_each_subscription(run: Runner) -> Non
     subscribe(run, "a", "b")
     run.park(1, topic=A)
     run.park(2, topic=B)
-    with heard(run, f"simpul:test:wake:{SESSION}") as woken:
+    with published_on(run, f"simpul:test:wake:{SESSION}") as woken:
         fan(run, "m1")
     assert woken == [f"{SESSION}:1".encode(), f"{SESSION}:2".encode()]
 

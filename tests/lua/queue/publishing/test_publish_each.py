@@ -3,7 +3,7 @@
 import pytest
 
 from tests.lua.queue.publishing.test_fan_out import subscribe
-from tests.lua.runner import KEEP_MS, SESSION, Message, Runner, heard
+from tests.lua.runner import KEEP_MS, SESSION, Message, Runner, published_on
 
 
 def test_messages_are_stored_in_order_each_with_its_own_attributes(run: Runner) -> None:
@@ -55,6 +55,6 @@ def test_nothing_is_done_if_one_would_be_refused_or_drop_a_message(run: Runner, 
 def test_one_consumer_is_woken_for_each_message(run: Runner) -> None:
     for number in (1, 2, 3):
         run.park(number)
-    with heard(run, f"simpul:test:wake:{SESSION}") as woken:
+    with published_on(run, f"simpul:test:wake:{SESSION}") as woken:
         run.publish_each("m1", "m2")
     assert woken == [f"{SESSION}:{number}".encode() for number in (1, 2)]

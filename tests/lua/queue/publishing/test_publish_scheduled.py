@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from tests.lua.queue.publishing.test_fan_out import payloads, subscribe
-from tests.lua.runner import SESSION, Runner, heard, now_ms
+from tests.lua.runner import SESSION, Runner, now_ms, published_on
 
 WAKE = "simpul:test:wake"
 
@@ -64,7 +64,7 @@ def test_a_consumer_that_waits_is_woken_by_a_tick(run: Runner) -> None:
     run.park(1)
     tick = now_ms(run) - 5
     run.schedule(tick)
-    with heard(run, f"{WAKE}:{SESSION}") as messages:
+    with published_on(run, f"{WAKE}:{SESSION}") as messages:
         run.publish_scheduled(tick, tick + 60_000, "one")
     assert len(messages) == 1
 

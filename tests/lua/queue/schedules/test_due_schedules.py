@@ -1,6 +1,6 @@
 """queue.due_schedules: lists due schedules. The partition owner is notified of earlier ticks."""
 
-from tests.lua.runner import Runner, heard, now_ms
+from tests.lua.runner import Runner, now_ms, published_on
 
 WAKE = "simpul:test:wake"
 
@@ -20,15 +20,15 @@ def test_a_due_tick_is_returned_with_its_schedule_definition(run: Runner) -> Non
 def test_the_partition_owner_is_notified_only_of_an_earlier_tick(run: Runner) -> None:
     run.due_schedules()
     now = now_ms(run)
-    with heard(run, WAKE) as messages:
+    with published_on(run, WAKE) as messages:
         run.schedule(now + 60_000)
     assert messages == [b"@" + run.key("timetable")]
     run.due_schedules()
-    with heard(run, WAKE) as messages:
+    with published_on(run, WAKE) as messages:
         run.schedule(now + 70_000, "later")
         run.schedule("", "paused")
     assert messages == []
-    with heard(run, WAKE) as messages:
+    with published_on(run, WAKE) as messages:
         run.schedule(now + 50_000, "sooner")
     assert len(messages) == 1
 
