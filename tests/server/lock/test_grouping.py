@@ -47,7 +47,7 @@ def test_the_order_is_that_of_partitions_and_names_however_they_are_asked_for(na
 
 
 @given(NAMES, NAMES)
-def test_two_requests_meet_at_the_same_lock_first(one: list[str], other: list[str]) -> None:
+def test_two_requests_take_their_common_locks_in_the_same_order(one: list[str], other: list[str]) -> None:
     """Of those that they share, both take the same one first: so neither holds what the other waits for."""
     shared = {*one} & {*other}
     orders = [[name for group in grouped_names(names) for name in group] for names in (one, other)]
@@ -70,7 +70,7 @@ def test_names_that_share_a_part_in_braces_are_one_group() -> None:
         (spread(LOCK_PARTITIONS_MAX + 1), "resources"),
     ],
 )
-def test_what_cannot_be_taken_is_refused_by_its_field(names: list[str], field: str) -> None:
+def test_invalid_resources_are_refused_and_the_error_names_the_field(names: list[str], field: str) -> None:
     with pytest.raises(FieldInvalid) as refused:
         grouped(KEYS, names)
     assert refused.value.fields["field"] == field

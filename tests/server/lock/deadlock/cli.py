@@ -94,7 +94,7 @@ async def _run_all(
             for seed in left:
                 try:
                     times.extend(await run(seed, nodes))
-                except Exception:  # told with the others, and does not end the run
+                except Exception:  # reported with the other failures; the run continues
                     command = f"python -m tests.server.lock.deadlock {options.what} --seed {seed}"
                     failures.append(f"FAILED {command}\n{traceback.format_exc()}")
                 progress.update(bar, advance=1, bad=len(failures))
@@ -104,7 +104,7 @@ async def _run_all(
 
 
 def report(console: Console, what: str, seeds: int, times_s: list[float]) -> None:
-    """How long after its last wait was sent the victim of a deadlock was answered."""
+    """Print a histogram of the time from a deadlock's last wait to the victim's response."""
     console.print(f"{what}: {seeds} seeds{f', {len(times_s)} deadlocks' if times_s else ''}", highlight=False)
     if len(times_s) < 2:
         return

@@ -1,4 +1,4 @@
-"""One client that holds and waits, one thing after the other, and remembers when."""
+"""A client that acquires and releases locks sequentially and records the times."""
 
 import asyncio
 import math
@@ -36,7 +36,7 @@ class Held:
     token: int
     asked_at: float
     until: float
-    is_given_back: bool = False
+    is_released: bool = False
 
 
 class Party:
@@ -67,7 +67,7 @@ class Party:
         return asked
 
     async def release(self, held: Held) -> None:
-        held.until, held.is_given_back = min(held.until, _now_s()), True
+        held.until, held.is_released = min(held.until, _now_s()), True
         await self._post("/lock/release", {"resource": held.resource, "owner": self.owner, "token": held.token})
 
     async def release_all(self) -> None:
@@ -75,11 +75,11 @@ class Party:
             await self.release(held)
 
     def holds(self) -> list[Held]:
-        """What it has not given back, whether or not the lease has ended: who forgets that would wait for itself."""
-        return [held for held in self.held if not held.is_given_back]
+        """The holds not yet released, even expired ones: a client that forgot those could wait for itself."""
+        return [held for held in self.held if not held.is_released]
 
     async def wait_to_stand_in_line(self, resource: str) -> None:
-        """Until a request of this party, made elsewhere, waits."""
+        """Poll until a concurrent request of this party is in the wait queue."""
         while True:
             shown = await self._connections[0].get(f"/lock/{resource}", _CALL_S)
             if any(waiter["owner"] == self.owner for waiter in shown.body["waiters"]):
@@ -87,7 +87,7 @@ class Party:
             await asyncio.sleep(0.002)
 
     async def _post(self, path: str, body: dict[str, Any]) -> Reply:
-        # Not the first: that one looks at lines meanwhile.
+        # The first connection is reserved for polling the wait queues.
         return await self._draw.choice(self._connections[1:]).post(path, body, _CALL_S)
 
     def close(self) -> None:

@@ -1,4 +1,4 @@
-"""Whether a deadlock that a client was told of was one, by what all clients saw."""
+"""Checks a reported deadlock against what all clients observed."""
 
 from collections.abc import Mapping
 from itertools import product
@@ -17,12 +17,12 @@ class Found(NamedTuple):
 
 
 class FalseAlarm(AssertionError):
-    """Somebody in the circle could have gone on."""
+    """A client in the reported cycle could have made progress."""
 
 
 def judge(victim: Asked, parties: Mapping[str, Party]) -> Found:
-    """At one moment all of the circle must have waited, each for a hold of the next that was not given back, or behind
-    a wait of the next. Then nobody in it could go on: a client does one thing at a time. Raises FalseAlarm."""
+    """Raise FalseAlarm unless all members of the cycle waited at one moment, each for an unreleased hold of the next or
+    behind its wait. Then none could make progress, because a client does one thing at a time."""
     cycle = victim.reply["cycle"]
     for link, following in zip(cycle, (*cycle[1:], cycle[0]), strict=True):
         if link.get("held_by", link.get("behind")) != following["owner"]:
@@ -59,6 +59,6 @@ def _blockers(parties: Mapping[str, Party], link: dict[str, Any], victim: Asked)
         return _waits(parties[link["behind"]], link["waits_for"], victim)
     party, resource = parties[link["held_by"]], link["waits_for"]
     held = [(one.asked_at, one.until) for one in party.held if (one.resource, one.token) == (resource, link["token"])]
-    # A request for several locks may have had some of them, and have given them back without anybody's being told.
+    # A multi-lock request may have held some of its locks and released them without any client seeing that.
     several = [asked for asked in party.asked if resource in asked.resources and len(asked.resources) > 1]
     return held + [(asked.sent_at, asked.answered_at) for asked in several if asked.sent_at < victim.answered_at]

@@ -1,4 +1,4 @@
-"""A circle made on purpose: it must be found, its last wait ended and no other, and all others then get their locks."""
+"""A deliberate cycle: it must be detected, only its last wait aborted, and all others then get their locks."""
 
 import asyncio
 import random
@@ -11,7 +11,7 @@ LENGTHS = range(2, 9)
 _PERMITS = 3
 
 
-class Circle:
+class Cycle:
     """Party i waits for lock i, which party i + 1 has, in one of four ways: it holds it alone; it shares it with
     somebody innocent, and a writer waits; it reads, a bystander waits to write, and a reader waits behind that; or it
     has two of three permits, somebody innocent the third, and two are waited for."""
@@ -23,15 +23,15 @@ class Circle:
         self.locks = [f"p{seed}-l{number}" for number in range(self.length)]
         names = [f"p{seed}-{kind}{number}" for number in range(self.length) for kind in ("o", "innocent", "bystander")]
         self.all = parties(names, nodes, self.draw)
-        self.in_it = [self.all[f"p{seed}-o{number}"] for number in range(self.length)]
+        self.members = [self.all[f"p{seed}-o{number}"] for number in range(self.length)]
         self.innocent = [self.all[f"p{seed}-innocent{number}"] for number in range(self.length)]
         self.bystanders = [self.all[f"p{seed}-bystander{number}"] for number in range(self.length)]
         self.waits: dict[Party, asyncio.Task[Asked]] = {}
 
     async def plant(self) -> Asked:
-        """What the one that closed the circle was answered."""
+        """Build the cycle, and return the request that closed it."""
         for number, (lock, way) in enumerate(zip(self.locks, self.ways, strict=True)):
-            holder = self.in_it[(number + 1) % self.length]
+            holder = self.members[(number + 1) % self.length]
             if way == "permits":
                 await holder.acquire(lock, permits=2, limit=_PERMITS)
                 await self.innocent[number].acquire(lock, permits=1, limit=_PERMITS)
@@ -43,9 +43,9 @@ class Circle:
                 await self._wait(self.bystanders[number], lock, {"mode": "exclusive"})
         order = self.draw.sample(range(self.length), self.length)
         for number in order[:-1]:
-            await self._wait(self.in_it[number], self.locks[number], self._how(number))
+            await self._wait(self.members[number], self.locks[number], self._how(number))
         last = order[-1]
-        return await self.in_it[last].acquire(self.locks[last], **self._how(last))
+        return await self.members[last].acquire(self.locks[last], **self._how(last))
 
     def _how(self, number: int) -> dict[str, Any]:
         if self.ways[number] == "permits":
@@ -54,17 +54,17 @@ class Circle:
         return {"mode": modes[self.ways[number]]}
 
     async def _wait(self, party: Party, lock: str, how: dict[str, Any]) -> None:
-        self.waits[party] = asyncio.create_task(self._take_and_give_back(party, lock, how))
+        self.waits[party] = asyncio.create_task(self._acquire_and_release(party, lock, how))
         await party.wait_to_stand_in_line(lock)
 
     @staticmethod
-    async def _take_and_give_back(party: Party, lock: str, how: dict[str, Any]) -> Asked:
+    async def _acquire_and_release(party: Party, lock: str, how: dict[str, Any]) -> Asked:
         asked = await party.acquire(lock, **how)
         await party.release_all()
         return asked
 
     async def dissolve(self, victim: Party) -> list[Asked]:
-        """The victim and the innocent give back what they have: what all others were answered then."""
+        """Release the holds of the victim and the innocent parties, and return the results of all other waits."""
         for party in (victim, *self.innocent):
             await party.release_all()
         return [await wait for wait in self.waits.values()]
@@ -77,18 +77,18 @@ class Circle:
 
 
 async def run(seed: int, nodes: list[Address]) -> Found:
-    circle = Circle(seed, nodes)
+    cycle = Cycle(seed, nodes)
     try:
-        asked = await circle.plant()
+        asked = await cycle.plant()
         assert asked.reply.get("code") == "lock_deadlock", f"the last one was answered {asked}"
-        found = judge(asked, circle.all)
-        victim = circle.all[asked.reply["cycle"][0]["owner"]]
-        assert asked in victim.asked, "the one that was told is the victim"
-        told = {link["owner"] for link in asked.reply["cycle"]}
-        assert {party.owner for party in circle.in_it} <= told, f"not the whole circle: {asked}"
-        assert found.length == circle.length + circle.ways.count("behind")
-        others = await circle.dissolve(victim)
+        found = judge(asked, cycle.all)
+        victim = cycle.all[asked.reply["cycle"][0]["owner"]]
+        assert asked in victim.asked, "the refused request is the victim's"
+        reported = {link["owner"] for link in asked.reply["cycle"]}
+        assert {party.owner for party in cycle.members} <= reported, f"not the whole cycle: {asked}"
+        assert found.length == cycle.length + cycle.ways.count("behind")
+        others = await cycle.dissolve(victim)
         assert all(other.reply["granted"] for other in others), f"more than one was ended: {others}"
     finally:
-        circle.close()
+        cycle.close()
     return found

@@ -24,7 +24,7 @@ def check(seed: int) -> int:
         for cycle in found:
             check_cycle(graph, cycle, stuck, where)
         cycle = found[0]
-        assert cycle[0].wait.waiter == youngest_in_a_circle(graph), f"{where}: {cycle}"
+        assert cycle[0].wait.waiter == youngest_in_a_cycle(graph), f"{where}: {cycle}"
         graph = without(graph, {cycle[0].wait.waiter})
         ended += 1
 
@@ -32,21 +32,21 @@ def check(seed: int) -> int:
 def check_cycle(graph: WaitGraph, cycle: Sequence[Step], stuck: frozenset[bytes], where: str) -> None:
     """Each step is true of the graph, and leads to the next."""
     for step, following in zip(cycle, (*cycle[1:], cycle[0]), strict=True):
-        told = f"{where}: {cycle}"
+        context = f"{where}: {cycle}"
         line = graph[step.lock]
-        assert step.wait in line.waits, told
-        assert step.wait.owner in stuck, told
-        assert step.blocker.owner == following.wait.owner, told
+        assert step.wait in line.waits, context
+        assert step.wait.owner in stuck, context
+        assert step.blocker.owner == following.wait.owner, context
         if isinstance(step.blocker, Hold):
-            assert step.blocker in line.holds, told
-            assert blocks_wait(step.wait, step.blocker), told
+            assert step.blocker in line.holds, context
+            assert blocks_wait(step.wait, step.blocker), context
         else:
-            assert line.waits.index(step.blocker) < line.waits.index(step.wait), told
+            assert line.waits.index(step.blocker) < line.waits.index(step.wait), context
 
 
-def youngest_in_a_circle(graph: WaitGraph) -> bytes:
-    """By another way than the rules': every wait of the stuck is asked whether it leads back to itself, along all that
-    stands in its way and all that stand ahead of it."""
+def youngest_in_a_cycle(graph: WaitGraph) -> bytes:
+    """Find the victim independently of the rules: check for each stuck wait whether it leads back to itself, through
+    its blockers and the waits ahead of it."""
     stuck, granted = Reduction(graph).stuck, Reduction(graph).granted
     waits = [(lock, wait) for lock, line in graph.items() for wait in line.waits if wait.waiter not in granted]
 
@@ -73,9 +73,9 @@ def youngest_in_a_circle(graph: WaitGraph) -> bytes:
             todo = set().union(*map(needs, todo)) - seen
         return False
 
-    in_circle = {wait.waiter for _, wait in waits if leads_back(wait.waiter)}
+    in_cycle = {wait.waiter for _, wait in waits if leads_back(wait.waiter)}
     youngest: dict[bytes, int] = {}
     for _, wait in waits:
-        if wait.waiter in in_circle:  # in several lines: the latest place counts
+        if wait.waiter in in_cycle:  # in several lines: the latest place counts
             youngest[wait.waiter] = max(wait.joined_us, youngest.get(wait.waiter, 0))
     return max(youngest, key=lambda waiter: youngest[waiter])

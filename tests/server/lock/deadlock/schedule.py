@@ -1,5 +1,5 @@
-"""Random clients that take locks in any order, or in one order: who is told of a deadlock was in one, and nobody waits
-in vain."""
+"""Random clients take locks in any order, or in one order. Every reported deadlock must be real, and none may be
+missed."""
 
 import asyncio
 import random
@@ -25,8 +25,9 @@ class Missed(AssertionError):
 
 
 async def run(seed: int, nodes: list[Address]) -> Outcome:
-    """Raises FalseAlarm, Missed. In every third schedule all take their locks in one order: no deadlock can be. Some of
-    these are semaphores; elsewhere nobody could tell from outside whether one of many holders would have gone on."""
+    """Raises FalseAlarm or Missed. In every third schedule all clients take locks in one order, so no deadlock is
+    possible. Only those use semaphores: elsewhere the judge could not know whether one of many holders would have made
+    progress."""
     draw = random.Random(seed)
     is_ordered = seed % 3 == 0
     resources = [f"s{seed}-r{number}" for number in range(draw.randint(2, 5))]

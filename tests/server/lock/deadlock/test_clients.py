@@ -28,7 +28,7 @@ def test_a_hold_belongs_to_the_client_that_waits_in_its_name_and_may_use_its_loc
     resource: str, reported: list[ReportedWait], is_one_with: ReportedWait | None
 ) -> None:
     waits = tuple(Wait(one.waiter, 1, one.owner, "exclusive") for one in reported)
-    told = with_clients({b"l": WaitQueue((HOLD,), waits)}, {b"l": resource}, lambda _: reported)[b"l"]
-    same = [one.waiter for one in told.waits if one.owner == told.holds[0].owner]
+    qualified = with_clients({b"l": WaitQueue((HOLD,), waits)}, {b"l": resource}, lambda _: reported)[b"l"]
+    same = [one.waiter for one in qualified.waits if one.owner == qualified.holds[0].owner]
     assert same == ([is_one_with.waiter] if is_one_with else [])
-    assert without_clients((Step(b"l", told.waits[0], told.holds[0]),)) == (Step(b"l", waits[0], HOLD),)
+    assert without_clients((Step(b"l", qualified.waits[0], qualified.holds[0]),)) == (Step(b"l", waits[0], HOLD),)

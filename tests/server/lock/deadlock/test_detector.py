@@ -1,4 +1,4 @@
-"""The leader's part on real Redis, step by step: what happens between its readings is chosen by the test."""
+"""The deadlock detector on real Redis. Each test chooses what happens between the detector's reads."""
 
 import asyncio
 import logging
@@ -34,13 +34,13 @@ SCRIPTS = bundle.shipped().scripts
 
 
 class Store:
-    """The seam to Redis: every call is a real script, and something may happen before one."""
+    """Runs real scripts in Redis, with optional hooks before a call."""
 
     def __init__(self, server: RedisServer) -> None:
         self.redis: Any = server.client()
         self.calls: list[str] = []
         self.before: dict[int, Callable[[], None]] = {}
-        """By number of the call, from 1, of all the leader makes."""
+        """Hooks by the number of the detector's call, counted from 1."""
         for partition in KEYS.partitions:
             self.redis.mset({partition.fence: FENCE, partition.tokens: (3 << COUNTER_BITS) + 1})
 
@@ -81,7 +81,7 @@ class Store:
         return ReportedWait(waiter.encode(), owner.encode(), (resource,))
 
     def ask(self, owner: str, resource: str, mode: str = "exclusive", request: str = "") -> bytes:
-        """For the lock, which a waiter gets when it is its turn."""
+        """Request the lock, which a waiter gets when it is first in the queue."""
         lock = LockKeys(KEYS, resource)
         given: Any = {"owner": owner, "mode": mode, "ttl_ms": 60_000, "highest_token": 0}
         waiter = f"{owner}-{resource}{request}".encode().hex()
@@ -98,8 +98,8 @@ class Store:
         return int(self.redis.zcard(lock.partition.waiters + lock.name_in_keys))
 
 
-class Leads:
-    """The seam to Raft."""
+class FakeRunner:
+    """A fake Raft runner."""
 
     def __init__(self) -> None:
         self.soft_state = SoftState(Role.LEADER, 4, "me")
@@ -111,17 +111,17 @@ class Leads:
 class Scene:
     def __init__(self, server: RedisServer) -> None:
         self.store = Store(server)
-        self.runner = Leads()
+        self.runner = FakeRunner()
         seams: Any = {"runner": self.runner, "scripts": self.store}
         self.detector = DeadlockDetector(**seams, keys=KEYS)
         self._number = 0
 
-    async def tell(self, *waits: ReportedWait, term: int = 4) -> None:
+    async def report(self, *waits: ReportedWait, term: int = 4) -> None:
         self._number += 1
         await self.detector.receive("n1", wait_reports.encode(WaitReport("n1", "life", term, self._number, waits, ())))
 
     async def explored(self) -> None:
-        """All that was told, and nothing is under way."""
+        """Wait until the detector has explored every reported wait."""
         await eventually(lambda: self.detector.unexplored == 0, "everything to be explored")
 
 
@@ -141,8 +141,8 @@ def crosswise(store: Store) -> tuple[ReportedWait, ReportedWait]:
     return store.wait("a", "y"), store.wait("b", "x")
 
 
-async def test_the_youngest_wait_of_a_circle_is_ended_after_two_readings_of_each_line(scene: Scene) -> None:
-    await scene.tell(*crosswise(scene.store))
+async def test_youngest_wait_of_a_cycle_is_aborted_after_two_reads_of_each_queue(scene: Scene) -> None:
+    await scene.report(*crosswise(scene.store))
     await scene.explored()
     assert scene.store.calls == ["lock.blockers"] * 4 + ["lock.end_deadlocked_wait"]
     assert (scene.store.line("x"), scene.store.line("y")) == (0, 1)
@@ -152,13 +152,13 @@ async def test_the_youngest_wait_of_a_circle_is_ended_after_two_readings_of_each
 @pytest.mark.parametrize(
     ("length", "ending"), [(LOCK_CYCLE_SHOWN_MAX, "'"), (LOCK_CYCLE_SHOWN_MAX + 2, "', and 2 more")]
 )
-async def test_a_long_circle_is_named_in_part_in_the_log(
+async def test_long_cycle_is_truncated_in_the_log(
     scene: Scene, caplog: pytest.LogCaptureFixture, length: int, ending: str
 ) -> None:
     caplog.set_level(logging.INFO)
     for number in range(length):
         scene.store.acquire(f"o{number}", f"r{number}")
-    await scene.tell(*(scene.store.wait(f"o{number}", f"r{(number + 1) % length}") for number in range(length)))
+    await scene.report(*(scene.store.wait(f"o{number}", f"r{(number + 1) % length}") for number in range(length)))
     await scene.explored()
     (line,) = [record.getMessage() for record in caplog.records if "deadlock" in record.getMessage()]
     assert line.count(" waits for ") == LOCK_CYCLE_SHOWN_MAX
@@ -168,7 +168,7 @@ async def test_a_long_circle_is_named_in_part_in_the_log(
 async def test_a_holder_that_waits_for_nothing_costs_one_reading_and_no_search(scene: Scene) -> None:
     token = scene.store.acquire("a", "x")
     with patch.object(detector, "Reduction", wraps=Reduction) as searches:
-        await scene.tell(*(scene.store.wait(f"w{number}", "x") for number in range(50)))
+        await scene.report(*(scene.store.wait(f"w{number}", "x") for number in range(50)))
         await scene.explored()
     assert (scene.store.calls, scene.detector.graph_reader.lines_read, searches.call_count) == (["lock.blockers"], 1, 0)
     assert scene.detector.reported.oldest_tokens == {"x": token}
@@ -179,7 +179,7 @@ async def test_an_owner_that_asks_again_does_not_wait_for_its_earlier_request(sc
     store = scene.store
     store.acquire("a", "x")
     earlier, between, later = store.wait("b", "x"), store.wait("c", "x"), store.wait("b", "x", request="again")
-    await scene.tell(earlier, between, later)
+    await scene.report(earlier, between, later)
     await scene.explored()
     assert (store.line("x"), scene.detector.found) == (3, 0)
 
@@ -188,14 +188,14 @@ async def test_an_owner_that_asks_again_does_not_wait_for_what_it_holds(scene: S
     """It was granted the lock after it had given up."""
     store = scene.store
     store.acquire("a", "x")
-    await scene.tell(store.wait("b", "x"), store.wait("a", "x"))
+    await scene.report(store.wait("b", "x"), store.wait("a", "x"))
     await scene.explored()
     assert (store.line("x"), scene.detector.found) == (2, 0)
 
 
-async def test_a_circle_that_no_moment_ever_saw_is_none(scene: Scene) -> None:
-    """The first reading of x is from before a gave it to b, that of y from after: each is true, and both together show
-    a circle. The second reading of x is what tells."""
+async def test_phantom_cycle_from_inconsistent_reads_is_not_a_deadlock(scene: Scene) -> None:
+    """x is read before a hands it to b, and y afterwards. Each read is correct, but together they show a cycle. The
+    second read of x disproves it."""
     store = scene.store
     store.acquire("a", "x")
     waits_for_x = store.wait("b", "x")
@@ -207,12 +207,12 @@ async def test_a_circle_that_no_moment_ever_saw_is_none(scene: Scene) -> None:
         store.acquire("b", "y")
         assert store.wait("a", "y") == waits_for_y
 
-    await scene.tell(waits_for_y)
+    await scene.report(waits_for_y)
     await scene.explored()
     store.before[3] = hand_on
-    await scene.tell(waits_for_x)
+    await scene.report(waits_for_x)
     await scene.explored()
-    assert store.calls.count("lock.blockers") == 5, "y when a was told, x and y, and both again: it looked so"
+    assert store.calls.count("lock.blockers") == 5, "y when a was reported, x and y, and both again"
     assert "lock.end_deadlocked_wait" not in store.calls
     assert (store.line("y"), scene.detector.found) == (1, 0)
 
@@ -220,43 +220,45 @@ async def test_a_circle_that_no_moment_ever_saw_is_none(scene: Scene) -> None:
 async def test_a_wait_that_is_granted_before_it_is_ended_stays_granted(scene: Scene) -> None:
     waits = crosswise(scene.store)
     scene.store.before[5] = lambda: scene.store.release("a", "x")
-    await scene.tell(*waits)
+    await scene.report(*waits)
     await scene.explored()
     assert scene.store.calls[:5] == ["lock.blockers"] * 4 + ["lock.end_deadlocked_wait"]
     assert (scene.detector.found, scene.detector.ended) == (1, 0)
     assert scene.store.ask("b", "x") == b"ok"
 
 
-async def test_the_youngest_wait_is_waited_for_until_it_is_told(scene: Scene, monkeypatch: pytest.MonkeyPatch) -> None:
-    """It stands in Redis within its grace. To end the one that was told would be to end another than it should be."""
+async def test_detector_waits_for_the_report_of_the_youngest_wait(
+    scene: Scene, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """The youngest wait is in Redis but still in its grace period. The reported wait would be the wrong victim."""
     monkeypatch.setattr(detector, "REPORTED_WITHIN_MS", 600_000)
     store = scene.store
     store.acquire("a", "x")
     store.acquire("c", "x2")
-    # c waits for what a has, a for what c has; a's second wait is told, so that the line of the circle is read.
+    # c waits for a, and a for c. Another wait of c is reported, so that the cycle's queue is read.
     first = store.wait("a", "x2")
     second = store.wait("c", "x")
     third = ReportedWait(b"other", b"c", ("x",))
-    await scene.tell(first, third)
+    await scene.report(first, third)
 
-    await eventually(lambda: len(store.calls) > 12, "the circle to be seen again and again")
+    await eventually(lambda: len(store.calls) > 12, "the cycle to be seen again and again")
     assert "lock.end_deadlocked_wait" not in store.calls
-    await scene.tell(second)
+    await scene.report(second)
     await scene.explored()
     assert (store.line("x"), store.line("x2")) == (0, 1)
 
 
-async def test_a_wait_that_is_never_told_does_not_keep_the_others_in_the_circle(
+async def test_cycle_is_broken_even_if_its_youngest_wait_is_never_reported(
     scene: Scene, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Its node does not reach the leader: the youngest of those that are known is ended instead."""
+    """That wait's node cannot reach the leader, so the youngest reported wait is aborted instead."""
     monkeypatch.setattr(detector, "REPORTED_WITHIN_MS", -600_000)
     store = scene.store
     store.acquire("a", "x")
     store.acquire("c", "x2")
     first = store.wait("a", "x2")
     store.wait("c", "x")
-    await scene.tell(first, ReportedWait(b"other", b"c", ("x",)))
+    await scene.report(first, ReportedWait(b"other", b"c", ("x",)))
     await scene.explored()
     assert (store.line("x"), store.line("x2")) == (1, 0)
 
@@ -266,50 +268,50 @@ async def test_a_node_reports_only_its_own_waits(scene: Scene) -> None:
         await scene.detector.receive("n2", wait_reports.encode(WaitReport("n1", "life", 4, 1, (), ())))
 
 
-async def test_waits_that_were_reported_in_an_earlier_term_are_not_looked_for(scene: Scene) -> None:
+async def test_waits_reported_in_an_earlier_term_are_not_explored(scene: Scene) -> None:
     def begin_term() -> None:
         scene.runner.soft_state = SoftState(Role.LEADER, 5, "me")
         scene.detector.must_lead()
         raise StoreUnavailable(address="x", reason="it is away")
 
     scene.store.before[1] = begin_term
-    await scene.tell(*crosswise(scene.store))
+    await scene.report(*crosswise(scene.store))
     await scene.explored()
     assert scene.store.calls == ["lock.blockers"] * 2
 
 
-async def test_what_redis_did_not_answer_is_explored_later(scene: Scene) -> None:
+async def test_exploration_is_retried_after_a_redis_error(scene: Scene) -> None:
     def is_away() -> None:
         raise StoreUnavailable(address="x", reason="it is away")
 
     scene.store.before[1] = scene.store.before[3] = is_away
-    await scene.tell(*crosswise(scene.store))
+    await scene.report(*crosswise(scene.store))
     await scene.explored()
     assert scene.detector.ended == 1
 
 
-async def test_only_the_leader_of_the_term_that_is_meant_is_told(scene: Scene) -> None:
+async def test_only_the_leader_of_the_reports_term_accepts_it(scene: Scene) -> None:
     with pytest.raises(NotCommitted):
-        await scene.tell(ReportedWait(b"w", b"a", ("x",)), term=3)
+        await scene.report(ReportedWait(b"w", b"a", ("x",)), term=3)
     scene.runner.soft_state = SoftState(Role.FOLLOWER, 4, "other")
     with pytest.raises(NotCommitted):
-        await scene.tell(ReportedWait(b"w", b"a", ("x",)))
+        await scene.report(ReportedWait(b"w", b"a", ("x",)))
     with pytest.raises(RaftMessageInvalid):
         await scene.detector.receive("n1", b"nonsense")
     assert scene.store.calls == []
 
 
-async def test_a_new_office_knows_nothing_of_the_one_before(scene: Scene) -> None:
+async def test_new_term_forgets_the_waits_of_the_previous_term(scene: Scene) -> None:
     first, second = crosswise(scene.store)
-    await scene.tell(first)
+    await scene.report(first)
     await scene.explored()
     assert scene.detector.known_waits == 1
     scene.runner.soft_state = SoftState(Role.LEADER, 6, "me")
     assert scene.detector.known_waits == 0
-    await scene.tell(second, term=6)
+    await scene.report(second, term=6)
     await scene.explored()
-    assert (scene.detector.known_waits, scene.detector.ended) == (1, 0), "the first wait was not told again yet"
-    await scene.tell(first, term=6)
+    assert (scene.detector.known_waits, scene.detector.ended) == (1, 0), "the first wait was not reported again yet"
+    await scene.report(first, term=6)
     await scene.explored()
     assert scene.detector.ended == 1
 
@@ -332,6 +334,6 @@ async def test_other_requests_are_served_while_cycles_are_searched(
 
     for search in ("Reduction", "find"):
         monkeypatch.setattr(detector, search, with_another_request(getattr(detector, search)))
-    await scene.tell(*crosswise(scene.store))
+    await scene.report(*crosswise(scene.store))
     await scene.explored()
     assert served == [True] * 3, "who is stuck, the cycle, and that none is left"

@@ -1,4 +1,4 @@
-"""Who is stuck, which wait is ended, and what is said of it: without Redis."""
+"""The deadlock rules without Redis: who is stuck, which wait is the victim, and which cycle is reported."""
 
 from collections.abc import Mapping
 
@@ -21,7 +21,7 @@ from simpul_server.lock.deadlock.needs import Needs
 from tests.server.lock.deadlock import rules
 from tests.server.lock.deadlock.oracle import EXCLUSIVE, never_finish
 
-RANDOM_PICTURES = 500
+RANDOM_GRAPHS = 500
 BLOCK = 50
 
 
@@ -129,30 +129,30 @@ CASES: Mapping[str, tuple[WaitGraph, str]] = {
 
 
 @pytest.mark.parametrize("case", CASES)
-def test_a_deadlock_is_told_as_it_is_and_its_youngest_wait_is_the_victim(case: str) -> None:
-    seen, told = CASES[case]
+def test_cycle_is_reported_exactly_and_its_youngest_wait_is_the_victim(case: str) -> None:
+    seen, expected = CASES[case]
     found = find(seen, lambda _: True)
-    said = ", ".join(
+    described = ", ".join(
         f"{step.wait.owner.decode()} {step.lock.decode()} {step.blocker.owner.decode()}"
         for step in (found[0] if found else ())
     )
-    assert said == told
-    assert bool(never_finish(seen)) == bool(told), "by brute force"
+    assert described == expected
+    assert bool(never_finish(seen)) == bool(expected), "by brute force"
 
 
-@pytest.mark.parametrize("first", range(0, RANDOM_PICTURES, BLOCK))
+@pytest.mark.parametrize("first", range(0, RANDOM_GRAPHS, BLOCK))
 def test_the_rules_find_what_brute_force_finds(first: int) -> None:
     ended = sum(rules.check(seed) for seed in range(first, first + BLOCK))
     assert ended, "else this shows nothing"
 
 
-def test_where_nobody_is_in_two_places_nothing_is_reckoned() -> None:
+def test_graph_where_no_holder_waits_skips_the_search() -> None:
     plain, _ = CASES["a holder that waits for nothing"]
     assert is_plain(plain)
-    assert not any(is_plain(seen) for seen, told in CASES.values() if told)
+    assert not any(is_plain(seen) for seen, expected in CASES.values() if expected)
 
 
-def test_every_knot_has_a_victim_of_its_own() -> None:
+def test_each_independent_cycle_has_its_own_victim() -> None:
     seen = graph(
         x=line([hold("a")], [wait("b", 4)]),
         y=line([hold("b")], [wait("a", 1)]),
@@ -174,7 +174,7 @@ def test_a_wait_that_may_not_be_ended_is_passed_over() -> None:
     assert victim.wait.owner == b"ahead"
 
 
-def test_what_two_readings_do_not_agree_upon_proves_nothing() -> None:
+def test_cycle_must_appear_in_both_reads() -> None:
     seen, _ = CASES["two that take two locks crosswise"]
     assert Reduction(common(seen, seen)).stuck == {b"a", b"b"}
     for later in (
@@ -194,7 +194,7 @@ def test_fewer_permits_in_the_second_reading_count() -> None:
     assert not Reduction(common(seen, later)).stuck
 
 
-def test_a_long_line_behind_a_circle_is_no_part_of_it() -> None:
+def test_long_queue_behind_a_cycle_is_not_part_of_it() -> None:
     many = [wait(f"w{number}", 10 + number) for number in range(10_000)]
     seen = graph(x=line([hold("a")], [wait("b", 2), *many]), y=line([hold("b")], [wait("a", 1)]))
     assert len(Reduction(seen).stuck) == 10_002

@@ -1,4 +1,4 @@
-"""What a node tells the leader of its waits, and what it keeps to itself."""
+"""Which waits a node reports to the leader, and when."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -18,23 +18,23 @@ from tests.harness.virtual_time import VIRTUAL_TIME, Backend, until
 
 
 class Leader:
-    """The seam to the network and to Raft: what was sent, and faults on request. It stands for line and runner."""
+    """A fake leader connection and Raft runner that records reports and can lose responses."""
 
     def __init__(self) -> None:
         self.soft_state = SoftState(Role.FOLLOWER, 1, "leader")
-        self.heard: list[WaitReport] = []
-        self.heard_at_s: list[float] = []
-        self.answers_lost = 0
+        self.reports: list[WaitReport] = []
+        self.received_at_s: list[float] = []
+        self.responses_lost = 0
         self._moved = asyncio.Event()
 
     async def ask(self, _path: str, body: bytes, _deadline_s: float) -> bytes:
         if len(body) > PARCEL_BYTES_MAX:
             raise Unreachable("it closed the connection")
-        self.heard.append(wait_reports.decode(body))
-        self.heard_at_s.append(steady_s())
-        if self.answers_lost:
-            self.answers_lost -= 1
-            raise Unreachable("the answer was lost")
+        self.reports.append(wait_reports.decode(body))
+        self.received_at_s.append(steady_s())
+        if self.responses_lost:
+            self.responses_lost -= 1
+            raise Unreachable("the response was lost")
         return b""
 
     async def changed(self) -> None:
@@ -49,7 +49,7 @@ class Leader:
         return
 
     def waiters(self, at: int = -1) -> list[bytes]:
-        return [wait.waiter for wait in self.heard[at].began]
+        return [wait.waiter for wait in self.reports[at].began]
 
 
 @pytest.fixture
@@ -75,15 +75,15 @@ def wait(number: int) -> ReportedWait:
 
 
 async def grace() -> None:
-    """As long as a wait that began now is kept to itself, and then some."""
+    """Sleep past the grace period of a wait that begins now."""
     await asyncio.sleep(2 * GRACE_S)
 
 
 async def has(leader: Leader, count: int) -> None:
-    await until(lambda: len(leader.heard) >= count)
+    await until(lambda: len(leader.reports) >= count)
 
 
-async def test_a_wait_that_is_over_within_the_grace_is_told_to_nobody(
+async def test_wait_that_ends_within_the_grace_period_is_not_reported(
     leader: Leader, wait_reporter: WaitReporter
 ) -> None:
     for number in range(100):
@@ -93,22 +93,22 @@ async def test_a_wait_that_is_over_within_the_grace_is_told_to_nobody(
     wait_reporter.began(wait(100))
     await has(leader, 1)
     assert leader.waiters() == [b"w100"]
-    assert leader.heard[0].ended == ()
+    assert leader.reports[0].ended == ()
 
 
-async def test_ten_thousand_waits_are_told_in_few_messages_and_then_nothing_is(
+async def test_ten_thousand_waits_are_reported_once_in_few_messages(
     leader: Leader, wait_reporter: WaitReporter
 ) -> None:
     for number in range(10 * BATCH_MAX):
         wait_reporter.began(wait(number))
 
-    await until(lambda: sum(len(one.began) for one in leader.heard) == 10 * BATCH_MAX)
-    messages = len(leader.heard)
+    await until(lambda: sum(len(one.began) for one in leader.reports) == 10 * BATCH_MAX)
+    messages = len(leader.reports)
     assert messages <= 100
-    assert [one.number for one in leader.heard] == list(range(1, messages + 1))
+    assert [one.number for one in leader.reports] == list(range(1, messages + 1))
     assert len({waiter for at in range(messages) for waiter in leader.waiters(at)}) == 10 * BATCH_MAX, "each once"
     await grace()
-    assert (len(leader.heard), wait_reporter.reports_sent) == (messages, messages)
+    assert (len(leader.reports), wait_reporter.reports_sent) == (messages, messages)
 
 
 async def test_waits_with_long_names_are_reported_in_messages_that_a_leader_takes(
@@ -119,24 +119,24 @@ async def test_waits_with_long_names_are_reported_in_messages_that_a_leader_take
         wait_reporter.began(ReportedWait(b"w%d" % number, names[0].encode(), names))
 
     def all_reported() -> bool:
-        return sum(len(one.began) for one in leader.heard) == BATCH_MAX
+        return sum(len(one.began) for one in leader.reports) == BATCH_MAX
 
     await until(all_reported)
-    leader.heard.clear()
+    leader.reports.clear()
     leader.change("other", 2)
     await until(all_reported)
 
 
-async def test_each_wait_is_told_after_its_own_grace(leader: Leader, wait_reporter: WaitReporter) -> None:
+async def test_each_wait_is_reported_after_its_own_grace_period(leader: Leader, wait_reporter: WaitReporter) -> None:
     began_s = steady_s()
     for number in (1, 2):
         wait_reporter.began(wait(number))
         await asyncio.sleep(GRACE_S / 2)
     await has(leader, 2)
-    assert [at_s - began_s for at_s in leader.heard_at_s] == pytest.approx([GRACE_S, 1.5 * GRACE_S])
+    assert [at_s - began_s for at_s in leader.received_at_s] == pytest.approx([GRACE_S, 1.5 * GRACE_S])
 
 
-async def test_the_end_of_a_told_wait_is_told_later_and_once(leader: Leader, wait_reporter: WaitReporter) -> None:
+async def test_end_of_a_reported_wait_is_reported_later_and_once(leader: Leader, wait_reporter: WaitReporter) -> None:
     wait_reporter.began(wait(1))
     await has(leader, 1)
     wait_reporter.ended(b"w1")
@@ -148,11 +148,11 @@ async def test_the_end_of_a_told_wait_is_told_later_and_once(leader: Leader, wai
         await grace()
         wait_reporter.ended(b"w2")
     await asyncio.sleep(2 * ENDS_AFTER_S)
-    said = [(one.began, one.ended) for one in leader.heard[1:]]
-    assert said == [((), (b"w1",)), ((wait(2),), ()), ((wait(3),), (b"w2",))]
+    sent = [(one.began, one.ended) for one in leader.reports[1:]]
+    assert sent == [((), (b"w1",)), ((wait(2),), ()), ((wait(3),), (b"w2",))]
 
 
-async def test_a_new_leader_hears_nothing_of_earlier_terms(leader: Leader, wait_reporter: WaitReporter) -> None:
+async def test_new_leader_receives_nothing_from_earlier_terms(leader: Leader, wait_reporter: WaitReporter) -> None:
     for number in (1, 2):
         wait_reporter.began(wait(number))
     await has(leader, 1)
@@ -166,10 +166,12 @@ async def test_a_new_leader_hears_nothing_of_earlier_terms(leader: Leader, wait_
     await has(leader, 2)
     wait_reporter.ended(b"w1")
     await asyncio.sleep(2 * ENDS_AFTER_S)
-    assert [(one.term, one.began, one.ended) for one in leader.heard[1:]] == [(3, (wait(3),), ())]
+    assert [(one.term, one.began, one.ended) for one in leader.reports[1:]] == [(3, (wait(3),), ())]
 
 
-async def test_a_new_leader_or_a_new_term_is_told_everything_again(leader: Leader, wait_reporter: WaitReporter) -> None:
+async def test_all_waits_are_reported_again_to_a_new_leader_or_in_a_new_term(
+    leader: Leader, wait_reporter: WaitReporter
+) -> None:
     for number in (1, 2):
         wait_reporter.began(wait(number))
     await has(leader, 1)
@@ -177,41 +179,41 @@ async def test_a_new_leader_or_a_new_term_is_told_everything_again(leader: Leade
     leader.change(None, 2)
     leader.change("other", 2)
     await has(leader, 2)
-    assert (leader.waiters(), leader.heard[1].term, leader.heard[1].ended) == ([b"w1"], 2, ())
+    assert (leader.waiters(), leader.reports[1].term, leader.reports[1].ended) == ([b"w1"], 2, ())
     leader.change("other", 3)
     await has(leader, 3)
-    assert (leader.waiters(), leader.heard[2].term) == ([b"w1"], 3)
+    assert (leader.waiters(), leader.reports[2].term) == ([b"w1"], 3)
 
 
-async def test_what_may_not_have_been_heard_is_told_again_under_a_later_number(
+async def test_report_whose_response_was_lost_is_resent_with_a_higher_number(
     leader: Leader, wait_reporter: WaitReporter
 ) -> None:
-    leader.answers_lost = 2
+    leader.responses_lost = 2
     wait_reporter.began(wait(1))
     await has(leader, 1)
     wait_reporter.began(wait(2))
     await has(leader, 3)
-    assert [one.number for one in leader.heard] == [1, 2, 3]
+    assert [one.number for one in leader.reports] == [1, 2, 3]
     assert leader.waiters() == [b"w1", b"w2"]
-    assert leader.heard_at_s[2] - leader.heard_at_s[0] == pytest.approx(2 * RETRY_DELAY_S)
-    leader.answers_lost = 1
+    assert leader.received_at_s[2] - leader.received_at_s[0] == pytest.approx(2 * RETRY_DELAY_S)
+    leader.responses_lost = 1
     wait_reporter.ended(b"w1")
     await asyncio.sleep(2 * ENDS_AFTER_S)
-    assert [one.ended for one in leader.heard[3:]] == [(b"w1",)] * 2
+    assert [one.ended for one in leader.reports[3:]] == [(b"w1",)] * 2
 
 
-async def test_a_wait_that_ends_while_its_beginning_is_on_its_way_is_told_to_have_ended(
+async def test_wait_that_ends_while_its_report_is_in_flight_is_reported_as_ended(
     leader: Leader, wait_reporter: WaitReporter
 ) -> None:
-    leader.answers_lost = 1
+    leader.responses_lost = 1
     wait_reporter.began(wait(1))
     await has(leader, 1)
     wait_reporter.ended(b"w1")
     await has(leader, 2)
-    assert (leader.waiters(), leader.heard[1].ended) == ([], (b"w1",))
+    assert (leader.waiters(), leader.reports[1].ended) == ([], (b"w1",))
 
 
-async def test_one_that_stands_in_line_anew_is_told_anew(leader: Leader, wait_reporter: WaitReporter) -> None:
+async def test_wait_that_rejoins_the_queue_is_reported_again(leader: Leader, wait_reporter: WaitReporter) -> None:
     wait_reporter.began(wait(1))
     await has(leader, 1)
     wait_reporter.began(wait(1))

@@ -65,7 +65,7 @@ _NAMES = {script.sha.encode(): name for name, script in shipped().scripts.items(
 
 
 class Link:
-    """Stands for a node's connection to Redis."""
+    """A fake of a node's connection to Redis."""
 
     incarnation = Incarnation("run", "data", "", "master", "9", False)
 
@@ -79,9 +79,9 @@ class Link:
         """Whether calls of clients would be held back."""
         self.calls: list[str] = []
         self.before: dict[str, Callable[[], Any]] = {}
-        """By script, once: what happens before a call."""
+        """One-shot hooks by script name, which run before the call."""
         self.after: dict[str, Callable[[], Any]] = {}
-        """The same, after Redis has done what it says. An exception is what the caller gets."""
+        """One-shot hooks that run after Redis has executed the call. The caller gets their exceptions."""
         redis.valkey.open_connection(id(self))
 
     async def send(self, packed: bytes, *_: Any) -> Any:
@@ -112,21 +112,21 @@ class Link:
 
 
 def at_once(work: Coroutine[Any, Any, Any]) -> Any:
-    """What it returns. It waits for nothing but Redis."""
+    """Run a coroutine synchronously and return its result. It may await only Redis."""
     try:
         work.send(None)
     except StopIteration as done:
         return done.value
-    raise AssertionError("it waits")
+    raise AssertionError("the coroutine awaited something other than Redis")
 
 
 def lost() -> None:
-    """For `Link.after`: the answer does not arrive."""
+    """A hook for `Link.after`: the reply is lost."""
     raise OutcomeUnknown(reason="the connection was lost")
 
 
 def loading() -> None:
-    """For `Link.before`: nothing is done."""
+    """A hook for `Link.before`: Redis refuses the call without executing it."""
     raise StoreLoading
 
 
@@ -148,7 +148,7 @@ class Redis:
             if to == id:
                 answer = data
             else:
-                asyncio.get_running_loop().call_soon(to.hear_all, data)  # type: ignore[attr-defined]
+                asyncio.get_running_loop().call_soon(to.on_pubsub_data, data)  # type: ignore[attr-defined]
         return answer
 
     def begin_generation(self, quarantine_ms: int = 0, *, forget: bool = True) -> None:
@@ -191,11 +191,11 @@ class LockNode:
         redis.log.decide(RegisterNode(self.id, name, f"disk of {name}"))
         redis.nodes[self.id] = self
         self.link = Link(redis, name)
-        self.is_deaf = False
-        """Messages do not arrive."""
+        self.drops_messages = False
+        """Whether Pub/Sub messages to this node are lost."""
         self._handlers: dict[bytes, Callable[[bytes], None]] = {}
         redis.valkey.open_connection(self)
-        self._heard = hiredis.Reader()
+        self._pubsub_reader = hiredis.Reader()
         nothing: Any = SimpleNamespace(refusal_of=lambda _: None, refused=self.refused)
         primaries: Any = SimpleNamespace(
             table=[self.link] * PARTITIONS,
@@ -234,22 +234,22 @@ class LockNode:
 
     def subscribe(self, channel: bytes, handler: Callable[[bytes], None]) -> None:
         self._handlers[channel] = handler
-        self._say(b"SUBSCRIBE", channel)
+        self._send(b"SUBSCRIBE", channel)
 
     def unsubscribe(self, channel: bytes) -> None:
         del self._handlers[channel]
-        self._say(b"UNSUBSCRIBE", channel)
+        self._send(b"UNSUBSCRIBE", channel)
 
-    def _say(self, *words: Any) -> None:
+    def _send(self, *words: Any) -> None:
         self.redis.valkey.exchange(self, hiredis.pack_command(words))
 
-    def hear_all(self, data: bytes) -> None:
-        if self.is_deaf:
+    def on_pubsub_data(self, data: bytes) -> None:
+        if self.drops_messages:
             return
-        self._heard.feed(data)
-        while said := self._heard.gets():
-            if said[0] == b"message" and said[1] in self._handlers:
-                self._handlers[said[1]](said[2])
+        self._pubsub_reader.feed(data)
+        while message := self._pubsub_reader.gets():
+            if message[0] == b"message" and message[1] in self._handlers:
+                self._handlers[message[1]](message[2])
 
     # As the fence
 
@@ -259,7 +259,7 @@ class LockNode:
         return is_behind
 
     def follow(self) -> None:
-        """Take up the present generation."""
+        """Adopt the current generation."""
         number = self.redis.generation
         if self.scripts.generation != number:
             self.scripts.activate(shipped(), number, b"%d.set" % number)
@@ -269,7 +269,7 @@ class LockNode:
     # As clients
 
     async def ask(self, what: str, caller: Caller = PRESENT, /, **body: Any) -> Any:
-        """The answer to this request. Raises the refusal."""
+        """Run an operation and return its response, or raise its error."""
         operation, of = _OPERATIONS[what]
         request = msgspec.json.decode(msgspec.json.encode(body), type=of)
         arguments = () if what in ("release", "release_all", "renew", "renew_all", "downgrade") else (caller,)
@@ -282,7 +282,7 @@ class LockNode:
 
 
 def nodes(redis: Redis, *names: str) -> list[LockNode]:
-    """They know each other, and serve."""
+    """Create started nodes that know each other."""
     made = [LockNode(redis, name) for name in names]
     for one in made:
         one.network.others = tuple(other.id for other in made if other is not one)

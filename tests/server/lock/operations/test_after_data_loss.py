@@ -45,7 +45,7 @@ class TestReleasing:
 
 
 class TestRenewing:
-    async def test_of_several_only_those_that_were_not_released_are_restored(self, redis: Redis, one: LockNode) -> None:
+    async def test_renew_all_after_data_loss_restores_only_unreleased_locks(self, redis: Redis, one: LockNode) -> None:
         names = ["{g}1", "{g}2"]
         tokens = (await one.ask("acquire_all", resources=names, owner="alice", ttl_ms=9_000))["tokens"]
         redis.lose()
@@ -56,7 +56,9 @@ class TestRenewing:
         refused = await one.refusal("renew_all", resources=names, owner="alice", tokens=tokens)
         assert refused.fields["outcomes"] == {"{g}1": "lock_lost", "{g}2": "held"}
 
-    async def test_of_several_the_refusal_says_which_are_held(self, redis: Redis, one: LockNode) -> None:
+    async def test_refused_multi_lock_request_reports_the_outcome_of_each_lock(
+        self, redis: Redis, one: LockNode
+    ) -> None:
         names = ["{g}1", "{g}2"]
         asked: dict[str, Any] = {"resources": names, "owner": "alice"}
         tokens = (await one.ask("acquire_all", **asked))["tokens"]
@@ -78,9 +80,7 @@ class TestRenewing:
         redis.lose()
         assert (await one.refusal("renew", resource="r", owner="alice", token=1 << COUNTER_BITS)).code == "lock_lost"
 
-    async def test_a_hold_that_an_operator_ended_stays_ended_whatever_redis_shows(
-        self, redis: Redis, one: LockNode
-    ) -> None:
+    async def test_force_released_hold_stays_lost_whatever_redis_contains(self, redis: Redis, one: LockNode) -> None:
         token = await hold(one)
         redis.log.decide(ForceRelease("r", (("alice", token),), "its host is gone"))
         refused = await one.refusal("renew", resource="r", owner="alice", token=token)
@@ -90,14 +90,14 @@ class TestRenewing:
         for change in ("upgrade", "downgrade"):
             assert (await one.refusal(change, resource="r", owner="alice", token=token)).code == "lock_lost"
 
-    async def test_the_longest_hold_goes_on_counting(self, redis: Redis, one: LockNode) -> None:
+    async def test_max_hold_time_keeps_counting_across_a_data_loss(self, redis: Redis, one: LockNode) -> None:
         token = await hold(one, ttl_ms=4_000, max_hold_ms=10_000)
         await asyncio.sleep(3)
         redis.lose()
         renewed = await one.ask("renew", resource="r", owner="alice", token=token, ttl_ms=20_000)
         assert renewed["ttl_ms"] == pytest.approx(7_000, abs=10)
 
-    async def test_a_hold_is_not_renewed_beyond_its_longest_time(self, one: LockNode) -> None:
+    async def test_hold_is_not_renewed_beyond_max_hold(self, one: LockNode) -> None:
         token = await hold(one, ttl_ms=4_000, max_hold_ms=4_000)
         await asyncio.sleep(3.97)
         refused = await one.refusal("renew", resource="r", owner="alice", token=token, ttl_ms=4_000)
@@ -113,10 +113,11 @@ class TestRenewing:
         refused = await one.refusal("release", resource="r", owner="alice", request_id="end")
         assert refused.code == "request_id_reused"
 
-    async def test_a_renewal_that_was_long_on_its_way_does_not_shorten_the_restored_lease(
+    async def test_delayed_renewal_does_not_shorten_the_restored_lease(
         self, redis: Redis, one: LockNode, monkeypatch: pytest.MonkeyPatch
     ) -> None:
-        """Redis answers what is left of the lease when the call arrives, and the node counts that from the sending."""
+        """Redis returns the lease time left when the call arrives, and the node counts it from when the call was
+        sent."""
         own = {"resource": "r", "owner": "alice", "token": await hold(one, ttl_ms=10_000)}
         send = one.link.send
 
@@ -131,7 +132,7 @@ class TestRenewing:
         redis.lose()
         assert await one.ask("renew", **own)
 
-    async def test_a_holder_that_an_operator_ended_does_not_come_back_with_older_data(
+    async def test_force_released_holder_does_not_return_with_an_older_snapshot(
         self, redis: Redis, one: LockNode
     ) -> None:
         await one.ask("acquire", resource="r", owner="bob", limit=1)
@@ -145,9 +146,11 @@ class TestRenewing:
 
 
 class TestWhatNodesRemember:
-    """It is what locks are held back for after a loss of data."""
+    """The leases that nodes remember determine how long locks are quarantined after a data loss."""
 
-    async def test_a_long_lease_is_announced_before_and_its_end_is_told(self, one: LockNode, two: LockNode) -> None:
+    async def test_long_lease_is_announced_first_and_its_release_is_reported_to_the_granting_node(
+        self, one: LockNode, two: LockNode
+    ) -> None:
         token = await hold(one, ttl_ms=3_600_000)
         assert one.redis.log.machine.state.cover(one.id).lease_ms == 3_600_000
         await two.ask("release", resource="r", owner="alice", token=token)
@@ -173,12 +176,12 @@ class TestWhatNodesRemember:
             await one.ask("release", resource="r", owner="alice")
 
 
-class TestEnteringAgain:
+class TestReentry:
     @pytest.mark.parametrize("size", [{}, {"limit": 1}], ids=["lock", "semaphore"])
     async def test_a_released_hold_is_not_entered_beside_a_later_one(
         self, redis: Redis, one: LockNode, two: LockNode, size: dict[str, Any]
     ) -> None:
-        """The node that granted it has not heard of the release, and the other node has forgotten it."""
+        """The granting node does not know of the release, and the other node has forgotten it."""
         await hold(one, reentrant=True, **size)
         await two.ask("release", resource="r", owner="alice")
         await one.ask("acquire", resource="r", owner="bob", **size)
@@ -187,7 +190,7 @@ class TestEnteringAgain:
         refused = await two.refusal("acquire", resource="r", owner="alice", reentrant=True, timeout=0, **size)
         assert refused.code == "lock_held"
 
-    async def test_an_entry_that_only_redis_knows_stays_for_its_repeat(
+    async def test_entry_that_only_redis_knows_is_not_duplicated_by_a_retry(
         self, redis: Redis, one: LockNode, two: LockNode
     ) -> None:
         """Redis has kept its data, and with it the outcome. So the repeat does not take the hold once more."""
@@ -209,7 +212,7 @@ class TestEnteringAgain:
             ({"owner": "bob"}, {}, False),
         ],
     )
-    async def test_but_not_another_lock(
+    async def test_restored_hold_is_reentered_only_with_the_same_owner_mode_and_permits(
         self, redis: Redis, one: LockNode, held: dict[str, Any], asked: dict[str, Any], is_granted: bool
     ) -> None:
         usual = {"resource": "r", "owner": "alice", "reentrant": True}
@@ -226,7 +229,7 @@ class TestCounts:
 
     ALICE = MappingProxyType({"resource": "r", "owner": "alice"})
 
-    async def test_the_exit_of_an_entry_that_no_node_heard_of_is_not_taken_from_the_others(
+    async def test_withdrawing_an_entry_with_a_lost_reply_keeps_the_other_entries(
         self, redis: Redis, one: LockNode
     ) -> None:
         for _ in range(2):
@@ -247,7 +250,7 @@ class TestCounts:
         redis.lose()
         assert (await one.ask("release", **self.ALICE, request_id="inner"))["holds"] == 1
 
-    async def test_a_node_that_was_missing_keeps_its_entry_when_it_is_told_that_the_hold_has_ended(
+    async def test_node_missing_from_a_restore_keeps_its_entry_when_notified_that_the_hold_ended(
         self, redis: Redis, one: LockNode, two: LockNode
     ) -> None:
         for node in (one, two):
@@ -261,7 +264,7 @@ class TestCounts:
 
 
 @pytest.mark.parametrize(("alice", "bob"), [({}, {"mode": "shared"}), ({"limit": 1}, {"limit": 1})])
-async def test_a_lease_that_the_faster_clock_of_redis_has_ended_is_not_renewed_beside_a_later_one(
+async def test_lease_expired_early_by_the_redis_clock_is_not_renewed_beside_a_later_one(
     redis: Redis, one: LockNode, alice: dict[str, Any], bob: dict[str, Any]
 ) -> None:
     token = await hold(one, ttl_ms=50_000, **alice)
@@ -272,10 +275,10 @@ async def test_a_lease_that_the_faster_clock_of_redis_has_ended_is_not_renewed_b
     assert (await one.refusal("renew", resource="r", owner="alice", token=token)).code == "lock_hold_exceeded"
 
 
-class TestGenerationsThatBeginMeanwhile:
+class TestGenerationChangeDuringACall:
     """A node may answer only for leases that it notes in the generation in which Redis granted them."""
 
-    async def test_a_grant_is_confirmed_before_it_is_answered(self, redis: Redis, one: LockNode) -> None:
+    async def test_grant_is_confirmed_before_the_response_is_sent(self, redis: Redis, one: LockNode) -> None:
         one.link.after["lock.acquire"] = partial(redis.begin_generation, forget=False)
         token = await hold(one)
         assert token >> COUNTER_BITS == 1
@@ -286,7 +289,7 @@ class TestGenerationsThatBeginMeanwhile:
         assert await hold(one) >> COUNTER_BITS == 2
         assert one.link.calls == ["lock.renew", "lock.withdraw", "lock.acquire"]
 
-    async def test_a_redis_that_forgets_all_the_time_grants_nothing(self, redis: Redis, one: LockNode) -> None:
+    async def test_acquire_fails_if_redis_loses_its_data_after_every_attempt(self, redis: Redis, one: LockNode) -> None:
         def forget() -> None:
             redis.begin_generation()
             one.link.after["lock.acquire"] = forget
@@ -294,7 +297,9 @@ class TestGenerationsThatBeginMeanwhile:
         forget()
         assert (await one.refusal("acquire", resource="r", owner="alice")).code == "outcome_unknown"
 
-    async def test_a_node_whose_right_to_grant_ended_gives_the_lock_back(self, one: LockNode, two: LockNode) -> None:
+    async def test_grant_is_rolled_back_if_the_delegation_ended_during_the_call(
+        self, one: LockNode, two: LockNode
+    ) -> None:
         def end() -> None:
             one.delegation.ends_at = 0.0
 
@@ -307,7 +312,9 @@ class TestGenerationsThatBeginMeanwhile:
         )
         assert await two.ask("acquire", resource="r", owner="bob", timeout=0)
 
-    async def test_but_what_it_renewed_may_run(self, one: LockNode, two: LockNode) -> None:
+    async def test_renewal_has_an_unknown_outcome_if_the_delegation_ended_during_the_call(
+        self, one: LockNode, two: LockNode
+    ) -> None:
         token = await hold(two)
 
         def end() -> None:

@@ -1,4 +1,4 @@
-"""A node that leads: it hears of its own waits, ends deadlocks among them, and shows them to operators."""
+"""A leader receives reports of its own waits, breaks deadlocks among them, and shows them to operators."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -79,7 +79,7 @@ async def test_the_wait_that_closes_a_cycle_is_refused_and_counted(
 
 
 @pytest.mark.parametrize(("other", "deadlocks"), [("mine", 1), ("theirs", 0)])
-async def test_another_client_closes_no_cycle_under_the_same_name(leader: Leader, other: str, deadlocks: int) -> None:
+async def test_same_owner_name_of_another_client_closes_no_cycle(leader: Leader, other: str, deadlocks: int) -> None:
     await leader.hold(x="alice", y="bob")
     leader.wait("alice", "y", client("mine", "lock:use:"))
     leader.wait("bob", "x", client(other, "lock:use:" if other == "mine" else "lock:use:x"))
@@ -87,7 +87,7 @@ async def test_another_client_closes_no_cycle_under_the_same_name(leader: Leader
     assert leader.detector.ended == deadlocks
 
 
-async def test_the_leader_pauses_after_a_failure_and_four_times_as_long_as_it_explored(leader: Leader) -> None:
+async def test_detector_pauses_after_a_failure_and_for_four_times_its_search_time(leader: Leader) -> None:
     loop: Any = asyncio.get_running_loop()
     link = leader.node.link
     await leader.hold(x="alice")
@@ -121,7 +121,7 @@ async def test_other_requests_are_served_while_long_queues_are_explored_or_shown
         assert passed_on.await_count == 2
 
 
-async def test_as_many_waits_as_are_shown_are_all_of_them(leader: Leader) -> None:
+async def test_wait_list_exactly_at_the_limit_is_not_marked_as_truncated(leader: Leader) -> None:
     await leader.hold(x="alice")
     for number in range(LOCK_WAITERS_SHOWN_MAX):
         leader.wait(f"w{number}", "x")

@@ -28,7 +28,9 @@ async def take(node: LockNode, resource: str = "r", owner: str = "alice", **more
 
 
 class TestForcedReleases:
-    async def test_it_ends_the_holds_that_it_names_and_says_why(self, one: LockNode, two: LockNode) -> None:
+    async def test_force_release_ends_the_named_holds_and_reports_the_reason(
+        self, one: LockNode, two: LockNode
+    ) -> None:
         tokens = {owner: await take(one, owner=owner, mode="shared") for owner in ("alice", "bob", "carol")}
         ask: dict[str, Any] = {"resource": "r", "reason": "its host is gone"}
         ended = await two.ask("force_release", **ask, owner="alice")
@@ -64,13 +66,13 @@ class TestForcedReleases:
         assert ended["holds"] == [{"owner": "alice", "token": token}]
 
     @pytest.mark.parametrize("field", ["owner", "reason", "request_id"])
-    async def test_a_text_that_is_no_name_is_refused_by_its_field(self, one: LockNode, field: str) -> None:
+    async def test_too_long_text_is_refused_and_the_error_names_its_field(self, one: LockNode, field: str) -> None:
         await take(one)
         refused = await one.refusal("force_release", **{"resource": "r", "reason": "why", field: "ö" * 257})
         assert (refused.code, refused.fields["field"]) == ("field_invalid", field)
 
     @pytest.mark.parametrize(("count", "ending"), [(3, "): why"), (5, ") and 2 more: why")])
-    async def test_it_is_one_line_in_the_log_however_many_holds_it_ends(
+    async def test_force_release_logs_one_line_however_many_holds_it_ends(
         self, one: LockNode, caplog: pytest.LogCaptureFixture, count: int, ending: str
     ) -> None:
         for number in range(count):
@@ -79,7 +81,7 @@ class TestForcedReleases:
         (line,) = [line for line in caplog.messages if line.startswith("force-release of r:")]
         assert line.endswith(ending)
 
-    async def test_a_hold_that_ended_by_itself_meanwhile_is_none(self, one: LockNode) -> None:
+    async def test_hold_that_ended_meanwhile_gives_no_such_hold(self, one: LockNode) -> None:
         token = await take(one)
 
         def end() -> None:
@@ -164,7 +166,7 @@ class TestListing:
         assert sorted(name for page in pages for name in page) == sorted(names)
         assert max(map(len, pages)) > 1
 
-    async def test_a_cursor_is_of_one_run_of_one_server(self, one: LockNode) -> None:
+    async def test_cursor_is_valid_only_for_one_run_of_one_redis_server(self, one: LockNode) -> None:
         listing = LockListing(one.primaries, one.locks)
         (link,) = one.primaries.links
         good = Cursor(link.address, link.incarnation.run_id, 0)
@@ -180,7 +182,7 @@ class TestListing:
             with pytest.raises(FieldInvalid):
                 await listing.page("", 10, text, EVERYTHING)
 
-    async def test_a_redis_that_does_not_answer_is_no_empty_list(
+    async def test_listing_fails_instead_of_being_empty_when_redis_is_unavailable(
         self, one: LockNode, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         listing, execute = LockListing(one.primaries, one.locks), one.link.execute
@@ -200,7 +202,7 @@ class TestListing:
 
 
 class Detector:
-    """Stands for DeadlockDetector."""
+    """A fake DeadlockDetector."""
 
     def __init__(self) -> None:
         self.reported = ReportedWaits()
@@ -211,7 +213,7 @@ class Detector:
 
 
 class TestBlockedLocks:
-    async def test_locks_are_shown_that_somebody_has_for_long_while_others_wait(
+    async def test_metric_shows_locks_that_are_held_for_long_while_others_wait(
         self, one: LockNode, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         detector: Any = Detector()

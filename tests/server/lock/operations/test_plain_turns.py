@@ -20,13 +20,13 @@ SESSIONS = (b"aa", b"bb")
 _READ = {b"string": "GET {}", b"hash": "HGETALL {}", b"zset": "ZRANGE {} 0 -1 WITHSCORES"}
 
 
-class Story:
-    """Random calls for one lock, with all that they answer, publish and leave in Redis."""
+class Scenario:
+    """Random calls for one lock, with a trace of what they return, publish and store in Redis."""
 
     def __init__(self, redis: Redis, *, is_general: bool) -> None:
         self._redis, self._lock = redis, lock_keys(redis.keys, "r")
         self._now_ms = BEGINS_AT_MS
-        self.told: list[Any] = []
+        self.trace: list[Any] = []
         self.paths: Counter[str] = Counter()
         redis.valkey.command("FLUSHALL SYNC")
         redis.valkey.command("MSET", self._lock.partition.fence, b"1.set", self._lock.partition.tokens, b"68719476737")
@@ -37,7 +37,7 @@ class Story:
         channels = [redis.keys.wake_channel + end for end in (b"", *(b":" + one for one in SESSIONS))]
         redis.valkey.exchange((self, "ear"), hiredis.pack_command((b"SUBSCRIBE", *channels)))
 
-    def tell(self, rng: Random) -> None:
+    def play(self, rng: Random) -> None:
         for _ in range(STEPS):
             self._now_ms += rng.choice((0, 1, 1, 1, 1, 30, 30, 700, 2_100))
             self._redis.valkey.set_time_ms(self._now_ms)
@@ -52,7 +52,7 @@ class Story:
                 self._call("lock.release", owner=owner)
             else:
                 self._wait(owner, rng)
-            self.told.append(self._stored())
+            self.trace.append(self._stored())
         self._redis.valkey.close_connection(self)
         self._redis.valkey.close_connection((self, "ear"))
 
@@ -60,7 +60,7 @@ class Story:
         mode = "shared" if owner == "e" else ""
         place = {"waiter": owner, "session": SESSIONS[owner > "b"], "session_ms": 3_000, "wait_ms": 5_000}
         ttl_ms = rng.choice((1_000, 9_000))
-        identity = RequestIdentity(b"%d" % len(self.told), b"usual" if rng.random() < 0.9 else b"other")
+        identity = RequestIdentity(b"%d" % len(self.trace), b"usual" if rng.random() < 0.9 else b"other")
         reply = self._call("lock.wait", identity, owner=owner, mode=mode, ttl_ms=ttl_ms, highest_token=1 << 36, **place)
         self.paths[reply.code] += 1
 
@@ -74,7 +74,7 @@ class Story:
         sent = reader.gets()
         if name == "lock.release":  # the token alone says that one plain hold has ended
             sent = [b"ok", sent] if isinstance(sent, int) else sent[:2]
-        self.told.append((name, arguments, sent, [data for to, data in published if to == (self, "ear")]))
+        self.trace.append((name, arguments, sent, [data for to, data in published if to == (self, "ear")]))
         return read_reply(name, sent)
 
     def _stored(self) -> dict[bytes, Any]:
@@ -85,11 +85,11 @@ class Story:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", range(2))
-async def test_they_answer_publish_and_store_the_same(redis: Redis, seed: int) -> None:
-    stories = []
+async def test_fast_paths_reply_publish_and_store_the_same_as_the_general_code(redis: Redis, seed: int) -> None:
+    scenarios = []
     for is_general in (False, True):
-        stories.append(Story(redis, is_general=is_general))
-        stories[-1].tell(Random(seed))
-    for fast, general in zip(*(one.told for one in stories), strict=True):
+        scenarios.append(Scenario(redis, is_general=is_general))
+        scenarios[-1].play(Random(seed))
+    for fast, general in zip(*(one.trace for one in scenarios), strict=True):
         assert fast == general
-    assert min(stories[0].paths[code] for code in ("ok", "lock_held")) > STEPS / 10
+    assert min(scenarios[0].paths[code] for code in ("ok", "lock_held")) > STEPS / 10

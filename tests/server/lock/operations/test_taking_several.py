@@ -1,4 +1,4 @@
-"""Several locks in one request: all or none, whatever ends on the way, and nothing is left of a request that failed."""
+"""Multi-lock requests acquire all locks or none, and a failed request leaves nothing behind."""
 
 import asyncio
 from functools import partial
@@ -45,7 +45,7 @@ async def test_a_refused_request_holds_nothing(one: LockNode, two: LockNode, mor
     assert await free(two, *{*NAMES} - {last})
 
 
-async def test_a_request_whose_last_answer_is_lost_gives_everything_back_soon(one: LockNode, two: LockNode) -> None:
+async def test_request_whose_last_reply_is_lost_releases_all_its_locks(one: LockNode, two: LockNode) -> None:
     for number in range(len(NAMES)):
         count = iter(range(len(NAMES)))
 
@@ -65,7 +65,7 @@ async def test_a_request_whose_last_answer_is_lost_gives_everything_back_soon(on
             await two.ask("release", resource=name, owner="bob")
 
 
-async def test_a_request_that_redis_refused_has_nothing_to_give_back(one: LockNode) -> None:
+async def test_request_that_redis_refused_needs_no_rollback(one: LockNode) -> None:
     one.link.before["lock.acquire"] = loading
     assert (await one.refusal("acquire", resource="r", owner="alice", request_id="id")).code == "store_loading"
     await one.ask("acquire", resource="r", owner="bob")
@@ -74,9 +74,7 @@ async def test_a_request_that_redis_refused_has_nothing_to_give_back(one: LockNo
     assert one.link.calls == ["lock.acquire"] * 3
 
 
-async def test_a_grant_whose_answer_is_lost_is_taken_back_if_it_can_be_told_from_others(
-    one: LockNode, two: LockNode
-) -> None:
+async def test_grant_with_a_request_id_is_rolled_back_if_its_reply_is_lost(one: LockNode, two: LockNode) -> None:
     one.link.after["lock.acquire"] = lost
     assert (await one.refusal("acquire", resource="r", owner="alice", request_id="id")).code == "outcome_unknown"
     await asyncio.sleep(0.01)
@@ -95,7 +93,7 @@ async def test_leases_that_grow_old_while_others_are_taken_are_renewed(one: Lock
     assert granted["waited_ms"] == pytest.approx(20_000, rel=0.03)
 
 
-async def test_a_wait_begins_anew_if_what_it_had_is_lost(redis: Redis, one: LockNode, two: LockNode) -> None:
+async def test_wait_restarts_if_the_locks_acquired_so_far_are_lost(redis: Redis, one: LockNode, two: LockNode) -> None:
     last = grouped(redis.keys, NAMES)[-1][0].resource
     await two.ask("acquire", resource=last, owner="carol", ttl_ms=60_000)
     asked = asyncio.create_task(one.ask("acquire_all", resources=NAMES, owner="alice", ttl_ms=3_000, timeout=30))
@@ -129,7 +127,7 @@ async def test_locks_that_end_before_the_last_is_taken_are_taken_again(redis: Re
     assert await two.ask("renew_all", resources=NAMES, owner="alice", tokens=granted["tokens"])
 
 
-async def test_if_leases_always_end_on_the_way_the_request_gives_up(one: LockNode) -> None:
+async def test_request_gives_up_if_its_leases_always_expire_before_the_last_lock(one: LockNode) -> None:
     loop: Any = asyncio.get_running_loop()
 
     def pause() -> None:
@@ -141,7 +139,7 @@ async def test_if_leases_always_end_on_the_way_the_request_gives_up(one: LockNod
     assert refused.code == "lock_lost"
 
 
-async def test_a_wait_ends_with_its_time_and_says_at_what_place(one: LockNode, two: LockNode) -> None:
+async def test_wait_timeout_reports_the_queue_position(one: LockNode, two: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice")
     asked = [
         asyncio.create_task(two.refusal("acquire", resource="r", owner=f"for {wait_s} s", timeout=wait_s))
@@ -162,7 +160,7 @@ async def test_a_client_that_leaves_holds_nothing_and_waits_for_nothing(one: Loc
     assert await free(one, "r")
 
 
-async def test_waiters_of_a_dead_node_are_in_nobodys_way(one: LockNode, two: LockNode) -> None:
+async def test_waiters_of_a_dead_node_block_nobody(one: LockNode, two: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice", mode="shared", ttl_ms=60_000)
     asked = asyncio.create_task(two.ask("acquire", resource="r", owner="carol", timeout=60))
     await asyncio.sleep(1)
@@ -176,7 +174,7 @@ async def test_waiters_of_a_dead_node_are_in_nobodys_way(one: LockNode, two: Loc
     two.link.is_up = True
 
 
-async def test_a_lock_that_an_operator_ended_is_not_found_again_by_its_request(one: LockNode, two: LockNode) -> None:
+async def test_retry_does_not_return_a_force_released_lock(one: LockNode, two: LockNode) -> None:
     same = {"resource": "r", "owner": "alice", "request_id": "id"}
     first = (await one.ask("acquire", **same))["token"]
     assert (await one.ask("acquire", **same))["token"] == first
@@ -215,7 +213,7 @@ class TestUpgrades:
             assert (await asked).code == "lock_held"
         assert await two.ask("acquire", resource="r", owner="carol", mode="shared", timeout=0)
 
-    async def test_an_upgrade_whose_answer_is_lost_asks_again_and_gets_its_grant(self, one: LockNode) -> None:
+    async def test_upgrade_whose_reply_is_lost_is_retried_and_gets_its_grant(self, one: LockNode) -> None:
         alice, _ = await self.begin(one, "alice", "bob")
         asked = asyncio.create_task(one.ask("upgrade", resource="r", owner="alice", token=alice, timeout=20))
         await asyncio.sleep(1)
@@ -224,13 +222,15 @@ class TestUpgrades:
         granted = await asked
         assert (granted["token"], granted["waited_ms"] < 2_200) == (alice + 2, True)
 
-    async def test_without_time_an_upgrade_does_not_wait(self, one: LockNode) -> None:
+    async def test_upgrade_with_zero_timeout_does_not_wait(self, one: LockNode) -> None:
         alice, _ = await self.begin(one, "alice", "bob")
         refused = await one.refusal("upgrade", resource="r", owner="alice", token=alice, timeout=0)
         assert refused.code == "lock_held"
         assert one.link.calls.count("lock.upgrade") == 1
 
-    async def test_a_hold_that_ends_while_its_upgrade_waits_leaves_no_place(self, one: LockNode, two: LockNode) -> None:
+    async def test_hold_that_ends_while_its_upgrade_waits_leaves_no_queue_entry(
+        self, one: LockNode, two: LockNode
+    ) -> None:
         alice, _ = await self.begin(one, "alice", "bob")
         asked = asyncio.create_task(one.refusal("upgrade", resource="r", owner="alice", token=alice, timeout=20))
         await asyncio.sleep(1)
@@ -242,7 +242,7 @@ class TestUpgrades:
 
 
 class TestOneLock:
-    async def test_a_lock_that_is_free_leaves_nothing_but_itself_in_redis(self, redis: Redis, one: LockNode) -> None:
+    async def test_uncontended_acquire_stores_only_the_lock_key(self, redis: Redis, one: LockNode) -> None:
         before = {*redis.valkey.names()}
         await one.ask("acquire", resource="r", owner="alice", timeout=0)
         assert {*redis.valkey.names()} - before == {redis.keys.partition_of(b"r").lock + b"r"}
@@ -269,7 +269,7 @@ class TestOneLock:
         ],
         ids=repr,
     )
-    async def test_options_that_do_not_fit_together_are_refused_by_their_field(
+    async def test_incompatible_options_are_refused_and_the_error_names_the_field(
         self, one: LockNode, more: dict[str, Any], field: str
     ) -> None:
         refused = await one.refusal("acquire", resource="r", owner="alice", **more)
@@ -298,7 +298,7 @@ class TestOneLock:
         await acquire(one.locks, request)
         body.clear()  # raises BufferError while anything points into the body
 
-    async def test_a_request_without_time_does_not_count_as_waiting(self, one: LockNode) -> None:
+    async def test_request_with_zero_timeout_does_not_count_as_waiting(self, one: LockNode) -> None:
         class AtItsQuota(Caller):
             def wait(self, waiting: Any) -> Any:
                 waiting.close()

@@ -1,4 +1,4 @@
-"""Entries into a re-entrant hold that a node wants to take back, while the owner goes on using the hold."""
+"""Rollback of a re-entrant acquire whose response was lost, while the owner keeps using the hold."""
 
 import asyncio
 from collections.abc import Callable
@@ -15,8 +15,8 @@ LOCK = {"resource": "r", "owner": "alice"}
 ENTRY = {**LOCK, "reentrant": True, "timeout": 0}
 
 
-class Leaving(Caller):
-    """A caller that does not get its answer. The test decides when the node notices that."""
+class DisconnectingCaller(Caller):
+    """A caller whose response is lost. The test decides when the node notices that."""
 
     def on_response_lost(self, rollback: Callable[[], None]) -> None:
         self._rollback = rollback
@@ -27,18 +27,18 @@ class Leaving(Caller):
 
 
 @pytest.mark.parametrize(("meanwhile", "holds"), [("acquire", 3), ("release", 1)])
-async def test_an_entry_that_stays_is_not_made_again_by_its_repeat(
+async def test_retry_does_not_duplicate_an_entry_that_was_not_rolled_back(
     one: LockNode, two: LockNode, meanwhile: str, holds: int
 ) -> None:
     await two.ask("acquire", **ENTRY)
-    await one.ask("acquire", caller := Leaving(), **ENTRY, request_id="id")
+    await one.ask("acquire", caller := DisconnectingCaller(), **ENTRY, request_id="id")
     await two.ask(meanwhile, **(ENTRY if meanwhile == "acquire" else LOCK))
     await caller.leave()
     assert (await two.ask("acquire", **ENTRY, request_id="id"))["holds"] == holds
 
 
 @pytest.mark.parametrize("more", [{}, {"request_id": "id"}], ids=["plain", "identified"])
-async def test_a_refusal_does_not_deny_an_entry_that_a_release_has_counted(
+async def test_outcome_is_unknown_if_a_release_has_counted_the_refused_entry(
     one: LockNode, two: LockNode, more: dict[str, Any]
 ) -> None:
     await two.ask("acquire", **ENTRY)
@@ -53,13 +53,13 @@ async def test_a_refusal_does_not_deny_an_entry_that_a_release_has_counted(
 
 
 @pytest.mark.parametrize("more", [{}, {"request_id": "id"}], ids=["plain", "identified"])
-async def test_the_scripts_of_an_earlier_release_take_a_grant_back(one: LockNode, more: dict[str, Any]) -> None:
+async def test_rollback_works_with_the_scripts_of_an_earlier_release(one: LockNode, more: dict[str, Any]) -> None:
     """Their script does not know the argument `holds`."""
     own = shipped().scripts["lock.withdraw"]
     args = tuple(arg._replace(name="other") if arg.name == "holds" else arg for arg in own.args)
     scripts = {**shipped().scripts, own.name: replace(own, args=args)}
     one.scripts.activate(replace(shipped(), version="earlier", scripts=scripts), 1, b"1.set")
-    await one.ask("acquire", caller := Leaving(), **ENTRY, **more)
+    await one.ask("acquire", caller := DisconnectingCaller(), **ENTRY, **more)
     await caller.leave()
     assert await one.ask("acquire", resource="r", owner="bob", timeout=0)
 
@@ -69,8 +69,8 @@ async def test_the_scripts_of_an_earlier_release_take_a_grant_back(one: LockNode
 async def test_a_first_entry_stays_if_a_release_has_counted_it(
     one: LockNode, two: LockNode, mode: str, more: dict[str, Any]
 ) -> None:
-    """The owner gets no answer and asks again. It is told that it has the hold twice, and gives one back."""
-    await one.ask("acquire", caller := Leaving(), **ENTRY, mode=mode, **more)
+    """The owner gets no response and retries. The retry reports two holds, and the owner releases one."""
+    await one.ask("acquire", caller := DisconnectingCaller(), **ENTRY, mode=mode, **more)
     assert (await two.ask("acquire", **ENTRY, mode=mode))["holds"] == 2
     assert (await two.ask("release", **LOCK))["holds"] == 1
     await caller.leave()
@@ -79,16 +79,16 @@ async def test_a_first_entry_stays_if_a_release_has_counted_it(
 
 async def test_an_entry_without_a_request_id_stays_if_a_later_entry_has_counted_it(one: LockNode) -> None:
     await one.ask("acquire", **ENTRY)
-    await one.ask("acquire", caller := Leaving(), **ENTRY)
+    await one.ask("acquire", caller := DisconnectingCaller(), **ENTRY)
     assert (await one.ask("acquire", **ENTRY))["holds"] == 3
     await caller.leave()
     assert (await one.ask("release", **LOCK))["holds"] == 2
 
 
-async def test_an_entry_without_a_request_id_is_taken_back_only_once(one: LockNode) -> None:
+async def test_entry_without_a_request_id_is_rolled_back_only_once(one: LockNode) -> None:
     """A second call would end the owner's earlier entry."""
     await one.ask("acquire", **ENTRY)
-    await one.ask("acquire", caller := Leaving(), **ENTRY)
+    await one.ask("acquire", caller := DisconnectingCaller(), **ENTRY)
     one.link.after["lock.withdraw"] = lost
     await caller.leave()
     assert (await one.ask("acquire", **ENTRY))["holds"] == 2
@@ -96,9 +96,9 @@ async def test_an_entry_without_a_request_id_is_taken_back_only_once(one: LockNo
     assert (await one.ask("release", **LOCK))["holds"] == 1
 
 
-async def test_a_grant_after_a_wait_is_taken_back_with_one_call_and_forgotten(one: LockNode, two: LockNode) -> None:
+async def test_grant_after_a_wait_is_rolled_back_with_one_call_and_forgotten(one: LockNode, two: LockNode) -> None:
     await two.ask("acquire", resource="r", owner="bob", ttl_ms=1_000)
-    await one.ask("acquire", caller := Leaving(), **LOCK)
+    await one.ask("acquire", caller := DisconnectingCaller(), **LOCK)
     await caller.leave()
     assert one.link.calls[-2:] == ["lock.wait", "lock.withdraw"]
     assert one.leases.left_ms() == 0

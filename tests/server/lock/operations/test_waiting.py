@@ -46,7 +46,7 @@ async def test_a_queue_has_one_timer_which_ends_with_the_last_wait(one: LockNode
     assert "lock.hand_over" not in two.link.calls
 
 
-async def test_a_request_for_several_locks_also_looks_by_itself(one: LockNode, two: LockNode) -> None:
+async def test_multi_lock_request_also_polls(one: LockNode, two: LockNode) -> None:
     await one.ask("acquire", resource="{g}1", owner="alice")
     await two.refusal("acquire_all", resources=["{g}1", "{g}2"], owner="bob", timeout=25)
     assert two.link.calls.count("lock.wait") == 3
@@ -63,7 +63,7 @@ async def test_a_lock_that_is_free_earlier_than_announced_passes_on_at_once(one:
     assert steady_s() == began_s
 
 
-async def test_a_turn_that_another_node_does_not_use_passes_on(one: LockNode, two: LockNode) -> None:
+async def test_lock_passes_to_the_next_waiter_if_the_first_waiters_node_is_down(one: LockNode, two: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice")
     silent, asked = await begin_to_wait(one, "bob", timeout=5), await begin_to_wait(two, "carol")
     one.link.is_up = False
@@ -84,17 +84,17 @@ async def test_waiters_get_the_lock_in_their_order_over_all_nodes(one: LockNode,
 async def test_a_message_that_was_lost_delays_a_waiter_by_a_second(one: LockNode, two: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice", ttl_ms=60_000)
     asked = await begin_to_wait(two, "bob")
-    two.is_deaf = True
+    two.drops_messages = True
     await one.ask("release", resource="r", owner="alice")
     began_s = steady_s()
     assert await asked
     assert 0 < steady_s() - began_s < 1.2
 
 
-async def test_after_a_gap_in_the_subscription_a_node_looks_at_once(one: LockNode, two: LockNode) -> None:
+async def test_node_polls_at_once_after_a_subscription_gap(one: LockNode, two: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice", ttl_ms=60_000)
     asked = await begin_to_wait(two, "bob")
-    two.is_deaf = True
+    two.drops_messages = True
     await one.ask("release", resource="r", owner="alice")
     began_s = steady_s()
     two.waiting.renew_now()
@@ -116,7 +116,7 @@ async def test_after_a_loss_of_data_waiters_join_again_and_wait_for_the_quaranti
         await one.ask("release", resource="r", owner=f"w{number}")
 
 
-async def test_waiters_join_again_at_once_if_older_data_has_their_session_but_not_their_places(
+async def test_waiters_rejoin_at_once_if_older_data_has_their_session_but_no_queue_entries(
     redis: Redis, one: LockNode, two: LockNode
 ) -> None:
     await one.ask("acquire", resource="r", owner="alice")
@@ -153,7 +153,7 @@ async def test_a_node_whose_session_has_ended_joins_again(one: LockNode, two: Lo
     assert had.index("w0") < had.index("w1")
 
 
-async def test_also_if_the_answer_that_would_say_so_was_lost(one: LockNode, two: LockNode) -> None:
+async def test_waiters_rejoin_if_the_session_may_have_expired_unnoticed(one: LockNode, two: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice", ttl_ms=60_000)
     asked = await begin_to_wait(two, "bob")
     calls = two.link.calls
@@ -176,9 +176,7 @@ async def test_a_hand_over_that_redis_refused_is_tried_again(one: LockNode, two:
     assert two.link.calls.count("lock.hand_over") >= 2
 
 
-async def test_one_that_redis_refuses_later_waits_on_and_one_refused_at_first_is_told(
-    one: LockNode, two: LockNode
-) -> None:
+async def test_redis_error_fails_a_first_wait_call_but_a_later_one_is_retried(one: LockNode, two: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice", ttl_ms=60_000)
     two.link.before["lock.wait"] = loading
     assert (await two.refusal("acquire", **WAITS, owner="bob")).code == "store_loading"
@@ -189,7 +187,7 @@ async def test_one_that_redis_refuses_later_waits_on_and_one_refused_at_first_is
 
 
 @pytest.mark.parametrize("quarantine_ms", [0, 5_000])
-async def test_a_waiter_whose_grant_is_lost_on_the_way_asks_until_redis_confirms_it(
+async def test_waiter_whose_grant_reply_is_lost_retries_until_redis_confirms_it(
     redis: Redis, one: LockNode, two: LockNode, quarantine_ms: int
 ) -> None:
     token = (await one.ask("acquire", resource="r", owner="alice"))["token"]
@@ -203,7 +201,7 @@ async def test_a_waiter_whose_grant_is_lost_on_the_way_asks_until_redis_confirms
     assert (granted["token"], granted["waited_ms"] < quarantine_ms + 1_200) == (token + 1, True)
 
 
-async def test_a_place_that_redis_did_not_let_go_is_given_up_later(one: LockNode, two: LockNode) -> None:
+async def test_failed_withdrawal_from_the_queue_is_retried(one: LockNode, two: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice")
     two.link.before["lock.withdraw"] = loading
     await two.refusal("acquire", resource="r", owner="bob", timeout=1)
@@ -211,7 +209,7 @@ async def test_a_place_that_redis_did_not_let_go_is_given_up_later(one: LockNode
     assert (await one.refusal("acquire", resource="r", owner="carol", timeout=0)).fields["waiters"] == 0
 
 
-async def test_a_node_lets_only_so_many_wait_and_none_once_it_stops(one: LockNode) -> None:
+async def test_node_limits_its_waiters_and_accepts_none_once_it_stops(one: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice", ttl_ms=60_000)
     one.waiting._parked_max = 2
     waiting = [await begin_to_wait(one, f"w{number}") for number in range(2)]
@@ -226,7 +224,7 @@ async def test_a_node_lets_only_so_many_wait_and_none_once_it_stops(one: LockNod
     assert (await one.refusal("acquire", **WAITS, owner="w3")).code == "node_stopping"
 
 
-async def test_a_node_that_stops_gives_back_first_what_it_must_and_then_calls_nothing(one: LockNode) -> None:
+async def test_stopping_node_finishes_its_rollbacks_and_then_calls_nothing(one: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice", ttl_ms=5_000)
     asked = await begin_to_wait(one, "bob", timeout=10)
     one.link.before["lock.withdraw"] = loading
@@ -253,7 +251,7 @@ async def test_a_node_without_waiters_calls_nothing_and_sets_no_timer(one: LockN
     assert (one.link.calls, timers.call_count) == ([], 1), "the timer of this test"
 
 
-async def test_a_repeat_of_a_waiting_request_has_its_place(one: LockNode, two: LockNode) -> None:
+async def test_retry_of_a_waiting_request_keeps_its_queue_position(one: LockNode, two: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice", ttl_ms=60_000)
     same = {"owner": "bob", "request_id": "id"}
     first = await begin_to_wait(two, **same)
@@ -274,7 +272,7 @@ async def test_a_repeat_of_an_upgrade_may_have_another_timeout(one: LockNode, tw
     assert (await two.ask("upgrade", **request, timeout=0))["token"] == upgraded["token"]
 
 
-async def test_a_request_joins_without_a_try_where_others_wait(one: LockNode) -> None:
+async def test_request_joins_the_queue_without_trying_to_acquire_if_others_wait(one: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice")
     waiting = [await begin_to_wait(one, "bob")]
     one.link.calls.clear()
@@ -294,7 +292,7 @@ class AtItsQuota(Caller):
         return False
 
 
-async def test_those_that_need_not_wait_are_not_made_to_because_others_do(one: LockNode) -> None:
+async def test_retry_and_reentry_do_not_queue_behind_other_waiters(one: LockNode) -> None:
     first = {**WAITS, "owner": "alice", "request_id": "first"}
     token = (await one.ask("acquire", **first))["token"]
     asked = await begin_to_wait(one, "bob")
@@ -310,7 +308,7 @@ async def test_a_hand_off_on_one_node_needs_no_notice(one: LockNode, two: LockNo
     await one.ask("acquire", resource="r", owner="alice")
     nodes = {"bob": one, "carol": one, "dave": two, "erin": one}
     waiting = {owner: await begin_to_wait(node, owner) for owner, node in nodes.items()}
-    one.is_deaf, began_s = True, steady_s()
+    one.drops_messages, began_s = True, steady_s()
     for holder, following in (("alice", "bob"), ("bob", "carol"), ("carol", "dave")):
         await one.ask("release", resource="r", owner=holder)
         assert (await waiting[following])["granted"]
@@ -319,7 +317,7 @@ async def test_a_hand_off_on_one_node_needs_no_notice(one: LockNode, two: LockNo
     waiting["erin"].cancel()
 
 
-async def test_a_release_that_frees_nothing_costs_the_next_request_one_call_and_not_its_place(one: LockNode) -> None:
+async def test_failed_release_costs_the_next_waiter_one_call_and_not_its_queue_position(one: LockNode) -> None:
     await one.ask("acquire", resource="r", owner="alice")
     first, second = await begin_to_wait(one, "bob"), await begin_to_wait(one, "carol")
     one.link.calls.clear()
@@ -334,13 +332,13 @@ async def test_a_release_that_frees_nothing_costs_the_next_request_one_call_and_
 
 @pytest.mark.parametrize("kind", [{}, {"mode": "shared"}], ids=str)
 @pytest.mark.parametrize("is_slow", ["the replicas", "the way back"])
-async def test_a_request_does_not_pass_one_that_is_still_trying(
+async def test_request_does_not_overtake_one_whose_first_attempt_is_in_flight(
     one: LockNode, two: LockNode, kind: dict[str, str], is_slow: str
 ) -> None:
     await one.ask("acquire", resource="r", owner="alice")
     send = one.link.send
 
-    async def answer_late(*call: Any) -> Any:
+    async def reply_late(*call: Any) -> Any:
         reply = await send(*call)
         await asyncio.sleep(0.5)
         return reply
@@ -348,7 +346,7 @@ async def test_a_request_does_not_pass_one_that_is_still_trying(
     if is_slow == "the replicas":
         one.link.barrier = two.link.barrier = SimpleNamespace(refusal=None, passed=partial(asyncio.sleep, 0.5))
     else:
-        one.link.send = answer_late
+        one.link.send = reply_late
     waiting = []
     for owner, node, more in (("bob", one, {}), ("carol", two if two.link.barrier else one, kind), ("dave", one, {})):
         waiting.append(await begin_to_wait(node, owner, **more))
