@@ -88,7 +88,7 @@ async def test_a_removed_node_uses_no_redis_and_grants_no_locks(nodes: Nodes) ->
         removed.delegation.check()
 
 
-async def test_a_node_hears_that_its_lease_was_released_through_another_one(nodes: Nodes) -> None:
+async def test_node_is_notified_when_its_lease_is_released_through_another_node(nodes: Nodes) -> None:
     granting, releasing, _ = await nodes.found()
     granting.leases.granted(b"lock", b"alice", 7, "exclusive", 600_000, sent_at=steady_s())
     releasing.ended_leases.note(b"lock", b"alice", 7, 1)
@@ -120,7 +120,7 @@ class TestLearners:
         return made
 
     @pytest.mark.parametrize("leaves", ["0", "1"])
-    async def test_a_node_that_joined_leaves_when_it_stops_if_it_is_told_so(self, nodes: Nodes, leaves: str) -> None:
+    async def test_learner_leaves_on_stop_only_if_simpul_leave_is_set(self, nodes: Nodes, leaves: str) -> None:
         leader, *_ = await nodes.found()
         joined = await self.join(nodes, SIMPUL_LEAVE=leaves)
         assert joined.member.id in leader.member.members.learners

@@ -34,8 +34,8 @@ RATES = [Rates(*each) for each in product((1 - CLOCK_DRIFT_MAX, 1 + CLOCK_DRIFT_
 
 
 @pytest.mark.parametrize("rates", RATES)
-def test_a_client_has_waited_for_as_long_as_it_is_told_by_its_own_clock(rates: Rates) -> None:
-    """It adds `waited_ms` to the time when it sent the request, so more would lengthen its lease."""
+def test_waited_ms_never_exceeds_the_wait_on_the_clients_clock(rates: Rates) -> None:
+    """The client adds `waited_ms` to the time when it sent the request, so more would lengthen its lease."""
     for real_s in (0.05, 1.0, 300.0):
         assert client_ms(real_s * rates.node) <= real_s * rates.holder * 1000
 

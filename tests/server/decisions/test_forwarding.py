@@ -1,4 +1,4 @@
-"""Proposals on their way to the leader: whatever it answers, the node that asked goes on."""
+"""Forwarding of proposals to the leader: no response can break the forwarding node."""
 
 import asyncio
 
@@ -22,12 +22,12 @@ def _only_a_hang_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.parametrize("answer", [[], [("done", None, "")] * 3, "nonsense"], ids=["none", "too many", "no answers"])
-async def test_a_leader_that_answers_something_else_leaves_the_outcome_unknown(answer: object) -> None:
-    async def say(_: str, __: bytes) -> bytes:
+async def test_malformed_leader_response_leaves_the_outcome_unknown(answer: object) -> None:
+    async def respond(_: str, __: bytes) -> bytes:
         return msgspec.msgpack.encode(answer)
 
     at, leader = bound()
-    listener = await listen(at, network(leader, ME), {PATH: say})
+    listener = await listen(at, network(leader, ME), {PATH: respond})
     forwarder = _Forwarder(leader, network(ME, leader))
     with pytest.raises(Unknown):
         await asyncio.wait_for(forwarder.propose(b"x"), DEADLINE_S)
@@ -36,11 +36,11 @@ async def test_a_leader_that_answers_something_else_leaves_the_outcome_unknown(a
 
 
 async def test_many_large_proposals_at_once_all_reach_the_leader() -> None:
-    async def say(_: str, body: bytes) -> bytes:
+    async def respond(_: str, body: bytes) -> bytes:
         return msgspec.msgpack.encode([("done", Outcome("ok", {}), "")] * len(msgspec.msgpack.decode(body)))
 
     at, leader = bound()
-    listener = await listen(at, network(leader, ME), {PATH: say})
+    listener = await listen(at, network(leader, ME), {PATH: respond})
     forwarder = _Forwarder(leader, network(ME, leader))
     largest = bytes(REQUEST_BYTES_MAX)
     outcomes = await asyncio.gather(*(forwarder.propose(largest) for _ in range(40)))
@@ -49,16 +49,16 @@ async def test_many_large_proposals_at_once_all_reach_the_leader() -> None:
     await listener.stop()
 
 
-async def test_a_proposal_that_was_given_up_costs_those_with_it_nothing() -> None:
+async def test_cancelled_proposal_does_not_affect_others_in_its_batch() -> None:
     has_come, may_answer = asyncio.Event(), asyncio.Event()
 
-    async def say(_: str, body: bytes) -> bytes:
+    async def respond(_: str, body: bytes) -> bytes:
         has_come.set()
         await may_answer.wait()
         return msgspec.msgpack.encode([("done", Outcome("ok", {}), "")] * len(msgspec.msgpack.decode(body)))
 
     at, leader = bound()
-    listener = await listen(at, network(leader, ME), {PATH: say})
+    listener = await listen(at, network(leader, ME), {PATH: respond})
     forwarder = _Forwarder(leader, network(ME, leader))
     given_up, other = (asyncio.create_task(forwarder.propose(b"x")) for _ in range(2))
     async with asyncio.timeout(DEADLINE_S):
@@ -71,6 +71,6 @@ async def test_a_proposal_that_was_given_up_costs_those_with_it_nothing() -> Non
     await listener.stop()
 
 
-def test_a_refusal_of_a_later_release_is_a_refusal() -> None:
+def test_unknown_error_code_of_a_later_release_raises_not_committed() -> None:
     with pytest.raises(NotCommitted, match="it was refused as better_error"):
         Outcome("better_error", {"because": "of it"}).result()

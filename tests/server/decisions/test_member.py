@@ -1,4 +1,4 @@
-"""How a node becomes a member, what it tells of itself, and when it must end."""
+"""How a node becomes a member, what status it reports, and when it must exit."""
 
 import asyncio
 import logging
@@ -141,7 +141,9 @@ class TestStopping:
 
 
 class TestJoining:
-    async def test_a_node_asks_until_a_leader_takes_it_in(self, wire: Wire, caplog: pytest.LogCaptureFixture) -> None:
+    async def test_node_retries_joining_until_a_leader_admits_it(
+        self, wire: Wire, caplog: pytest.LogCaptureFixture
+    ) -> None:
         leader, *_ = await wire.found("n1")
         refusals = [NotCommitted(reason="not yet")] * 3
 
@@ -172,7 +174,7 @@ class TestJoining:
         await leader.runner.change_members(lambda core: core.remove(again.id))
         assert Register(again.id, "") in wire.disks["n1"].jobs, "the disk of a member that left is forgotten"
 
-    async def test_namesakes_are_pointed_out(self, wire: Wire, caplog: pytest.LogCaptureFixture) -> None:
+    async def test_duplicate_node_names_are_logged(self, wire: Wire, caplog: pytest.LogCaptureFixture) -> None:
         names = ("n1", "n2", "n3")
         members = [wire.member(name, *names, NODE_ID="n1" if name == "n3" else name) for name in names]
         for one in members:
@@ -183,8 +185,8 @@ class TestJoining:
         assert "is called n2" not in caplog.text
 
 
-class TestTheEnd:
-    async def test_a_node_ends_if_the_cluster_knows_another_disk_of_it(self, wire: Wire) -> None:
+class TestFatalErrors:
+    async def test_node_with_a_new_disk_joins_only_after_the_old_one_is_declared_lost(self, wire: Wire) -> None:
         leader, other, _ = await wire.found("n1", "n2", "n3")
         await other.stop()
         name = other.config.node_id
@@ -201,12 +203,12 @@ class TestTheEnd:
         await until(lambda: leader.machine.state.nodes[other.id].disk == again.identity.disk)
         assert wire.ended == []
 
-    async def test_a_node_whose_disk_fails_ends(self, wire: Wire) -> None:
+    async def test_node_exits_when_its_disk_fails(self, wire: Wire) -> None:
         (node,) = await wire.found("n1")
         node._disk_failed("it is full")
         assert (wire.ended, node.runner.is_dead) == ([node.id], True)
 
-    async def test_a_node_whose_own_log_names_another_disk_ends(self, wire: Wire) -> None:
+    async def test_node_exits_if_its_log_names_another_disk(self, wire: Wire) -> None:
         """Somebody copied its log to a new disk."""
         (node,) = await wire.found("n1")
         await node.stop()
@@ -234,7 +236,7 @@ class TestTheEnd:
         assert (wire.ended, again.machine.state.nodes[node.id].disk) == ([], again.identity.disk)
         assert caught_up_s[1] - caught_up_s[0] == pytest.approx(JOIN_RETRY_S, abs=0.1), "after a pause"
 
-    def test_the_process_ends_at_once_and_says_why(self, monkeypatch: pytest.MonkeyPatch) -> None:
+    def test_process_flushes_its_log_before_it_exits(self, monkeypatch: pytest.MonkeyPatch) -> None:
         happened: list[object] = []
         monkeypatch.setattr(logging, "shutdown", lambda: happened.append("the log is written"))
         monkeypatch.setattr(os, "_exit", happened.append)

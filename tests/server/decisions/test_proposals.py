@@ -1,4 +1,4 @@
-"""Proposals of any node: the leader decides each once, and whoever asked learns what is certain of it."""
+"""Proposals from any node: the leader commits each once, and the proposer learns whether the outcome is certain."""
 
 from __future__ import annotations
 
@@ -49,7 +49,7 @@ class Cluster(Members):
         self.hangs: set[str] = set()
         """Nodes that get requests and do not answer."""
         self.refuses = ""
-        """With what word nodes refuse requests."""
+        """The code with which nodes refuse requests."""
         self.sent: list[int] = []
         """The numbers of proposals that were sent together."""
 
@@ -72,7 +72,7 @@ class Cluster(Members):
 @pytest.fixture
 async def cluster(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Cluster]:
     class Wire:
-        """Stands for Connection."""
+        """A fake Connection."""
 
         def __init__(self, _: Any, node: str, __: int) -> None:
             self._node = node
@@ -99,7 +99,7 @@ def enforced(member: Member) -> bool:
     return member.machine.state.are_keys_enforced
 
 
-async def test_a_follower_has_the_leader_decide_and_both_count_it(cluster: Cluster) -> None:
+async def test_follower_forwards_proposals_and_counts_their_outcomes(cluster: Cluster) -> None:
     follower, tasks = cluster.follower, asyncio.all_tasks()
     assert await follower.decisions.propose(EnforceKeys(True)) == {"is_enforced": True}
     await follower.decisions.confirm_read()
@@ -111,13 +111,13 @@ async def test_a_follower_has_the_leader_decide_and_both_count_it(cluster: Clust
     assert asyncio.all_tasks() <= tasks, "a node that forwards all day collects no tasks"
 
 
-async def test_those_that_are_asked_at_once_share_a_message(cluster: Cluster) -> None:
+async def test_concurrent_proposals_are_forwarded_in_batches(cluster: Cluster) -> None:
     asked = [EnforceKeys(bool(number % 2)) for number in range(FORWARD_BATCH_MAX + 10)]
     await asyncio.gather(*map(cluster.follower.decisions.propose, asked))
     assert cluster.sent == [FORWARD_BATCH_MAX, 10]
 
 
-async def test_what_cannot_be_written_to_the_log_is_refused_before(cluster: Cluster) -> None:
+async def test_oversized_proposal_is_refused_before_it_reaches_the_log(cluster: Cluster) -> None:
     decisions = cluster.follower.decisions
     with pytest.raises(FieldInvalid, match="request_id"):
         await decisions.propose(EnforceKeys(True), "i" * 513)
@@ -157,7 +157,7 @@ async def test_a_proposal_outlives_the_leader_that_it_was_sent_to_and_is_decided
     assert cluster.follower.machine.state.access_index == index
 
 
-async def test_a_proposal_whose_answer_is_lost_is_in_doubt_also_if_nobody_takes_it_later(cluster: Cluster) -> None:
+async def test_proposal_whose_response_is_lost_stays_in_doubt(cluster: Cluster) -> None:
     cluster.hangs |= {A, B, C}
     with pytest.raises(DecisionUnknown, match="was lost"):
         await cluster.follower.decisions.propose(EnforceKeys(True), timeout_s=4)
@@ -176,7 +176,7 @@ async def test_a_leader_that_refuses_a_message_leaves_its_proposals_in_doubt(clu
         await cluster.follower.decisions.propose(EnforceKeys(True), timeout_s=1)
 
 
-async def test_what_only_leaders_decide_is_refused_at_once_elsewhere(cluster: Cluster) -> None:
+async def test_leader_only_command_is_refused_at_once_on_a_follower(cluster: Cluster) -> None:
     with pytest.raises(NotCommitted, match="is no longer the leader"):
         await cluster.follower.decisions.propose(ActivateScripts("v", ""))
     assert cluster.sent == []
@@ -211,7 +211,9 @@ class TestReceiving:
             (proposed(StageScripts("v", bytes(REQUEST_BYTES_MAX))), "one is too large"),
         ],
     )
-    async def test_no_other_node_proposes_what_it_must_not(self, cluster: Cluster, body: bytes, why: str) -> None:
+    async def test_invalid_or_forbidden_forwarded_proposals_are_refused(
+        self, cluster: Cluster, body: bytes, why: str
+    ) -> None:
         with pytest.raises(RaftMessageInvalid, match=why):
             await cluster.lead.decisions.receive(B, body)
 
@@ -224,7 +226,7 @@ class TestReceiving:
             cluster.lead.decisions, StageScripts("v", bytes(REQUEST_BYTES_MAX - without + 70_000))
         ) == ["done"]
 
-    async def test_a_node_says_what_is_certain(self, cluster: Cluster) -> None:
+    async def test_verdict_distinguishes_refused_from_unknown(self, cluster: Cluster) -> None:
         assert await outcomes(cluster.follower.decisions, EnforceKeys(True)) == ["refused"]
         for member in cluster.all.values():
             member.disk.hangs = member is not cluster.lead
@@ -239,7 +241,7 @@ async def outcomes(decisions: Decisions, *asked: Command) -> list[str]:
     return [verdict for verdict, *_ in decide._results_decoder.decode(await decisions.receive(B, proposed(*asked)))]
 
 
-async def test_a_refused_proposal_is_tried_again_with_the_leader_that_there_is_then(cluster: Cluster) -> None:
+async def test_refused_proposal_is_retried_with_the_next_leader(cluster: Cluster) -> None:
     """A node may take another one for the leader for a moment."""
     mistaken = next(one for one in cluster.all.values() if one not in (cluster.lead, cluster.follower))
     runner = cluster.follower.runner

@@ -1,5 +1,5 @@
-"""When a generation begins, why, in which partitions locks are held back, and what the leader does if Redis does not
-take the fence."""
+"""When and why a generation begins, which partitions get a quarantine, and what the leader does if Redis refuses the
+fence."""
 
 from collections.abc import Iterator
 from types import SimpleNamespace
@@ -33,12 +33,12 @@ class Leader:
         self.redis, self.log = redis, Log().found()
         self.log.decide(StageScripts(NEXT.version, pack(NEXT)))
         self.adopted: list[int] = []
-        """Lengths of leases of former clusters that this node answers for."""
+        """The lease lengths that this node has adopted from former clusters."""
         self.tokens = HighestTokens()
         self.begin_term()
 
     def begin_term(self) -> None:
-        """Of another node."""
+        """Begin a term as another node would, with a fresh GenerationControl."""
         parts: Any = (self.log.machine, self.log, self.redis, self.redis.keys, self.redis.scripts)
         earlier: Any = self
         no_replicas: Any = SimpleNamespace(is_possible=False, has_all_writes=lambda _: False)
@@ -48,7 +48,7 @@ class Leader:
         self.adopted.append(lease_ms)
 
     async def settle(self, hold_ms: int = 0, *objections: str) -> str:
-        """What prevented it, or "done"."""
+        """Run one pass. Return the error that prevented it, or "done" on success."""
         try:
             await self.control.settle(lambda: hold_ms, lambda *_: objections)
             self.control.failures.raise_first()
@@ -216,7 +216,7 @@ class TestOtherClusters:
         assert (leader.generation, leader.why) == (6, "took over data of generation 5")
         assert (leader.fenced(), await leader.held_back(), leader.adopted) == (ALL, ALL, [900_000])
 
-    async def test_it_may_come_to_a_cluster_that_has_data_of_its_own(self, leader: Leader) -> None:
+    async def test_foreign_data_can_be_adopted_by_a_cluster_that_has_its_own_data(self, leader: Leader) -> None:
         leader.redis.be_of("theirs", 5)
         leader.control.check_all_again()
         assert await leader.settle() == "Foreign"
@@ -254,7 +254,7 @@ class TestOtherClusters:
         assert await leader.settle(500_000) == "done"
         assert (leader.generation, leader.adopted) == (6, [60_000])
 
-    async def test_only_one_of_two_that_claim_a_new_redis_gets_it(self, redis: FencedRedis) -> None:
+    async def test_only_one_of_two_clusters_can_claim_a_new_redis(self, redis: FencedRedis) -> None:
         leader = Leader(redis)
         redis.links[0].on_call[INSTALL] = lambda: redis.be_of("theirs", 1)
         assert await leader.settle() == "Foreign"
@@ -299,7 +299,7 @@ class TestRefusals:
         assert link.has_doubtful_rights
 
     @pytest.mark.parametrize(("is_lost_again", "generation"), [(False, 2), (True, 3)])
-    async def test_after_a_lost_answer_it_is_not_known_whether_the_fence_was_there(
+    async def test_lost_install_reply_raises_the_generation_only_if_the_fence_is_missing(
         self, leader: Leader, is_lost_again: bool, generation: int
     ) -> None:
         leader.redis.forget()
@@ -370,7 +370,7 @@ class TestRefusals:
 
 
 class TestPrimariesAway:
-    async def test_a_cluster_begins_with_all_of_them(self, two: FencedRedis) -> None:
+    async def test_first_generation_waits_for_all_primaries(self, two: FencedRedis) -> None:
         leader, away = Leader(two), two.links[1]
         there, away.incarnation = away.incarnation, None
         assert await leader.settle() == "done"
@@ -383,7 +383,7 @@ class TestPrimariesAway:
         assert not leader.control.reaches()
         assert await leader.settle() == "done"
 
-    async def test_one_that_returns_as_it_was_is_fenced_without_another_generation(self, two: FencedRedis) -> None:
+    async def test_primary_that_returns_unchanged_is_fenced_without_a_new_generation(self, two: FencedRedis) -> None:
         leader, away = Leader(two), two.links[1]
         assert await leader.settle() == "done"
         there, away.incarnation = away.incarnation, None
@@ -395,7 +395,7 @@ class TestPrimariesAway:
         assert await leader.settle(500_000) == "done"
         assert (leader.generation, leader.fenced(), await leader.held_back()) == (2, ALL, ALL)
 
-    async def test_one_that_returns_empty_has_lost_nothing_that_was_granted_since(self, two: FencedRedis) -> None:
+    async def test_primary_that_returns_empty_without_grants_needs_no_new_generation(self, two: FencedRedis) -> None:
         leader, away = Leader(two), two.links[1]
         assert await leader.settle() == "done"
         there, away.incarnation = away.incarnation, None
@@ -406,7 +406,7 @@ class TestPrimariesAway:
         assert await leader.settle(500_000) == "done"
         assert (leader.generation, leader.fenced()) == (2, ALL)
 
-    async def test_another_leader_does_not_know_whether_it_was_fenced(self, two: FencedRedis) -> None:
+    async def test_new_leader_raises_the_generation_for_a_returning_primary(self, two: FencedRedis) -> None:
         leader, away = Leader(two), two.links[1]
         assert await leader.settle() == "done"
         there, away.incarnation = away.incarnation, None

@@ -17,7 +17,7 @@ def merged(*holds: KnownHold) -> list[KnownHold]:
     return first
 
 
-def test_each_value_is_the_highest_that_any_node_knows_and_the_last_release_is_that_of_the_most_exits() -> None:
+def test_merge_takes_the_highest_values_and_the_last_release_with_the_most_exits() -> None:
     assert merged(
         known(b"a", 7, "exclusive", 900, entries=2, exits=1, last_release=b"z"),
         known(b"a", 7, "shared", entries=4, ttl_ms=2_000),
@@ -29,8 +29,8 @@ def test_nothing_of_an_earlier_hold_of_the_owner_is_mixed_in() -> None:
     assert merged(known(b"a", 6, left_ms=900, exits=5), known(b"a", 7)) == [known(b"a", 7)]
 
 
-def test_a_release_under_a_token_whose_grant_no_node_has_seen_leaves_the_lease_of_the_earlier_token() -> None:
-    """The answer to an upgrade was lost, and its owner has released the hold once since."""
+def test_release_under_an_unknown_token_keeps_the_lease_of_the_earlier_token() -> None:
+    """The response to an upgrade was lost, and its owner has released the hold once since."""
     lease, release = known(b"a", 6, entries=2, ttl_ms=500), known(b"a", 7, "", 0, entries=2, exits=1, last_release=b"z")
     assert merged(lease, release) == [known(b"a", 6, entries=2, ttl_ms=500, exits=1, last_release=b"z")]
     assert merged(lease, release, ended(release)) == merged(release, ended(release))

@@ -1,4 +1,4 @@
-"""Changes of the members whose first answer was lost."""
+"""Membership changes that are retried because the first response was lost."""
 
 from typing import Any, cast
 
@@ -15,7 +15,7 @@ GONE, NEW = "http://gone", "http://new"
 
 
 class Leader:
-    """Does not answer the first question. After that, it knows no member at `GONE`, and one at `NEW`."""
+    """Loses the response to the first request. Afterwards it knows no member at `GONE`, and one at `NEW`."""
 
     def __init__(self) -> None:
         self.asked: list[Any] = []
@@ -43,15 +43,17 @@ def client(leader: Leader) -> LeaderClient:
     return LeaderClient(cast("LeaderConnection", leader), nobody)
 
 
-async def test_a_member_that_is_gone_was_removed(client: LeaderClient) -> None:
+async def test_retried_remove_succeeds_if_the_member_is_gone(client: LeaderClient) -> None:
     await client.change_member("remove", GONE)
 
 
-async def test_a_node_has_its_vote_if_the_voter_that_it_replaces_is_gone(client: LeaderClient, leader: Leader) -> None:
+async def test_retried_replace_promotes_the_new_node_if_the_old_voter_is_gone(
+    client: LeaderClient, leader: Leader
+) -> None:
     await client.replace_member(GONE, NEW)
     assert leader.asked[-1] == ("change_member", "promote", NEW)
 
 
-async def test_a_member_that_is_unknown_was_not_moved(client: LeaderClient) -> None:
+async def test_retried_move_of_an_unknown_member_fails(client: LeaderClient) -> None:
     with pytest.raises(MemberUnknown):
         await client.move_member(GONE, NEW)

@@ -1,4 +1,4 @@
-"""What operators read of a loss of data."""
+"""The reason for a data loss, as operators read it."""
 
 import pytest
 
@@ -18,7 +18,7 @@ from simpul_server.keys import Keys
         ([MISSING, OLDER], True, "was restarted or replaced, and lost keys in 1 of 4 partitions"),
     ],
 )
-def test_a_loss_is_told_in_plain_words(found: list[str], is_another: bool, words: str | None) -> None:
+def test_loss_reason_describes_what_happened_to_redis(found: list[str], is_another: bool, words: str | None) -> None:
     reason = LossReason("redis:6379", Keys("test").partitions[:4], is_another)
     for one in found:
         reason.note(one)

@@ -24,7 +24,7 @@ def anyio_backend() -> Backend:
 
 
 class Cluster(Members):
-    """Changes are asked of its leader."""
+    """A cluster whose leader receives the membership changes."""
 
     def __init__(self) -> None:
         super().__init__(A, B, C)
@@ -87,7 +87,7 @@ async def test_a_node_joins_without_a_vote_and_gets_one_once_it_has_the_log(clus
     assert await cluster.change("promote", "http://e") == "member_unknown"
 
 
-async def test_a_new_disk_takes_the_place_of_a_learner_that_is_gone_but_not_of_a_member_that_answers(
+async def test_new_disk_replaces_a_silent_learner_but_not_a_responding_member(
     cluster: Cluster,
 ) -> None:
     await cluster.join(D)
@@ -101,7 +101,7 @@ async def test_a_new_disk_takes_the_place_of_a_learner_that_is_gone_but_not_of_a
     assert cluster.voters == {A, B, C}, "the voter that is gone keeps its vote until it is replaced"
 
 
-async def test_nobody_joins_before_every_member_can_read_it_in_the_log(cluster: Cluster) -> None:
+async def test_join_is_refused_until_every_member_supports_learners(cluster: Cluster) -> None:
     cluster.report(cluster.lead, cluster.one, log_version=LEARNERS_SINCE - 1)
     with pytest.raises(NodeOutdated) as refused:
         await cluster.membership().add(D)
@@ -119,8 +119,8 @@ async def test_a_member_leaves_or_loses_its_vote(cluster: Cluster) -> None:
     )
 
 
-async def test_no_vote_is_taken_if_the_others_could_decide_nothing_without_it(cluster: Cluster) -> None:
-    """Also not while a member that has just stopped seems to answer still."""
+async def test_voter_is_not_removed_if_that_would_lose_the_quorum(cluster: Cluster) -> None:
+    """Even while a member that has just stopped still seems to respond."""
     cluster.cut_off.add(cluster.one)
     assert await cluster.change("remove", cluster.other) == "quorum_at_risk"
     assert await cluster.change("remove", cluster.one) == "done"
@@ -129,9 +129,7 @@ async def test_no_vote_is_taken_if_the_others_could_decide_nothing_without_it(cl
 
 
 @pytest.mark.parametrize("change", ["remove", "demote"])
-async def test_a_leader_that_is_to_lose_its_vote_hands_over_and_the_next_one_takes_it(
-    cluster: Cluster, change: str
-) -> None:
+async def test_leader_hands_over_before_it_is_removed_or_demoted(cluster: Cluster, change: str) -> None:
     former = cluster.lead.id
     assert await cluster.change(change, former) == f"{former} was the leader, and has transferred leadership"
     cluster.lead = await cluster.leader()
@@ -146,7 +144,7 @@ async def test_changes_asked_at_once_are_made_one_after_the_other(cluster: Clust
     assert {*both} == {"done", "member_unknown"}
 
 
-async def test_a_change_that_is_not_committed_is_in_doubt_and_one_behind_it_was_never_made(cluster: Cluster) -> None:
+async def test_uncommitted_change_is_in_doubt_and_the_next_one_is_refused(cluster: Cluster) -> None:
     for id in (cluster.one, cluster.other):
         cluster.all[id].disk.hangs = True
     both = await asyncio.gather(*(cluster.change("add", f"http://{name}#disk") for name in "de"))
@@ -181,12 +179,12 @@ class TestReplacing:
         assert await cluster.change("replace", cluster.one, cluster.one) == "it still responds to the leader"
         assert cluster.voters == {A, B, C}
 
-    async def test_a_voter_that_answers_can_take_the_place_of_one_that_does_not(self, cluster: Cluster) -> None:
+    async def test_responding_voter_can_replace_a_silent_one(self, cluster: Cluster) -> None:
         cluster.cut_off.add(cluster.one)
         assert await cluster.change("replace", cluster.one, cluster.other) == "done"
         assert cluster.voters == {cluster.lead.id, cluster.other}
 
-    async def test_nothing_else_is_replaced(self, cluster: Cluster) -> None:
+    async def test_invalid_replacements_are_refused(self, cluster: Cluster) -> None:
         await cluster.join(D)
         assert await cluster.change("replace", cluster.one, AT_D) == "it still responds to the leader"
         assert await cluster.change("replace", AT_D, cluster.one) == "it is not a voter"
@@ -198,7 +196,7 @@ class TestReplacing:
         assert await cluster.change("replace", cluster.one, AT_D, at=follower) == "this node is no longer the leader"
         assert cluster.voters == {A, B, C}
 
-    async def test_a_leader_that_stood_still_does_not_take_a_dead_node_for_the_new_one(self, cluster: Cluster) -> None:
+    async def test_paused_leader_does_not_mistake_a_dead_node_for_its_replacement(self, cluster: Cluster) -> None:
         cluster.cut_off.add(cluster.one)
         replacing = asyncio.ensure_future(cluster.change("replace", cluster.one, cluster.one))
         await asyncio.sleep(0)
@@ -207,25 +205,25 @@ class TestReplacing:
 
 
 class TestMoving:
-    async def test_a_member_is_looked_for_where_it_runs_now(self, cluster: Cluster) -> None:
+    async def test_running_member_is_moved_to_its_new_address(self, cluster: Cluster) -> None:
         for id in (cluster.one, cluster.lead.id):
             cluster.urls[id] = f"{id}-new"
             for _ in range(2):
                 assert await cluster.change("move", id, f"{id}-new") == "done"
                 assert cluster.lead.runner.members.url_of(id) == f"{id}-new"
 
-    async def test_one_that_has_just_stopped_is_looked_for_where_it_will_run(self, cluster: Cluster) -> None:
+    async def test_stopped_member_can_be_moved_to_its_future_address(self, cluster: Cluster) -> None:
         cluster.cut_off.add(cluster.one)
         assert await cluster.change("move", cluster.one, AT_D) == "done"
 
-    async def test_a_member_that_runs_is_not_looked_for_elsewhere(self, cluster: Cluster) -> None:
+    async def test_invalid_moves_are_refused(self, cluster: Cluster) -> None:
         for id in (cluster.one, cluster.lead.id):
             assert await cluster.change("move", id, AT_D) == "it still runs at its earlier address"
         assert await cluster.change("move", cluster.one, cluster.other) == "another member is there"
         assert await cluster.change("move", AT_D, "http://e") == "member_unknown"
 
 
-async def test_learners_that_are_silent_for_long_and_the_leases_of_former_members_are_forgotten(
+async def test_tidy_removes_silent_learners_and_former_members_whose_leases_ended(
     cluster: Cluster, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(membership, "LEARNER_SILENT_S", 30)

@@ -33,14 +33,14 @@ class Leader:
         parts: dict[str, Any] = {"decisions": None, "network": None, "self_url": LEADER}
         runner: Any = self.runner
         self.membership = Membership(runner, self.machine, node_statuses=self.statuses, **parts)
-        self.hear(LEADER, MOVES_SINCE)
+        self.receive_report(LEADER, MOVES_SINCE)
 
-    def hear(self, node: str, log_version: int) -> None:
+    def receive_report(self, node: str, log_version: int) -> None:
         report = Report(node, 1, 0, False, "set", {NEW: ""}, {}, log_version=log_version)
         self.statuses.record(report, self.machine.state)
 
     async def refusal(self) -> type[SimpulError]:
-        """Why nothing is moved. `MemberUnknown` comes after the check of the releases."""
+        """The error that refuses a move. `MemberUnknown` is raised only after the check of the nodes' releases."""
         with pytest.raises(SimpulError) as refused:
             await self.membership.move("http://unknown", "http://new")
         return refused.type
@@ -49,7 +49,7 @@ class Leader:
 async def test_a_new_leader_changes_no_members_before_it_knows_their_releases() -> None:
     leader = Leader()
     assert await leader.refusal() is NotCommitted
-    leader.hear(OTHER, MOVES_SINCE)
+    leader.receive_report(OTHER, MOVES_SINCE)
     assert await leader.refusal() is MemberUnknown
 
 
@@ -61,7 +61,7 @@ async def test_a_silent_node_does_not_prevent_its_own_replacement() -> None:
 
 async def test_a_node_of_an_earlier_release_prevents_changes_only_while_it_is_a_member() -> None:
     leader = Leader()
-    leader.hear(OTHER, MOVES_SINCE - 1)
+    leader.receive_report(OTHER, MOVES_SINCE - 1)
     assert await leader.refusal() is NodeOutdated
     leader.runner.members = Members((LEADER,))
     assert await leader.refusal() is MemberUnknown
@@ -78,6 +78,6 @@ async def test_a_new_leader_activates_no_scripts_before_it_knows_who_has_loaded_
     rollout = Rollout(leader.machine, node_statuses=leader.statuses, **parts)
     with pytest.raises(ScriptSetNotLoaded):
         await rollout.activate(NEW)
-    leader.hear(OTHER, MOVES_SINCE)
+    leader.receive_report(OTHER, MOVES_SINCE)
     await rollout.activate(NEW)
     assert leader.machine.state.script_set == NEW

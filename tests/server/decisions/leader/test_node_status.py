@@ -1,4 +1,4 @@
-"""How long the leader reckons with leases it cannot see: exactly for nodes that said so, at the worst for others."""
+"""How long the leader assumes old leases last: exactly for nodes that reported, and the worst case for the others."""
 
 import pytest
 
@@ -38,7 +38,7 @@ def report(node: str, generation: int = 2, old_leases_ms: int = 0, shipped: str 
     return Report(node, generation, old_leases_ms, False, shipped, {}, {})
 
 
-def test_nodes_that_have_said_count_with_what_they_said() -> None:
+def test_old_leases_last_as_long_as_the_nodes_reported() -> None:
     clock, state = Clock(), state_of()
     node_statuses = NodeStatuses(clock)
     node_statuses.record(report(ONE, old_leases_ms=3_000), state)
@@ -50,7 +50,7 @@ def test_nodes_that_have_said_count_with_what_they_said() -> None:
     assert node_statuses.old_leases_left_ms(state) == 0
 
 
-def test_a_node_never_heard_counts_with_delegation_and_cover_from_when_the_office_was_taken() -> None:
+def test_node_that_never_reported_counts_the_worst_case_from_the_start_of_the_term() -> None:
     clock, state = Clock(), state_of()
     node_statuses = NodeStatuses(clock)
     node_statuses.record(report(ONE), state)
@@ -59,7 +59,7 @@ def test_a_node_never_heard_counts_with_delegation_and_cover_from_when_the_offic
     assert node_statuses.old_leases_left_ms(state) == WORST_MS - 5_000
 
 
-def test_a_node_that_fell_silent_counts_from_when_it_was_heard_last() -> None:
+def test_silent_node_counts_the_worst_case_from_its_last_report() -> None:
     clock, state = Clock(), state_of(generation=1)
     node_statuses = NodeStatuses(clock)
     for node in (ONE, TWO):
@@ -72,7 +72,7 @@ def test_a_node_that_fell_silent_counts_from_when_it_was_heard_last() -> None:
 
 
 def test_reports_under_an_older_generation_extend_nothing() -> None:
-    """Or a node that cannot catch up would hold locks back for as long as it tries."""
+    """Otherwise a node that cannot catch up would extend the quarantine for as long as it tries."""
     clock, state = Clock(), state_of(generation=1)
     node_statuses = NodeStatuses(clock)
     node_statuses.record(report(ONE, generation=1), state)
@@ -83,8 +83,8 @@ def test_reports_under_an_older_generation_extend_nothing() -> None:
     assert node_statuses.old_leases_left_ms(later) == WORST_MS - 30_000
 
 
-def test_a_new_leader_counts_reports_under_a_generation_that_its_log_has_not_come_to_yet() -> None:
-    """Its answer to them extends the delegation, for by then its log has come to it."""
+def test_new_leader_counts_reports_of_a_generation_that_its_log_has_not_reached() -> None:
+    """The response extends the delegation, because the log has reached that generation by then."""
     clock, before, state = Clock(), state_of(generation=1), state_of(generation=3)
     node_statuses = NodeStatuses(clock)
     clock.now += 1
@@ -93,7 +93,7 @@ def test_a_new_leader_counts_reports_under_a_generation_that_its_log_has_not_com
     assert node_statuses.old_leases_left_ms(state) == WORST_MS
 
 
-def test_a_longer_announced_lease_is_reckoned_with() -> None:
+def test_longer_announced_lease_extends_the_worst_case() -> None:
     state = state_of()
     state.covers[TWO] = Cover(600_000, 7)
     node_statuses = NodeStatuses(Clock())
@@ -101,7 +101,7 @@ def test_a_longer_announced_lease_is_reckoned_with() -> None:
     assert node_statuses.old_leases_left_ms(state) == DELEGATION_MS + 600_000
 
 
-def test_a_silent_node_may_go_by_a_delegation_that_was_shortened_since() -> None:
+def test_silent_node_may_still_use_a_delegation_that_was_shortened_since() -> None:
     state = state_of()
     state.settings["delegation_ms"] = 1_000
     state.delegation_longest_ms = DELEGATION_MS
@@ -132,12 +132,12 @@ def test_the_leases_of_a_former_member_are_over_after_delegation_and_announced_l
     node_statuses.record(report(ONE), state)
     clock.now += WORST_MS / 1000
     assert not node_statuses.has_outlived_leases(ONE, state)
-    assert node_statuses.has_outlived_leases(TWO, state), "it was never heard"
+    assert node_statuses.has_outlived_leases(TWO, state), "it never reported"
     clock.now += 0.001
     assert node_statuses.has_outlived_leases(ONE, state)
 
 
-def test_a_new_office_forgets_what_an_earlier_one_heard() -> None:
+def test_new_term_forgets_the_reports_of_the_previous_term() -> None:
     clock, state = Clock(), state_of()
     node_statuses = NodeStatuses(clock)
     for node in (ONE, TWO):
@@ -148,7 +148,7 @@ def test_a_new_office_forgets_what_an_earlier_one_heard() -> None:
     assert node_statuses.old_leases_left_ms(state) == WORST_MS
 
 
-def test_leases_of_a_cluster_whose_data_was_taken_over_hold_back_for_their_time() -> None:
+def test_leases_of_an_adopted_cluster_quarantine_locks_for_their_length() -> None:
     clock, state = Clock(), state_of(hold_ms=20_000)
     node_statuses = NodeStatuses(clock)
     clock.now += 100
@@ -163,7 +163,7 @@ def test_leases_of_a_cluster_whose_data_was_taken_over_hold_back_for_their_time(
     assert node_statuses.old_leases_left_ms(state) == 20_000, "each term counts from its own beginning"
 
 
-def test_nodes_heard_lately_are_live() -> None:
+def test_nodes_that_reported_recently_are_live() -> None:
     clock, state = Clock(), state_of()
     node_statuses = NodeStatuses(clock)
     node_statuses.record(report(ONE), state)
@@ -174,7 +174,7 @@ def test_nodes_heard_lately_are_live() -> None:
     assert node_statuses.live(state) == (TWO,)
 
 
-def test_a_node_that_misses_a_redis_which_another_reaches_does_no_duties_after_a_while() -> None:
+def test_node_without_a_redis_that_another_reaches_stops_owning_partitions() -> None:
     clock, state = Clock(), state_of()
     silent_s = CLUSTER_SETTINGS["owner_silent_ms"].default / 1000
     node_statuses = NodeStatuses(clock)
@@ -199,7 +199,7 @@ def test_a_node_that_misses_a_redis_which_another_reaches_does_no_duties_after_a
     assert able(ONE, TWO) == (ONE, TWO)
 
 
-def test_a_node_that_misses_one_of_several_primaries_does_no_duties_unless_all_do() -> None:
+def test_node_without_one_of_several_primaries_owns_no_partitions_unless_all_lack_one() -> None:
     clock, state = Clock(), state_of()
     state.generations = [Generation(2, "why", 0, (Blessed("r", "i"), Blessed("s", "j")))]
     node_statuses = NodeStatuses(clock)
@@ -218,7 +218,7 @@ def test_a_node_that_misses_one_of_several_primaries_does_no_duties_unless_all_d
     assert able("r", "s") == (ONE, TWO)
 
 
-def test_a_stranger_is_not_live() -> None:
+def test_unregistered_node_is_not_live() -> None:
     node_statuses, state = NodeStatuses(Clock()), state_of()
     node_statuses.record(report("http://stranger"), state)
     assert node_statuses.live(state) == ()
@@ -242,7 +242,7 @@ def connected(node: str, *run_ids: str) -> Report:
     return Report(node, 2, 0, False, "set", {}, {}, run_ids)
 
 
-def test_a_new_redis_is_taken_up_once_more_nodes_reach_it_than_the_old_one() -> None:
+def test_new_redis_is_accepted_once_more_nodes_reach_it_than_the_old_one() -> None:
     state = state_of()
     state.nodes["http://three"] = Node("three", "d3")
     node_statuses = NodeStatuses(Clock())
@@ -256,7 +256,7 @@ def test_a_new_redis_is_taken_up_once_more_nodes_reach_it_than_the_old_one() -> 
     assert node_statuses.outvotes("new", ["new"], state) == ()
 
 
-def test_a_primary_of_several_that_the_leader_reaches_itself_speaks_for_nothing() -> None:
+def test_other_primary_that_the_leader_also_reaches_is_no_vote_against_a_new_redis() -> None:
     state = state_of()
     node_statuses = NodeStatuses(Clock())
     node_statuses.record(connected(ONE, "r", "new"), state)
@@ -278,7 +278,7 @@ def test_nothing_is_concluded_before_every_node_had_the_time_to_report() -> None
     assert node_statuses.is_settled(state)
 
 
-def test_only_a_report_that_differs_is_news() -> None:
+def test_record_returns_true_only_for_a_changed_report() -> None:
     node_statuses, state = NodeStatuses(Clock()), state_of()
     assert node_statuses.record(report(ONE), state)
     assert not node_statuses.record(report(ONE, old_leases_ms=5), state)

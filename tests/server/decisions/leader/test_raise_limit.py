@@ -10,7 +10,7 @@ DAY_S = 24 * HOUR_S
 
 
 class Leaders:
-    """Leaders that take turns with a cluster's log. Each has a wall clock that is wrong by `wrong_s`."""
+    """Successive leaders of one cluster log. Each has a wall clock that is wrong by `wrong_s`."""
 
     def __init__(self, *wrong_s: float) -> None:
         self.now_s = 1_700_000_000.0
@@ -28,7 +28,7 @@ class Leaders:
         self._limits[leader] = self._started(self._wrong_s[leader])
 
     def raise_generation(self, leader: int = 0) -> float:
-        """As soon as `leader` may; returns how long that took."""
+        """Raise the generation as soon as `leader` may, and return the time waited."""
         waited_s = self.left_s(leader)
         self.now_s += waited_s
         assert self.left_s(leader) == 0

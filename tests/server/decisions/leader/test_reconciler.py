@@ -1,4 +1,4 @@
-"""The leader's passes: when they are made, what each does, and what nodes and operators are told of them."""
+"""The leader's reconciliation passes: when they run, what they do, and what they report to nodes and operators."""
 
 import asyncio
 from collections.abc import AsyncIterator, Callable, Collection
@@ -38,7 +38,7 @@ def anyio_backend() -> Backend:
 
 
 class Redis:
-    """Stands for GenerationControl: Redis takes the fence at once, or `trouble` is what it says instead."""
+    """A fake GenerationControl. Redis accepts the fence at once, unless `trouble` is set."""
 
     def __init__(self) -> None:
         self.tokens = HighestTokens()
@@ -49,7 +49,7 @@ class Redis:
         self.is_to_be_checked = False
         self.checked_at: list[float] = []
         self.whole_checks: list[float] = []
-        """When those began that looked at everything, and have ended."""
+        """The start times of completed full checks."""
         self.held_back_ms = -1
         """For how long the latest fence held locks back."""
         self.objections: tuple[str, ...] = ()
@@ -93,7 +93,7 @@ class Redis:
 
 
 class Leader:
-    """A member with what it does when it leads."""
+    """A member with its leader components."""
 
     def __init__(self, cluster: Members, member: Member) -> None:
         self.cluster, self.member, self.redis = cluster, member, Redis()
@@ -122,11 +122,12 @@ class Leader:
         self.tidied += 1
 
     async def report(self, node: str = A, **about: Any) -> Answer:
-        """What it answers. The state of the node is the one that the cluster has decided, with what is said of it."""
+        """Send a report and return the response. `about` overrides fields of a report that matches the cluster
+        state."""
         usual = {"old_leases_ms": 0, "is_troubled": False, "shipped": "", "loaded": {}, "redis": {}}
         usual |= {"generation": self.member.machine.state.generation}
-        answer = await self.reconciler.receive(node, encoder.encode(Report(node, **{**usual, **about})))
-        return response_decoder.decode(answer)
+        response = await self.reconciler.receive(node, encoder.encode(Report(node, **{**usual, **about})))
+        return response_decoder.decode(response)
 
 
 class Cluster(Members):
@@ -164,12 +165,12 @@ def lead(cluster: Cluster) -> Leader:
 
 
 class TestReports:
-    async def test_only_a_node_reports_of_itself(self, lead: Leader) -> None:
+    async def test_invalid_report_or_report_for_another_node_is_refused(self, lead: Leader) -> None:
         for body in (b"?", encoder.encode(Report(B, 1, 0, False, "", {}, {}))):
             with pytest.raises(RaftMessageInvalid):
                 await lead.reconciler.receive(A, body)
 
-    async def test_a_follower_refuses_them_at_once(self, cluster: Cluster) -> None:
+    async def test_follower_refuses_reports_at_once(self, cluster: Cluster) -> None:
         follower = next(one for one in cluster.parts.values() if one is not cluster.lead)
         cluster.cut_off.add(follower.member.id)
         began_s = asyncio.get_running_loop().time()
@@ -179,13 +180,13 @@ class TestReports:
 
     async def test_a_leader_that_was_deposed_meanwhile_lets_nobody_grant_locks(self, lead: Leader) -> None:
         await lead.report()
-        answer = asyncio.create_task(lead.report())
+        response = asyncio.create_task(lead.report())
         await asyncio.sleep(0)
         assert await lead.member.runner.hand_over(1)
         with pytest.raises(NotCommitted, match="is not the leader"):
-            await answer
+            await response
 
-    async def test_nor_does_one_that_no_majority_hears(self, cluster: Cluster) -> None:
+    async def test_leader_without_a_majority_grants_no_delegation(self, cluster: Cluster) -> None:
         cluster.cut_off.add(cluster.lead.member.id)
         with pytest.raises(NotCommitted):
             await cluster.lead.report()
@@ -196,14 +197,12 @@ class TestReports:
         assert (await lead.report(generation=0)).delegation_ms == 0
         assert (await lead.report("http://stranger")).delegation_ms == 0
 
-    async def test_the_highest_tokens_that_any_node_knows_are_told_to_all(self, lead: Leader) -> None:
+    async def test_highest_tokens_known_to_any_node_are_sent_to_all(self, lead: Leader) -> None:
         await lead.report(A, tokens=(7,) * PARTITIONS)
         assert (await lead.report(B)).tokens == (7,) * PARTITIONS
 
-    async def test_an_answer_to_a_troubled_node_tells_of_a_check_that_began_after_its_report(
-        self, lead: Leader
-    ) -> None:
-        """Which does not wait for its regular time."""
+    async def test_troubled_node_gets_the_result_of_a_check_that_began_after_its_report(self, lead: Leader) -> None:
+        """That check does not wait for the regular interval."""
         redis, loop = lead.redis, asyncio.get_running_loop()
         redis.takes_s = 0.1
         await lead.report(is_troubled=True)
@@ -216,7 +215,7 @@ class TestReports:
         assert loop.time() - asked_s < 0.5
         await first
 
-    async def test_news_of_a_node_is_acted_upon_at_once(self, lead: Leader) -> None:
+    async def test_changed_report_triggers_a_check_at_once(self, lead: Leader) -> None:
         await lead.report()
         for is_news in (False, True):
             checks = len(lead.redis.checked_at)
@@ -235,7 +234,7 @@ class TestReports:
 
 class TestTrouble:
     @pytest.mark.parametrize(
-        ("trouble", "told"),
+        ("trouble", "expected"),
         [
             (Refused(READ_ONLY), (READ_ONLY.detail, "", READ_ONLY.code)),
             (Foreign("other"), ("Redis holds the data of the cluster other", "other", "")),
@@ -244,19 +243,19 @@ class TestTrouble:
         ],
         ids=["refused", "foreign", "disputed", "away"],
     )
-    async def test_nodes_are_told_why_redis_cannot_be_used(
-        self, lead: Leader, trouble: Exception, told: tuple[str, str, str]
+    async def test_response_explains_why_redis_cannot_be_used(
+        self, lead: Leader, trouble: Exception, expected: tuple[str, str, str]
     ) -> None:
         lead.redis.trouble = trouble
         for _ in range(2):
-            answer = await lead.report(is_troubled=True)
-            assert (answer.trouble, answer.foreign, answer.refusal.code if answer.refusal else "") == told
+            response = await lead.report(is_troubled=True)
+            assert (response.trouble, response.foreign, response.refusal.code if response.refusal else "") == expected
         lead.redis.trouble = None
         await asyncio.sleep(1.1)
-        answer = await lead.report(is_troubled=True)
-        assert (answer.trouble, answer.foreign, answer.refusal) == ("", "", None)
+        response = await lead.report(is_troubled=True)
+        assert (response.trouble, response.foreign, response.refusal) == ("", "", None)
 
-    async def test_while_redis_refuses_the_fence_nobody_waits_and_it_is_tried_less_and_less(self, lead: Leader) -> None:
+    async def test_refused_fence_is_retried_with_backoff_and_blocks_no_report(self, lead: Leader) -> None:
         lead.redis.trouble = Refused(READ_ONLY)
         await lead.report(is_troubled=True)
         lead.redis.checked_at.clear()
@@ -272,7 +271,7 @@ class TestTrouble:
         await asyncio.sleep(1.1)
         assert 0.05 in lead.redis.pauses_s
 
-    async def test_other_trouble_is_looked_at_again_soon_and_a_calm_redis_once_a_second(self, lead: Leader) -> None:
+    async def test_failing_redis_is_checked_often_and_a_healthy_one_once_a_second(self, lead: Leader) -> None:
         await asyncio.sleep(5)
         assert lead.redis.pauses_s[-3:] == [1.0, 1.0, 1.0]
         lead.redis.trouble = AWAY
@@ -294,7 +293,7 @@ class TestTrouble:
     ) -> None:
         caplog.set_level("INFO", "simpul.decisions")
 
-        def said() -> list[str]:
+        def logged() -> list[str]:
             found = [one.getMessage() for one in caplog.records if "does not match" in one.msg or "again" in one.msg]
             caplog.clear()
             return found
@@ -302,10 +301,10 @@ class TestTrouble:
         for _ in range(2):
             lead.redis.trouble = Refused(READ_ONLY)
             await asyncio.sleep(3)
-            assert said() == [f"Redis does not match the cluster state: {READ_ONLY.detail}"]
+            assert logged() == [f"Redis does not match the cluster state: {READ_ONLY.detail}"]
             lead.redis.trouble = None
             await asyncio.sleep(3)
-            assert said() == ["Redis accepts the generation again"]
+            assert logged() == ["Redis accepts the generation again"]
 
 
 class TestTerms:
@@ -327,8 +326,8 @@ class TestTerms:
         assert lead.reconciler.refusal is None
         assert lead.reconciler.quarantine_left_s() == 0
 
-    async def test_what_was_known_of_leases_in_an_earlier_term_holds_back_nothing(self, lead: Leader) -> None:
-        """Or locks could be granted too early."""
+    async def test_lease_knowledge_of_an_earlier_term_is_not_used_for_the_quarantine(self, lead: Leader) -> None:
+        """Otherwise locks could be granted too early."""
         lead.redis.takes_s = 1
         checks = len(lead.redis.checked_at)
         await until(lambda: len(lead.redis.checked_at) > checks)
@@ -340,7 +339,7 @@ class TestTerms:
         await asyncio.sleep(lead.redis.checked_at[-1] + 1.1 - asyncio.get_running_loop().time())
         assert lead.redis.held_back_ms == -1
 
-    async def test_whoever_waits_for_a_check_of_a_deposed_leader_is_refused(self, lead: Leader) -> None:
+    async def test_report_waiting_for_a_check_is_refused_when_the_leader_is_deposed(self, lead: Leader) -> None:
         lead.redis.takes_s = 0.3
         waiting = asyncio.create_task(lead.report(is_troubled=True))
         await asyncio.sleep(0.1)
@@ -350,7 +349,7 @@ class TestTerms:
             await waiting
         assert asyncio.get_running_loop().time() - began_s < 1
 
-    async def test_a_new_leader_knows_all_earlier_decisions_before_it_looks_at_redis(self, cluster: Cluster) -> None:
+    async def test_new_leader_applies_all_earlier_decisions_before_it_checks_redis(self, cluster: Cluster) -> None:
         other = next(one for one in cluster.parts.values() if one is not cluster.lead)
         core, knew = other.member.runner.core, list[bool]()
         other.redis.on_check = lambda: knew.append(core.may_serve_reads() and core.log.applied == core.log.commit)
@@ -360,7 +359,7 @@ class TestTerms:
         assert all(knew)
 
 
-async def test_locks_are_held_back_for_as_long_as_the_nodes_say_that_their_leases_run(lead: Leader) -> None:
+async def test_quarantine_lasts_as_long_as_the_leases_that_nodes_report(lead: Leader) -> None:
     for longest_s in (20, 5):
         for node in (A, B, C):
             await lead.report(node, old_leases_ms=longest_s * 1000 if node == C else 0)
@@ -371,8 +370,8 @@ async def test_locks_are_held_back_for_as_long_as_the_nodes_say_that_their_lease
     assert lead.redis.held_back_ms == 0
 
 
-class TestDuties:
-    async def test_partitions_belong_to_the_nodes_that_are_heard(self, lead: Leader) -> None:
+class TestBackgroundTasks:
+    async def test_partitions_are_assigned_to_the_nodes_that_report(self, lead: Leader) -> None:
         state = lead.member.machine.state
         assert not state.owners, "not all nodes had the time to report"
         for node in (A, B, C):
@@ -396,7 +395,7 @@ class TestDuties:
         assert lead.member.machine.state.delegation_most_ms() == 1_000
 
 
-class TestBlindness:
+class TestLeaderWithoutRedis:
     def sees(self, lead: Leader, node: str, *run_ids: str) -> None:
         lead.cluster.report(lead.member, node, run_ids=run_ids)
 
@@ -420,7 +419,7 @@ class TestBlindness:
             await asyncio.sleep(reconciler.WITHOUT_REDIS_S - 0.5)
         assert lead.member.runner.leads()
 
-    async def test_a_leader_that_nobody_relieves_does_not_ask_all_the_time(
+    async def test_failed_leadership_handover_is_retried_at_intervals(
         self, lead: Leader, caplog: pytest.LogCaptureFixture
     ) -> None:
         better = next(id for id in lead.cluster.all if id != lead.member.id)

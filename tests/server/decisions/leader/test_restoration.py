@@ -112,9 +112,7 @@ async def test_a_restoration_that_was_interrupted_is_finished_in_the_same_genera
 
 
 @pytest.mark.parametrize("is_new_leader", [False, True])
-async def test_partitions_stay_open_in_a_quarantine_that_ends_when_the_missing_node_answers(
-    leader: Restoring, *, is_new_leader: bool
-) -> None:
+async def test_quarantine_ends_when_the_missing_node_responds(leader: Restoring, *, is_new_leader: bool) -> None:
     leader.is_silent = True
     await leader.run_pass()
     calls = leader.redis.links[0].calls

@@ -32,12 +32,12 @@ class Leader:
         self.rollout = self.upgraded(ships, is_automatic=is_automatic)
 
     def upgraded(self, ships: Any, *, is_automatic: bool) -> Rollout:
-        """Of a leader that was installed with this set."""
+        """The Rollout of a leader that was installed with this script set."""
         decisions: Any = self.log
         return Rollout(self.log.machine, decisions, self.statuses, ships, is_automatic=is_automatic)
 
-    def hear(self, node: str, ships: Any, **why_not: str) -> None:
-        """It has loaded both sets, or says why not."""
+    def receive_report(self, node: str, ships: Any, **why_not: str) -> None:
+        """Record a report that the node has loaded both sets, or the reason why it has not."""
         loaded = {OLD.version: "", NEW.version: why_not.get("new", "")}
         self.statuses.record(Report(node, 1, 0, False, ships.version, loaded, {}), self.log.machine.state)
 
@@ -53,18 +53,18 @@ async def leader() -> Leader:
     await made.rollout.settle()
     made.log.decide(StageScripts(NEW.version, pack(NEW)))
     for node in (A, B):
-        made.hear(node, OLD)
+        made.receive_report(node, OLD)
     await made.rollout.activate(NEW.version, "to new")
     assert made.active == NEW.version
     return made
 
 
-async def test_the_leader_says_once_that_an_upgrade_lacks_its_last_step(caplog: pytest.LogCaptureFixture) -> None:
+async def test_leader_logs_once_that_an_upgrade_still_needs_activation(caplog: pytest.LogCaptureFixture) -> None:
     leader = Leader()
     await leader.rollout.settle()
     rollout = leader.upgraded(NEW, is_automatic=False)
     for node, reminders in ((A, 0), (B, 1), (B, 1)):
-        leader.hear(node, NEW)
+        leader.receive_report(node, NEW)
         await rollout.settle()
         assert caplog.text.count("simpul scripts activate") == reminders
 
@@ -93,7 +93,7 @@ async def test_the_set_that_all_nodes_ship_and_have_loaded_becomes_active_by_its
     await upgraded.settle()
     assert leader.active == OLD.version, "nobody has reported yet"
     for node, shipped in zip((A, B), ships, strict=True):
-        leader.hear(node, shipped, new=why_not)
+        leader.receive_report(node, shipped, new=why_not)
     index = leader.log.index
     for _ in range(2):
         await upgraded.settle()
@@ -108,13 +108,13 @@ async def test_operators_activate_only_what_is_known_and_loaded_everywhere(leade
     await leader.rollout.activate(NEW.version)
     assert leader.log.index == index, "it is active already"
     await leader.rollout.activate(OLD.version)
-    leader.hear(B, OLD, new="no memory")
+    leader.receive_report(B, OLD, new="no memory")
     with pytest.raises(ScriptSetNotLoaded, match="b: no memory"):
         await leader.rollout.activate(NEW.version)
     assert leader.active == OLD.version
 
 
-async def test_a_request_to_go_back_goes_back_once_however_often_it_comes(leader: Leader) -> None:
+async def test_retried_rollback_is_applied_once(leader: Leader) -> None:
     for _ in range(3):
         assert await leader.rollout.go_back("back") == OLD.version
         assert leader.active == OLD.version
@@ -125,7 +125,7 @@ async def test_a_request_to_go_back_goes_back_once_however_often_it_comes(leader
         await leader.rollout.go_back("other")
 
 
-async def test_a_refused_request_to_go_back_stays_refused() -> None:
+async def test_refused_rollback_stays_refused_on_retry() -> None:
     leader = Leader()
     await leader.rollout.settle()
     leader.log.decide(StageScripts(NEW.version, pack(NEW)))
@@ -137,7 +137,7 @@ async def test_a_refused_request_to_go_back_stays_refused() -> None:
     assert leader.active == NEW.version
 
 
-async def test_there_is_nothing_before_the_first_set() -> None:
+async def test_first_script_set_cannot_be_rolled_back() -> None:
     leader = Leader()
     for _ in range(2):
         with pytest.raises(ScriptSetFirst):

@@ -22,7 +22,7 @@ ME = "http://127.0.0.1:8001"
 
 
 class LogBehind:
-    """Decisions of a node whose way from the leader loses packets: an outcome is there before the log is."""
+    """Fake Decisions of a lagging node: a proposal's outcome arrives before its log entry."""
 
     def __init__(self, machine: DecisionMachine, *, catches_up: bool = True) -> None:
         self._machine = machine
@@ -80,7 +80,7 @@ def test_the_announced_length_is_granted_without_a_decision_until_the_delegation
     assert decisions.proposed == 0, "a node without a delegation announces nothing"
 
 
-async def test_only_a_longer_announcement_is_taken_back_and_only_while_the_delegation_runs(clock: list[float]) -> None:
+async def test_announcement_is_lowered_only_if_longer_than_usual_and_delegated(clock: list[float]) -> None:
     made, decisions = delegation(LogBehind)
 
     async def proposed() -> int:
@@ -121,7 +121,7 @@ def test_a_node_that_is_a_member_again_waits_for_its_first_delegation() -> None:
     assert is_awaited == [False, True, False]
 
 
-def test_and_grants_nothing_so_long_when_it_does_not_come_to_see_it() -> None:
+def test_long_lease_is_refused_if_the_log_never_shows_its_announcement() -> None:
     made, _ = delegation(lambda machine: LogBehind(machine, catches_up=False))
     with pytest.raises(LeaseNotCovered):
         asyncio.run(made.obtain(600_000))
@@ -153,7 +153,7 @@ def test_a_shorter_announcement_that_is_decided_late_leaves_no_long_lease_uncove
     assert asyncio.run(lease_beside_a_late_decision()).covers(600_000)
 
 
-async def test_a_shorter_length_that_may_still_be_decided_counts_although_a_longer_one_was_proposed_since() -> None:
+async def test_pending_shorter_announcement_counts_despite_a_later_longer_proposal() -> None:
     made, decisions = delegation(LogBehind)
     await made.obtain(600_000)
     decisions.catches_up = False

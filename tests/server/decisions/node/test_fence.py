@@ -46,25 +46,25 @@ def anyio_backend() -> Backend:
 
 
 class Node:
-    """It stands for the reporter, and for Scripts."""
+    """A fake reporter and a fake Scripts."""
 
     def __init__(self, redis: FencedRedis) -> None:
         self.redis, self.log = redis, Log().found()
         self.fence = Fence(self.log.machine)
         self.answer: Answer | None = Answer(0, 0, "", "")
-        """Of the leader."""
+        """The leader's response."""
         self.decides: list[Command] = []
-        """What it decides before it answers."""
+        """Commands that the leader commits before it responds."""
         self.asked = 0
         self.takes_s = 0.0
         self.active: list[tuple[str, int, bytes]] = []
         self.changes: list[int] = []
-        self.news = 0
+        self.load_notifications = 0
         self.fence.on_generation(lambda: self.changes.append(self.fence.generation))
-        self.fence.on_scripts_loaded(self.hear_news)
+        self.fence.on_scripts_loaded(self.on_scripts_loaded)
 
-    def hear_news(self) -> None:
-        self.news += 1
+    def on_scripts_loaded(self) -> None:
+        self.load_notifications += 1
 
     def connect(self) -> None:
         parts: Any = self.redis, self, self
@@ -118,7 +118,7 @@ class TestAdmission:
         assert node.link.ask("SCRIPT", "EXISTS", script.sha) == [1]
         assert node.asked == 1
 
-    async def test_what_the_leader_decides_before_it_answers_counts_at_once(self, node: Node) -> None:
+    async def test_decision_made_before_the_leaders_response_takes_effect_at_once(self, node: Node) -> None:
         node.connect()
         node.decides = [raised(1, ACCEPTED)]
         began_s = asyncio.get_running_loop().time()
@@ -145,7 +145,7 @@ class TestAdmission:
         assert why in await node.admit()
         assert asyncio.get_running_loop().time() - began_s == pytest.approx(BLESSING_S)
 
-    async def test_whoever_asks_meanwhile_is_told_why_redis_refuses_the_fence(self, node: Node) -> None:
+    async def test_requests_during_admission_get_the_reason_why_redis_refuses_the_fence(self, node: Node) -> None:
         node.connect()
         node.answer = Answer(0, 0, "", "", refused(READ_ONLY))
         await node.admit()
@@ -200,14 +200,14 @@ class TestFollowing:
         node.log.decide(raised(3, Blessed("other", "data")))
         assert node.link.ended == ["the cluster now uses a different Redis"]
 
-    async def test_a_staged_set_is_loaded_at_once_and_the_leader_is_told(self, node: Node) -> None:
+    async def test_staged_set_is_loaded_at_once_and_reported_to_the_leader(self, node: Node) -> None:
         node.log.decide(raised(1, ACCEPTED))
         node.connect()
         node.log.decide(StageScripts(NEXT.version, pack(NEXT)))
         assert node.fence.loaded()[NEXT.version] == "not loaded at redis1 yet"
-        news = node.news
+        load_notifications = node.load_notifications
         await until(lambda: node.fence.loaded()[NEXT.version] == "")
-        assert node.news > news
+        assert node.load_notifications > load_notifications
         assert {*node.fence.known_sets()} == {SET.version, NEXT.version}
 
     async def test_sets_that_the_cluster_forgot_are_forgotten(
@@ -237,7 +237,7 @@ class TestRefusedCalls:
         assert await fence.refused(fence.text.encode(), 0)
         assert node.asked == 0
 
-    async def test_calls_that_are_refused_at_once_ask_the_leader_once(self, node: Node) -> None:
+    async def test_concurrently_refused_calls_ask_the_leader_once(self, node: Node) -> None:
         fence = await self.begun(node)
         node.takes_s = 0.1
         for number in (1, 2):
@@ -250,7 +250,7 @@ class TestRefusedCalls:
         assert not await fence.refused(None, 0)
         assert fence.refusal_of(0) is None
 
-    async def test_while_redis_refuses_the_fence_the_leader_is_asked_now_and_then(self, node: Node) -> None:
+    async def test_leader_is_asked_at_intervals_while_redis_refuses_the_fence(self, node: Node) -> None:
         fence = await self.begun(node)
         node.answer = Answer(0, 0, "", "", refused(READ_ONLY))
         for _ in range(3):
@@ -266,8 +266,8 @@ class TestRefusedCalls:
         assert fence.refusal_of(0) is None
 
 
-class TestCondition:
-    """What a node says of itself in GET /readyz is what its clients would meet."""
+class TestReadiness:
+    """GET /readyz reports the errors that clients would get."""
 
     @pytest.fixture(autouse=True)
     async def _serving(self, node: Node) -> None:
@@ -279,7 +279,7 @@ class TestCondition:
         self.delegation.extend(steady_s(), 10_000)
 
     async def refusals(self, node: Node) -> list[str | None]:
-        """Of all that needs Redis, and of new locks."""
+        """The error codes for requests that need Redis, and for new locks."""
         primaries: Any = node.redis
         authority: Any = SimpleNamespace(fence=node.fence, fence_scripts=node.redis.scripts, delegation=self.delegation)
         found = await node_health.check(primaries, authority)
@@ -301,7 +301,7 @@ class TestCondition:
         node.fence.on_generation(lambda: node.redis.be_of("ours", 2))
         assert await self.refusals(node) == [None, None]
 
-    async def test_a_redis_that_answers_does_not_work_before_it_is_admitted(self, node: Node) -> None:
+    async def test_reachable_redis_is_not_ready_before_it_is_admitted(self, node: Node) -> None:
         node.link.is_admitted = False
         assert await self.refusals(node) == ["store_unavailable"] * 2
 
@@ -319,7 +319,7 @@ class TestRollback:
         made.start()
         return made
 
-    async def test_a_node_that_used_redis_raises_a_counter_by_which_a_return_is_seen(self, node: Node) -> None:
+    async def test_node_that_used_redis_raises_a_counter_that_reveals_a_rollback(self, node: Node) -> None:
         watch = await self.watch(node)
         partition = node.redis.keys.partitions[3]
         await asyncio.sleep(1.1)
@@ -341,7 +341,7 @@ class TestRollback:
 
 
 class Calls:
-    """Stands for Scripts."""
+    """A fake Scripts."""
 
     made = 1
 

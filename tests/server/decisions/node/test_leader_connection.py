@@ -1,4 +1,4 @@
-"""LeaderRequests to a leader that hangs: each gives up at its own deadline, also those that wait for their turn."""
+"""Requests to a leader that hangs: each times out at its own deadline, even while queued behind others."""
 
 import asyncio
 from contextlib import closing
@@ -21,7 +21,7 @@ def anyio_backend() -> Backend:
     return VIRTUAL_TIME
 
 
-async def test_nobody_waits_for_the_deadlines_of_those_before() -> None:
+async def test_queued_requests_time_out_at_their_own_deadlines() -> None:
     listening, leader = bound()  # it accepts no connection, so it hangs
     runner = cast("Runner", SimpleNamespace(soft_state=SimpleNamespace(leader=leader)))
     line = LeaderConnection("me", runner, network("me", leader), {})

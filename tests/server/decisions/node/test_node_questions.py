@@ -1,4 +1,4 @@
-"""What nodes tell each other beside Raft: ended leases, and the scripts of their installations."""
+"""What nodes exchange outside Raft: ended leases and installed scripts."""
 
 import asyncio
 from types import SimpleNamespace
@@ -30,18 +30,18 @@ def anyio_backend() -> Backend:
 
 
 class Others:
-    """Stands for the network, and for the connections to the other nodes."""
+    """A fake network with connections to the other nodes."""
 
     def __init__(self) -> None:
         self.others: tuple[str, ...] = (A, B)
         self.leases = {A: Leases(), B: Leases()}
-        self.told: list[str] = []
+        self.notified: list[str] = []
         self.answers: dict[str, Answer | Exception] = {}
         self.closed: list[str] = []
 
     def connect(self, _: Any, node: str, __: int) -> Any:
         async def post(_: str, body: bytes, __: float) -> Answer:
-            self.told.append(node)
+            self.notified.append(node)
             answer = self.answers.get(node, Answer("", b""))
             if isinstance(answer, Exception):
                 raise answer
@@ -65,7 +65,7 @@ class TestEndedLeases:
         network: Any = others
         return EndedLeases(Leases(), network)
 
-    async def test_every_other_node_is_told_once_even_if_it_does_not_listen_at_first(self, others: Others) -> None:
+    async def test_every_other_node_is_notified_once_with_retries_until_it_accepts(self, others: Others) -> None:
         for leases in others.leases.values():
             leases.granted(b"lock", b"alice", 7, "exclusive", 600_000, sent_at=steady_s())
         ended = self.releasing(others)
@@ -73,10 +73,10 @@ class TestEndedLeases:
         ended.note(b"lock", b"alice", 7, 1)
         ended.start()
         await asyncio.sleep(3 * NOTIFY_EVERY_S)
-        assert (others.told.count(A), others.told.count(B)) == (3, 3)
+        assert (others.notified.count(A), others.notified.count(B)) == (3, 3)
         others.answers.clear()
         await asyncio.sleep(5 * NOTIFY_EVERY_S)
-        assert (others.told.count(A), others.told.count(B)) == (4, 4)
+        assert (others.notified.count(A), others.notified.count(B)) == (4, 4)
         assert [leases.left_ms() for leases in others.leases.values()] == [0, 0]
         await ended.stop()
         assert sorted(others.closed) == [A, B]
@@ -88,12 +88,12 @@ class TestEndedLeases:
         ended.start()
         await asyncio.sleep(1.5 * NOTIFY_EVERY_S)
         others.others = (A,)
-        others.told.clear()
+        others.notified.clear()
         await asyncio.sleep(2 * NOTIFY_EVERY_S)
-        assert (others.told, others.closed) == ([A, A], [B])
+        assert (others.notified, others.closed) == ([A, A], [B])
         await ended.stop()
 
-    async def test_of_too_many_the_oldest_end_with_their_time(
+    async def test_oldest_notifications_are_dropped_when_too_many_are_pending(
         self, others: Others, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         monkeypatch.setattr(ended_leases, "PENDING_MAX", 2)
@@ -107,7 +107,7 @@ class TestEndedLeases:
         assert [others.leases[A].token_of(b"%d" % token, b"alice") for token in (1, 2, 3)] == [1, 0, 0]
         await ended.stop()
 
-    async def test_only_a_list_of_leases_is_taken(self, others: Others) -> None:
+    async def test_malformed_notification_is_refused(self, others: Others) -> None:
         with pytest.raises(RaftMessageInvalid):
             await self.releasing(others).handle(A, b"?")
 
@@ -146,7 +146,7 @@ class TestScriptSources:
             await sources.stage(version, None, by="")
             assert ([*log.machine.state.script_sets], log.index) == ([version], 1)
 
-    async def test_a_node_gives_away_only_what_it_was_installed_with(self) -> None:
+    async def test_node_serves_only_the_script_set_it_was_installed_with(self) -> None:
         nothing: Any = None
         sources = ScriptSources(self.OWN, Log().machine, nothing, nothing)
         assert await sources.handle(A, self.OWN.version.encode()) == pack(self.OWN)

@@ -1,4 +1,4 @@
-"""A node that the others do not reach any more notices it, and uses Redis no more."""
+"""A node that was removed or moved notices it and stops using Redis."""
 
 import asyncio
 from collections.abc import AsyncIterator
@@ -20,16 +20,16 @@ def anyio_backend() -> Backend:
 
 
 class Watched:
-    """A member, and what it was told to refuse requests with."""
+    """A member, and the error codes that its RemovalWatch reported."""
 
     def __init__(self, wire: Wire, member: Member) -> None:
         self.member = member
-        self.told: list[str] = []
-        self.watch = RemovalWatch(member, self.hear)
+        self.refusals: list[str] = []
+        self.watch = RemovalWatch(member, self.on_refusal)
         wire.more_answers[member.id] = {removal.PATH: self.watch.handle}
 
-    def hear(self, refusal: SimpulError | None) -> None:
-        self.told.append(refusal.code if refusal else "")
+    def on_refusal(self, refusal: SimpulError | None) -> None:
+        self.refusals.append(refusal.code if refusal else "")
 
 
 class Cluster:
@@ -53,36 +53,36 @@ async def cluster(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> AsyncItera
 
 async def test_a_removed_node_knows_it_within_seconds(cluster: Cluster) -> None:
     await asyncio.sleep(3)
-    assert cluster.other.told == []
+    assert cluster.other.refusals == []
     await cluster.remove(cluster.other)
-    await until(lambda: cluster.other.told, 5)
+    await until(lambda: cluster.other.refusals, 5)
     await asyncio.sleep(5)
-    assert cluster.other.told == ["node_removed"]
+    assert cluster.other.refusals == ["node_removed"]
     assert cluster.other.watch.refusal is not None
     assert cluster.other.member.id not in cluster.leader.member.transport.peers, "nothing is sent to it any more"
 
 
-async def test_a_node_that_is_cut_off_is_none_that_was_removed(cluster: Cluster) -> None:
+async def test_partitioned_node_does_not_consider_itself_removed(cluster: Cluster) -> None:
     cluster.wire.away.add(cluster.other.member.id)
     await asyncio.sleep(10)
-    assert cluster.other.told == []
+    assert cluster.other.refusals == []
 
 
-async def test_one_of_two_others_may_be_behind_and_not_know_a_member(cluster: Cluster) -> None:
+async def test_one_peer_alone_does_not_prove_a_removal(cluster: Cluster) -> None:
     await cluster.remove(cluster.other)
     cluster.wire.away.add(cluster.leader.member.id)
     await asyncio.sleep(5)
-    assert cluster.other.told == []
+    assert cluster.other.refusals == []
     cluster.wire.away.clear()
-    await until(lambda: cluster.other.told == ["node_removed"], 5)
+    await until(lambda: cluster.other.refusals == ["node_removed"], 5)
 
 
-async def test_a_node_that_joins_is_none_that_was_removed(cluster: Cluster) -> None:
+async def test_joining_node_does_not_consider_itself_removed(cluster: Cluster) -> None:
     node = Watched(cluster.wire, cluster.wire.member("n4", "n1", "n2", "n4"))
     node.member.start()
     node.watch.start()
     await asyncio.sleep(5)
-    assert node.told == []
+    assert node.refusals == []
     await node.watch.stop()
 
 
@@ -95,10 +95,10 @@ async def test_a_node_at_another_address_waits_until_the_others_find_it(cluster:
     moved.member.start()
     moved.watch.start()
     await asyncio.sleep(3)
-    assert moved.told == ["node_moved"]
+    assert moved.refusals == ["node_moved"]
     assert not moved.member.runner.has_begun
     wire.away.clear()
-    await until(lambda: moved.told == ["node_moved", ""], 5)
+    await until(lambda: moved.refusals == ["node_moved", ""], 5)
     await moved.watch.stop()
 
 
@@ -107,7 +107,7 @@ async def test_a_node_without_a_leader_learns_whom_the_others_follow(cluster: Cl
     assert await other.watch.leader_elsewhere() is None, "it has one itself"
     await cluster.remove(other)
     await until(lambda: other.member.runner.soft_state.leader is None)
-    assert await other.watch.leader_elsewhere() is None, "strangers are told nothing"
+    assert await other.watch.leader_elsewhere() is None, "non-members get no information"
     await lead.member.runner.change_members(lambda core: core.add_learner(other.member.id))
     other.member.runner.stop()
     await until(lambda: other.member.id in one.member.members)

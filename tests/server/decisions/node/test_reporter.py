@@ -1,4 +1,4 @@
-"""What a node reports to the leader, when, and what it may do after the answer."""
+"""What a node reports to the leader, when, and what the response allows it to do."""
 
 import asyncio
 import itertools
@@ -45,7 +45,7 @@ def anyio_backend() -> Backend:
 
 
 class Node:
-    """It stands for Runner, for LeaderConnection and for Scripts."""
+    """A fake Runner, LeaderConnection and Scripts."""
 
     def __init__(self, redis: FencedRedis, folder: Path, *, is_disk_new: bool = True) -> None:
         self.log, self.redis = Log().found(), redis
@@ -92,15 +92,15 @@ class Node:
         if self.is_away:
             raise NotCommitted(reason="no leader")
 
-    async def ask(self, _: str, told: bytes, __: float) -> bytes:
+    async def ask(self, _: str, body: bytes, __: float) -> bytes:
         if self.is_away:
             raise Unreachable("lost")
-        self.reports.append((steady_s(), report_decoder.decode(told)))
+        self.reports.append((steady_s(), report_decoder.decode(body)))
         await asyncio.sleep(0.01)
         return encoder.encode(self.answer)
 
     async def report(self) -> int:
-        """Wait for the next one. Returns how many there are then."""
+        """Wait for the next report and return the number of reports."""
         before = len(self.reports)
         await until(lambda: len(self.reports) > before)
         return before + 1
@@ -133,7 +133,7 @@ async def test_a_node_reports_each_second_and_more_often_if_less_is_delegated(no
     assert node.pauses_s()[-3:] == [0.2, 0.2, 0.2]
 
 
-async def test_an_answer_lets_it_grant_locks_but_for_no_longer_than_the_others_know(node: Node) -> None:
+async def test_response_extends_the_delegation_up_to_the_configured_length(node: Node) -> None:
     await asyncio.sleep(0.02)
     assert node.delegation.left_s() == pytest.approx(10, abs=0.1)
     node.answer = Answer(600_000, 0, "", "", tokens=(7,) * PARTITIONS)
@@ -148,7 +148,7 @@ async def test_an_answer_lets_it_grant_locks_but_for_no_longer_than_the_others_k
     assert refused.value.fields["silent_ms"] == pytest.approx(11_500, abs=600)
 
 
-async def test_it_says_how_long_leases_of_the_earlier_generation_run_and_counts_none_of_the_new(node: Node) -> None:
+async def test_report_has_the_lease_time_of_the_earlier_generation_only(node: Node) -> None:
     node.leases.granted(b"lock", b"alice", 1, "exclusive", 30_000, sent_at=steady_s())
     before = await node.report()
     node.log.decide(RaiseGeneration(0, 1, (ACCEPTED,), "lost"))
@@ -160,7 +160,7 @@ async def test_it_says_how_long_leases_of_the_earlier_generation_run_and_counts_
     assert report.old_leases_ms == pytest.approx(30_000, abs=1_100)
 
 
-async def test_it_reports_at_once_only_what_the_leader_waits_for(node: Node) -> None:
+async def test_only_decisions_that_the_leader_waits_for_trigger_a_report(node: Node) -> None:
     scripts = small_set(2)
     for command, is_awaited in ((EnforceKeys(True), False), (StageScripts(scripts.version, pack(scripts)), True)):
         before = await node.report()
@@ -188,7 +188,7 @@ async def test_leases_of_an_earlier_process_are_reported(servers: dict[str, Redi
 
 
 class TestTrouble:
-    async def test_the_answer_is_to_a_report_that_was_sent_after_the_call(self, node: Node) -> None:
+    async def test_trouble_returns_the_response_to_a_report_sent_after_the_call(self, node: Node) -> None:
         await node.report()
         asked_s = steady_s()
         answers = await asyncio.gather(*(node.reporter.trouble() for _ in range(3)))
@@ -198,7 +198,7 @@ class TestTrouble:
         await asyncio.sleep(1.1)
         assert not node.reports[-1][1].is_troubled
 
-    async def test_the_node_knows_by_then_what_the_leader_had_decided(self, node: Node) -> None:
+    async def test_node_catches_up_with_the_leaders_log_before_trouble_returns(self, node: Node) -> None:
         await asyncio.sleep(0.5)
         for applied, catches_up in ((5, 1), (4, 0)):
             node.applied, node.caught_up = 4, 0
@@ -206,7 +206,7 @@ class TestTrouble:
             await node.reporter.trouble()
             assert node.caught_up == catches_up
 
-    async def test_without_a_leader_there_is_no_answer(self, node: Node) -> None:
+    async def test_trouble_returns_none_without_a_leader(self, node: Node) -> None:
         node.is_away, node.soft_state.leader = True, None
         asked_s = steady_s()
         assert await node.reporter.trouble() is None

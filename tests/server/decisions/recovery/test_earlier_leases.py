@@ -1,4 +1,4 @@
-"""A node that starts reckons with the leases it may have granted before."""
+"""A starting node accounts for the leases that an earlier process may have granted."""
 
 import asyncio
 import json
@@ -31,7 +31,7 @@ WORST_MS = ANNOUNCED_MS * 1.01 / 0.99
 
 
 class Node:
-    """One disk and the log, through several lives."""
+    """One disk and log, kept across restarts."""
 
     def __init__(self, folder: Path) -> None:
         self.machine = DecisionMachine()
@@ -68,20 +68,22 @@ def node(tmp_path: Path) -> Node:
 
 
 def left_ms(node: Node, *, is_disk_new: bool = False) -> int:
-    """By what a new life reckons with."""
+    """The remaining lease time that a new process assumes."""
     lives, leases = node.start(is_disk_new=is_disk_new)
     asyncio.run(lives.settle())
     return leases.left_ms()
 
 
-def test_a_node_without_a_note_reckons_with_the_length_that_was_announced_before(node: Node) -> None:
+def test_node_without_a_lease_file_assumes_the_announced_length(node: Node) -> None:
     lives, leases = node.start()
     asyncio.run(lives.settle())
     asyncio.run(node.announcement().replace(3_600_000))
-    assert leases.left_ms() == pytest.approx(WORST_MS, abs=1), "what this life announces is another matter"
+    assert leases.left_ms() == pytest.approx(WORST_MS, abs=1), "announcements of this process do not count"
 
 
-def test_the_log_on_its_disk_may_lack_the_latest_announcement(node: Node, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_start_catches_up_with_the_log_before_reading_the_announcement(
+    node: Node, monkeypatch: pytest.MonkeyPatch
+) -> None:
     async def catch_up(_: float) -> None:
         node.decisions.decide_late()
 
@@ -92,12 +94,12 @@ def test_the_log_on_its_disk_may_lack_the_latest_announcement(node: Node, monkey
     assert left_ms(node) == pytest.approx(6 * WORST_MS, abs=1)
 
 
-def test_a_node_that_was_stopped_reckons_with_what_it_noted(node: Node) -> None:
+def test_cleanly_stopped_node_uses_its_lease_file_once(node: Node) -> None:
     lives, _ = node.start(is_disk_new=True)
     asyncio.run(lives.settle())
     lives.store()
     assert left_ms(node) == 0
-    assert left_ms(node) == pytest.approx(WORST_MS, abs=1), "the note is gone: this life may have granted more"
+    assert left_ms(node) == pytest.approx(WORST_MS, abs=1), "the file is gone: this process may have granted more"
 
 
 @pytest.mark.parametrize("is_interrupted", [False, True], ids=["started", "stopped again without a leader"])
@@ -150,19 +152,19 @@ def test_leases_expire_only_under_the_suspension_that_the_leader_saw(node: Node)
         asyncio.run(lives.adopt_leases(1_000))
 
 
-def test_a_node_stopped_before_it_knew_its_earlier_leases_notes_nothing(node: Node) -> None:
+def test_node_stopped_before_it_knew_its_earlier_leases_writes_no_lease_file(node: Node) -> None:
     lives, _ = node.start()
     lives.store()
     assert left_ms(node) == pytest.approx(WORST_MS, abs=1)
 
 
-def test_only_a_disk_that_replaces_another_had_an_earlier_life(node: Node) -> None:
+def test_new_disk_has_earlier_leases_only_if_it_replaces_another(node: Node) -> None:
     assert left_ms(node, is_disk_new=True) == 0
     asyncio.run(node.decisions.propose(ReplaceDisk(ME, "disk")))
     assert left_ms(node, is_disk_new=True) == pytest.approx(WORST_MS, abs=1)
 
 
-def test_a_shorter_announcement_of_an_earlier_life_is_void_once_the_node_relies_on_the_longer_one(node: Node) -> None:
+def test_late_shorter_announcement_of_an_earlier_process_is_void(node: Node) -> None:
     async def restart_beside_a_late_decision() -> int:
         node.decisions.is_late = True
         await node.announcement().replace(60_000)
@@ -205,7 +207,7 @@ def test_nothing_is_settled_while_no_leader_decides(node: Node) -> None:
     asyncio.run(decide_nothing())
 
 
-def test_a_node_that_is_not_registered_answers_for_no_former_cluster(tmp_path: Path) -> None:
+def test_unregistered_node_adopts_no_leases(tmp_path: Path) -> None:
     async def adopt() -> None:
         node = Node(tmp_path)
         lives, _ = node.start(is_disk_new=True)

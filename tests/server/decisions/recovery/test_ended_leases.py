@@ -13,13 +13,13 @@ LOCK, DAY_MS = b"lock:r", 86_400_000
 
 
 async def release_elsewhere(*, token: int) -> int:
-    """How long the granting node still reckons with its lease, whose token is 7, when it was told of `token`."""
+    """The time left of the granting node's lease (token 7) after it was notified that `token` was released."""
     at, granting = bound()
-    there, granted, told = network(granting, "me"), Leases(), asyncio.Event()
+    there, granted, notified = network(granting, "me"), Leases(), asyncio.Event()
     granted.granted(LOCK, b"alice", 7, "exclusive", DAY_MS, sent_at=steady_s())
 
     async def answer(sender: NodeId, body: bytes) -> bytes:
-        told.set()
+        notified.set()
         return await EndedLeases(granted, there).handle(sender, body)
 
     listener = await listen(at, there, {PATH: answer})
@@ -28,14 +28,14 @@ async def release_elsewhere(*, token: int) -> int:
     releasing.start()
     try:
         async with asyncio.timeout(DEADLINE_S):
-            await told.wait()
+            await notified.wait()
     finally:
         await releasing.stop()
         await listener.stop()
     return granted.left_ms()
 
 
-def test_the_node_that_granted_it_reckons_with_it_no_more() -> None:
+def test_granting_node_forgets_a_lease_released_through_another_node() -> None:
     assert asyncio.run(release_elsewhere(token=7)) == 0
 
 

@@ -23,7 +23,7 @@ def force_release(machine: DecisionMachine, *tokens: int) -> None:
     machine.apply(index, commands.encode(Request(f"id-{index}", command)))
 
 
-def test_nobody_waits_for_a_lease_that_was_ended_but_for_a_later_one_of_the_same_owner() -> None:
+def test_force_release_ends_the_remembered_lease_but_not_a_later_one() -> None:
     machine, leases = DecisionMachine(), Leases()
     ForcedReleases(machine, KEYS, leases)
     for token in (5, 7):

@@ -27,7 +27,7 @@ def grant(made: Leases, sent_at: float, ttl_ms: int = 1_000, *, owner: bytes = O
     made.granted(LOCK, owner, token, "exclusive", ttl_ms, sent_at=sent_at)
 
 
-def test_an_answer_that_tells_less_takes_nothing_from_what_others_wait_for(clock: list[float]) -> None:
+def test_reply_with_a_shorter_ttl_does_not_shorten_the_remembered_lease(clock: list[float]) -> None:
     made = Leases()
     grant(made, sent_at=100.0, ttl_ms=60_000)
     grant(made, sent_at=100.0, ttl_ms=59_990)
@@ -73,9 +73,7 @@ def test_long_leases_are_remembered_while_many_short_ones_come_and_go(
     assert all(made.token_of(LOCK, owner) for owner in long)
 
 
-def test_a_client_with_long_leases_without_end_displaces_no_short_ones(
-    clock: list[float], monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_unlimited_long_leases_do_not_evict_short_ones(clock: list[float], monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(leases, "LEASES_REMEMBERED_MAX", 10)
     made = Leases()
     short = [b"short%d" % number for number in range(5)]
@@ -87,9 +85,7 @@ def test_a_client_with_long_leases_without_end_displaces_no_short_ones(
     assert len(made) <= 10
 
 
-def test_what_does_not_fit_in_memory_is_waited_for_all_the_same(
-    clock: list[float], monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_evicted_lease_is_still_waited_for(clock: list[float], monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(leases, "LEASES_REMEMBERED_MAX", 10)
     made = Leases()
     grant(made, sent_at=100.0, owner=b"long", ttl_ms=LEASE_MS_SHORT + 1)
@@ -100,7 +96,7 @@ def test_what_does_not_fit_in_memory_is_waited_for_all_the_same(
     assert made.left_ms() == LEASE_MS_SHORT + 2
 
 
-def test_a_note_is_on_the_disk_before_it_has_its_name_and_gone_from_there_before_it_is_used(
+def test_lease_file_is_synced_before_its_rename_and_its_deletion_before_its_use(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     note, flushed = tmp_path / "leases.json", []
@@ -113,7 +109,7 @@ def test_a_note_is_on_the_disk_before_it_has_its_name_and_gone_from_there_before
     assert flushed == [{"leases.new": written}, {}]
 
 
-def test_a_note_that_cannot_be_read_counts_as_none(tmp_path: Path) -> None:
+def test_unreadable_lease_file_counts_as_missing(tmp_path: Path) -> None:
     note = tmp_path / "leases.json"
     for text in ("", "{}", '{"boot": 1}', "[]"):
         note.write_text(text)
@@ -152,7 +148,7 @@ def test_a_repeat_keeps_the_length_that_was_asked_for(clock: list[float]) -> Non
     assert [(one.left_ms, one.certain_ms, one.ttl_ms) for one in made.known()] == [(500, 500, 1_000)]
 
 
-def test_an_answer_that_was_overtaken_takes_nothing_back(clock: list[float]) -> None:
+def test_out_of_order_reply_does_not_undo_a_later_one(clock: list[float]) -> None:
     made = Leases()
     for token, mode, holds in ((7, "shared", 3), (7, "exclusive", 2), (6, "exclusive", 9)):
         made.granted(LOCK, OWNER, token, mode, 1_000, sent_at=100.0, details=HoldDetails(holds))
@@ -168,7 +164,7 @@ def test_a_released_lease_is_not_waited_for_and_its_end_is_remembered(clock: lis
 
 
 def test_a_count_is_kept_until_redis_must_have_ended_the_lease_and_a_second_more(clock: list[float]) -> None:
-    """Another node may have a lower count with a later end, if this request was long on its way."""
+    """Another node may have a lower count with a later end, if this request was in flight for long."""
     made = Leases()
     made.granted(LOCK, OWNER, 7, "exclusive", 1_000, sent_at=95.0, details=HoldDetails(holds=2))
     for clock[0], token in ((101.9, 7), (102.0, 0)):
@@ -189,7 +185,7 @@ def test_a_hold_is_proven_if_it_was_seen_after_every_doubt_of_this_generation(cl
     assert not made.is_proven(LOCK, OWNER, 2), "a later state of it may be among the forgotten ones"
 
 
-def test_a_note_gives_the_next_process_all_that_the_last_one_knew(
+def test_lease_file_restores_all_leases_in_the_next_process(
     tmp_path: Path, clock: list[float], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(lease_file, "steady_s", lambda: clock[0])
@@ -211,7 +207,7 @@ def test_a_note_gives_the_next_process_all_that_the_last_one_knew(
     assert not started.is_proven(b"\xff", OWNER, 2)
 
 
-def test_a_note_of_release_0_1_0_tells_only_when_the_last_lease_ends(tmp_path: Path) -> None:
+def test_lease_file_of_release_0_1_0_has_only_the_end_of_the_last_lease(tmp_path: Path) -> None:
     note, started = tmp_path / "leases.json", Leases()
     note.write_text(json.dumps({"boot": lease_file.boot_id(), "ends_at": 130.5}))
     record = lease_file.read_and_delete(note)

@@ -63,7 +63,7 @@ def numbered(number: int) -> dict[str, Sequence[Command]]:
 
 
 @pytest.mark.parametrize("limit", numbered(0))
-def test_what_is_kept_for_ever_has_a_limit(limit: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_permanent_state_has_a_size_limit(limit: str, monkeypatch: pytest.MonkeyPatch) -> None:
     (module,) = (one for one in (access, generations, membership) if hasattr(one, limit))
     monkeypatch.setattr(module, limit, 2)
     log = Log(*numbered(1)[limit], *numbered(2)[limit])
@@ -96,7 +96,9 @@ def test_what_is_kept_for_ever_has_a_limit(limit: str, monkeypatch: pytest.Monke
     ],
     ids=repr,
 )
-def test_a_command_is_taken_only_where_it_makes_sense(before: list[Command], command: Any, is_taken: bool) -> None:
+def test_command_is_accepted_only_if_it_is_valid_in_the_current_state(
+    before: list[Command], command: Any, is_taken: bool
+) -> None:
     assert (Log(*before).add(command) == "ok") is is_taken
 
 
@@ -135,7 +137,7 @@ def test_a_request_id_has_one_outcome_also_after_a_restart() -> None:
     assert (log.add(SHOP, "once"), log.add(SHOPS_KEY, "once")) == ("ok", "request_id_reused")
 
 
-def test_what_another_release_wrote_is_named_before_it_is_applied() -> None:
+def test_unreadable_entry_or_snapshot_is_detected_before_it_is_applied() -> None:
     machine = DecisionMachine()
     assert machine.objection(commands.encode(Request("id", SHOP))) == machine.snapshot_objection(machine.save()) == ""
     assert machine.objection(b"?")

@@ -22,7 +22,7 @@ from simpul_server.error_registry import DiskNotRegistered, RaftDiskReplaced
 URL = "http://127.0.0.1:8001"
 
 
-def tell(machine: DecisionMachine, command: Command, request_id: str = "") -> Outcome:
+def apply(machine: DecisionMachine, command: Command, request_id: str = "") -> Outcome:
     number = len(machine.state.outcomes)
     return machine.apply(number, commands.encode(Request(request_id or f"id-{number}", command)))
 
@@ -64,42 +64,42 @@ def test_a_repeated_request_changes_nothing_and_gets_its_first_outcome(requests:
 
 def test_a_request_id_with_another_command_is_refused() -> None:
     machine = DecisionMachine()
-    tell(machine, ChangeSetting("outcomes_kept", 100), "same")
-    assert tell(machine, ChangeSetting("outcomes_kept", 200), "same").code == "request_id_reused"
+    apply(machine, ChangeSetting("outcomes_kept", 100), "same")
+    assert apply(machine, ChangeSetting("outcomes_kept", 200), "same").code == "request_id_reused"
     assert machine.setting("outcomes_kept") == 100
 
 
 def test_outcomes_are_forgotten_oldest_first_beyond_their_bound() -> None:
     machine = DecisionMachine()
-    tell(machine, ChangeSetting("outcomes_kept", 20), "bound")
+    apply(machine, ChangeSetting("outcomes_kept", 20), "bound")
     for number in range(50):
-        tell(machine, ChangeSetting("snapshot_entries", 100 + number), f"n{number}")
+        apply(machine, ChangeSetting("snapshot_entries", 100 + number), f"n{number}")
     assert list(machine.state.outcomes) == [f"n{number}" for number in range(30, 50)]
 
 
-def test_the_first_foundation_counts() -> None:
+def test_first_found_cluster_command_wins() -> None:
     machine = DecisionMachine()
-    assert tell(machine, FoundCluster("first")).fields == {"cluster_id": "first"}
-    assert tell(machine, FoundCluster("second")).fields == {"cluster_id": "first"}
+    assert apply(machine, FoundCluster("first")).fields == {"cluster_id": "first"}
+    assert apply(machine, FoundCluster("second")).fields == {"cluster_id": "first"}
 
 
 def test_a_known_node_keeps_its_disk_until_that_is_declared_lost() -> None:
     machine = DecisionMachine()
-    assert tell(machine, RegisterNode(URL, "n1", "old")).code == "ok"
+    assert apply(machine, RegisterNode(URL, "n1", "old")).code == "ok"
     with pytest.raises(RaftDiskReplaced):
-        tell(machine, RegisterNode(URL, "n1", "new")).result()
+        apply(machine, RegisterNode(URL, "n1", "new")).result()
     with pytest.raises(DiskNotRegistered):
-        tell(machine, ReplaceDisk(URL, "new")).result()
-    assert tell(machine, ReplaceDisk(URL, "old")).code == "ok"
+        apply(machine, ReplaceDisk(URL, "new")).result()
+    assert apply(machine, ReplaceDisk(URL, "old")).code == "ok"
     assert machine.state.lost_disks == ["old"]
-    assert tell(machine, RegisterNode(URL, "n1", "new")).code == "ok"
+    assert apply(machine, RegisterNode(URL, "n1", "new")).code == "ok"
     assert machine.state.nodes[URL].disk == "new"
 
 
 def test_a_node_may_change_its_name_but_not_its_disk() -> None:
     machine = DecisionMachine()
-    tell(machine, RegisterNode(URL, "n1", "disk"))
-    assert tell(machine, RegisterNode(URL, "renamed", "disk")).code == "ok"
+    apply(machine, RegisterNode(URL, "n1", "disk"))
+    assert apply(machine, RegisterNode(URL, "renamed", "disk")).code == "ok"
     assert machine.state.nodes[URL].name == "renamed"
 
 
@@ -107,7 +107,7 @@ def test_a_node_may_change_its_name_but_not_its_disk() -> None:
 def test_a_setting_out_of_its_range_is_refused(name: str, value: int) -> None:
     machine = DecisionMachine()
     before = dict(machine.state.settings)
-    assert tell(machine, ChangeSetting(name, value)).code == "field_invalid"
+    assert apply(machine, ChangeSetting(name, value)).code == "field_invalid"
     assert machine.state.settings == before
 
 
@@ -128,5 +128,5 @@ def test_lowering_outcomes_kept_forgets_the_oldest_outcomes() -> None:
     machine, kept = DecisionMachine(), CLUSTER_SETTINGS["outcomes_kept"]
     machine.state.outcomes = {f"r{number}": (0, Outcome("ok")) for number in range(100)}
     machine.restore(machine.save())
-    tell(machine, ChangeSetting("outcomes_kept", kept.least), "last")
+    apply(machine, ChangeSetting("outcomes_kept", kept.least), "last")
     assert list(machine.state.outcomes) == [f"r{100 - left}" for left in range(kept.least - 1, 0, -1)] + ["last"]

@@ -24,7 +24,7 @@ def raise_to(state: State, number: int, expected: int | None = None) -> str:
     return generations.raise_generation(state, command, Place(number, 0)).code
 
 
-def test_two_who_see_one_loss_raise_the_generation_once() -> None:
+def test_two_proposals_for_one_loss_raise_the_generation_once() -> None:
     state = State()
     assert raise_to(state, 1) == "ok"
     assert raise_to(state, 2, expected=1) == "ok"
@@ -85,7 +85,7 @@ def cover(state: State, expected: int, lease_ms: int, index: int) -> int:
 
 
 def test_a_delayed_announcement_does_not_undo_a_newer_one() -> None:
-    """Or a node would go on granting long leases that nobody reckons with."""
+    """Otherwise a node would keep granting long leases that no quarantine covers."""
     state = State(nodes={ME: Node("one", "disk")})
     assert cover(state, 0, 600_000, 10) == 600_000
     assert cover(state, 10, LEASE_COVER_MS_DEFAULT, 11) == LEASE_COVER_MS_DEFAULT
@@ -94,7 +94,7 @@ def test_a_delayed_announcement_does_not_undo_a_newer_one() -> None:
     assert cover(state, 0, LEASE_COVER_MS_DEFAULT, 14) == 3_600_000
 
 
-def test_a_stranger_announces_nothing() -> None:
+def test_unregistered_node_cannot_announce_leases() -> None:
     state = State()
     assert generations.cover_leases(state, CoverLeases(ME, 0, 600_000), Place(1, 0)).code == "field_invalid"
 

@@ -47,7 +47,7 @@ def test_an_assignment_made_from_an_older_one_changes_nothing() -> None:
     assert made.owners == owners_among(NODES[:3])
 
 
-def test_a_stranger_owns_nothing() -> None:
+def test_unregistered_node_cannot_own_partitions() -> None:
     made = state()
     assert assign(made, AssignPartitions(0, owners_among(NODES)), Place(17, 0)).code == "field_invalid"
     assert made.owners == ()

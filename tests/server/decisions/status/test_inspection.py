@@ -1,4 +1,4 @@
-"""What operators are told of Redis."""
+"""The warnings about Redis that operators see."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""What operators read of Redis, and that an answer which is none is not taken for one."""
+"""The state of Redis as operators see it. An error reply is not mistaken for data."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -36,7 +36,7 @@ async def test_each_primary_is_shown_unless_it_is_away_or_answers_with_an_error(
     assert [*(await shown()).values()] == [None, None]
 
 
-async def test_partitions_without_an_answer_are_not_taken_for_empty_ones(redis: FencedRedis) -> None:
+async def test_error_reply_is_not_mistaken_for_empty_partitions(redis: FencedRedis) -> None:
     found: Any = redis
     link: Any = redis.links[0]
     redis.be_of("ours", 3)
