@@ -1,4 +1,4 @@
-"""What a client is told about messages, and what the node remembers of it."""
+"""The responses of queue operations, and what the node counts."""
 
 import time
 from typing import Any
@@ -13,14 +13,14 @@ from tests.harness.support import wait_until
 NEVER = "1.1.1763890000123.never-was"
 
 
-class Leaving(Caller):
-    """Is gone before the answer."""
+class DisconnectingCaller(Caller):
+    """A caller that disconnects before the response."""
 
     def __init__(self) -> None:
-        self.is_told = False
+        self.was_rolled_back = False
 
     def on_response_lost(self, rollback: Any) -> None:
-        self.is_told = True
+        self.was_rolled_back = True
         rollback()
 
 
@@ -48,12 +48,12 @@ def loading() -> None:
 # -- publish
 
 
-async def test_a_batch_says_which_messages_there_were_and_which_of_them_are_dead(node: DirectNode) -> None:
+async def test_batch_publish_reports_duplicates_and_dead_duplicates(node: DirectNode) -> None:
     await publish(node, "dead", "there")
     await node.ask("/queue/bury", topic="t", receipt=(await node.ask("/queue/consume", topic="t"))["receipt"])
     batch = [{"id": one, "data": 1} for one in ("new", "dead", "there")]
-    told = await node.ask("/queue/publish", topic="t", messages=batch)
-    assert told == {"ok": True, "ids": ["new", "dead", "there"], "duplicates": ["dead", "there"], "dead": ["dead"]}
+    response = await node.ask("/queue/publish", topic="t", messages=batch)
+    assert response == {"ok": True, "ids": ["new", "dead", "there"], "duplicates": ["dead", "there"], "dead": ["dead"]}
     again = await node.ask("/queue/publish", topic="t", id="dead", data=1)
     assert again == {"ok": True, "id": "dead", "duplicate": True, "dead": True}
     assert await node.ask("/queue/publish", topic="t", messages=batch[2:]) == {
@@ -114,7 +114,7 @@ async def test_only_what_was_stored_counts_as_published(node: DirectNode) -> Non
 # -- ack
 
 
-async def test_an_ack_counts_each_message_and_takes_as_many_as_it_is_told(node: DirectNode) -> None:
+async def test_ack_of_several_receipts_counts_acked_and_refused_ones(node: DirectNode) -> None:
     await publish(node, *range(6))
     one, two, three = (await take(node, wait_ms=0))[:3]
     await node.ask("/queue/undeliver", topic="t", receipts=[])
@@ -124,8 +124,12 @@ async def test_an_ack_counts_each_message_and_takes_as_many_as_it_is_told(node: 
         "acked": 2,
         "refused": [],
     }
-    told = await node.ask("/queue/ack", topic="t", receipts=[three["receipt"], NEVER])
-    assert (told["ack"], told["acked"], [one["code"] for one in told["refused"]]) == (False, 1, ["already_acked"])
+    response = await node.ask("/queue/ack", topic="t", receipts=[three["receipt"], NEVER])
+    assert (response["ack"], response["acked"], [one["code"] for one in response["refused"]]) == (
+        False,
+        1,
+        ["already_acked"],
+    )
     await node.queues.rates.report(1.0)
     (listed,) = (await node.ask("/queues"))["topics"]
     assert listed["acknowledged_per_s"] == 3
@@ -136,7 +140,7 @@ async def test_one_receipt_that_is_refused_refuses_the_request(node: DirectNode)
     assert (await node.refusal("/queue/ack", topic="t", receipt=NEVER, then="consume")).code == "already_acked"
 
 
-async def test_an_id_of_another_ack_takes_nothing_along(node: DirectNode) -> None:
+async def test_ack_with_a_reused_request_id_is_refused(node: DirectNode) -> None:
     await publish(node, 1, 2)
     (first,) = (await node.ask("/queue/consume", topic="t", max=1),)
     asked = {"topic": "t", "then": "consume", "request_id": "r"}
@@ -146,10 +150,10 @@ async def test_an_id_of_another_ack_takes_nothing_along(node: DirectNode) -> Non
     assert (await node.refusal("/queue/ack", topic="t", id="2", request_id="r")).code == "request_id_reused"
 
 
-async def test_a_list_of_acks_takes_the_next_messages_whatever_was_refused(node: DirectNode) -> None:
+async def test_ack_list_then_consume_delivers_even_if_receipts_were_refused(node: DirectNode) -> None:
     await publish(node, 1)
-    told = await node.ask("/queue/ack", topic="t", receipts=[NEVER], then="consume")
-    assert (told["acked"], [one["id"] for one in told["next"]["messages"]]) == (0, ["1"])
+    response = await node.ask("/queue/ack", topic="t", receipts=[NEVER], then="consume")
+    assert (response["acked"], [one["id"] for one in response["next"]["messages"]]) == (0, ["1"])
 
 
 @pytest.mark.parametrize(("fails", "code"), [(loading, ""), (outcome_unknown, "outcome_unknown")])
@@ -167,23 +171,23 @@ async def test_an_ack_is_done_though_the_wait_for_the_next_message_fails(
         assert await node.ask("/queue/ack", **asked) == {"ack": True, "next": {"messages": []}}
 
 
-# -- other answers about a delivery
+# -- other responses about a delivery
 
 
-async def test_a_nack_says_where_the_message_went_unless_it_went_where_it_was_sent(node: DirectNode) -> None:
+async def test_nack_reports_the_new_state_only_if_the_caller_did_not_choose_it(node: DirectNode) -> None:
     async def nack(**more: Any) -> Any:
         (taken,) = await take(node)
-        told = await node.ask("/queue/nack", topic="t", receipt=taken["receipt"], **more)
+        response = await node.ask("/queue/nack", topic="t", receipt=taken["receipt"], **more)
         await node.ask("/queue/kick", topic="t")
-        return told
+        return response
 
     await publish(node, 1)
     assert await nack() == {"nack": True}
     assert await nack(delay_ms=60_000) == {"nack": True}
     assert await nack(default_delay_ms=60_000) == {"nack": True, "state": "delayed", "delay_ms": 60_000}
     await node.ask("/queue/settings", topic="t", backoff_ms=50_000, max_deliveries=5)
-    told = await nack()
-    assert (told["state"], told["delay_ms"] >= 50_000) == ("delayed", True)
+    response = await nack()
+    assert (response["state"], response["delay_ms"] >= 50_000) == ("delayed", True)
     assert await nack(count_attempt=False) == {"nack": True}, "it has not failed, so there is no back-off"
     assert await nack(error="no \0 paper") == {"nack": True, "state": "dead"}
     (dead,) = (await node.ask("/queue/peek", topic="t", state="dead"))["messages"]
@@ -218,20 +222,20 @@ async def test_a_subscription_that_nobody_made_is_unknown(node: DirectNode, path
 # -- consume
 
 
-async def test_what_a_caller_that_left_was_given_is_ready_again(node: DirectNode) -> None:
+async def test_messages_are_requeued_if_the_consume_response_is_lost(node: DirectNode) -> None:
     await publish(node, 1, 2)
     for ask in (
         {"max": 2, "request_id": "r"},
         {"max": 1},
     ):
-        caller = Leaving()
+        caller = DisconnectingCaller()
         await node.ask("/queue/consume", caller, topic="t", **ask)
         await node.queues.waiting_consumers.rollbacks.stop()
-        assert caller.is_told
+        assert caller.was_rolled_back
         assert (await state(node))["ready"] == 2
-    nobody = Leaving()
+    nobody = DisconnectingCaller()
     await node.ask("/queue/consume", nobody, topic="nothing here")
-    assert not nobody.is_told, "nothing was given"
+    assert not nobody.was_rolled_back, "nothing was given"
 
 
 async def test_one_message_is_an_object_and_several_are_a_list(node: DirectNode) -> None:
@@ -264,14 +268,14 @@ async def test_a_purge_and_a_redrive_of_no_ids_change_nothing(node: DirectNode) 
     assert ((await state(node))["ready"], (await state(node))["dead"]) == (1, 1)
 
 
-async def test_a_pause_is_ended_by_its_opposite(node: DirectNode) -> None:
+async def test_pause_and_settings_can_be_set_and_reset(node: DirectNode) -> None:
     for paused in (True, False):
-        told = await node.ask("/queue/pause", topic="t", publish=paused, consume=paused)
-        assert (told["settings"]["paused_in"], told["settings"]["paused_out"]) == (paused, paused)
-    told = await node.ask("/queue/settings", topic="t", max_deliveries=3, visibility_ms=5_000)
-    assert told["settings"]["max_deliveries"] == 3
-    told = await node.ask("/queue/settings", topic="t", max_deliveries=None)
-    assert (told["settings"]["max_deliveries"], told["settings"]["visibility_ms"]) == (5, 5_000)
+        response = await node.ask("/queue/pause", topic="t", publish=paused, consume=paused)
+        assert (response["settings"]["paused_in"], response["settings"]["paused_out"]) == (paused, paused)
+    response = await node.ask("/queue/settings", topic="t", max_deliveries=3, visibility_ms=5_000)
+    assert response["settings"]["max_deliveries"] == 3
+    response = await node.ask("/queue/settings", topic="t", max_deliveries=None)
+    assert (response["settings"]["max_deliveries"], response["settings"]["visibility_ms"]) == (5, 5_000)
 
 
 async def test_a_topic_is_deleted_with_all_that_is_in_it(node: DirectNode) -> None:
@@ -292,7 +296,7 @@ async def test_a_large_topic_is_deleted_though_messages_are_delivered_meanwhile(
     assert await node.ask("/queue/delete", topic="t") == {"deleted": True, "purged": 2_001}
 
 
-async def test_two_who_delete_a_large_topic_both_succeed(node: DirectNode) -> None:
+async def test_concurrent_deletes_of_a_large_topic_both_succeed(node: DirectNode) -> None:
     async def delete_too() -> None:
         assert (await node.ask("/queue/delete", topic="t"))["deleted"]
 
@@ -303,7 +307,7 @@ async def test_two_who_delete_a_large_topic_both_succeed(node: DirectNode) -> No
 
 
 @pytest.mark.parametrize(("failing_call", "code"), [(1, "store_loading"), (2, "outcome_unknown")])
-async def test_a_topic_that_is_deleted_in_part_is_no_refusal(node: DirectNode, failing_call: int, code: str) -> None:
+async def test_partly_deleted_topic_gives_outcome_unknown(node: DirectNode, failing_call: int, code: str) -> None:
     def fail() -> None:
         if node.scripts.calls.count("queue.purge") == failing_call:
             raise StoreLoading()
@@ -348,7 +352,7 @@ async def test_a_repeated_unsubscribe_leaves_a_subscription_that_was_made_since(
     ],
     ids=str,
 )
-async def test_a_refusal_says_what_stands_in_the_way(
+async def test_error_fields_name_the_limit_or_conflict(
     node: DirectNode, path: str, body: dict[str, Any], code: str, field: tuple[str, Any]
 ) -> None:
     await publish(node, 1, 2, key="k")

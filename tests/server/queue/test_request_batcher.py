@@ -1,4 +1,4 @@
-"""Requests for one topic that arrive together share a call, and cannot tell."""
+"""Concurrent requests for one topic share a script call, which does not change their responses."""
 
 import asyncio
 from collections import Counter
@@ -16,7 +16,7 @@ from tests.harness.direct_node import GENERATION, DirectNode
 
 
 async def together(node: DirectNode, path: str, *bodies: dict[str, Any]) -> list[Any]:
-    """The answers, or the codes of refusals. `scripts.calls` has only the calls for these."""
+    """Send the requests concurrently and return their responses or error codes. Resets `scripts.calls`."""
     node.scripts.calls.clear()
     asked = (node.ask(f"/queue/{path}", **{"topic": "t", **body}) for body in bodies)
     return [getattr(one, "code", one) for one in await asyncio.gather(*asked, return_exceptions=True)]
@@ -26,7 +26,7 @@ def messages(count: int) -> list[dict[str, Any]]:
     return [{"id": f"m{number}", "data": number, "request_id": f"p{number}"} for number in range(count)]
 
 
-async def test_each_gets_its_own_answer_also_when_it_is_repeated(node: DirectNode) -> None:
+async def test_each_batched_request_gets_its_own_response_also_on_retry(node: DirectNode) -> None:
     count = 2 * REQUESTS_MAX + 3
     published = await together(node, "publish", *messages(count))
     assert published == [{"ok": True, "id": f"m{number}"} for number in range(count)]
@@ -84,7 +84,7 @@ async def test_only_requests_that_are_alike_share_a_call(node: DirectNode) -> No
     assert set(node.scripts.calls) == {"queue.consume"}
 
 
-async def test_a_refusal_is_only_for_those_it_concerns(node: DirectNode) -> None:
+async def test_error_affects_only_its_own_request_in_a_batch(node: DirectNode) -> None:
     await node.ask("/queue/settings", topic="t", max_length=3)
     published = await together(node, "publish", *messages(4))
     assert [one if one == "topic_full" else one["ok"] for one in published] == [True, True, True, "topic_full"]
@@ -96,9 +96,7 @@ async def test_a_refusal_is_only_for_those_it_concerns(node: DirectNode) -> None
 
 
 @pytest.mark.parametrize("count", [3, 1 + REQUESTS_MAX])
-async def test_if_the_outcome_of_the_call_is_unknown_all_are_told_and_nothing_is_sent_again(
-    node: DirectNode, count: int
-) -> None:
+async def test_unknown_outcome_of_a_batch_fails_all_its_requests_without_a_resend(node: DirectNode, count: int) -> None:
     def lose() -> None:
         raise OutcomeUnknown(reason="the connection was lost")
 

@@ -1,4 +1,4 @@
-"""Dead letters on their way between topics: what they say of themselves, and where they are when a move fails."""
+"""Moves of dead letters between topics: their headers, and where they are after a failed move."""
 
 from collections.abc import Callable
 from typing import Any
@@ -20,7 +20,7 @@ class MayPublishToOne(Caller):
 
 
 async def bury(node: DirectNode, *ids: str, topic: str = "t", error: str = "", **more: Any) -> None:
-    """Publish messages and give them up."""
+    """Publish messages and bury them."""
     await node.ask("/queue/publish", topic=topic, messages=[{"id": one, "data": one, **more} for one in ids])
     taken = await node.ask("/queue/consume", topic=topic, max=100, consumer="c")
     if error:
@@ -32,7 +32,7 @@ async def bury(node: DirectNode, *ids: str, topic: str = "t", error: str = "", *
 
 
 async def send(node: DirectNode, topic: str = "t", subscription: str | None = None, *, to: str = GRAVE) -> None:
-    """What the duty of the partition does."""
+    """Move dead letters as the partition's background task does."""
     await node.queues.moves.send_dead(node.queues.topics.get(topic, subscription), to)
 
 
@@ -83,12 +83,12 @@ async def test_a_letter_says_where_and_why_it_died(node: DirectNode) -> None:
 async def test_a_letter_that_dies_again_remembers_where_it_died_first(node: DirectNode) -> None:
     await bury(node, "m")
     await send(node)
-    told = await headers(node)
-    assert "dead-error" not in told
+    first_headers = await headers(node)
+    assert "dead-error" not in first_headers
     taken = await node.ask("/queue/consume", topic=GRAVE)
     await node.ask("/queue/bury", topic=GRAVE, receipt=taken["receipt"])
     await send(node, GRAVE, to="second")
-    assert await headers(node, "second") == told
+    assert await headers(node, "second") == first_headers
 
 
 async def test_a_letter_of_a_subscription_names_it_and_goes_back_to_it(node: DirectNode) -> None:
@@ -223,7 +223,7 @@ async def test_letters_redriven_to_another_topic_say_where_they_died_and_not_why
     assert await headers(node, "u") == {"dead-topic": "t", "dead-id": "m"}
 
 
-async def test_letters_redriven_in_place_lose_their_deliveries(node: DirectNode) -> None:
+async def test_redrive_in_place_resets_the_attempt_count(node: DirectNode) -> None:
     await bury(node, "a", "b", "c")
     assert await node.ask("/queue/redrive", topic="t", to="t", max=2) == {"redriven": 2, "left": 1}
     again = await node.ask("/queue/consume", topic="t")
@@ -249,8 +249,8 @@ async def test_a_redrive_in_several_steps_takes_as_many_as_were_asked_for(
     await bury(node, *"abcde")
     asked = {"ids": ids} if ids else {"max": 3}
     for _ in range(2):
-        told = await node.ask("/queue/redrive", topic="t", to="u", request_id="r", **asked)
-        assert told == {"redriven": 3, "left": 2}
+        response = await node.ask("/queue/redrive", topic="t", to="u", request_id="r", **asked)
+        assert response == {"redriven": 3, "left": 2}
         assert node.scripts.calls.count("queue.claim") == 2
         node.scripts.calls.clear()
     assert await found(node, "u") == (ids or ["a", "b", "c"])
@@ -280,7 +280,7 @@ async def test_a_redrive_passes_over_the_letters_of_a_topic_that_takes_none(
     assert refused.code == "topic_paused"
 
 
-async def test_who_may_publish_to_one_topic_redrives_to_that_one(node: DirectNode) -> None:
+async def test_redrive_moves_only_letters_of_topics_that_the_caller_may_publish_to(node: DirectNode) -> None:
     await two_homes(node)
     assert await node.ask("/queue/redrive", MayPublishToOne(), topic=GRAVE) == {"redriven": 2, "left": 1}
     assert (await node.refusal("/queue/redrive", MayPublishToOne(), topic=GRAVE)).code == "scope_missing"
@@ -354,7 +354,7 @@ async def test_a_redrive_of_nothing_that_cannot_count_is_refused(node: DirectNod
     assert (await node.refusal("/queue/redrive", topic="t")).code == "store_loading"
 
 
-async def test_after_an_unknown_outcome_a_redrive_says_so_whatever_it_has_done(
+async def test_redrive_reports_an_unknown_outcome_even_after_partial_progress(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     await two_homes(node)

@@ -43,20 +43,20 @@ def test_a_receipt_names_generation_delivery_and_message(receipt: str, parts: Re
         "1١.1.1700000000000.a",
     ],
 )
-def test_what_no_consume_can_have_made_is_refused_by_field(receipt: str) -> None:
+def test_malformed_receipt_is_refused_and_the_error_names_its_field(receipt: str) -> None:
     with pytest.raises(FieldInvalid) as refused:
         parse("receipts[3]", receipt)
     assert refused.value.fields["field"] == "receipts[3]"
 
 
 @pytest.mark.parametrize("bad", ["", "1.1.a", "1.1.5\n1.1.5.b", "\n"])
-def test_one_bad_receipt_of_many_is_refused_by_its_place(bad: str) -> None:
+def test_error_names_the_index_of_the_first_bad_receipt(bad: str) -> None:
     with pytest.raises(FieldInvalid) as refused:
         parse_all("receipts", ["1.1.5.a", "3.1.1700000000000.ü {x}", bad, "also bad"])
     assert refused.value.fields["field"] == "receipts[2]"
 
 
-def test_many_are_taken_apart_as_one_is() -> None:
+def test_parse_all_agrees_with_parse() -> None:
     listed = ["1.1.5.a", "3.1.1700000000000.3.1.1700000000000.a", "2.7.1700000000000.\u2028ü", "1.1.5.with\nbreak"]
     each = [parse("receipt", receipt) for receipt in listed]
     assert parse_all("receipts", listed) == each

@@ -1,4 +1,4 @@
-"""Consumers that wait for a message get it, and what they no longer wait for is nobody's."""
+"""Long-polling consumers receive messages, and a cancelled wait keeps none."""
 
 import asyncio
 from typing import Any
@@ -15,10 +15,10 @@ LONG_MS = 20_000
 
 
 async def begin(node: DirectNode, path: str = "/queue/consume", **more: Any) -> asyncio.Task[Any]:
-    """A request that waits now."""
+    """Start a request and return its task once it is waiting."""
     before = node.queues.waiting_consumers.parked
     asking = asyncio.create_task(node.ask(path, **{"topic": "t", "wait_ms": LONG_MS, **more}))
-    await eventually(lambda: node.queues.waiting_consumers.parked > before, "it to wait")
+    await eventually(lambda: node.queues.waiting_consumers.parked > before, "the consumer to wait")
     await settled()
     return asking
 
@@ -90,7 +90,7 @@ async def test_a_refused_take_ends_the_wait_of_an_early_woken_consumer_that_redi
     await node.queues.waiting_consumers.rollbacks.stop()
 
 
-async def test_a_consumer_that_is_woken_in_vain_waits_again(node: DirectNode) -> None:
+async def test_consumer_waits_again_after_a_spurious_wakeup(node: DirectNode) -> None:
     asking = await begin(node)
     node.scripts.calls.clear()
     node.queues.waiting_consumers.wake_all()
@@ -133,13 +133,13 @@ async def test_retries_on_an_idle_topic_during_an_outage_need_only_one_withdrawa
     assert node.scripts.calls.count("queue.withdraw") == 1
 
 
-async def test_a_wait_ends_with_its_time(node: DirectNode) -> None:
+async def test_wait_times_out_with_no_message(node: DirectNode) -> None:
     assert await node.ask("/queue/consume", topic="t", wait_ms=10) == {"message": None}
     assert (await counts(node), node.queues.waiting_consumers.parked) == ((0, 0), 0)
 
 
 @pytest.mark.parametrize("is_unknown", [False, True])
-async def test_who_leaves_loses_the_place(node: DirectNode, is_unknown: bool) -> None:
+async def test_cancelled_consumer_leaves_the_wait_queue(node: DirectNode, is_unknown: bool) -> None:
     """Also when the subscription has gone with it."""
     named = {"subscription": "s"} if is_unknown else {}
     if is_unknown:
@@ -155,7 +155,7 @@ async def test_who_leaves_loses_the_place(node: DirectNode, is_unknown: bool) ->
 
 
 async def test_a_repeat_gets_the_messages_that_the_first_waited_for(node: DirectNode) -> None:
-    """However long it waits itself."""
+    """Whatever the retry's own `wait_ms` is."""
     asking = await begin(node, request_id="r")
     await publish(node)
     node.subscriber.deliver()
@@ -165,14 +165,14 @@ async def test_a_repeat_gets_the_messages_that_the_first_waited_for(node: Direct
     acking = await begin(node, "/queue/ack", **asked)
     await publish(node, 2)
     node.subscriber.deliver()
-    told = await acking
-    assert told["next"]["messages"][0]["message"]["data"] == 2
-    assert await node.ask("/queue/ack", topic="t", wait_ms=LONG_MS, **asked) == told
+    response = await acking
+    assert response["next"]["messages"][0]["message"]["data"] == 2
+    assert await node.ask("/queue/ack", topic="t", wait_ms=LONG_MS, **asked) == response
     other = await node.refusal("/queue/consume", topic="t", request_id="r", max=2)
     assert other.code == "request_id_reused"
 
 
-async def test_a_limited_number_waits(node: DirectNode) -> None:
+async def test_number_of_waiting_consumers_is_limited(node: DirectNode) -> None:
     waiting = [await begin(node) for _ in range(10)]
     refused = await node.refusal("/queue/consume", topic="t", wait_ms=LONG_MS)
     assert (refused.code, refused.fields) == ("consumers_full", {"limit": 10})
@@ -181,7 +181,7 @@ async def test_a_limited_number_waits(node: DirectNode) -> None:
     assert await node.ask("/queue/consume", topic="t", wait_ms=LONG_MS) == {"message": None}
 
 
-async def test_consumers_look_again_when_redis_has_lost_their_session(
+async def test_consumers_poll_again_when_redis_has_lost_their_session(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def fail_once() -> None:
@@ -203,18 +203,18 @@ async def test_consumers_look_again_when_redis_has_lost_their_session(
     assert task.done()
 
 
-async def test_a_node_that_stops_gives_back_first(node: DirectNode) -> None:
+async def test_stopping_node_finishes_its_withdrawals_first(node: DirectNode) -> None:
     asking = await begin(node)
     waiting = node.queues.waiting_consumers
     waiting.start()
-    node.scripts.before["queue.withdraw"] = settled  # so the withdrawal is under way when the node stops
+    node.scripts.before["queue.withdraw"] = settled  # so the withdrawal is in flight when the node stops
     asking.cancel()
     await asyncio.wait([asking])
     await waiting.stop()
     assert await counts(node) == (0, 0)
 
 
-async def test_an_outcome_that_is_unknown_ends_the_wait_and_the_place(node: DirectNode) -> None:
+async def test_unknown_outcome_ends_the_wait_and_leaves_the_wait_queue(node: DirectNode) -> None:
     asking = await begin(node)
 
     async def fail() -> None:

@@ -27,10 +27,10 @@ KEYS = Keys("simpul")
 
 
 class _Store:
-    """All topics are in its first partition. It knows no summaries, and keeps what it is told."""
+    """A fake store with all topics in its first partition. It has no summaries, and keeps the last saved report."""
 
     def __init__(self) -> None:
-        self.told = b""
+        self.saved_report = b""
 
     async def call(
         self, script: Script, place: Partition, *_: Any, cursor: int = 0, report: bytes = b"", **__: Any
@@ -41,7 +41,7 @@ class _Store:
             return read_reply(script.name, [b"ok", b"%d" % (cursor + PAGE if page else 0), *page])
         if script is REPORTS:
             return read_reply(script.name, [b"ok", b""])
-        self.told = report
+        self.saved_report = report
         return read_reply(script.name, [b"ok"])
 
 
@@ -57,7 +57,7 @@ async def test_listing_many_topics_yields_to_the_event_loop_while_it_sorts_and_s
     assert await iterations() >= fast + TOPICS // 10_000
 
 
-def test_a_node_tells_the_rates_of_its_busiest_topics_only() -> None:
+def test_node_reports_the_rates_of_its_busiest_topics_only() -> None:
     store = _Store()
     rates = Rates(cast("Scripts", store), KEYS, "n1", tuple)
     topics = Topics(cast("Scripts", store), KEYS)
@@ -65,8 +65,8 @@ def test_a_node_tells_the_rates_of_its_busiest_topics_only() -> None:
         rates.published(topics.get("x" * 400 + str(number)), 1)
     rates.published(topics.get("busy"), 2)
     asyncio.run(rates.report(1.0))
-    assert b"busy" in store.told
-    assert len(store.told) < REPORTED_MAX * 500
+    assert b"busy" in store.saved_report
+    assert len(store.saved_report) < REPORTED_MAX * 500
 
 
 def test_a_node_knows_a_limited_number_of_topics(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -1,4 +1,4 @@
-"""What is told of one topic: to those who ask, and to those who watch it."""
+"""The state of one topic, in responses and in event streams."""
 
 import asyncio
 import gc
@@ -26,18 +26,18 @@ async def state(node: DirectNode, **more: Any) -> Any:
     return await node.ask("/queue/{topic}", topic="t", **more)
 
 
-async def test_a_topic_says_how_old_its_next_message_is_and_how_long_the_longest_delivery_runs(
+async def test_topic_reports_its_oldest_message_age_and_longest_delivery(
     node: DirectNode,
 ) -> None:
     times = ("oldest_age_ms", "longest_delivery_ms")
     assert [(await state(node))[one] for one in times] == [None, None]
     assert not (await state(node))["exists"]
     await publish(node)
-    told = await state(node)
-    assert ([told[one] is None for one in times], told["exists"]) == ([False, True], True)
+    response = await state(node)
+    assert ([response[one] is None for one in times], response["exists"]) == ([False, True], True)
     await node.ask("/queue/consume", topic="t")
-    told = await state(node)
-    assert [told[one] is None for one in times] == [True, False]
+    response = await state(node)
+    assert [response[one] is None for one in times] == [True, False]
 
 
 @pytest.fixture(scope="module")
@@ -70,15 +70,15 @@ async def test_a_message_says_how_many_come_before_it(node: DirectNode) -> None:
         await publish(node, id=message_id)
     await publish(node, id="late", delay_ms=60_000)
     found = {one: (await node.ask("/queue/find", topic="t", id=one)) for one in ("a", "b", "late")}
-    assert {one: (told["state"], told["ahead"]) for one, told in found.items()} == {
+    assert {one: (response["state"], response["ahead"]) for one, response in found.items()} == {
         "a": ("ready", 0),
         "b": ("ready", 1),
         "late": ("delayed", None),
     }
     assert (await node.refusal("/queue/find", topic="t", id="c")).code == "message_unknown"
     with_delivery = await node.ask("/queue/consume", topic="t")
-    told = await node.ask("/queue/find", topic="t", id=with_delivery["id"])
-    assert ("delivered_ms" in found["a"], told["delivered_ms"] > 0, told["attempts"]) == (False, True, 1)
+    response = await node.ask("/queue/find", topic="t", id=with_delivery["id"])
+    assert ("delivered_ms" in found["a"], response["delivered_ms"] > 0, response["attempts"]) == (False, True, 1)
 
 
 async def test_messages_are_shown_page_by_page(node: DirectNode) -> None:
@@ -93,7 +93,7 @@ async def test_messages_are_shown_page_by_page(node: DirectNode) -> None:
 
 
 class Watcher:
-    """Reads one stream. The clock of the node's loop is the real one, and a look is due at once."""
+    """Reads one stream, on the real clock and with a very short poll interval."""
 
     def __init__(self, watched: WatchedTopics, names: Sequence[str]) -> None:
         self.stream: AsyncGenerator[bytes, None] = topic_states(watched, names, "")
@@ -112,9 +112,7 @@ def watched(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> WatchedTopics:
     return WatchedTopics(node.queues, EventStreams(10))
 
 
-async def test_a_watcher_is_told_every_topic_and_then_each_that_changes(
-    node: DirectNode, watched: WatchedTopics
-) -> None:
+async def test_watcher_receives_every_topic_and_then_each_change(node: DirectNode, watched: WatchedTopics) -> None:
     await publish(node, "a")
     watcher = Watcher(watched, ["a", "b", "a"])
     assert await watcher.next() == [("a", 1), ("b", 0)]
@@ -140,30 +138,32 @@ async def test_a_stream_that_cannot_begin_is_refused(node: DirectNode, watched: 
     assert not watched._topics
 
 
-def _looks() -> list[Any]:
+def _poll_tasks() -> list[Any]:
     return [one for one in asyncio.all_tasks() if one.get_name() == "look at a topic"]
 
 
-async def test_a_look_that_nobody_waits_for_fails_silently(node: DirectNode, watched: WatchedTopics) -> None:
+async def test_failed_poll_without_watchers_logs_no_unhandled_exception(
+    node: DirectNode, watched: WatchedTopics
+) -> None:
     async def fail_later() -> None:
         await has_left.wait()
         raise StoreLoading()
 
-    has_left, told = asyncio.Event(), list[Any]()
-    asyncio.get_running_loop().set_exception_handler(lambda _, context: told.append(context))
+    has_left, errors = asyncio.Event(), list[Any]()
+    asyncio.get_running_loop().set_exception_handler(lambda _, context: errors.append(context))
     node.scripts.before["queue.inspect"] = fail_later
     beginning = asyncio.ensure_future(Watcher(watched, ["a"]).next())
-    await eventually(lambda: node.scripts.calls, "the look")
+    await eventually(lambda: node.scripts.calls, "the poll")
     beginning.cancel()
     await asyncio.wait([beginning])
     del beginning
     has_left.set()
-    await eventually(lambda: not _looks(), "its end")
+    await eventually(lambda: not _poll_tasks(), "the poll to end")
     gc.collect()
-    assert told == []
+    assert errors == []
 
 
-async def test_a_quiet_stream_shows_that_it_is_open(
+async def test_idle_stream_sends_keepalives(
     node: DirectNode, watched: WatchedTopics, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(topic_stream, "QUIET_S", 0.005)
@@ -173,7 +173,7 @@ async def test_a_quiet_stream_shows_that_it_is_open(
     await watcher.stream.aclose()
 
 
-async def test_all_who_watch_a_topic_share_one_look(
+async def test_watchers_of_a_topic_share_one_poll(
     node: DirectNode, watched: WatchedTopics, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(topic_stream, "POLL_INTERVAL_S", 60.0)
@@ -186,11 +186,11 @@ async def test_all_who_watch_a_topic_share_one_look(
     await second.stream.aclose()
 
 
-async def test_time_that_passes_is_no_change(node: DirectNode, watched: WatchedTopics) -> None:
+async def test_passing_time_alone_sends_no_event(node: DirectNode, watched: WatchedTopics) -> None:
     await publish(node, "a")
     watcher = Watcher(watched, ["a"])
     await watcher.next()
     waiting = asyncio.ensure_future(anext(watcher.stream))
-    await eventually(lambda: node.scripts.calls.count("queue.inspect") > 5, "some looks")
+    await eventually(lambda: node.scripts.calls.count("queue.inspect") > 5, "several polls")
     assert not waiting.done()
     waiting.cancel()

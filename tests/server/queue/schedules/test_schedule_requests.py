@@ -24,11 +24,11 @@ async def make(node: DirectNode, name: str, topic: str = "t", **more: Any) -> An
     return await node.ask("/queue/schedule", topic=topic, name=name, data=1, **asked)
 
 
-async def test_a_schedule_tells_its_next_ticks(node: DirectNode) -> None:
-    told = await make(node, "s", starts_at_ms=FAR_MS)
-    assert told["next_ms"] == [FAR_MS + number * MINUTE_MS for number in range(TICKS_SHOWN)]
-    told = await make(node, "s", starts_at_ms=FAR_MS, ends_at_ms=FAR_MS)
-    assert told["next_ms"] == [FAR_MS]
+async def test_schedule_response_lists_its_next_ticks(node: DirectNode) -> None:
+    response = await make(node, "s", starts_at_ms=FAR_MS)
+    assert response["next_ms"] == [FAR_MS + number * MINUTE_MS for number in range(TICKS_SHOWN)]
+    response = await make(node, "s", starts_at_ms=FAR_MS, ends_at_ms=FAR_MS)
+    assert response["next_ms"] == [FAR_MS]
     assert (await make(node, "s", paused=True))["next_ms"] == []
     assert len((await make(node, "s", every_ms=None, cron="0 3 * * *"))["next_ms"]) == TICKS_SHOWN
 
@@ -38,7 +38,7 @@ async def test_a_schedule_that_is_over_is_refused(node: DirectNode) -> None:
     assert refused.fields == {"field": "ends_at_ms", "reason": "is over before the first tick"}
 
 
-async def test_only_so_many_schedules_fit(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_number_of_schedules_is_limited(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(schedule, "SCHEDULES_MAX", 1)
     await make(node, "a")
     refused = await node.refusal("/queue/schedule", topic="t", name="b", data=1, every_ms=MINUTE_MS)
@@ -81,8 +81,8 @@ async def test_the_next_schedules_of_all_topics_come_in_their_order(node: Direct
         await make(node, name, topic, **more)
 
     async def names(caller: Caller, limit: int) -> tuple[list[str], bool]:
-        told = await node.ask("/schedules/next", caller, limit=limit)
-        return [one["schedule"]["name"] for one in told["schedules"]], told["more"]
+        response = await node.ask("/schedules/next", caller, limit=limit)
+        return [one["schedule"]["name"] for one in response["schedules"]], response["more"]
 
     assert await names(Caller(), 5) == (["first", "hidden", "second", "paused"], False)
     assert await names(MayReadShop(), 4) == (["first", "second", "paused"], False)

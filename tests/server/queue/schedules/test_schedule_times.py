@@ -95,7 +95,7 @@ def test_the_latest_tick_is_the_last_of_those_that_follow(cron: str, zone: str, 
 
 
 @given(st.integers(1_000, 10**10), st.integers(0, 10**12), st.integers(0, 10**13))
-def test_an_interval_keeps_its_beat_whenever_it_is_asked(every_ms: int, starts_at_ms: int, at: int) -> None:
+def test_interval_ticks_stay_aligned_to_the_start_time(every_ms: int, starts_at_ms: int, at: int) -> None:
     times = Times(every_ms=every_ms, starts_at_ms=starts_at_ms)
     tick = times.after(at)
     assert tick is not None
@@ -105,7 +105,7 @@ def test_an_interval_keeps_its_beat_whenever_it_is_asked(every_ms: int, starts_a
     assert tick - every_ms <= max(at, starts_at_ms - 1)
 
 
-def test_a_time_that_a_day_does_not_have_comes_when_the_clock_was_put_forward() -> None:
+def test_time_skipped_by_dst_ticks_when_the_clock_jumps_forward() -> None:
     times = Times("30 2 * * *", time_zone=BERLIN)
     assert first(times, "2027-03-27T12:00", 3) == [
         "2027-03-28T03:00+02:00",
@@ -114,7 +114,7 @@ def test_a_time_that_a_day_does_not_have_comes_when_the_clock_was_put_forward() 
     ]
 
 
-def test_a_time_that_a_day_has_twice_comes_once() -> None:
+def test_time_repeated_by_dst_ticks_once() -> None:
     times = Times("30 2 * * *", time_zone=BERLIN)
     assert first(times, "2027-10-30T12:00", 2) == ["2027-10-31T02:30+02:00", "2027-11-01T02:30+01:00"]
 
@@ -144,7 +144,7 @@ def clock_changes() -> dict[tuple[int, timedelta, timedelta], str]:
 
 
 def ticks_of_model(minute: str, hour: str, clock: list[tuple[int, datetime]]) -> list[int]:
-    """Looks at the clock every five minutes. A job at a fixed time runs when the clock first reaches or passes it."""
+    """Samples the clock every five minutes. A job at a fixed time runs when the clock first reaches or passes it."""
     step, ticks, reached = timedelta(minutes=5), [], clock[0][1]
     for at, shown in clock[1:]:
         due = [shown]
@@ -161,18 +161,18 @@ def test_ticks_agree_with_a_plain_model_across_every_change_of_the_clocks() -> N
     changes = clock_changes()
     assert {"Pacific/Chatham", "Australia/Lord_Howe"} <= set(changes.values())
     for (change, _, _), name in changes.items():
-        looks = range(change - 3 * HOUR_MS, change + 3 * HOUR_MS, 5 * MINUTE_MS)
-        clock = [(at, wall(at, zone_of(name))) for at in looks]
+        sample_times = range(change - 3 * HOUR_MS, change + 3 * HOUR_MS, 5 * MINUTE_MS)
+        clock = [(at, wall(at, zone_of(name))) for at in sample_times]
         hours = {str(wall(at, zone_of(name)).hour) for at in (change - HOUR_MS, change - 1, change, change + HOUR_MS)}
         for minute, hour in (*product(("*/20", "0", "15,50"), hours), ("30", "*"), ("0", "0-23"), ("0", "*/2")):
             times, ticks = Times(f"{minute} {hour} * * *", time_zone=name), ticks_of_model(minute, hour, clock)
-            for at in sorted({*looks[::6], *ticks, *(tick - 1 for tick in ticks)}):
+            for at in sorted({*sample_times[::6], *ticks, *(tick - 1 for tick in ticks)}):
                 place, following = bisect_right(ticks, at), times.after(at)
-                assert following == ticks[place] if place < len(ticks) else following > looks[-1], (times, at)
+                assert following == ticks[place] if place < len(ticks) else following > sample_times[-1], (times, at)
                 assert not place or times.latest(at, 0) == ticks[place - 1], (times, at)
 
 
-def test_a_clock_that_is_put_back_at_an_odd_minute_is_no_circle() -> None:
+def test_clock_set_back_at_an_odd_minute_causes_no_loop() -> None:
     times = Times("*/10 3 * * *", time_zone="Pacific/Chatham", starts_at_ms=1_806_759_600_000)
     ticks = [local(tick, times.time_zone)[11:] for tick in islice(times.following(0), 4)]
     assert ticks == ["03:30+13:45", "03:40+13:45", "03:00+12:45", "03:10+12:45"], "from 03:45 back to 02:45"
@@ -205,7 +205,7 @@ def test_the_name_of_a_zone_may_have_any_case() -> None:
     assert [canonical_zone(name) for name in ("utc", "america/new york ")] == ["UTC", "America/New_York"]
 
 
-def test_what_comes_every_half_hour_comes_so_through_both() -> None:
+def test_half_hourly_schedule_stays_regular_across_both_dst_changes() -> None:
     times = Times("*/30 * * * *", time_zone=BERLIN)
     for day in ("2027-03-28T00:00", "2027-10-31T00:00"):
         ticks = list(islice(times.following(ms(day, BERLIN)), 12))
@@ -238,7 +238,7 @@ def test_a_zone_that_is_not_known_is_refused(zone: str) -> None:
 EVERY = Times(every_ms=60_000)
 
 
-def test_a_tick_in_time_is_published_whatever_is_said_of_missed_ones() -> None:
+def test_punctual_tick_is_published_under_every_missed_policy() -> None:
     for missed in ("once", "skip", "all"):
         assert due_ticks(EVERY, missed, 60_000, 60_000 + MISSED_AFTER_MS - 1) == DueTicks([60_000], 120_000)
 
