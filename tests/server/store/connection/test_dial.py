@@ -1,4 +1,4 @@
-"""Connecting to a Redis that lets go at any moment is refused in one way, whatever the loop calls it."""
+"""A connection that Redis drops at any moment raises DialError, on every event loop."""
 
 import asyncio
 import socket
@@ -67,7 +67,7 @@ def test_a_connection_that_is_reset_while_it_is_made_is_refused(run: Run, answer
     run(try_often())
 
 
-def test_a_connection_that_has_ended_is_not_given_away(run: Run) -> None:
+def test_ended_connection_cannot_be_detached(run: Run) -> None:
     async def detach() -> None:
         async with server(answers=5) as there:
             line = await dial(there, client_name="test", timeout_s=DEADLINE_S)

@@ -1,4 +1,4 @@
-"""When a Redis is the one that it was, told from what INFO says."""
+"""Deciding from INFO whether a Redis is still the same incarnation."""
 
 from simpul_server.store.connection import incarnation
 from simpul_server.store.connection.incarnation import UNKNOWN, Incarnation
@@ -25,7 +25,7 @@ def test_a_primary_that_got_its_first_replica_or_lost_its_last_is_the_same() -> 
     assert incarnation.is_still(parsed(), info(replid="b"))
 
 
-def test_a_primary_that_followed_another_meanwhile_is_not() -> None:
+def test_primary_that_was_a_replica_meanwhile_is_another_incarnation() -> None:
     assert not parsed(replid="b", replid2="theirs").is_same("run", "a")
     assert not incarnation.is_still(parsed(), info(replid="b", replid2="theirs"))
 
@@ -34,13 +34,13 @@ def test_a_replica_is_not_still_a_primary() -> None:
     assert not incarnation.is_still(parsed(), info(role="slave"))
 
 
-def test_a_server_that_does_not_tell_its_past_is_not_trusted_with_another_id() -> None:
+def test_changed_replid_without_replid2_is_another_incarnation() -> None:
     silent = info(replid="b").replace(b"master_replid2", b"hidden")
     assert not incarnation.parse(silent).is_same("run", "a")
     assert incarnation.parse(silent).is_same("run", "b")
 
 
-def test_a_missing_id_is_named_so_and_the_other_one_still_tells_servers_apart() -> None:
+def test_missing_id_is_unknown_and_the_other_id_still_distinguishes_servers() -> None:
     without_replid = parsed(replid="", replid2="")
     assert (without_replid.replication_id, without_replid.is_complete) == (UNKNOWN, False)
     assert without_replid.is_same("run", UNKNOWN)
@@ -49,5 +49,5 @@ def test_a_missing_id_is_named_so_and_the_other_one_still_tells_servers_apart() 
     assert not parsed(run_id="", replid="b").is_same(UNKNOWN, "a")
 
 
-def test_a_connection_that_a_proxy_leads_to_another_process_is_not_to_the_same() -> None:
+def test_other_process_behind_a_proxy_is_another_incarnation() -> None:
     assert not incarnation.is_still(parsed(), info(run_id="other", replid="b"))

@@ -37,15 +37,15 @@ def test_what_redis_keeps_for_replicas_does_not_count_and_without_maxmemory_ther
     assert not is_refused(limit)
 
 
-def test_a_fast_publisher_is_looked_at_sooner_and_refused_even_before_redis_answers() -> None:
-    looks: list[None] = []
-    limit = MemoryLimit(85, lambda: looks.append(None))
+def test_fast_publisher_triggers_an_early_poll_and_is_refused_before_its_reply() -> None:
+    polls: list[None] = []
+    limit = MemoryLimit(85, lambda: polls.append(None))
     limit.update(info(800))
     limit.take(10)
-    assert not looks
+    assert not polls
     limit.take(1)
     limit.take(40)
-    assert len(looks) == 1, "one question at a time"
+    assert len(polls) == 1, "one poll at a time"
     with pytest.raises(StoreNearlyFull):
         limit.take(1)
 

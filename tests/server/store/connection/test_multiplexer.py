@@ -73,7 +73,7 @@ async def test_replies_reach_their_callers_in_order_whatever_was_cancelled() -> 
         assert shared.in_flight == 0
 
 
-async def test_calls_of_one_turn_leave_in_few_writes() -> None:
+async def test_calls_of_one_loop_iteration_share_a_write() -> None:
     first_read: asyncio.Future[bytes] = asyncio.get_running_loop().create_future()
 
     async def record(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -87,7 +87,7 @@ async def test_calls_of_one_turn_leave_in_few_writes() -> None:
         await asyncio.gather(*futures, return_exceptions=True)
 
 
-async def test_a_lost_connection_fails_every_call_in_flight_as_outcome_unknown_and_sends_nothing_again() -> None:
+async def test_lost_connection_fails_calls_in_flight_as_outcome_unknown_without_a_resend() -> None:
     received: list[bytes] = []
 
     async def hang_up(reader: asyncio.StreamReader, _: asyncio.StreamWriter) -> None:
@@ -144,7 +144,7 @@ def test_a_stalled_event_loop_is_not_taken_for_a_silent_server() -> None:
         runner.run(scenario(runner.get_loop()))  # type: ignore[arg-type]
 
 
-async def test_the_line_is_bounded_and_a_refused_call_is_not_sent() -> None:
+async def test_calls_in_flight_are_bounded_and_a_refused_call_is_not_sent() -> None:
     async with connected(silence, in_flight_max=10) as (shared, _):
         futures = [shared.send(call(number)) for number in range(10)]
         with pytest.raises(StoreBusy):
@@ -183,7 +183,7 @@ async def test_a_slow_reader_is_busy_before_memory_fills(monkeypatch: pytest.Mon
     await task
 
 
-async def test_calls_that_end_something_and_the_nodes_own_go_before_those_that_begin() -> None:
+async def test_ending_and_internal_calls_have_priority_over_beginning_calls() -> None:
     received: list[bytes] = []
 
     async def record(reader: asyncio.StreamReader, _: asyncio.StreamWriter) -> None:

@@ -38,8 +38,8 @@ class ModelRedis:
 
 
 async def load(redis, seconds):
-    """What 400 clients hear, and after how long at most."""
-    loop, heard, longest_s = asyncio.get_running_loop(), Counter(), 0.0
+    """Run 400 clients. Return the counts of their results and the longest latency."""
+    loop, results, longest_s = asyncio.get_running_loop(), Counter(), 0.0
     ends_s = loop.time() + seconds
 
     async def client(rank):
@@ -49,13 +49,13 @@ async def load(redis, seconds):
                 code = await redis.shared.send(CALL, rank)
             except SimpulError as error:
                 code = error.code
-            heard[code] += 1
+            results[code] += 1
             longest_s = max(longest_s, loop.time() - began_s)
             if code != 1:
                 await asyncio.sleep(0.5)
 
     await asyncio.gather(*(client(rank) for rank in (Rank.BEGINNING, Rank.ENDING) * 200))
-    return heard, longest_s
+    return results, longest_s
 
 
 async def slowed(redis, per_s):
@@ -65,21 +65,21 @@ async def slowed(redis, per_s):
 
 
 async def test_at_50_calls_a_second_every_call_is_answered_or_refused_unsent_within_3_s():
-    heard, longest_s = await slowed(ModelRedis(0.0005), 50)
-    assert heard.keys() == {1, "store_busy"}
+    results, longest_s = await slowed(ModelRedis(0.0005), 50)
+    assert results.keys() == {1, "store_busy"}
     assert longest_s < 3
 
 
-async def test_a_redis_that_is_slower_still_keeps_nobody_longer_and_still_answers_the_node():
+async def test_very_slow_redis_keeps_latency_bounded_and_still_serves_the_nodes_own_calls():
     redis = ModelRedis(0.0005)
     slowing = asyncio.ensure_future(slowed(redis, 5))
     await asyncio.sleep(0.2)
     assert await redis.shared.send(CALL) == 1
-    heard, longest_s = await slowing
-    assert heard.keys() == {1, "store_busy", "outcome_unknown"}
+    results, longest_s = await slowing
+    assert results.keys() == {1, "store_busy", "outcome_unknown"}
     assert longest_s < 3
 
 
 async def test_a_distant_redis_is_kept_busy():
-    heard, _ = await load(ModelRedis(0.04), 1)
-    assert heard[1] > 0.7 * 400 / 0.04
+    results, _ = await load(ModelRedis(0.04), 1)
+    assert results[1] > 0.7 * 400 / 0.04

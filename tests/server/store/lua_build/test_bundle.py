@@ -117,7 +117,7 @@ def test_a_header_is_read_whole(root: Path) -> None:
     assert (script.complexity, script.retry, script.writes) == ("O(1)", "safe", True)
 
 
-def test_names_become_places(root: Path) -> None:
+def test_names_become_indexes(root: Path) -> None:
     made = source(root)
     assert "refuse(KEYS[1], ARGV[1])" in made
     assert "local thing = KEYS[2]" in made
@@ -265,7 +265,7 @@ def test_unused_functions_do_not_change_the_version(root: Path) -> None:
 
 def test_the_words_of_a_header_do_not_change_the_version(root: Path) -> None:
     before = bundle.build(root).version
-    change(root, "does something", "does the same, better told")
+    change(root, "does something", "does the same, in other words")
     assert bundle.build(root).version == before
 
 

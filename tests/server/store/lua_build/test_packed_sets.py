@@ -37,13 +37,13 @@ def test_a_set_that_was_cut_short_is_refused(share: float) -> None:
 
 
 @pytest.mark.parametrize("end", [1, 2, 4])
-def test_even_when_only_the_check_sum_is_cut(end: int) -> None:
+def test_set_with_a_truncated_checksum_is_refused(end: int) -> None:
     with pytest.raises(BundleError, match="cut short"):
         unpack(pack(shipped())[:-end])
 
 
 @pytest.mark.parametrize("packed", [b"no set", zlib.compress(b"\xc1"), zlib.compress(msgspec.msgpack.encode({}))])
-def test_what_is_no_set_is_refused(packed: bytes) -> None:
+def test_data_that_is_not_a_packed_set_is_refused(packed: bytes) -> None:
     with pytest.raises(BundleError, match="not a packed script set"):
         unpack(packed)
 
@@ -65,7 +65,7 @@ def test_a_set_without_scripts_or_that_cannot_read_what_it_writes_is_refused(cha
         unpack(pack(replace(shipped(), **changes)))  # type: ignore[arg-type]
 
 
-def test_a_set_that_grows_beyond_its_bound_is_refused_before_it_has_grown() -> None:
+def test_decompression_bomb_is_refused_before_it_is_expanded() -> None:
     packed = pack(replace(shipped(), scripts={"cache.put": replace(PUT, source=" " * (16 * UNPACKED_BYTES_MAX))}))
     assert len(packed) < REQUEST_BYTES_MAX, "it would fit into the log"
     tracemalloc.start()

@@ -1,4 +1,4 @@
-"""A call put to another version of its script: by name, completely, or not at all."""
+"""A call is mapped to another version of its script by name, completely or not at all."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -75,7 +75,7 @@ def test_an_argument_that_the_script_lacks_is_left_out_while_it_is_not_used(unus
 
 
 @pytest.mark.parametrize("used", [b"5", "5", 5, b"00", " "])
-def test_and_refused_by_name_when_it_is_used(used: object) -> None:
+def test_argument_that_the_script_lacks_is_refused_when_it_is_used(used: object) -> None:
     with pytest.raises(Unfit, match=r"^the argument ttl_ms$"):
         sent(PUT, script("fence outcome hold", "fence value"), value=b"v", ttl_ms=used)
 
@@ -113,7 +113,7 @@ def test_the_items_of_a_batch_follow_as_they_were_sent() -> None:
         ("fence outcome ready+", "fence owner id+ delivery+", "key ready"),
     ],
 )
-def test_items_of_another_make_are_refused_by_name(keys: str, args: str, named: str) -> None:
+def test_different_repeated_arguments_are_refused_by_name(keys: str, args: str, named: str) -> None:
     """Nothing in a call says where an item ends: the script would read one item's values as another's."""
     with pytest.raises(Unfit, match=f"^the repeated {named}$"):
         commands_of(BATCH, script(keys, args))

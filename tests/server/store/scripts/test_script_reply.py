@@ -34,7 +34,7 @@ def test_the_last_list_follows_value_by_value_and_others_are_arrays() -> None:
     assert read("count names:bytes[]", 0).names == []
 
 
-def test_what_may_be_missing_is_0_or_empty_then() -> None:
+def test_missing_optional_values_are_zero_or_empty() -> None:
     declared = "token holds? mode?:text"
     assert [(one.holds, one.mode) for one in (read(declared, 1), read(declared, 1, 2), read(declared, 1, 2, b"x"))] == [
         (0, ""),
@@ -58,7 +58,7 @@ def test_a_script_of_another_release_is_read_by_its_own_header() -> None:
 
 
 @pytest.mark.parametrize("active", ["version", "version left_ms[]"])
-def test_a_value_that_it_lacks_is_no_reason_to_guess(active: str) -> None:
+def test_missing_required_value_raises_unfit(active: str) -> None:
     with pytest.raises(Unfit, match=r"^the value left_ms of its reply$"):
         read("version left_ms", 1, active=active)
 

@@ -44,7 +44,7 @@ def room_for_three(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(withdrawals, "RETRY_S", 0)
 
 
-def test_the_places_of_one_request_are_given_up_once_however_often_it_was_sent() -> None:
+def test_repeated_queue_withdrawals_of_one_request_are_merged() -> None:
     assert done_after_an_outage(*[("same", True)] * 5, ("same", False), ("other", True)) == ["same", "same", "other"]
 
 

@@ -1,5 +1,5 @@
-"""Calls on their way through a topology, against servers that the test scripts: the one place where fakes stand for
-Redis nodes and sentinels, because no real one errs on command."""
+"""Routing of calls through Redis Cluster and Sentinel. Scripted fakes stand in for the servers, because real ones do
+not fail on command."""
 
 import asyncio
 from collections.abc import AsyncIterator, Callable, Iterator
@@ -50,10 +50,10 @@ def no_defect_stops_the_node(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
 
 
 class Node:
-    """Answers what every server answers, and `answer` before that; keeps the commands it was sent."""
+    """A fake server that records its commands. `answer` overrides its default replies."""
 
     def __init__(self) -> None:
-        self.heard: list[list[bytes]] = []
+        self.received: list[list[bytes]] = []
         self.answer: Answer = lambda _: None
         self.role = "master"
         self.release = asyncio.Event()
@@ -70,7 +70,7 @@ class Node:
         self._server.close()
 
     def calls(self) -> list[bytes]:
-        return [command[0] for command in self.heard if command[0] in (b"EVALSHA", b"ASKING")]
+        return [command[0] for command in self.received if command[0] in (b"EVALSHA", b"ASKING")]
 
     async def _serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         commands = hiredis.Reader()
@@ -84,7 +84,7 @@ class Node:
                         tries_rights = command[0] != b"CONFIG"
                         writer.write(self._usual(command))
                         continue
-                    self.heard.append(command)
+                    self.received.append(command)
                     reply = self.answer(command)
                     if reply == HANG_UP:
                         return
@@ -230,7 +230,7 @@ async def test_a_forgotten_script_that_cannot_be_loaded_again_changed_nothing() 
             await get(scripts)
 
 
-async def test_two_nodes_that_send_a_call_back_and_forth_are_given_up() -> None:
+async def test_redirect_loop_between_two_nodes_fails_the_call() -> None:
     async with served(2) as (one, two):
         one.answer = scripted(owned_by(one), error(f"MOVED 1 {two.address}"))
         two.answer = scripted(owned_by(one), error(f"MOVED 1 {one.address}"))
@@ -243,7 +243,7 @@ async def test_two_nodes_that_send_a_call_back_and_forth_are_given_up() -> None:
         assert 2 < sent <= REDIRECTIONS_MAX + 1
 
 
-async def test_an_asking_goes_right_before_the_call_it_is_for() -> None:
+async def test_asking_is_sent_right_before_the_redirected_call() -> None:
     async with served(2) as (source, target):
         source.answer = scripted(owned_by(source), error(f"ASK 1 {target.address}"))
         target.answer = scripted(owned_by(source), error("NOSCRIPT No matching script"), OK)
@@ -252,8 +252,8 @@ async def test_an_asking_goes_right_before_the_call_it_is_for() -> None:
             assert (await get(scripts)).counter == 7
             assert primaries.table[PARTITION.number].address == source.address, "the slot has not moved yet"
             assert primaries.partitions_of(primaries.links[1]) == ()
-        spoken = [command[0] for command in target.heard if command[0] in (b"ASKING", b"EVALSHA", b"SCRIPT")]
-        assert spoken == [b"ASKING", b"EVALSHA", b"SCRIPT", b"ASKING", b"EVALSHA"]
+        sent = [command[0] for command in target.received if command[0] in (b"ASKING", b"EVALSHA", b"SCRIPT")]
+        assert sent == [b"ASKING", b"EVALSHA", b"SCRIPT", b"ASKING", b"EVALSHA"]
 
 
 @pytest.mark.parametrize("reason", ["TRYAGAIN Multiple keys request", "CLUSTERDOWN Hash slot not served"])
@@ -277,7 +277,7 @@ async def test_a_cluster_that_does_not_settle_is_a_503_after_the_timeout(
         assert pauses_s == sorted(set(pauses_s)), "they grow"
 
 
-async def test_a_call_that_settles_in_time_is_answered() -> None:
+async def test_call_succeeds_after_transient_cluster_errors() -> None:
     async with served(1) as (node,):
         unsettled = [error("TRYAGAIN"), error("CLUSTERDOWN"), error("TRYAGAIN")]
         node.answer = scripted(owned_by(node), *unsettled, OK)
@@ -316,7 +316,7 @@ async def test_a_partition_leaves_its_old_primary_only_for_one_that_carries_traf
             waiting = asyncio.ensure_future(get(scripts))
 
             await eventually(
-                lambda: any(command[0] == b"INFO" for command in new.heard), "the new primary to be asked who it is"
+                lambda: any(command[0] == b"INFO" for command in new.received), "the new primary to be asked who it is"
             )
             assert primaries.table[PARTITION.number].address == old.address
             assert len(primaries.partitions_of(primaries.links[-1])) == 64, "it is admitted for all it owns"
@@ -411,7 +411,7 @@ async def test_the_gate_may_speak_to_a_server_that_carries_no_traffic_yet() -> N
             await eventually(lambda: gate.was_cancelled, "the wait for a decision to end with its connection")
 
 
-async def test_a_server_that_answers_unlike_redis_carries_no_traffic_and_is_told_why() -> None:
+async def test_server_that_is_not_redis_gets_no_traffic_and_the_error_says_why() -> None:
     async with served(1) as (node,):
         node.answer = lambda command: b":1\r\n" if command[0] == b"INFO" else None
         async with linked(f"redis://{node.address}") as primaries:
