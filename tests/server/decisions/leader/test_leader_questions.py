@@ -1,4 +1,4 @@
-"""What only the leader can answer, what a lost disk is, and what an operator learns if no answer comes."""
+"""Requests that only the leader can serve, lost disks, and the errors that operators get without a response."""
 
 import asyncio
 from types import SimpleNamespace
@@ -33,7 +33,7 @@ def anyio_backend() -> Backend:
 
 
 class Leader:
-    """It notes what its parts are asked for. It stands for Runner, Rollout and Membership."""
+    """A fake Runner, Rollout and Membership that records the calls it receives."""
 
     def __init__(self) -> None:
         self.log = Log()
@@ -73,7 +73,7 @@ def leader() -> Leader:
     return Leader()
 
 
-async def test_each_question_reaches_the_part_that_answers_it(leader: Leader) -> None:
+async def test_each_request_is_routed_to_its_component(leader: Leader) -> None:
     client = leader.client
     assert await client.go_back("id", by="") == "version"
     await client.activate("v", "id", by="")
@@ -89,7 +89,7 @@ async def test_each_question_reaches_the_part_that_answers_it(leader: Leader) ->
     ]
 
 
-async def test_only_a_leader_answers_and_only_questions(leader: Leader) -> None:
+async def test_malformed_request_and_request_to_a_follower_are_refused(leader: Leader) -> None:
     with pytest.raises(RaftMessageInvalid):
         await leader.requests.handle(B, b"?")
     leader.is_leading = False
@@ -118,7 +118,7 @@ class TestLostDisks:
             await leader.client.declare_lost(B, "old disk", "id", by="")
             assert leader.log.machine.state.lost_disks == ["old disk"]
 
-    async def test_a_leader_that_no_majority_hears_declares_no_disk_lost(
+    async def test_leader_without_a_majority_declares_no_disk_lost(
         self, leader: Leader, monkeypatch: pytest.MonkeyPatch
     ) -> None:
         """Every node seems silent to it."""
@@ -140,12 +140,12 @@ class TestLostDisks:
 
 
 class Silent:
-    """Stands for LeaderConnection. No leader answers."""
+    """A fake LeaderConnection that never gets a response."""
 
     def __init__(self, error: Exception) -> None:
         self.error = error
         self.asked: list[Any] = []
-        """Whom, if this node follows nobody."""
+        """For each request, the leader to ask if this node follows none."""
 
     async def ask(self, *about: Any) -> bytes:
         self.asked.append(about[-1])
@@ -170,7 +170,7 @@ async def test_a_node_that_was_moved_asks_the_leader_of_the_others() -> None:
     ("leader", "answer", "error"),
     [(None, None, "no leader is known"), (B, Answer("raft_stranger", b"a reason"), "refused the request: a reason")],
 )
-async def test_a_question_that_was_refused_was_not_asked(
+async def test_refused_request_raises_not_delivered(
     leader: str | None, answer: Answer | None, error: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     async def post(*_: Any) -> Answer | None:
@@ -187,7 +187,7 @@ async def test_a_question_that_was_refused_was_not_asked(
     ("error", "of_nodes", "of_changes"),
     [(NotDelivered("no leader"), NotCommitted, NotCommitted), (Unreachable("lost"), NotCommitted, DecisionUnknown)],
 )
-async def test_without_an_answer_a_change_is_in_doubt_only_if_a_leader_may_have_heard_of_it(
+async def test_change_without_a_response_is_in_doubt_only_if_it_may_have_been_delivered(
     error: Exception, of_nodes: Any, of_changes: Any
 ) -> None:
     async def nobody() -> None:

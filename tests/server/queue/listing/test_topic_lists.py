@@ -21,7 +21,7 @@ from tests.harness.support import eventually
 
 
 class Time:
-    """That of the running event loop, moved by hand."""
+    """Manual control of the running event loop's clock."""
 
     def __init__(self, patched: pytest.MonkeyPatch) -> None:
         self.now = 1_000.0
@@ -75,7 +75,7 @@ async def test_the_order_decides_which_topic_is_first(
     assert ("queue.topics" in node.scripts.calls) is not is_summed_up
 
 
-async def test_a_page_ends_where_there_are_no_more(node: DirectNode) -> None:
+async def test_last_page_has_no_cursor_and_a_cursor_is_bound_to_its_sort_order(node: DirectNode) -> None:
     for topic in ("a1", "a2", "b"):
         await publish(node, topic)
     page = await node.ask("/queues", prefix="a", limit=2)
@@ -85,7 +85,7 @@ async def test_a_page_ends_where_there_are_no_more(node: DirectNode) -> None:
     assert (refused.fields["field"], "sorted by name" in refused.detail) == ("cursor", True)
 
 
-async def test_a_topic_in_the_list_says_what_it_has(node: DirectNode) -> None:
+async def test_listed_topic_shows_its_counts_and_ages(node: DirectNode) -> None:
     await publish(node, "t", 2)
     await node.ask("/queue/settings", topic="t", max_length=2)
     (before,) = (await node.ask("/queues"))["topics"]
@@ -107,7 +107,7 @@ async def test_all_topics_together_have_a_depth_and_dead_letters(node: DirectNod
     assert await node.topics.totals() == (6, 2)
 
 
-async def test_a_topic_has_a_moment_for_each_count_in_which_it_was_among_the_largest(
+async def test_history_has_a_depth_only_while_the_topic_is_among_the_largest(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(list_topics, "TOPICS_KEPT", 1)
@@ -118,16 +118,16 @@ async def test_a_topic_has_a_moment_for_each_count_in_which_it_was_among_the_lar
     assert [[one.depth for one in day.moments] for day in days] == [[1, None, 3, 3], [2, None, 2], [0]]
 
 
-async def test_topics_that_are_many_are_told_by_the_owners_of_their_partitions(
+async def test_partition_owners_store_summaries_if_there_are_many_topics(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(own_topics, "KEYS_FROM", 1)
     await publish(node, "t")
     assert await topic_summaries.read(node.scripts, node.keys.partitions) is None
     assert await own(node).count_if_many() > 0
-    told = await topic_summaries.read(node.scripts, node.keys.partitions)
-    assert told
-    assert [(one.name, one.depth) for some in told for one in some] == [(b"t", 1)]
+    summaries = await topic_summaries.read(node.scripts, node.keys.partitions)
+    assert summaries
+    assert [(one.name, one.depth) for some in summaries for one in some] == [(b"t", 1)]
 
 
 async def test_few_topics_are_not_counted_in_the_background(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -159,7 +159,7 @@ class Made:
     ("length", "age_s", "times"),
     [(KEPT_FROM, KEPT_S - 0.5, 1), (KEPT_FROM, KEPT_S, 2), (KEPT_FROM - 1, 0.0, 2)],
 )
-async def test_a_long_list_is_kept_for_a_while(
+async def test_long_list_is_cached_for_a_while(
     monkeypatch: pytest.MonkeyPatch, length: int, age_s: float, times: int
 ) -> None:
     time, kept = Time(monkeypatch), CachedList(Made(length))
@@ -168,13 +168,13 @@ async def test_a_long_list_is_kept_for_a_while(
     assert (await kept.get())[0][0] == times
 
 
-async def test_a_list_that_nobody_waits_for_any_more_fails_silently() -> None:
+async def test_failed_refresh_without_waiters_logs_no_unhandled_exception() -> None:
     async def fail() -> list[list[int]]:
         await asyncio.sleep(0)
         raise StoreLoading()
 
-    told: list[Any] = []
-    asyncio.get_running_loop().set_exception_handler(lambda _, context: told.append(context))
+    errors: list[Any] = []
+    asyncio.get_running_loop().set_exception_handler(lambda _, context: errors.append(context))
     asking = asyncio.create_task(CachedList(fail).get())
     await asyncio.sleep(0)
     asking.cancel()
@@ -183,7 +183,7 @@ async def test_a_list_that_nobody_waits_for_any_more_fails_silently() -> None:
         await asyncio.sleep(0)
     del asking
     gc.collect()
-    assert told == []
+    assert errors == []
 
 
 # -- metrics

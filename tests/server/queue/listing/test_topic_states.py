@@ -139,7 +139,7 @@ async def test_a_stream_that_cannot_begin_is_refused(node: DirectNode, watched: 
 
 
 def _poll_tasks() -> list[Any]:
-    return [one for one in asyncio.all_tasks() if one.get_name() == "look at a topic"]
+    return [one for one in asyncio.all_tasks() if one.get_name() == "refresh a watched topic"]
 
 
 async def test_failed_poll_without_watchers_logs_no_unhandled_exception(

@@ -27,13 +27,13 @@ OF_THE_CACHE = {
 }
 """A lease whose answer was lost ends by itself, what was removed is not there any more, and a name is kept once."""
 OF_A_LINE = {"lock.hand_over", "lock.renew_session", "lock.end_deadlocked_wait", "queue.renew_session"}
-"""What nodes do about lines: known by waiter and session, and done again it changes nothing."""
+"""Wait queue maintenance: identified by waiter and session, and idempotent."""
 OF_A_MOVE = {"queue.move_in"}
 """Known by the ids that were made for the move."""
 OF_EVENTS = {"lock.record_events", "lock.note_end", "lock.force_release", "lock.raise_token_counter"}
-"""What nodes bring about and record: known by the token of the hold, and done again it changes nothing."""
+"""Events that nodes cause and record: identified by the hold's token, and idempotent."""
 OF_A_LIST = {"queue.save_report", "queue.heartbeat"}
-"""What nodes tell about topics and workers: done again it changes nothing."""
+"""Reports of nodes about topics and workers, which are idempotent."""
 
 OF_IDLENESS = {"queue.expire_subscription"}
 """It decides by the time of Redis alone, so any node may call it any number of times."""
@@ -141,7 +141,7 @@ def test_a_script_that_does_not_write_says_so() -> None:
 
 
 def test_what_clients_change_is_kept_as_an_outcome_and_nothing_else_is() -> None:
-    """Duties and the leader's work bring about a state: doing them again changes nothing, so there is no outcome."""
+    """Background tasks and the leader's scripts are idempotent, so they store no outcome."""
 
     def keeps_rule(script: LuaScript) -> bool:
         is_of_clients = not is_duty(script) and script.name not in KNOWN_OTHERWISE
@@ -150,7 +150,7 @@ def test_what_clients_change_is_kept_as_an_outcome_and_nothing_else_is() -> None
     assert breaking(keeps_rule) == []
 
 
-def test_a_duty_is_refused_to_whoever_lost_it() -> None:
+def test_background_task_is_refused_to_a_former_partition_owner() -> None:
     assert breaking(lambda script: is_duty(script) == ("duty_stale" in {reply.code for reply in script.replies})) == []
 
 
