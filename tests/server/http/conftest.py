@@ -34,14 +34,14 @@ def loop_node(tmp_path_factory: pytest.TempPathFactory) -> Iterator[LoopNode]:
 
 @pytest.fixture(autouse=True)
 def no_error_in_the_loop(caplog: pytest.LogCaptureFixture) -> Iterator[None]:
-    """A defect of the connection's own code ends in asyncio's log, and the client may get its answer all the same."""
+    """Fail on errors in asyncio's log: a bug in the protocol code may show only there, and not in the response."""
     yield
     assert not [one.getMessage() for one in caplog.get_records("call") if one.name == "asyncio"]
 
 
 @pytest.fixture
 def wire(loop_node: LoopNode) -> Iterator[Wire]:
-    """A connection to it."""
+    """A raw connection to `loop_node`."""
     with connected(loop_node.port) as one:
         yield one
 

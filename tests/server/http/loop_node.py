@@ -70,7 +70,7 @@ class LoopNode(HttpNode):
 
         listener = await self.loop.create_server(plain_protocol, "127.0.0.1", self.plain_port)
         serving = asyncio.create_task(server.serve())
-        while not server.started and not serving.done():  # noqa: ASYNC110 - uvicorn tells nobody
+        while not server.started and not serving.done():  # noqa: ASYNC110 - uvicorn has no event for this
             await asyncio.sleep(0.01)
         self._is_up.set()
         await serving
@@ -98,11 +98,11 @@ class LoopNode(HttpNode):
         return [one for one in list(self.server.server_state.connections) if isinstance(one, Connection)]
 
     def refused(self) -> list[Connection]:
-        """Those that were told a refusal and are still there."""
+        """Connections that were sent a refusal and are still open."""
         return [connection for connection in self.connections() if connection._refusal is not None]
 
     def in_loop(self, work: Callable[[], Any]) -> None:
-        """Returns when it is done."""
+        """Run `work` on the node's event loop and wait for it."""
         done = threading.Event()
         self.loop.call_soon_threadsafe(work)
         self.loop.call_soon_threadsafe(done.set)

@@ -48,7 +48,7 @@ class Guarded:
         self._keys: dict[tuple[str, ...], str] = {}
 
     def key(self, *scopes: str, **options: Any) -> str:
-        """With these scopes. The same for the same."""
+        """Return a key with these scopes, cached by its arguments."""
         if scopes not in self._keys or options:
             made = Credential.make()
             body = {"name": "test", "digest": made.digest.hex(), "allow": scopes, **options}
@@ -186,7 +186,7 @@ def test_lists_show_what_the_key_may_see(guarded: Guarded) -> None:
     assert [one["topic"] for one in topics] == ["mine/1"]
 
 
-def test_waits_are_shown_and_told_of_locks_that_the_key_may_see(guarded: Guarded) -> None:
+def test_waits_and_deadlock_errors_name_only_locks_that_the_key_may_see(guarded: Guarded) -> None:
     """Also to the one whose wait is ended as a deadlock."""
     root, some = bearer(ROOT), bearer(guarded.key("lock:read:ours/"))
     one, other = (bearer(guarded.key(f"lock:use:{name}/", "lock:use:ours/", name=name)) for name in ("one", "other"))
@@ -249,7 +249,7 @@ def test_a_key_that_is_revoked_gets_nothing_for_a_request_that_waits(guarded: Gu
         assert waiting.result().json["code"] == "key_unknown"
 
 
-def test_dead_letters_go_home_only_with_a_key_that_may_publish_there(guarded: Guarded) -> None:
+def test_redrive_needs_the_publish_scope_of_the_original_topic(guarded: Guarded) -> None:
     def ask(path: str, key: str = ROOT, **fields: Any) -> dict[str, Any]:
         answer: dict[str, Any] = guarded.node.post(path, fields, **bearer(key)).json
         return answer
@@ -291,7 +291,7 @@ def test_each_client_has_request_ids_of_its_own(guarded: Guarded) -> None:
 
 
 @pytest.mark.slow
-def test_nobody_makes_up_a_deadlock_of_others(guarded: Guarded) -> None:
+def test_client_cannot_fake_a_deadlock_for_other_clients(guarded: Guarded) -> None:
     mine, more = (guarded.key("lock:use:my/", name="me", expires_at_ms=expires) for expires in (0, 4_000_000_000_000))
     theirs = guarded.key("lock:use:your/", name="somebody else")
 

@@ -18,7 +18,7 @@ def delivery(node: NodeProcess, topic: str, data: Any = 1) -> Any:
 
 
 def group_on(node: NodeProcess, tag: str) -> list[dict[str, Any]]:
-    """One operation of each kind against which nothing stands."""
+    """One operation of each kind, all of which would succeed."""
     held = node.post("/lock/acquire", {"resource": tag, "owner": "w"}).json
     node.post("/cache/put", {"key": f"{tag}:draft", "value": 0})
     return [
@@ -36,7 +36,7 @@ def tag(name: NewName) -> str:
     return f"{{{name()}}}"
 
 
-def test_all_of_a_group_is_done_and_each_result_told_in_order(node: NodeProcess, tag: str) -> None:
+def test_group_applies_every_operation_and_returns_results_in_order(node: NodeProcess, tag: str) -> None:
     done = apply(node, *group_on(node, tag)).json
     held, acked, published, put, counted, removed = done["results"]
     assert (done["ok"], held, acked) == (
@@ -55,7 +55,7 @@ def test_all_of_a_group_is_done_and_each_result_told_in_order(node: NodeProcess,
     assert node.post("/cache/get", {"key": f"{tag}:draft", "consistency": "strong"}).json["found"] is False
 
 
-def test_the_nodes_own_readers_see_the_group_with_its_answer(node: NodeProcess, tag: str) -> None:
+def test_near_cache_sees_the_writes_of_a_group_once_it_returns(node: NodeProcess, tag: str) -> None:
     for key in ("a", "b", "c"):
         node.post("/cache/put", {"key": f"{tag}:{key}", "value": 1})
         for _ in range(2):
@@ -77,7 +77,7 @@ def test_a_refusal_says_which_operation_and_why_as_if_it_had_been_asked_alone(no
     node.post("/queue/pause", {"topic": f"{tag}:paused", "publish": True})
     version = node.post("/cache/put", {"key": f"{tag}:k", "value": 1}).json["version"]
     node.post("/cache/put", {"key": f"{tag}:text", "value": "1"})
-    told = [
+    cases = [
         (
             {"op": "lock.check", "resource": tag, "token": 5, "owner": "w"},
             {"code": "lock_lost", "status": 409, "retry": "no", "owner": "w", "token": 5, "resource": tag},
@@ -104,7 +104,7 @@ def test_a_refusal_says_which_operation_and_why_as_if_it_had_been_asked_alone(no
             {"code": "version_mismatch", "status": 412, "version": version, "if_version": 1},
         ),
     ]
-    for refused, expected in told:
+    for refused, expected in cases:
         answer = apply(node, *group_on(node, f"{tag}:more"), refused)
         assert (answer.status, answer.json["code"], answer.json["ok"]) == (409, "operation_refused", False)
         assert (answer.json["index"], answer.json["operation"]) == (6, refused["op"])
@@ -240,7 +240,7 @@ def test_two_operations_on_one_thing_are_refused_and_both_are_named(node: NodePr
     ],
     ids=repr,
 )
-def test_a_bad_operation_is_named_by_its_place(node: NodeProcess, operation: Any, code: str, field: str) -> None:
+def test_bad_operation_is_named_by_its_index(node: NodeProcess, operation: Any, code: str, field: str) -> None:
     refused(apply(node, operation), code, f"operations[0]{field}")
 
 

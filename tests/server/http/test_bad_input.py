@@ -97,7 +97,7 @@ def test_a_bad_name_is_refused_and_its_field_named(quiet: tuple[NodeProcess, Red
     assert refused(quiet, "/lock/acquire", b'{"resource":"\\ud800","owner":"o"}')["status"] == 400, "half a pair"
 
 
-def test_a_number_that_is_none_is_refused_and_its_field_named(quiet: tuple[NodeProcess, RedisServer]) -> None:
+def test_non_numeric_value_is_refused_and_its_field_named(quiet: tuple[NodeProcess, RedisServer]) -> None:
     wrong: tuple[Any, ...] = (-(2**63), 2**64, 10**400, "", [], {})
     for value in wrong:
         document = refused(quiet, "/lock/acquire", {**GOOD["/lock/acquire"], "ttl_ms": value})
@@ -143,7 +143,7 @@ def test_deep_nesting_is_refused_and_named(
     ],
     ids=repr,
 )
-def test_what_no_lock_can_be_is_refused_and_its_field_named(
+def test_invalid_lock_options_are_refused_and_the_field_named(
     quiet: tuple[NodeProcess, RedisServer], more: dict[str, Any], field: str
 ) -> None:
     document = refused(quiet, "/lock/acquire", {**GOOD["/lock/acquire"], **more})
@@ -160,7 +160,7 @@ def test_metadata_that_some_reader_cannot_read_is_refused(
     assert document.get("field", "metadata") == "metadata"
 
 
-def test_all_is_a_yes_or_a_no(quiet: tuple[NodeProcess, RedisServer]) -> None:
+def test_all_must_be_a_boolean(quiet: tuple[NodeProcess, RedisServer]) -> None:
     assert refused(quiet, "/lock/release", {**GOOD["/lock/release"], "all": 1})["field"] == "all"
 
 
@@ -202,7 +202,7 @@ def test_headers_that_cannot_be_kept_are_refused(
     assert str(document.get("field", "headers")).startswith("headers")
 
 
-def test_a_word_that_is_no_choice_is_refused(quiet: tuple[NodeProcess, RedisServer]) -> None:
+def test_unknown_enum_value_is_refused(quiet: tuple[NodeProcess, RedisServer]) -> None:
     for path, body, field in (
         ("/queue/ack", {"receipt": "1.1.5.m", "then": "sleep"}, "then"),
         ("/queue/settings", {"topic": "t", "overflow": "explode"}, "overflow"),
@@ -212,7 +212,7 @@ def test_a_word_that_is_no_choice_is_refused(quiet: tuple[NodeProcess, RedisServ
 
 
 @pytest.mark.parametrize("receipt", ["x", "1.1.5", "0.1.5.m", "1.0.5.m", "1.x.5.m", "." * 40, "1.1.5." + "m" * 600])
-def test_what_consume_never_returned_is_no_receipt(quiet: tuple[NodeProcess, RedisServer], receipt: str) -> None:
+def test_malformed_receipt_is_refused(quiet: tuple[NodeProcess, RedisServer], receipt: str) -> None:
     for path in ("/queue/ack", "/queue/nack", "/queue/extend", "/queue/bury", "/queue/left"):
         assert refused(quiet, path, {**GOOD[path], "receipt": receipt})["field"] == "receipt"
 
@@ -228,7 +228,7 @@ def test_what_consume_never_returned_is_no_receipt(quiet: tuple[NodeProcess, Red
         ("/cache/mput", {"items": [{"key": "k"}]}, "items[0].value"),
     ],
 )
-def test_what_the_cache_cannot_do_is_refused_and_named(
+def test_invalid_cache_request_is_refused_and_the_field_named(
     quiet: tuple[NodeProcess, RedisServer], path: str, body: Any, field: str
 ) -> None:
     assert refused(quiet, path, body)["field"].replace("[...]", "[0]") == field
@@ -273,7 +273,9 @@ def test_one_lock_and_several_are_not_asked_for_together(quiet: tuple[NodeProces
 
 
 @each_several
-def test_the_fields_of_several_are_checked_like_those_of_one(quiet: tuple[NodeProcess, RedisServer], path: str) -> None:
+def test_multi_lock_fields_are_validated_like_single_lock_fields(
+    quiet: tuple[NodeProcess, RedisServer], path: str
+) -> None:
     body = SEVERAL[path]
     unknown = refused(quiet, path, {**body, "colour": "red"})
     assert (unknown["code"], unknown["field"]) == ("field_unknown", "colour")
@@ -286,7 +288,7 @@ def test_the_fields_of_several_are_checked_like_those_of_one(quiet: tuple[NodePr
 
 @pytest.mark.parametrize("field", ["ttl_ms", "timeout", "mode"])
 @pytest.mark.parametrize("value", [-1, 10**9, "x", [], {}])
-def test_numbers_of_several_are_bounded_like_those_of_one(
+def test_multi_lock_numbers_are_bounded_like_single_lock_numbers(
     quiet: tuple[NodeProcess, RedisServer], field: str, value: Any
 ) -> None:
     document = refused(quiet, "/lock/acquire", {**SEVERAL["/lock/acquire"], field: value})

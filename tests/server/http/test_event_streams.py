@@ -1,4 +1,4 @@
-"""What streams of events cost those who do not watch, and what a client is sent that comes back."""
+"""What event streams cost unrelated requests, and what a reconnecting client is sent."""
 
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
@@ -62,7 +62,7 @@ def test_the_head_of_a_stream_is_an_answer_of_its_own(wire: Wire) -> None:
 
 
 @pytest.mark.slow
-def test_a_client_that_comes_back_is_sent_all_that_it_missed_in_order(loop_node: LoopNode) -> None:
+def test_reconnecting_client_receives_all_missed_events_in_order(loop_node: LoopNode) -> None:
     def use(resource: str) -> None:
         for operation in ("acquire", "release"):
             assert loop_node.post(f"/lock/{operation}", {"resource": resource, "owner": "a"}).status == 200

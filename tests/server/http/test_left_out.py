@@ -36,7 +36,7 @@ def test_nulls_within_a_list_change_nothing(node: NodeProcess, name: Callable[[]
     assert node.post("/atomic", {"operations": [put, publish]}).status == 200
 
 
-def test_a_null_setting_is_taken_back(node: NodeProcess, name: Callable[[], str]) -> None:
+def test_null_resets_a_setting(node: NodeProcess, name: Callable[[], str]) -> None:
     topic = name()
     node.post(RESETTING, {"topic": topic, "max_deliveries": 3, "backoff_ms": 7})
     settings = node.post(RESETTING, {"topic": topic, "max_deliveries": None, "request_id": None}).json["settings"]

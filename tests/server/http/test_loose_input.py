@@ -1,4 +1,4 @@
-"""Requests as people and their tools write them: accepted if their meaning is certain, else told what was meant."""
+"""Loosely written requests are accepted if unambiguous; otherwise the error suggests a correction."""
 
 import json
 from typing import Any
@@ -20,7 +20,7 @@ def test_a_body_may_have_a_byte_order_mark(node: NodeProcess, key: str, encoding
     assert node.get(f"/cache/{key}").json == "Köln"
 
 
-def test_an_integer_may_have_a_point_and_a_payload_keeps_its_own(node: NodeProcess, key: str) -> None:
+def test_integer_field_accepts_a_decimal_point_and_payloads_are_unchanged(node: NodeProcess, key: str) -> None:
     granted = node.ok("/lock/acquire", resources=[key], owner="o", ttl_ms=30000.0)
     assert (granted["resources"], node.get(f"/lock/{key}").json["holder_count"]) == ([key], 1)
     tokens = {key: float(granted["tokens"][key])}
@@ -42,7 +42,7 @@ def test_every_example_is_the_same_request_to_the_loose_decoders() -> None:
 
 
 @pytest.mark.parametrize("more", [{"limit": 1.5}, {"limit": 0.0}, {"limit": "2"}, {"reentrant": 1}], ids=repr)
-def test_a_point_in_one_field_makes_no_other_value_right(node: NodeProcess, more: dict[str, Any]) -> None:
+def test_decimal_point_in_one_field_does_not_relax_other_fields(node: NodeProcess, more: dict[str, Any]) -> None:
     answer = node.post("/lock/acquire", {"resource": "r", "owner": "o", "ttl_ms": 30000.0, **more}).json
     assert (answer["code"], [answer["field"]]) == ("field_invalid", list(more))
 
@@ -63,7 +63,7 @@ def test_a_point_in_one_field_makes_no_other_value_right(node: NodeProcess, more
         ("/locks?prefx=a", None, "prefix"),
     ],
 )
-def test_an_unknown_field_is_told_the_right_spelling(node: NodeProcess, path: str, body: Any, meant: str) -> None:
+def test_unknown_field_error_suggests_the_right_spelling(node: NodeProcess, path: str, body: Any, meant: str) -> None:
     answer = (node.post(path, body) if body else node.get(path)).json
     assert (answer["code"], answer.get("nearest")) == ("field_unknown", meant)
     assert (f"Did you mean {meant}?" in answer["detail"]) == bool(meant)
@@ -88,12 +88,12 @@ def test_a_choice_may_have_any_letter_case(node: NodeProcess, key: str) -> None:
 
 
 @pytest.mark.parametrize("zone", ["CEST", "aest", "WEST", "EAT", "GMT+1"])
-def test_an_abbreviation_of_a_time_zone_is_not_told_a_similar_one(node: NodeProcess, zone: str) -> None:
+def test_time_zone_abbreviation_gets_no_similar_name_suggested(node: NodeProcess, zone: str) -> None:
     refused = node.post("/queue/schedule", {"name": "s", "data": 1, "cron": "@daily", "time_zone": zone})
     assert refused.json["reason"].endswith("such as Europe/Berlin")
 
 
-def test_a_word_that_is_no_choice_is_told_the_choices(node: NodeProcess) -> None:
+def test_unknown_enum_value_error_lists_the_choices(node: NodeProcess) -> None:
     answer = node.post("/lock/acquire", {"resource": "r", "owner": "o", "mode": "read"}).json
     assert answer["reason"] == "takes one of exclusive, semaphore, shared, not 'read'"
 

@@ -1,4 +1,4 @@
-"""What makers of clients need of the API document. Each rule holds for the whole of it."""
+"""What client generators need of the OpenAPI document. Each rule holds for the whole document."""
 
 import re
 from collections.abc import Iterator
@@ -85,8 +85,8 @@ def test_booleans_have_no_constant_value() -> None:
     assert [at for at, part in kinds if "const" in part or "enum" in part] == []
 
 
-def test_answers_may_get_further_fields_and_requests_may_not() -> None:
-    """That answers may is not said aloud: TypeScript would take every name for a field of unknown type."""
+def test_responses_allow_additional_fields_and_requests_do_not() -> None:
+    """Responses allow them implicitly: otherwise TypeScript would accept every name as a field of unknown type."""
     forms = [kind for one in OPERATIONS for kind in one.requests]
     objects = {name: schema for name, schema in SCHEMAS.items() if schema["type"] == "object"}
     said = {
@@ -95,7 +95,7 @@ def test_answers_may_get_further_fields_and_requests_may_not() -> None:
     assert said == {**dict.fromkeys(structs_in(forms), False), "Problem": True}
 
 
-def test_no_answer_can_be_taken_for_another() -> None:
+def test_response_variants_are_unambiguous() -> None:
     """Java takes the first type whose required fields are all there."""
     taken = []
     for name, one in ENDPOINTS.items():
@@ -113,7 +113,7 @@ def test_a_field_with_a_default_may_be_left_out() -> None:
     assert [at for at, part in parts(SCHEMAS) if "default" in part and not at.endswith("/properties")] == []
 
 
-def test_words_to_choose_from_have_a_name() -> None:
+def test_enums_are_named_schemas() -> None:
     """Within a field they become `Mode7`. A word stands in one set alone, for Go makes a constant of each."""
     named = [schema["enum"] for schema in SCHEMAS.values() if "enum" in schema]
     words = [word for one in named for word in one]

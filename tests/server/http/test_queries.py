@@ -43,6 +43,6 @@ def test_a_bad_query_is_refused_and_its_field_named(node: NodeProcess, path: str
     assert (answer.status, answer.json["field"]) == (422, field)
 
 
-def test_a_place_that_no_node_sent_is_refused(node: NodeProcess) -> None:
+def test_forged_cursor_is_refused(node: NodeProcess) -> None:
     answer = call(node.url + "/events?lock=a", "GET", None, {"Last-Event-ID": "nonsense"})
     assert (answer.status, answer.json["field"]) == (422, "Last-Event-ID")

@@ -1,4 +1,4 @@
-"""Tenants with quotas: what becomes of requests that wait for their turn, and of the others."""
+"""Tenant quotas: what happens to throttled requests, and to the others."""
 
 import math
 from collections.abc import Callable, Iterator
@@ -79,7 +79,7 @@ def test_a_tenant_at_its_quota_keeps_no_newcomer_out(limited: LoopNode, tenant: 
         for number in range(1, 11):
             wires.append(stack.enter_context(limited.connected()))
             wires[-1].send(newcomer)
-            wait_until(partial(are_at_work, limited, number), "a newcomer to be heard")
+            wait_until(partial(are_at_work, limited, number), "a newcomer to be served")
         assert {wire.answer().status for wire in wires} == {200}
 
 
@@ -87,7 +87,7 @@ def are_at_work(node: LoopNode, number: int) -> bool:
     return sum(one.state().step is Step.RESPONDING for one in node.connections()) >= number
 
 
-def test_a_key_that_has_ended_uses_no_quota(limited: LoopNode, tenant: Callable[..., str]) -> None:
+def test_expired_key_uses_no_quota(limited: LoopNode, tenant: Callable[..., str]) -> None:
     shop = tenant(requests_per_s=1)
     key = key_of(limited, f"lock:read:{shop}/", tenant=shop, expires_at_ms=1)
     with ExitStack() as stack:
@@ -181,7 +181,7 @@ def arrived(node: LoopNode) -> dict[int, int]:
 
 
 @pytest.mark.parametrize("path", ["/cache/put", "/nothing"])
-def test_a_body_is_not_kept_for_a_key_that_does_not_count(limited: LoopNode, path: str) -> None:
+def test_body_is_not_buffered_for_an_invalid_key(limited: LoopNode, path: str) -> None:
     body = b'{"key":"strange","value":"%b"}' % (b"x" * 300_000)
     data = post(path, body, UNKNOWN)
     with limited.connected() as wire:
@@ -192,13 +192,13 @@ def test_a_body_is_not_kept_for_a_key_that_does_not_count(limited: LoopNode, pat
         assert wire.answer().status == (401 if path == "/cache/put" else 404)
 
 
-def test_who_asks_before_sending_a_body_hears_that_the_key_does_not_count(limited: LoopNode) -> None:
+def test_expect_100_continue_refuses_an_invalid_key_before_the_body(limited: LoopNode) -> None:
     with limited.connected() as wire:
         wire.send(post("/cache/put", b"{}", UNKNOWN, b"Expect: 100-continue")[:-2])
         assert wire.answer().document["code"] == "key_unknown"
 
 
-def test_refusals_before_a_body_have_a_pace(limited: LoopNode) -> None:
+def test_refusals_before_a_body_are_throttled(limited: LoopNode) -> None:
     request = post("/cache/put", b"{}", UNKNOWN, b"Expect: 100-continue")[:-2]
     began_s = steady_s()
     for _ in range(50):
@@ -209,7 +209,7 @@ def test_refusals_before_a_body_have_a_pace(limited: LoopNode) -> None:
 
 
 @pytest.mark.parametrize("others", [0, CONNECTIONS_MAX // 2])
-def test_who_does_not_wait_for_the_refusal_before_a_body_gets_one_answer(limited: LoopNode, others: int) -> None:
+def test_client_that_sends_its_body_before_the_refusal_gets_one_response(limited: LoopNode, others: int) -> None:
     with ExitStack() as stack:
         for _ in range(others):  # their refusals are sent first
             stack.enter_context(limited.connected()).send(get("/cache/name", UNKNOWN))
@@ -220,7 +220,7 @@ def test_who_does_not_wait_for_the_refusal_before_a_body_gets_one_answer(limited
         assert wire.answer().document["ok"]
 
 
-def test_refusals_of_a_key_have_a_pace(limited: LoopNode, tenant: Callable[..., str]) -> None:
+def test_refusals_of_a_key_are_throttled(limited: LoopNode, tenant: Callable[..., str]) -> None:
     """Also those that the application answers. A HEAD has no body to tell them apart."""
     without_scope = key_of(limited, "lock:read:elsewhere")
     for key, status in ((UNKNOWN, 401), (without_scope, 403)):

@@ -64,7 +64,7 @@ REQUESTS = {
     for name, bodies in some.items()
 }
 OF_ONE_ANSWER = ("ttl_ms", "waited_ms", "expires_in_ms")
-"""A repeat is told what is left."""
+"""The response to a repeat has the remaining time."""
 
 
 def test_all_operations_on_a_name_are_here() -> None:
@@ -102,15 +102,15 @@ def test_an_id_cannot_be_used_for_another_request(node: NodeProcess, name: Calla
     about = _prepared(node, path, {field: name()}) | {"request_id": name()}
 
     def answer(body: dict[str, Any]) -> Any:
-        told = node.post(path, {**about, **body})
-        return told.status, {name: value for name, value in told.json.items() if name not in OF_ONE_ANSWER}
+        response = node.post(path, {**about, **body})
+        return response.status, {name: value for name, value in response.json.items() if name not in OF_ONE_ANSWER}
 
     assert answer(first) == answer(first)
     status, reused = answer(other)
     assert (status, reused["code"]) == (422, "request_id_reused")
 
 
-def test_who_stops_waiting_for_a_lock_learns_whether_it_was_granted(node: NodeProcess, name: Callable[[], str]) -> None:
+def test_repeat_without_a_wait_reports_whether_the_lock_was_granted(node: NodeProcess, name: Callable[[], str]) -> None:
     """By the same request, which no longer waits."""
     lock, other = name(), name()
     for locks in ({"resource": lock}, {"resources": [lock, other]}):

@@ -37,7 +37,7 @@ def calls_go_through(node: LoopNode, call: Call) -> Iterator[None]:
 @contextmanager
 def redis_gone_after(node: LoopNode, script: str, *, answers: SimpulError | None = None) -> Iterator[list[Any]]:
     """Redis takes one call of the script, and no other call after it. Yields the reply to that one, which the
-    node does not hear when it is to raise `answers` instead."""
+    node does not receive when it is to raise `answers` instead."""
     replies: list[Any] = []
     is_gone = False
 
@@ -220,9 +220,7 @@ def test_a_dead_letter_whose_removal_was_cut_off_moves_again_when_it_dies_again(
     assert loop_node.get(f"/queue/{body['to']}").json["ready"] == 3
 
 
-def test_an_ack_is_answered_when_redis_goes_while_it_waits_for_the_next_message(
-    loop_node: LoopNode, topic: str
-) -> None:
+def test_ack_succeeds_when_redis_fails_while_it_waits_for_the_next_message(loop_node: LoopNode, topic: str) -> None:
     publish(loop_node, topic, 1)
     receipt = loop_node.ok("/queue/consume", topic=topic)["receipt"]
     with redis_gone_after(loop_node, "queue.ack_consume"):

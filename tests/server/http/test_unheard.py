@@ -1,4 +1,4 @@
-"""What was given to a client that left before the answer is taken back at once: messages, and locks of every kind."""
+"""Messages are requeued and locks released at once if the client disconnects before the response."""
 
 import json
 import socket
@@ -62,7 +62,7 @@ def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
         ("next-identified", "/queue/ack", {"then": "consume", "max": 2, "request_id": "next"}),
     ],
 )
-def test_a_client_that_goes_while_redis_delivers_takes_nothing_along(
+def test_disconnect_during_a_consume_requeues_the_messages(
     stage: Stage, way: str, path: str, more: dict[str, Any]
 ) -> None:
     if "then" in more:
@@ -71,14 +71,14 @@ def test_a_client_that_goes_while_redis_delivers_takes_nothing_along(
     stage.publish(way, 4)
     stage.redis.pause()
     client = stage.connect(path, topic=way, **more)
-    wait_until(lambda: stage.has_in_flight(1), "the request to be under way")
+    wait_until(lambda: stage.has_in_flight(1), "the request to be in flight")
     client.close()
     stage.redis.resume()
     wait_until(lambda: stage.has_in_flight(0), "the request to end")
     stage.expect_untouched(way, 4)
 
 
-def test_an_answer_that_did_not_get_through_delivers_nothing(stage: Stage) -> None:
+def test_partly_sent_response_requeues_its_messages(stage: Stage) -> None:
     """More than the buffers between the two hold, to a client that reads nothing of it."""
     count = limits.BODY_BYTES_MAX // limits.PAYLOAD_BYTES_MAX
     for _ in range(count):
@@ -109,10 +109,10 @@ def holders(stage: Stage, form: dict[str, Any]) -> int:
 @pytest.mark.slow
 @pytest.mark.parametrize("form", FORMS.values(), ids=FORMS)
 @pytest.mark.parametrize("timeout", [0, 5])
-def test_a_client_that_goes_while_redis_grants_holds_no_lock(stage: Stage, form: dict[str, Any], timeout: int) -> None:
+def test_disconnect_during_an_acquire_releases_the_lock(stage: Stage, form: dict[str, Any], timeout: int) -> None:
     stage.redis.pause()
     client = stage.connect("/lock/acquire", **form, owner="gone", ttl_ms=60_000, timeout=timeout)
-    wait_until(lambda: stage.has_in_flight(1), "the request to be under way")
+    wait_until(lambda: stage.has_in_flight(1), "the request to be in flight")
     client.close()
     stage.redis.resume()
     wait_until(lambda: stage.has_in_flight(0), "the request to end")
@@ -126,7 +126,7 @@ def test_a_request_that_was_repeated_holds_no_lock_once_both_clients_are_gone(
     request = {**form, "owner": "gone", "ttl_ms": 60_000, "timeout": 0, "request_id": "both"}
     stage.redis.pause()
     clients = [stage.connect("/lock/acquire", **request) for _ in range(2)]
-    wait_until(lambda: stage.has_in_flight(2), "both requests to be under way")
+    wait_until(lambda: stage.has_in_flight(2), "both requests to be in flight")
     for client in clients:
         client.close()
     stage.redis.resume()
@@ -135,31 +135,29 @@ def test_a_request_that_was_repeated_holds_no_lock_once_both_clients_are_gone(
 
 
 @pytest.mark.parametrize("form", [FORMS["identified"], FORMS["several-identified"]], ids=["one", "several"])
-def test_a_repeat_whose_client_goes_takes_nothing_from_the_one_that_was_answered(
-    stage: Stage, form: dict[str, Any]
-) -> None:
+def test_disconnect_of_a_repeat_keeps_the_lock_of_the_completed_request(stage: Stage, form: dict[str, Any]) -> None:
     request = {**form, "owner": "here", "ttl_ms": 60_000, "timeout": 0, "request_id": "twice"}
     granted = stage.node.ok("/lock/acquire", **request)
     tokens = {name: granted[name] for name in ("token", "tokens") if name in granted}
     stage.redis.pause()
     client = stage.connect("/lock/acquire", **request)
-    wait_until(lambda: stage.has_in_flight(1), "the repeat to be under way")
+    wait_until(lambda: stage.has_in_flight(1), "the repeat to be in flight")
     client.close()
     stage.redis.resume()
     wait_until(lambda: stage.has_in_flight(0), "the repeat to end")
-    # Redis does one after the other: what would be taken back is gone by the time of this answer.
+    # Redis runs calls in order, so any release has happened by the time of this response.
     again = stage.node.ok("/lock/acquire", **request)
     assert {name: again[name] for name in tokens} == tokens
     names = {name: form[name] for name in ("resource", "resources") if name in form}
     stage.node.ok("/lock/release", **names, owner="here")
 
 
-def test_a_hold_entered_again_loses_the_entry_that_its_owner_did_not_hear_of(stage: Stage) -> None:
+def test_reentrant_entry_is_released_when_its_response_is_lost(stage: Stage) -> None:
     request = {"resource": "entered", "owner": "here", "ttl_ms": 60_000, "timeout": 0, "reentrant": True}
     stage.node.ok("/lock/acquire", **request)
     stage.redis.pause()
     client = stage.connect("/lock/acquire", **request)
-    wait_until(lambda: stage.has_in_flight(1), "the second entry to be under way")
+    wait_until(lambda: stage.has_in_flight(1), "the second entry to be in flight")
     client.close()
     stage.redis.resume()
     wait_until(lambda: stage.has_in_flight(0), "it to end")
@@ -169,16 +167,16 @@ def test_a_hold_entered_again_loses_the_entry_that_its_owner_did_not_hear_of(sta
 @pytest.mark.slow
 @pytest.mark.parametrize("more", [{}, {"request_id": "second"}], ids=["plain", "identified"])
 def test_an_owner_keeps_the_entries_that_a_release_counted(stage: Stage, more: dict[str, str]) -> None:
-    """The release comes between the second entry, of which nobody hears, and the moment when that would be taken
-    back."""
+    """The release arrives after the second entry, whose response is lost, and before the node would revoke that
+    entry."""
     lock = {"resource": f"counted{len(more)}", "owner": "here"}
     request = {**lock, "ttl_ms": 60_000, "timeout": 0, "reentrant": True}
     stage.node.ok("/lock/acquire", **request)
     stage.redis.pause()
     entering = stage.connect("/lock/acquire", **request, **more)
-    wait_until(lambda: stage.has_in_flight(1), "the second entry to be under way")
+    wait_until(lambda: stage.has_in_flight(1), "the second entry to be in flight")
     releasing = stage.connect("/lock/release", **lock)
-    wait_until(lambda: stage.has_in_flight(2), "the release to be under way")
+    wait_until(lambda: stage.has_in_flight(2), "the release to be in flight")
     entering.close()
     stage.redis.resume()
     assert b'"holds":1' in releasing.recv(1_000)
@@ -189,8 +187,10 @@ def test_an_owner_keeps_the_entries_that_a_release_counted(stage: Stage, more: d
 
 @pytest.mark.slow
 @pytest.mark.parametrize("form", ["one", "semaphore", "several"])
-def test_who_leaves_at_the_moment_of_its_turn_holds_the_lock_only_if_it_was_answered(stage: Stage, form: str) -> None:
-    """A client says that it leaves, and then reads what was sent before the node heard it."""
+def test_client_that_disconnects_at_the_handover_holds_the_lock_only_if_it_got_the_response(
+    stage: Stage, form: str
+) -> None:
+    """The client half-closes, then reads what the node sent before it noticed."""
     for gap in range(30):
         names = [f"{{{form}-turn{gap}}}{number}" for number in range(2)]
         wanted = {"resources": names} if form == "several" else {**FORMS[form], "resource": names[0]}

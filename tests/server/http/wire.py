@@ -1,4 +1,4 @@
-"""A client that decides which bytes leave when."""
+"""A raw HTTP client that controls which bytes are sent when."""
 
 import gzip
 import json
@@ -66,7 +66,7 @@ class Wire:
             return True
 
     def leave(self) -> None:
-        """Say that nothing more will be sent."""
+        """Half-close the connection."""
         with suppress(OSError):
             self.raw.shutdown(socket.SHUT_WR)
 

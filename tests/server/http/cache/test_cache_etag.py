@@ -29,7 +29,7 @@ def test_a_get_answers_the_value_byte_for_byte_with_its_version(node: NodeProces
         assert answer.headers["cache-control"] == "no-cache"
 
 
-def test_who_has_the_value_is_not_sent_it_again(node: NodeProcess, key: str) -> None:
+def test_matching_if_none_match_gets_no_body(node: NodeProcess, key: str) -> None:
     tag = f'"{put(node, key, 1).json["version"]}"'
     for known in (tag, f"W/{tag}", f'"x", {tag}', "*"):
         answer = read(node, key, If_None_Match=known)
@@ -84,7 +84,7 @@ def test_a_condition_over_a_missing_key_is_412_and_stores_nothing(node: NodeProc
     ],
     ids=repr,
 )
-def test_a_condition_that_is_none_is_refused_and_named(
+def test_invalid_condition_header_is_refused_and_named(
     node: NodeProcess, name: NewName, headers: dict[str, str], field: str
 ) -> None:
     body = {"key": name(), "value": 1, **({"if_version": 7} if field == "if_version" else {})}
@@ -110,12 +110,12 @@ def test_a_condition_is_refused_where_it_would_be_ignored(node: NodeProcess, nam
         ("/cache/k?fill_ms=5", "fill_ms"),
     ],
 )
-def test_a_get_that_cannot_be_is_refused_and_named(node: NodeProcess, path: str, field: str) -> None:
+def test_invalid_get_is_refused_with_the_field_named(node: NodeProcess, path: str, field: str) -> None:
     answer = node.get(path)
     assert (answer.status, answer.json["field"]) == (422, field)
 
 
-def test_more_that_cannot_be_read(node: NodeProcess, key: str) -> None:
+def test_other_invalid_gets_are_refused(node: NodeProcess, key: str) -> None:
     assert node.get("/cache/%ff").json["code"] == "path_not_unicode"
     put(node, key, 1)
     for known in ("7", '"7', "x, y", '"7" "8"'):

@@ -1,4 +1,4 @@
-"""Filling, batches and tags over HTTP: one caller makes a missing value, the others wait for it or take the old one."""
+"""Fills, batches and tags over HTTP: one caller computes a missing value, the others wait or get the stale one."""
 
 import threading
 from collections.abc import Callable
@@ -42,7 +42,7 @@ def test_one_caller_fills_and_the_others_get_what_it_made(node: NodeProcess, key
     assert filling(node) == 0
 
 
-def test_when_the_filler_does_not_come_back_a_waiter_becomes_it(node: NodeProcess, key: str) -> None:
+def test_waiter_takes_over_the_fill_when_the_lease_expires(node: NodeProcess, key: str) -> None:
     first = get(node, key, fill_ms=200)
     second = get(node, key, fill_ms=30_000)
     assert second["fill_token"] != first["fill_token"]
@@ -51,7 +51,7 @@ def test_when_the_filler_does_not_come_back_a_waiter_becomes_it(node: NodeProces
     assert put(node, key, 2, fill_token=second["fill_token"])["ok"] is True
 
 
-def test_when_the_filler_gives_its_lease_back_a_waiter_becomes_it(node: NodeProcess, key: str) -> None:
+def test_waiter_takes_over_the_fill_when_the_lease_is_released(node: NodeProcess, key: str) -> None:
     first = get(node, key, fill_ms=30_000)
     thread, got = in_background(lambda: get(node, key, fill_ms=30_000))
     wait_until(lambda: filling(node) == 1, "one to wait")
@@ -72,13 +72,13 @@ def test_a_value_is_removed_only_in_the_version_that_was_read(node: NodeProcess,
     assert (several.status, several.json["field"]) == (422, "if_version")
 
 
-def test_who_does_not_wait_is_told_that_somebody_fills(node: NodeProcess, key: str) -> None:
+def test_reader_that_does_not_wait_gets_filling_ms(node: NodeProcess, key: str) -> None:
     get(node, key, fill_ms=30_000)
-    told = get(node, key, fill_ms=30_000, wait_ms=0)
-    assert (told["found"], 0 < told["filling_ms"] <= 30_000) == (False, True)
+    response = get(node, key, fill_ms=30_000, wait_ms=0)
+    assert (response["found"], 0 < response["filling_ms"] <= 30_000) == (False, True)
 
 
-def test_a_value_that_ended_is_given_while_it_is_made_anew(node: NodeProcess, key: str) -> None:
+def test_stale_value_is_served_while_it_is_recomputed(node: NodeProcess, key: str) -> None:
     put(node, key, "old", ttl_ms=150, stale_ms=60_000)
     wait_until(lambda: get(node, key)["found"] is False, "its end")
     first = get(node, key, fill_ms=30_000, stale_ms=60_000)
@@ -89,7 +89,7 @@ def test_a_value_that_ended_is_given_while_it_is_made_anew(node: NodeProcess, ke
     assert get(node, key, stale_ms=1)["found"] is False
 
 
-def test_the_knowledge_that_there_is_none_is_cached(node: NodeProcess, key: str) -> None:
+def test_absence_of_a_value_is_cached(node: NodeProcess, key: str) -> None:
     token = get(node, key, fill_ms=30_000)["fill_token"]
     done = node.post("/cache/put", {"key": key, "negative_ttl_ms": 60_000, "fill_token": token})
     assert done.json["ok"] is True

@@ -41,11 +41,11 @@ def test_keys_put_before_anybody_removed_by_prefix_are_found(pair: tuple[list[No
         assert not client.keys("*}:names"), "a cluster that never removes by prefix keeps no names"
     assert remove(three, "user:7:") == {"ok": True, "invalidated": 97}
     assert found(three, *keys, "user:70", "users", "other") == ["user:70", "users", "other"]
-    wait_until(lambda: not found(two, *keys), "the near cache of another node to hear of it")
+    wait_until(lambda: not found(two, *keys), "the near cache of another node to receive the invalidation")
     assert remove(one, "user:7:") == {"ok": True, "invalidated": 0}
 
 
-def test_keys_put_since_are_found_whichever_way_they_came(pair: tuple[list[NodeProcess], RedisServer]) -> None:
+def test_prefix_removal_finds_later_keys_of_every_kind_of_write(pair: tuple[list[NodeProcess], RedisServer]) -> None:
     (one, two, three), _ = pair
     remove(one, "none:")
     put(two, "new:1")
@@ -60,7 +60,7 @@ def test_keys_put_since_are_found_whichever_way_they_came(pair: tuple[list[NodeP
     assert found(one, *(f"new:{number}" for number in range(7))) == []
 
 
-def test_keys_of_one_partition_are_asked_there_alone(pair: tuple[list[NodeProcess], RedisServer]) -> None:
+def test_prefix_within_one_partition_queries_only_that_partition(pair: tuple[list[NodeProcess], RedisServer]) -> None:
     (one, two, _), _ = pair
     put(one, "{cart}:1", "{cart}:2", "{cart2}:1")
     assert remove(two, "{cart}")["invalidated"] == 2
@@ -109,7 +109,7 @@ def test_names_of_values_that_ended_are_swept_while_others_are_written(
         wait_until(swept, "names of values that ended to be forgotten")
 
 
-def test_names_begin_anew_after_redis_lost_them(pair: tuple[list[NodeProcess], RedisServer]) -> None:
+def test_key_name_index_is_rebuilt_after_redis_loses_it(pair: tuple[list[NodeProcess], RedisServer]) -> None:
     (one, two, _), server = pair
     remove(one, "none:")
     put(one, "again:1", "again:2")
@@ -137,7 +137,7 @@ def test_names_begin_anew_after_redis_lost_them(pair: tuple[list[NodeProcess], R
     ],
     ids=repr,
 )
-def test_a_prefix_that_cannot_be_is_refused_and_removes_nothing(
+def test_invalid_prefix_is_refused_and_removes_nothing(
     pair: tuple[list[NodeProcess], RedisServer], body: Any, field: str
 ) -> None:
     (one, _, _), _ = pair

@@ -21,7 +21,7 @@ def pages(node: NodeProcess, prefix: str) -> Iterator[list[dict[str, Any]]]:
         cursor = page["cursor"]
 
 
-def test_each_lock_stands_on_one_page_with_its_first_holder(node: NodeProcess, name: Callable[[], str]) -> None:
+def test_each_lock_is_listed_on_one_page_with_its_first_holder(node: NodeProcess, name: Callable[[], str]) -> None:
     prefix, tokens = f"{name()}/", {}
     for number in range(5):
         body = {"resource": f"{prefix}{number}", "owner": f"owner-{number}"}

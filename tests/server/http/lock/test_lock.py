@@ -86,7 +86,7 @@ def test_renew_lengthens_a_lease_and_shortens_none(node: NodeProcess, resource: 
 @pytest.mark.slow
 @pytest.mark.parametrize("operation", ["acquire", "acquire several", "renew", "renew several", "upgrade", "downgrade"])
 def test_a_repeat_promises_no_more_than_the_lease_that_runs(node: NodeProcess, name: NewName, operation: str) -> None:
-    """The client may count on it until the time of sending + waited_ms + ttl_ms, whichever answer it heard."""
+    """The lease is valid until the time of sending + waited_ms + ttl_ms, whichever response the client received."""
     resource, ttl_ms = name(), 500
     body: dict[str, Any] = {"resource": resource, "owner": "alice", "ttl_ms": ttl_ms}
     if "several" in operation:

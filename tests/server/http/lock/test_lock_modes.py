@@ -30,7 +30,7 @@ def test_a_reentrant_hold_is_counted_up_and_down(node: NodeProcess, resource: st
     assert release(node, resource, "a", token=first["token"])["code"] == "lock_not_held"
 
 
-def test_an_owner_enters_past_a_request_that_waits_for_it(node: NodeProcess, resource: str) -> None:
+def test_reentrant_acquire_bypasses_a_waiting_request(node: NodeProcess, resource: str) -> None:
     acquire(node, resource, "a", reentrant=True)
     got: list[Any] = []
     waiting = threading.Thread(target=lambda: got.append(acquire(node, resource, "b", timeout=30)))
@@ -82,7 +82,7 @@ def test_metadata_comes_back_byte_for_byte(node: NodeProcess, resource: str) -> 
     assert b'"metadata":' + raw in refused.body
 
 
-def test_a_plain_lock_is_answered_as_ever(node: NodeProcess, resource: str) -> None:
+def test_plain_lock_response_has_no_fields_of_other_modes(node: NodeProcess, resource: str) -> None:
     granted = acquire(node, resource, "a")
     assert set(granted) == {"granted", "resource", "owner", "mode", "token", "ttl_ms", "waited_ms"}
     (holder,) = node.get(f"/lock/{resource}").json["holders"]
@@ -91,7 +91,7 @@ def test_a_plain_lock_is_answered_as_ever(node: NodeProcess, resource: str) -> N
     assert release(node, resource, "a") == {"released": True}
 
 
-def test_a_renewal_is_cut_short_at_the_longest_time(node: NodeProcess, resource: str) -> None:
+def test_renewal_is_capped_at_max_hold(node: NodeProcess, resource: str) -> None:
     token = acquire(node, resource, "a", ttl_ms=20_000, max_hold_ms=30_000)["token"]
     renewed = renew(node, resource, "a", token, ttl_ms=60_000)
     assert renewed["renewed"]
@@ -99,7 +99,7 @@ def test_a_renewal_is_cut_short_at_the_longest_time(node: NodeProcess, resource:
     assert node.get(f"/lock/{resource}").json["holders"][0]["hold_left_ms"] <= 30_000
 
 
-def test_a_hold_that_is_renewed_for_ever_ends_at_its_longest_time(node: NodeProcess, resource: str) -> None:
+def test_continually_renewed_lock_ends_at_max_hold(node: NodeProcess, resource: str) -> None:
     started = time.monotonic()
     token = acquire(node, resource, "a", ttl_ms=400, max_hold_ms=400)["token"]
 
@@ -126,7 +126,7 @@ MODES: dict[str, dict[str, Any]] = {
     ("held", "waited"),
     [*(("exclusive", waited) for waited in MODES), ("shared", "exclusive"), ("semaphore", "semaphore")],
 )
-def test_a_lease_that_ends_is_handed_over_without_anybody_asking(
+def test_expired_lease_is_handed_to_the_waiter_without_polling(
     node: NodeProcess, resource: str, held: str, waited: str
 ) -> None:
     acquire(node, resource, "a", ttl_ms=300, **MODES[held])
@@ -201,7 +201,7 @@ def test_a_second_upgrade_is_a_deadlock_at_once(node: NodeProcess, resource: str
     assert answers[0]["upgraded"]
 
 
-def test_an_upgrade_in_vain_keeps_the_shared_hold(node: NodeProcess, resource: str) -> None:
+def test_failed_upgrade_keeps_the_shared_hold(node: NodeProcess, resource: str) -> None:
     token = acquire(node, resource, "a", mode="shared")["token"]
     acquire(node, resource, "b", mode="shared")
     for timeout in (0, 0.2):
@@ -212,7 +212,7 @@ def test_an_upgrade_in_vain_keeps_the_shared_hold(node: NodeProcess, resource: s
     assert acquire(node, resource, "c", mode="shared")["granted"], "nobody is kept out any longer"
 
 
-def test_an_upgrade_whose_own_lease_ends_while_it_waits_is_told_so(node: NodeProcess, resource: str) -> None:
+def test_waiting_upgrade_fails_when_its_own_lease_expires(node: NodeProcess, resource: str) -> None:
     token = acquire(node, resource, "a", mode="shared", ttl_ms=1_000)["token"]
     acquire(node, resource, "b", mode="shared")
     refused = change(node, "upgrade", resource, "a", token, timeout=60)
@@ -231,7 +231,7 @@ def test_a_downgrade_lets_the_readers_in_that_wait(node: NodeProcess, resource: 
 
 
 @pytest.mark.parametrize(("kind", "mode"), [("upgrade", "exclusive"), ("downgrade", "shared")])
-def test_a_change_that_cannot_be_is_refused(node: NodeProcess, resource: str, kind: str, mode: str) -> None:
+def test_invalid_upgrade_or_downgrade_is_refused(node: NodeProcess, resource: str, kind: str, mode: str) -> None:
     token = acquire(node, resource, "b", mode=mode)["token"]
     assert change(node, kind, resource, "a", token)["code"] == "lock_not_held"
     assert node.post("/lock/release", {"resource": resource, "owner": "b"}).status == 200

@@ -130,7 +130,7 @@ def _request(name: str, random: Random) -> Request:
 
 @contextmanager
 def slow_tenant(node: LoopNode) -> Iterator[bytes]:
-    """The header of a client whose requests wait for their turn, nearly all of them."""
+    """The header of a client whose requests are nearly all delayed by its quota."""
     made = Credential.make()
     tenant = {"tenant": "slow", "prefix": OURS, "requests_per_s": 15}
     allow = [str(Scope(verb, OURS)) for verb in VERBS if not verb.startswith("cluster:")]
@@ -237,7 +237,7 @@ def scramble(node: LoopNode, seed: int) -> None:
 
 
 def check(node: LoopNode, seeds: Iterable[int]) -> None:
-    """Our requests with an odd seed wait for their turn. Raises AssertionError, with the seed that shows it again."""
+    """Compare both protocols; odd seeds are throttled. Raises AssertionError with the seed that reproduces it."""
     with slow_tenant(node) as header:
         for seed in seeds:
             try:

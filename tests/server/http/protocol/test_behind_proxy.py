@@ -109,7 +109,7 @@ def proxy(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Proxy]:
             running.wait()
 
 
-def test_names_bodies_and_pages_of_the_own_site_reach_the_node_as_they_were_sent(proxy: Proxy) -> None:
+def test_proxy_forwards_names_bodies_and_same_origin_requests_unchanged(proxy: Proxy) -> None:
     request = {"resource": "a/b//c %2Fé", "owner": "o"}
     assert proxy.ask("POST", "/lock/acquire", request, Origin=f"https://{HOST}").status == 200
     foreign = proxy.ask("POST", "/lock/acquire", request, Origin="https://else.example.org")
@@ -120,11 +120,11 @@ def test_names_bodies_and_pages_of_the_own_site_reach_the_node_as_they_were_sent
     assert (largest.status, largest.is_of_the_node) == (400, True)
 
 
-def test_only_who_is_known_gets_through(proxy: Proxy) -> None:
+def test_proxy_refuses_unauthenticated_clients(proxy: Proxy) -> None:
     assert proxy.ask("GET", "/readyz", Authorization="").status == 401
 
 
-def test_what_only_operators_do_is_closed_however_it_is_written(proxy: Proxy) -> None:
+def test_proxy_blocks_operator_paths_in_every_spelling(proxy: Proxy) -> None:
     for method, path in [*(("POST", one.path) for one in OPERATIONS), *(("GET", one.path) for one in READS)]:
         is_closed = path in CLOSED_OPERATIONS or path.startswith(CLOSED)
         if path == "/events":
@@ -143,14 +143,14 @@ def test_a_client_that_leaves_while_it_waits_is_granted_nothing(proxy: Proxy) ->
     leaving.request("POST", "/lock/acquire", request, {"Host": HOST, **ALICE})
     wait_until(lambda: waiting(proxy) == 1, "the request to wait")
     leaving.close()
-    wait_until(lambda: waiting(proxy) == 0, "the node to hear that the client left")
+    wait_until(lambda: waiting(proxy) == 0, "the node to notice the disconnect")
 
 
 def waiting(proxy: Proxy) -> int:
     return len(proxy.node.get("/lock/left").json["waiters"])
 
 
-def test_events_come_at_once(proxy: Proxy) -> None:
+def test_proxy_does_not_buffer_events(proxy: Proxy) -> None:
     watching = proxy.connect()
     watching.request("GET", "/events?lock=seen", headers={"Host": HOST, **ALICE})
     stream = watching.getresponse()
@@ -160,7 +160,7 @@ def test_events_come_at_once(proxy: Proxy) -> None:
     watching.close()
 
 
-def test_the_numbers_of_the_page_fit_those_of_the_node() -> None:
+def test_documented_proxy_limits_match_those_of_the_node() -> None:
     numbers = dict(line.strip(" ;").rsplit(" ", 1) for line in CONF.splitlines() if line.endswith(("s;", "m;")))
     idle_ms = next(int(setting.default) for setting in SETTINGS if setting.env == "SIMPUL_IDLE_MS")
     assert int(numbers["proxy_read_timeout"].strip("s")) >= LOCK_WAIT_S_MAX + 2

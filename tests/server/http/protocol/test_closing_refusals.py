@@ -26,6 +26,6 @@ def test_a_node_that_has_lost_redis_closes_the_connection_after_its_refusal(
                 assert (status, headers["connection"], wire.is_closed()) == (503, "close", True)
 
 
-def test_no_refusal_keeps_its_connection_that_the_client_blames_on_one_node() -> None:
+def test_every_node_specific_refusal_closes_the_connection() -> None:
     assert ALIKE_ON_EVERY_NODE.issubset(BY_CODE)
     assert ALIKE_ON_EVERY_NODE.isdisjoint(_NODE_LOCAL_ERRORS)

@@ -1,4 +1,4 @@
-"""Long answers are compressed for who asks; a request that is compressed is refused and says so."""
+"""Long responses are compressed on request; compressed requests are refused."""
 
 import asyncio
 import base64
@@ -15,7 +15,7 @@ from tests.harness.support import NodeProcess, call
 ASKS = {"Accept-Encoding": "gzip"}
 
 
-def test_a_long_answer_is_compressed_for_who_asks(node: NodeProcess, name: Callable[[], str]) -> None:
+def test_long_response_is_compressed_when_the_client_accepts_it(node: NodeProcess, name: Callable[[], str]) -> None:
     key, value = name(), "x" * GZIP_BYTES_MIN
     node.post("/cache/put", {"key": key, "value": value})
     plain = node.post("/cache/get", {"key": key})
@@ -26,18 +26,18 @@ def test_a_long_answer_is_compressed_for_who_asks(node: NodeProcess, name: Calla
     assert json.loads(gzip.decompress(packed.body))["value"] == plain.json["value"] == value
 
 
-def test_a_short_answer_is_sent_as_it_is(node: NodeProcess) -> None:
+def test_short_response_is_not_compressed(node: NodeProcess) -> None:
     assert node.post("/cache/get", {"key": "absent"}, **ASKS).json == {"value": None, "found": False}
 
 
-def test_clients_that_ask_for_it_together_get_one_answer_compressed() -> None:
+def test_concurrent_clients_share_one_compressed_response() -> None:
     async def ask() -> list[bytes | None]:
         return await asyncio.gather(*(gzipped(b"x" * 1_000_000) for _ in range(8)))
 
     assert len([packed for packed in asyncio.run(ask()) if packed is not None]) == 1
 
 
-def test_what_hardly_shrinks_is_sent_as_it_is() -> None:
+def test_incompressible_response_is_not_compressed() -> None:
     noise = random.Random(1).randbytes(GZIP_BYTES_MIN)
     assert asyncio.run(gzipped(noise.hex().encode())) is not None
     assert asyncio.run(gzipped(base64.b64encode(noise))) is None

@@ -1,4 +1,4 @@
-"""Where a request ends is what everybody in front of a node thinks, too: or it is refused, and nothing is done.
+"""Request smuggling: a node finds the end of a request where a proxy does, or refuses it without effect.
 
 Each variant puts `outer`. Behind it stands another request, which puts `inner`. It must be what comes next on the
 connection, or nothing: it may never be a part of the first, and no part of the first may be a request.
@@ -130,7 +130,7 @@ def test_a_request_ends_where_it_says(wire: Wire, data: bytes, send: Callable[..
 
 @ways
 @pytest.mark.parametrize("data", CLOSING.values(), ids=CLOSING)
-def test_nothing_behind_the_last_request_of_a_connection_is_done(
+def test_requests_after_the_last_one_of_a_connection_are_ignored(
     loop_node: LoopNode, wire: Wire, data: bytes, send: Callable[..., Any]
 ) -> None:
     send(wire, data + NEXT)
@@ -142,7 +142,7 @@ def test_nothing_behind_the_last_request_of_a_connection_is_done(
 
 @ways
 @pytest.mark.parametrize("data", REFUSED.values(), ids=REFUSED)
-def test_what_can_be_read_in_two_ways_is_refused_and_nothing_is_done(
+def test_ambiguous_framing_is_refused_without_effect(
     loop_node: LoopNode, wire: Wire, data: bytes, send: Callable[..., Any]
 ) -> None:
     send(wire, data + NEXT)
@@ -153,14 +153,14 @@ def test_what_can_be_read_in_two_ways_is_refused_and_nothing_is_done(
     assert there(loop_node) == []
 
 
-def test_a_refusal_comes_behind_the_answers_that_are_owed(loop_node: LoopNode, wire: Wire) -> None:
+def test_refusal_is_sent_after_the_pending_responses(loop_node: LoopNode, wire: Wire) -> None:
     wire.send(post("/lock/acquire", {"resource": "first", "owner": "a"}) + b"nonsense\r\n\r\n")
     assert wire.answer().document["granted"] is True
     assert wire.answer().document["code"] == "request_malformed"
     assert wire.is_closed()
 
 
-def test_headers_behind_a_chunked_body_are_not_those_of_the_request(loop_node: LoopNode) -> None:
+def test_chunked_trailers_are_not_request_headers(loop_node: LoopNode) -> None:
     for _ in range(2):
         with connected(loop_node.port) as wire:
             wire.send(framed(CHUNKED, CHUNKS[:-2] + b"Idempotency-Key: once\r\n\r\n"))

@@ -1,4 +1,4 @@
-"""The short way of operations and uvicorn's own give the same answers, and leave the same behind."""
+"""The fast path and uvicorn's own protocol give the same responses and leave the same state."""
 
 import pytest
 
@@ -7,6 +7,6 @@ from tests.server.http.protocol.fuzz import check
 
 
 @pytest.mark.slow
-def test_two_ways_to_one_node_do_not_differ(loop_node: LoopNode) -> None:
+def test_fast_path_and_uvicorn_protocol_are_equivalent(loop_node: LoopNode) -> None:
     """`make fuzz` goes on from here."""
     check(loop_node, range(40))

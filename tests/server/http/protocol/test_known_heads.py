@@ -33,7 +33,7 @@ def test_a_known_head_may_come_before_its_body(loop_node: LoopNode, wire: Wire) 
         assert wire.answer().document["version"] > first
 
 
-def test_what_comes_behind_a_known_request_is_the_next(wire: Wire) -> None:
+def test_request_pipelined_after_a_cached_head_is_parsed(wire: Wire) -> None:
     request = post("/cache/put", {"key": "outer", "value": 1})
     for _ in range(2):
         wire.send(request)

@@ -1,4 +1,4 @@
-"""What one client can make grow has a limit, and the others are served meanwhile."""
+"""Every resource that a client can consume has a limit, and other clients are still served."""
 
 import gc
 import select
@@ -143,7 +143,7 @@ def test_a_head_has_a_limit_in_headers(wire: Wire) -> None:
 @pytest.mark.parametrize(
     "rest", [b"a: b\r\n" * 100_000, b"a: " + b"b" * 600_000, b"1;" + b"a" * 600_000], ids=["many", "long", "of a chunk"]
 )
-def test_what_is_sent_beside_a_chunked_body_has_the_limit_of_a_head(wire: Wire, rest: bytes) -> None:
+def test_chunk_extensions_and_trailers_have_the_limit_of_a_head(wire: Wire, rest: bytes) -> None:
     end = b"" if rest.startswith(b"1") else b"0\r\n"
     wire.send(b"POST /cache/put HTTP/1.1\r\n" + HOST + b"Transfer-Encoding: chunked\r\n\r\n1\r\n{\r\n" + end)
     wire.send_all(rest)
@@ -160,7 +160,9 @@ def test_what_is_sent_beside_a_chunked_body_has_the_limit_of_a_head(wire: Wire, 
         (b"", None, "head_time"),
     ],
 )
-def test_who_does_not_go_on_is_disconnected(impatient: LoopNode, sent: bytes, status: int | None, limit: str) -> None:
+def test_client_that_stalls_mid_request_is_disconnected(
+    impatient: LoopNode, sent: bytes, status: int | None, limit: str
+) -> None:
     before = counted(impatient, limit)
     with impatient.connected() as wire:
         wire.send(sent)
@@ -172,7 +174,7 @@ def test_who_does_not_go_on_is_disconnected(impatient: LoopNode, sent: bytes, st
 
 @pytest.mark.parametrize("impatient", ["http", "https"], indirect=True)
 @pytest.mark.parametrize("limit", ["head_time"])
-def test_who_connects_and_says_nothing_is_disconnected(impatient: LoopNode) -> None:
+def test_client_that_sends_nothing_is_disconnected(impatient: LoopNode) -> None:
     before = counted(impatient, "head_time")
     with connected(impatient.port) as wire:
         assert wire.is_closed()
@@ -274,7 +276,7 @@ def test_a_client_that_reads_nothing_is_disconnected(impatient: LoopNode) -> Non
 
 @pytest.mark.slow
 @also_over_tls
-def test_answers_that_nobody_reads_have_a_limit_together(strict: LoopNode) -> None:
+def test_unread_responses_share_a_memory_limit(strict: LoopNode) -> None:
     long_answer = long_request(strict)
     before = counted(strict, "buffers")
     with ExitStack() as stack:
@@ -292,9 +294,7 @@ WAITING = post("/queue/consume", {"topic": "wait", "wait_ms": 60_000})
 
 @pytest.mark.slow
 @pytest.mark.parametrize("before", [b"", WAITING], ids=["alone", "behind a request that waits"])
-def test_short_requests_that_do_not_end_have_a_limit_together(
-    tmp_path: Path, server: RedisServer, before: bytes
-) -> None:
+def test_incomplete_short_requests_share_a_memory_limit(tmp_path: Path, server: RedisServer, before: bytes) -> None:
     half = post("/cache/put", SHORT)[:-1]
     node = LoopNode(tmp_path / "n1", server.url, SIMPUL_BUFFER_BYTES=str(BUFFER_BYTES_MAX)).start()
     try:
@@ -332,7 +332,7 @@ def test_requests_that_wait_leave_connections_to_others(tmp_path: Path, server: 
         node.stop()
 
 
-def test_a_head_that_is_under_way_counts_as_held(strict: LoopNode) -> None:
+def test_partial_head_counts_as_buffered_memory(strict: LoopNode) -> None:
     with strict.connected() as wire:
         wire.send(b"GET /livez HTTP/1.1\r\nX: " + b"y" * 15_000)
         wait_until(lambda: any(one.held_bytes() > 15_000 for one in strict.connections()), "the node to count it")
@@ -391,7 +391,7 @@ def test_clients_that_make_no_progress_keep_nobody_out(tmp_path: Path, server: R
         node.stop()
 
 
-def test_when_all_connections_are_at_work_a_newcomer_is_told(tmp_path: Path) -> None:
+def test_new_client_is_refused_when_all_connections_are_busy(tmp_path: Path) -> None:
     with redis_server(tmp_path / "redis") as server, ExitStack() as stack:
         most = str(CONNECTIONS_MAX)
         node = LoopNode(tmp_path / "n1", server.url, SIMPUL_CONNECTIONS=most, SIMPUL_STORE_TIMEOUT_MS="60000").start()
@@ -413,7 +413,7 @@ def test_when_all_connections_are_at_work_a_newcomer_is_told(tmp_path: Path) -> 
 
 
 @pytest.mark.slow
-def test_clients_leave_room_for_redis_where_few_files_may_be_open(tmp_path: Path, server: RedisServer) -> None:
+def test_connection_limit_leaves_file_descriptors_for_redis(tmp_path: Path, server: RedisServer) -> None:
     node = NodeProcess(tmp_path, server.url)
     node.command = ("sh", "-c", 'ulimit -n 128; exec "$@"', "sh", *node.command)
     try:

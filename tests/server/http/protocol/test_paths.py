@@ -58,7 +58,7 @@ def test_an_escape_that_a_name_does_not_need_is_refused(wire: Wire, path: str) -
 
 
 @pytest.mark.parametrize("path", ["/lock/100%", "/lock/%zz", "/lock/%4", "/lock/%%41"])
-def test_what_is_no_escape_is_refused(wire: Wire, path: str) -> None:
+def test_invalid_percent_escape_is_refused(wire: Wire, path: str) -> None:
     wire.send(get(path))
     assert wire.answer().document["code"] == "path_escaped"
 

@@ -72,7 +72,7 @@ def test_expect_100_continue_is_honoured(wire: Wire) -> None:
     assert wire.answer().status == 200
 
 
-def test_who_asks_first_is_spared_sending_a_body_that_is_too_long(wire: Wire) -> None:
+def test_expect_100_continue_refuses_an_oversized_body_before_it_is_sent(wire: Wire) -> None:
     wire.send(b"POST /cache/put HTTP/1.1\r\n" + HOST + b"Expect: 100-continue\r\nContent-Length: 9999999\r\n\r\n")
     assert wire.answer().status == 413
 
@@ -93,7 +93,7 @@ def test_a_body_has_a_limit(wire: Wire) -> None:
     assert (status, headers["connection"], document["limit_bytes"]) == (413, "close", limits.BODY_BYTES_MAX)
 
 
-def test_a_wrong_method_is_told_the_right_ones(wire: Wire) -> None:
+def test_wrong_method_response_lists_the_allowed_methods(wire: Wire) -> None:
     for request, allowed in (
         (get("/atomic"), "POST"),
         (get("/cache/put").replace(b"GET", b"PUT"), "GET, HEAD, POST"),
@@ -169,7 +169,7 @@ def test_a_client_that_leaves_during_a_call_of_its_wait_keeps_no_message_from_ot
     assert (taken["message"]["data"], taken["attempt"]) == (1 if has_message else 2, 1)
 
 
-def test_a_request_does_not_wait_whose_client_could_leave_unheard(loop_node: LoopNode, wire: Wire) -> None:
+def test_request_does_not_wait_if_a_disconnect_could_go_unnoticed(loop_node: LoopNode, wire: Wire) -> None:
     wire.send_all(post("/queue/consume", {"topic": "silent", "wait_ms": 60_000}) + PUT * 50_000)
     assert wire.is_closed()
     wait_until(lambda: not parked(loop_node), "it to be withdrawn")

@@ -1,4 +1,4 @@
-"""A browser is a stranger: pages of other sites can do nothing here, whatever name they give this node."""
+"""Host and Origin checks: pages of other sites can do nothing, whatever name they use for this node."""
 
 from collections.abc import Iterator
 
@@ -33,7 +33,7 @@ def check(host: str, origin: str | None = None) -> None:
         "console.example.org",
     ],
 )
-def test_an_address_or_a_name_of_the_cluster_is_this_node(host: str) -> None:
+def test_ip_addresses_and_cluster_names_are_allowed_hosts(host: str) -> None:
     check(host)
 
 
@@ -44,13 +44,13 @@ def test_an_address_or_a_name_of_the_cluster_is_this_node(host: str) -> None:
         *("example.org", "x.locks.example.org", "n3.internal", "n1", "1.2.3.4.com", "a b"),
     ],
 )
-def test_any_other_name_is_somebody_else(host: str) -> None:
+def test_other_host_names_are_refused(host: str) -> None:
     with pytest.raises(HostUnknown, match="SIMPUL_HOSTS"):
         check(host)
 
 
 @pytest.mark.parametrize("host", ["", "localhost@evil.example", "localhost/x", "localhost:x", "[::1", "ö"])
-def test_a_host_that_is_none_is_refused(host: str) -> None:
+def test_malformed_host_header_is_refused(host: str) -> None:
     with pytest.raises(RequestMalformed):
         check(host)
 
@@ -65,7 +65,7 @@ def test_a_host_that_is_none_is_refused(host: str) -> None:
         ("https://console.example.org:8443", "n1.internal:8001"),
     ],
 )
-def test_a_page_of_this_node_may_ask(origin: str, host: str) -> None:
+def test_same_origin_request_is_allowed(origin: str, host: str) -> None:
     check(host, origin)
 
 
@@ -82,7 +82,7 @@ def test_a_page_of_this_node_may_ask(origin: str, host: str) -> None:
         ("file://", "127.0.0.1:8001"),
     ],
 )
-def test_a_page_of_any_other_site_may_not(origin: str, host: str) -> None:
+def test_cross_origin_request_is_refused(origin: str, host: str) -> None:
     with pytest.raises(OriginForeign, match="SIMPUL_HOSTS"):
         check(host, origin)
 
@@ -136,7 +136,7 @@ def test_a_page_of_the_node_and_a_person_who_follows_a_link_may_read(wire: Wire,
 
 
 @pytest.mark.parametrize("path", ["/health", "/livez", "/readyz"])
-def test_health_is_told_to_whoever_asks(wire: Wire, path: str) -> None:
+def test_health_is_served_for_any_host_and_origin(wire: Wire, path: str) -> None:
     wire.send(b"GET %b HTTP/1.1\r\nHost: any.name\r\n\r\n" % path.encode())
     assert wire.answer().status == 200
 

@@ -18,7 +18,7 @@ def data(messages: list[Any]) -> list[Any]:
 
 
 def bury(node: NodeProcess, topic: str, message_id: str, content: Any, **more: Any) -> None:
-    """Publish a message and give it up."""
+    """Publish a message and dead-letter it."""
     node.ok("/queue/publish", topic=topic, id=message_id, data=content)
     (taken,) = take(node, topic, **more)
     node.ok("/queue/bury", topic=topic, receipt=taken["receipt"], reason="bad", **more)
@@ -39,8 +39,12 @@ def test_messages_of_one_id_meet_in_a_dead_letter_topic_and_go_back_to_where_the
     wait_for(node, graveyard, 3)
     shown = node.ok("/queue/peek", topic=graveyard)["messages"]
     assert data(shown) == sorted(["its own", f"of {first}", f"of {second}"])
-    told = [one["message"].get("headers", {}) for one in shown]
-    assert {(one.get("dead-topic"), one.get("dead-id")) for one in told} == {(first, "m"), (second, "m"), (None, None)}
+    seen_headers = [one["message"].get("headers", {}) for one in shown]
+    assert {(one.get("dead-topic"), one.get("dead-id")) for one in seen_headers} == {
+        (first, "m"),
+        (second, "m"),
+        (None, None),
+    }
     assert node.ok("/queue/redrive", topic=graveyard) == {"redriven": 2, "left": 0}
     for topic in (first, second):
         (back,) = take(node, topic)
@@ -103,7 +107,7 @@ def test_a_dead_letter_that_is_named_twice_is_redriven_once(node: NodeProcess, n
     wait_for(node, to, 1)
 
 
-def test_dead_letters_are_given_another_chance_where_they_are_if_that_is_said(node: NodeProcess, name: NewName) -> None:
+def test_dead_letters_can_be_redriven_in_place(node: NodeProcess, name: NewName) -> None:
     topic, graveyard = name(), name()
     node.ok("/queue/settings", topic=topic, dead_letter_topic=graveyard)
     bury(node, topic, "m", "x")
@@ -154,7 +158,7 @@ def test_a_redrive_passes_over_the_letters_of_a_topic_that_takes_none(node: Node
     assert node.ok("/queue/redrive", topic=graveyard) == {"redriven": 2, "left": COPIED_AT_ONCE_MAX + 1}
     assert data(take(node, other)) == [0, 1]
     letters = [one["message"]["data"] for one in take(node, graveyard)]
-    assert letters == list(range(COPIED_AT_ONCE_MAX + 1)), "the others were given back in their order"
+    assert letters == list(range(COPIED_AT_ONCE_MAX + 1)), "the others were redriven in their order"
 
 
 @pytest.mark.parametrize(("overflow", "kept"), [("reject", range(5)), ("drop_oldest", range(65, 70))])

@@ -152,14 +152,14 @@ def test_a_running_job_keeps_its_key_until_its_worker_has_stopped(jobs: Jobs, an
     assert (jobs.state("j"), list(jobs.take())) == (end, ["next"])
 
 
-def test_a_worker_is_listed_and_hears_of_a_cancel_while_it_waits(jobs: Jobs, name: NewName) -> None:
+def test_waiting_heartbeat_lists_the_worker_and_returns_on_a_cancel(jobs: Jobs, name: NewName) -> None:
     node, worker = jobs.node, {"consumer": name(), "topics": [jobs.topic, name()], "host": "h"}
 
     def listed() -> list[Any]:
         return [one for one in node.get("/workers").json["workers"] if one["name"] == worker["consumer"]]
 
     with ThreadPoolExecutor() as pool:
-        heard = pool.submit(node.ok, "/queue/heartbeat", **worker, wait_ms=60_000)
+        heartbeat = pool.submit(node.ok, "/queue/heartbeat", **worker, wait_ms=60_000)
         wait_until(lambda: [len(one["topics"]) for one in listed()] == [2], "the worker to be listed")
         jobs.publish("theirs")
         jobs.take(consumer="another")
@@ -168,7 +168,7 @@ def test_a_worker_is_listed_and_hears_of_a_cancel_while_it_waits(jobs: Jobs, nam
         assert [(one["host"], [job["id"] for job in one["running"]]) for one in listed()] == [("h", ["ours"])]
         jobs.ok("cancel", id="theirs")
         jobs.ok("cancel", id="ours")
-        assert heard.result(DEADLINE_S)["cancelling"] == [{"topic": jobs.topic, "id": "ours"}]
+        assert heartbeat.result(DEADLINE_S)["cancelling"] == [{"topic": jobs.topic, "id": "ours"}]
     node.ok("/queue/heartbeat", **worker, leaving=True)
     assert not listed()
 
@@ -190,7 +190,7 @@ def test_a_dead_letter_keeps_the_end_of_its_traceback_wherever_it_goes(jobs: Job
     assert (found["state"], found.get("traceback")) == ("done", None)
 
 
-def test_what_follows_a_batch_comes_once_when_every_member_has_ended(jobs: Jobs) -> None:
+def test_batch_callback_is_published_once_when_every_member_has_ended(jobs: Jobs) -> None:
     def members(*ids: str) -> list[Any]:
         return [{"id": one, "data": 0} for one in ids]
 
@@ -213,11 +213,11 @@ def test_what_follows_a_batch_comes_once_when_every_member_has_ended(jobs: Jobs)
     assert jobs.ok("find", id="then").items() >= {"state": "waiting", "ahead": 1}.items()
     assert jobs.ok("find-batch", batch=batch).items() >= {"state": "closed", "pending": 1, "failed": 3}.items()
     (following,) = jobs.ok("ack", receipt=receipts["last"], then="consume")["next"]["messages"]
-    told = {"own": "ö", "batch": batch, "batch-total": "5", "batch-failed": "3"}
-    assert following["message"].items() >= {"data": "ü", "key": "ä", "headers": told}.items()
+    headers = {"own": "ö", "batch": batch, "batch-total": "5", "batch-failed": "3"}
+    assert following["message"].items() >= {"data": "ü", "key": "ä", "headers": headers}.items()
     assert not jobs.take()
     assert jobs.refused("batch", batch="none") == "batch_unknown"
 
 
-def test_what_follows_an_empty_batch_is_ready_at_once(jobs: Jobs) -> None:
+def test_callback_of_an_empty_batch_is_ready_at_once(jobs: Jobs) -> None:
     assert jobs.state(jobs.ok("batch", then={"data": 1})["then_id"]) == "ready"

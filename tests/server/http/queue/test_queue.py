@@ -46,7 +46,7 @@ def test_acknowledged_by_id_by_receipt_or_by_receipts(node: NodeProcess, topic: 
 
 
 @pytest.mark.parametrize(("path", "more"), [("ack", {}), ("nack", {}), ("bury", {}), ("extend", {"visibility_ms": 50})])
-def test_a_receipt_without_its_topic_is_told_where_it_went(
+def test_receipt_without_a_topic_gets_an_error_that_explains_it(
     node: NodeProcess, topic: str, path: str, more: dict
 ) -> None:
     publish(node, topic, 1)
@@ -66,7 +66,7 @@ def test_a_mixed_batch_of_receipts_acks_the_good_ones_and_names_the_others(node:
     ]
 
 
-def test_an_ack_may_take_the_next_messages_along(node: NodeProcess, topic: str) -> None:
+def test_ack_can_consume_the_next_messages(node: NodeProcess, topic: str) -> None:
     for number in range(4):
         publish(node, topic, number)
     first = consume(node, topic)["receipt"]
@@ -81,7 +81,7 @@ def test_an_ack_may_take_the_next_messages_along(node: NodeProcess, topic: str) 
     assert reply == {"ack": True, "acked": 2, "refused": [], "next": {"messages": []}}
 
 
-def test_a_refused_ack_takes_nothing_along_but_a_list_does(node: NodeProcess, topic: str) -> None:
+def test_refused_single_ack_consumes_nothing_but_a_list_of_receipts_does(node: NodeProcess, topic: str) -> None:
     publish(node, topic, "next")
     never = "1.1.1763890000123.never-was"
     refused = node.post("/queue/ack", {"topic": topic, "receipt": never, "then": "consume"})
@@ -127,7 +127,7 @@ def test_an_unacknowledged_message_comes_again_with_a_higher_attempt(node: NodeP
     assert node.post("/queue/ack", {"topic": topic, "receipt": second["receipt"]}).json == {"ack": True}
 
 
-def test_nack_gives_the_message_back_now_or_later(node: NodeProcess, topic: str) -> None:
+def test_nack_requeues_the_message_now_or_after_a_delay(node: NodeProcess, topic: str) -> None:
     publish(node, topic, 1)
     first = consume(node, topic)
     assert node.post("/queue/nack", {"topic": topic, "receipt": first["receipt"]}).json == {"nack": True}
@@ -153,7 +153,7 @@ def test_a_chosen_id_is_stored_once(node: NodeProcess, topic: str) -> None:
     assert node.get(f"/queue/{topic}").json["ready"] == 1
 
 
-def test_a_repeat_that_does_not_wait_is_told_what_the_first_was_given(node: NodeProcess, name: NewName) -> None:
+def test_repeated_consume_without_a_wait_returns_the_first_deliveries(node: NodeProcess, name: NewName) -> None:
     topic, request_id = name(), name()
     with ThreadPoolExecutor() as pool:
         waiting = pool.submit(consume, node, topic, request_id=request_id, wait_ms=20_000)
@@ -161,7 +161,7 @@ def test_a_repeat_that_does_not_wait_is_told_what_the_first_was_given(node: Node
         assert consume(node, topic, request_id=request_id) == waiting.result()
 
 
-def test_what_is_undelivered_is_as_if_it_had_never_been_delivered(node: NodeProcess, topic: str) -> None:
+def test_undeliver_restores_the_message_as_if_never_delivered(node: NodeProcess, topic: str) -> None:
     for data in range(4):
         publish(node, topic, data)
     done, *others = consume(node, topic, max=3)["messages"]

@@ -1,4 +1,4 @@
-"""Messages under way, and requests about them that cannot be: a typed 4xx, nothing changed, nothing lost."""
+"""Invalid requests about a busy topic get a typed 4xx, change nothing and lose nothing."""
 
 from typing import Any
 
@@ -26,7 +26,7 @@ class Busy:
         self.buried, self.receipt = (self.ask("/queue/consume")["receipt"] for _ in range(2))
         self.ask("/queue/bury", receipt=self.buried)
         self.ask("/queue/publish", topic=beside, data=1, id="flying")
-        # Given back once, so that no two receipts are alike that were made in one millisecond.
+        # Requeued once, so that no two receipts are alike that were made in one millisecond.
         self.ask("/queue/nack", topic=beside, receipt=self.ask("/queue/consume", topic=beside)["receipt"])
         self.foreign = self.ask("/queue/consume", topic=beside)["receipt"]
 
@@ -34,11 +34,11 @@ class Busy:
         return self.node.ok(path, **{"topic": self.topic, **body})
 
     def state(self) -> dict[str, Any]:
-        told = self.node.get(f"/queue/{self.topic}").json
-        return {name: told[name] for name in COUNTED}
+        summary = self.node.get(f"/queue/{self.topic}").json
+        return {name: summary[name] for name in COUNTED}
 
     def refused(self, path: str, status: int, code: str, **body: Any) -> Any:
-        """And the topic is as it was."""
+        """Assert that the request is refused and the topic is unchanged."""
         before = self.state()
         answer = self.node.post(path, {"topic": self.topic, **body})
         assert (answer.status, answer.json["code"]) == (status, code), answer
@@ -47,7 +47,7 @@ class Busy:
         return answer
 
     def loses_nothing(self) -> None:
-        """All that was under way goes on, each message once."""
+        """Assert that every pending message is still processed exactly once."""
         assert self.ask("/queue/ack", receipt=self.receipt) == {"ack": True}
         self.ask("/queue/kick")
         self.ask("/queue/redrive")
@@ -71,7 +71,7 @@ ON_DELIVERIES: dict[str, dict[str, Any]] = {
 }
 
 
-def test_a_receipt_that_is_not_of_a_delivery_under_way_is_refused_and_says_why(busy: Busy) -> None:
+def test_receipt_of_no_in_flight_delivery_is_refused_with_the_reason(busy: Busy) -> None:
     for path, more in ON_DELIVERIES.items():
         busy.refused(path, 409, "already_acked", receipt=NEVER_GIVEN, **more)
         busy.refused(path, 409, "receipt_expired", receipt=busy.buried, **more)
@@ -97,7 +97,7 @@ def test_a_topic_that_nobody_has_used_has_no_deliveries_and_cannot_be_deleted(bu
     busy.loses_nothing()
 
 
-def test_what_is_too_much_for_one_request_is_refused_whole(busy: Busy) -> None:
+def test_request_beyond_a_limit_is_refused_whole(busy: Busy) -> None:
     many = [busy.receipt] * (limits.ACK_BATCH_MAX + 1)
     assert busy.refused("/queue/ack", 422, "field_invalid", receipts=many).json["field"] == "receipts"
     for path in ("/queue/redrive", "/queue/kick", "/queue/purge"):
@@ -128,7 +128,7 @@ def test_a_visibility_out_of_range_delivers_and_extends_nothing(busy: Busy, visi
     busy.loses_nothing()
 
 
-def test_settings_that_would_harm_what_is_under_way_are_refused_and_the_others_hold_from_now_on(busy: Busy) -> None:
+def test_settings_that_would_harm_pending_messages_are_refused_and_others_apply(busy: Busy) -> None:
     busy.refused("/queue/settings", 409, "topic_in_use", max_length=2, backoff_ms=5)
     busy.refused("/queue/settings", 409, "topic_in_use", key_concurrency=2, backoff_ms=5)
     busy.refused("/queue/delete", 409, "topic_in_use")

@@ -104,7 +104,7 @@ def test_an_ack_takes_the_next_message_of_its_own_subscription(node: NodeProcess
     assert node.get(f"/queue/{topic}").json["subscriptions"]["b"]["ready"] == 2
 
 
-def test_a_tick_of_a_timetable_goes_to_every_subscription(node: NodeProcess, topic: str) -> None:
+def test_schedule_tick_goes_to_every_subscription(node: NodeProcess, topic: str) -> None:
     subscribe(node, topic, "a", "b")
     first = node.ok("/queue/schedule", topic=topic, name="s", every_ms=1_000, data={"x": 1}, missed="all")["next_ms"][0]
     for own in ("a", "b"):

@@ -1,4 +1,4 @@
-"""Timetables over HTTP: schedules are said, listed and taken away, and publish at their time."""
+"""Schedules over HTTP: they are created, listed and removed, and publish on time."""
 
 import time
 from typing import Any
@@ -15,7 +15,7 @@ def schedules(node: NodeProcess, topic: str, **more: Any) -> Any:
     return node.get(f"/schedules?{query}").json
 
 
-def test_a_tick_brings_what_was_said_and_when_it_was_planned(node: NodeProcess, topic: str) -> None:
+def test_tick_carries_the_scheduled_message_and_its_planned_time(node: NodeProcess, topic: str) -> None:
     said = node.ok(
         "/queue/schedule",
         topic=topic,
@@ -41,7 +41,7 @@ def test_a_tick_brings_what_was_said_and_when_it_was_planned(node: NodeProcess, 
     assert taken["message"]["ts"] * 1000 >= first
 
 
-def test_schedules_are_listed_as_they_were_said(node: NodeProcess, topic: str) -> None:
+def test_schedules_are_listed_as_they_were_defined(node: NodeProcess, topic: str) -> None:
     for one in ("b", "a"):
         node.ok("/queue/schedule", topic=topic, name=one, cron="0  3 * * mon", time_zone="Asia/Jakarta", data=1)
     node.ok("/queue/schedule", topic=topic, name="b", cron="0 3 * * 1", data=2, missed="skip", paused=True)
@@ -61,7 +61,7 @@ def test_schedules_are_listed_as_they_were_said(node: NodeProcess, topic: str) -
     assert (b["next_ms"], b["missed"], b["data"]) == (None, "skip", 2)
 
 
-def test_a_schedule_that_was_taken_away_is_gone(node: NodeProcess, topic: str) -> None:
+def test_removed_schedule_is_gone(node: NodeProcess, topic: str) -> None:
     node.ok("/queue/schedule", topic=topic, name="s", every_ms=3_600_000, data=1)
     assert node.ok("/queue/unschedule", topic=topic, name="s", request_id=f"{topic}1") == {"unscheduled": True}
     assert node.ok("/queue/unschedule", topic=topic, name="s", request_id=f"{topic}1") == {"unscheduled": True}
@@ -69,7 +69,7 @@ def test_a_schedule_that_was_taken_away_is_gone(node: NodeProcess, topic: str) -
     assert schedules(node, topic) == {"topic": topic, "schedules": [], "next": None}
 
 
-def test_a_schedule_said_again_keeps_its_beat(node: NodeProcess, name: NewName) -> None:
+def test_redefining_a_schedule_keeps_its_tick_times(node: NodeProcess, name: NewName) -> None:
     body = {"topic": name(), "name": "s", "every_ms": 86_400_000, "data": 1}
     first = node.ok("/queue/schedule", **body, request_id=f"{body['topic']}1")
     assert node.ok("/queue/schedule", **body, request_id=f"{body['topic']}1") == first
@@ -108,7 +108,7 @@ def test_an_interval_that_starts_later_counts_from_there(node: NodeProcess, name
         ({"every_ms": 5_000, "headers": {f"h{number}": "" for number in range(31)}}, "headers"),
     ],
 )
-def test_what_cannot_be_scheduled_is_refused_by_its_field(
+def test_invalid_schedule_is_refused_with_the_field_named(
     node: NodeProcess, topic: str, wrong: dict[str, Any], field: str
 ) -> None:
     answer = node.post("/queue/schedule", {"topic": topic, "name": "s", "data": 1, **wrong})

@@ -25,21 +25,21 @@ def state(node: NodeProcess, topic: str) -> Any:
     return node.get(f"/queue/{topic}").json
 
 
-def test_what_belongs_to_a_message_comes_with_it(node: NodeProcess, topic: str) -> None:
+def test_delivery_carries_the_attributes_of_the_message(node: NodeProcess, topic: str) -> None:
     headers = {"trace": "ä 1", "": "empty"}
     node.ok("/queue/publish", topic=topic, data=[1], priority=4, key="k ä", ttl_ms=60_000, headers=headers)
     (one,) = consume(node, topic)
     assert one["message"] == {**one["message"], "data": [1], "priority": 4, "key": "k ä", "headers": headers}
 
 
-def test_an_expired_message_goes_by_itself(node: NodeProcess, topic: str) -> None:
+def test_expired_message_is_removed_automatically(node: NodeProcess, topic: str) -> None:
     publish(node, topic, "short", ttl_ms=50)
     publish(node, topic, "long")
     wait_until(lambda: state(node, topic)["expired"] == 1, "the owner to end a life, though nobody consumes")
     assert state(node, topic)["ready"] == 1
 
 
-def test_settings_are_shown_changed_and_taken_back(node: NodeProcess, topic: str) -> None:
+def test_settings_can_be_read_changed_and_reset(node: NodeProcess, topic: str) -> None:
     assert state(node, topic)["settings"]["max_deliveries"] == 5
     changed = node.ok("/queue/settings", topic=topic, max_deliveries=2, rate_per_s=100, dead_letter_topic="d")
     assert changed["settings"] == state(node, topic)["settings"]
@@ -50,7 +50,7 @@ def test_settings_are_shown_changed_and_taken_back(node: NodeProcess, topic: str
     assert (back["max_deliveries"], back["rate_per_s"], back["dead_letter_topic"]) == (5, None, "d")
 
 
-def test_a_name_that_nobody_has_used_is_told_from_an_empty_topic(node: NodeProcess, name: NewName) -> None:
+def test_unused_topic_name_is_distinguished_from_an_empty_topic(node: NodeProcess, name: NewName) -> None:
     mistyped, used = name(), name()
     node.ok("/queue/settings", topic=used, max_length=9)
     assert [state(node, one)["exists"] for one in (mistyped, used)] == [False, True]
@@ -58,7 +58,7 @@ def test_a_name_that_nobody_has_used_is_told_from_an_empty_topic(node: NodeProce
     assert state(node, mistyped)["exists"]
 
 
-def test_a_paused_topic_takes_nothing_or_gives_nothing(node: NodeProcess, topic: str) -> None:
+def test_paused_topic_stops_publishes_or_deliveries(node: NodeProcess, topic: str) -> None:
     publish(node, topic, "a")
     paused = node.ok("/queue/pause", topic=topic, publish=True, consume=True)["settings"]
     assert (paused["paused_in"], paused["paused_out"]) == (True, True)
@@ -104,7 +104,7 @@ def test_dead_letters_are_redriven_into_another_topic(node: NodeProcess, name: N
     ]
 
 
-def test_dead_letters_go_by_themselves_where_it_is_set_and_say_why(node: NodeProcess, name: NewName) -> None:
+def test_dead_letters_move_to_the_configured_topic_with_their_reason(node: NodeProcess, name: NewName) -> None:
     topic, other = name(), name()
     node.ok("/queue/settings", topic=topic, dead_letter_topic=other)
     publish(node, topic, "a")
@@ -121,7 +121,7 @@ def test_dead_letters_go_by_themselves_where_it_is_set_and_say_why(node: NodePro
     assert state(node, topic)["dead"] == 0
 
 
-def test_a_back_off_is_told(node: NodeProcess, topic: str) -> None:
+def test_backoff_is_reported(node: NodeProcess, topic: str) -> None:
     node.ok("/queue/settings", topic=topic, backoff_ms=60_000)
     publish(node, topic, "a")
     receipt = consume(node, topic)[0]["receipt"]
@@ -201,7 +201,7 @@ def test_one_message_is_found_with_its_state_its_delivery_and_what_comes_before_
     assert (gone.status, gone.json["code"]) == (404, "message_unknown")
 
 
-def test_a_topic_tells_its_last_errors(node: NodeProcess, topic: str) -> None:
+def test_topic_reports_its_last_errors(node: NodeProcess, topic: str) -> None:
     publish(node, topic, "a")
     assert node.get(f"/queue/{topic}").json["errors"] == []
     node.ok("/queue/nack", topic=topic, receipt=consume(node, topic, consumer="c1")[0]["receipt"], error="no päper")

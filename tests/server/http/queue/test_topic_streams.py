@@ -1,4 +1,4 @@
-"""Streams that tell how topics stand."""
+"""Event streams that report the state of topics."""
 
 from contextlib import ExitStack
 
@@ -14,12 +14,12 @@ def publish(node: LoopNode, topic: str) -> None:
     assert node.post("/queue/publish", {"topic": topic, "data": 1}).status == 200
 
 
-def looks(node: LoopNode) -> int:
+def topic_polls(node: LoopNode) -> int:
     return sum(node.context.scripts.latency["queue.inspect"].counts)
 
 
 @pytest.mark.slow
-def test_a_stream_begins_with_the_state_of_each_topic_and_tells_every_change(
+def test_stream_begins_with_the_state_of_each_topic_and_reports_every_change(
     loop_node: LoopNode, name: NewName
 ) -> None:
     first, second = name(), name()
@@ -30,8 +30,8 @@ def test_a_stream_begins_with_the_state_of_each_topic_and_tells_every_change(
             ("state", "", first, 1),
             ("state", "", second, 0),
         ]
-        told = loop_node.get(f"/queue/{first}").json
-        assert {**states[0].data, "oldest_age_ms": told["oldest_age_ms"]} == told
+        summary = loop_node.get(f"/queue/{first}").json
+        assert {**states[0].data, "oldest_age_ms": summary["oldest_age_ms"]} == summary
         publish(loop_node, second)
         assert (changed := stream.next().data)["topic"] == second
         assert changed["ready"] == 1
@@ -44,17 +44,17 @@ def test_redis_is_asked_no_more_often_for_many_clients_than_for_one(
     loop_node: LoopNode, name: NewName, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(topic_stream, "POLL_INTERVAL_S", 3_600)
-    topic, before = name(), looks(loop_node)
+    topic, before = name(), topic_polls(loop_node)
     with ExitStack() as stack:
         for _ in range(20):
             assert stack.enter_context(watching(loop_node.url, topic=topic)).next().data["topic"] == topic
-        assert looks(loop_node) == before + 1
+        assert topic_polls(loop_node) == before + 1
         assert loop_node.context.event_streams.open == 20
     wait_until(lambda: loop_node.context.event_streams.open == 0, "the streams to end")
     assert not loop_node.context.watched_topics._topics
 
 
-def test_a_quiet_stream_is_kept_by_comments(
+def test_idle_stream_sends_keepalive_comments(
     loop_node: LoopNode, name: NewName, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(topic_stream, "POLL_INTERVAL_S", 0.01)
