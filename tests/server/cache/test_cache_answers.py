@@ -1,4 +1,4 @@
-"""What a client is told about values, and which copies the node keeps of them."""
+"""Responses of the cache operations, and which copies the node keeps."""
 
 import asyncio
 from collections.abc import Callable
@@ -14,8 +14,8 @@ NONE = {"value": None, "found": False}
 
 
 @pytest.fixture
-def hearing(node: DirectNode) -> DirectNode:
-    """A node that hears of writes, and so serves copies."""
+def subscribed(node: DirectNode) -> DirectNode:
+    """A node that is subscribed to invalidations, and so serves copies."""
     node.caches.subscribe()
     return node
 
@@ -44,29 +44,29 @@ async def held(node: DirectNode, *keys: str) -> None:
 # -- one value
 
 
-async def test_a_copy_answers_all_but_those_who_want_more(hearing: DirectNode) -> None:
-    version = await put(hearing, "k")
-    await held(hearing, "k")
+async def test_copy_is_served_unless_the_reader_needs_fresher_data(subscribed: DirectNode) -> None:
+    version = await put(subscribed, "k")
+    await held(subscribed, "k")
     for more in ({"consistency": "strong"}, {"min_version": version + 1}):
-        assert (await get(hearing, "k", **more))["source"] == "redis"
-    hearing.scripts.calls.clear()
-    assert await get(hearing, "k", fill_ms=5_000) == await get(hearing, "k")
-    _, shown = await hearing.ask("/cache/{key}", key="k")
-    assert (shown, hearing.scripts.calls) == (version, [])
-    assert (await hearing.refusal("/cache/{key}", key="none")).code == "key_absent"
+        assert (await get(subscribed, "k", **more))["source"] == "redis"
+    subscribed.scripts.calls.clear()
+    assert await get(subscribed, "k", fill_ms=5_000) == await get(subscribed, "k")
+    _, shown = await subscribed.ask("/cache/{key}", key="k")
+    assert (shown, subscribed.scripts.calls) == (version, [])
+    assert (await subscribed.refusal("/cache/{key}", key="none")).code == "key_absent"
 
 
-async def test_what_is_known_to_be_absent_is_not_found_anywhere(hearing: DirectNode) -> None:
-    await hearing.ask("/cache/put", key="k", negative_ttl_ms=60_000)
+async def test_negative_entry_is_not_found_by_any_read(subscribed: DirectNode) -> None:
+    await subscribed.ask("/cache/put", key="k", negative_ttl_ms=60_000)
     for _ in range(2):
-        assert await get(hearing, "k") == {**NONE, "absent": True}
-        assert await get(hearing, "k", fill_ms=5_000) == {**NONE, "absent": True}
-        (entry,) = (await hearing.ask("/cache/mget", keys=["k"]))["entries"]
+        assert await get(subscribed, "k") == {**NONE, "absent": True}
+        assert await get(subscribed, "k", fill_ms=5_000) == {**NONE, "absent": True}
+        (entry,) = (await subscribed.ask("/cache/mget", keys=["k"]))["entries"]
         assert entry == {**NONE, "absent": True}
-    assert (await hearing.refusal("/cache/{key}", key="k")).code == "key_absent"
+    assert (await subscribed.refusal("/cache/{key}", key="k")).code == "key_absent"
 
 
-async def test_a_put_is_refused_by_what_is_there(node: DirectNode) -> None:
+async def test_conditional_put_is_refused_by_the_existing_value(node: DirectNode) -> None:
     version = await put(node, "k", if_version=0)
     assert node.scripts.calls == ["cache.put"], "the cheaper script"
     refused = await node.refusal("/cache/put", key="k", value=2, if_version=0)
@@ -78,7 +78,7 @@ async def test_a_put_is_refused_by_what_is_there(node: DirectNode) -> None:
         assert (await node.refusal("/cache/put", key="k", request_id="r", **more)).code == "request_id_reused"
 
 
-async def test_a_write_ends_the_copy_of_its_own_node_before_its_message(hearing: DirectNode) -> None:
+async def test_write_drops_the_local_copy_before_its_invalidation_arrives(subscribed: DirectNode) -> None:
     writes: list[dict[str, Any]] = [
         {"path": "/cache/put", "key": "k", "value": 2},
         {"path": "/cache/increment", "key": "k"},
@@ -88,51 +88,51 @@ async def test_a_write_ends_the_copy_of_its_own_node_before_its_message(hearing:
         {"path": "/cache/invalidate", "prefix": "k", "all": True},
     ]
     for write in writes:
-        await put(hearing, "k", tags=["t"])
-        hearing.subscriber.skip()
-        await held(hearing, "k")
-        await hearing.ask(write.pop("path"), **write)
-        assert await source(hearing, "k") != "local", write
-        hearing.subscriber.skip()
+        await put(subscribed, "k", tags=["t"])
+        subscribed.subscriber.skip()
+        await held(subscribed, "k")
+        await subscribed.ask(write.pop("path"), **write)
+        assert await source(subscribed, "k") != "local", write
+        subscribed.subscriber.skip()
 
 
-async def test_the_message_of_a_write_ends_copies(hearing: DirectNode) -> None:
-    await put(hearing, "k")
-    hearing.subscriber.deliver()
-    await held(hearing, "k")
-    elsewhere = await DirectNode(hearing.link, hearing.keys).begin()
+async def test_invalidation_drops_copies(subscribed: DirectNode) -> None:
+    await put(subscribed, "k")
+    subscribed.subscriber.deliver()
+    await held(subscribed, "k")
+    elsewhere = await DirectNode(subscribed.link, subscribed.keys).begin()
     await put(elsewhere, "k", 2)
-    assert (await get(hearing, "k"))["value"] == 1
-    hearing.subscriber.deliver()
-    assert (await get(hearing, "k"))["value"] == 2
+    assert (await get(subscribed, "k"))["value"] == 1
+    subscribed.subscriber.deliver()
+    assert (await get(subscribed, "k"))["value"] == 2
     elsewhere.subscriber.close()
 
 
-async def test_a_write_of_unknown_version_ends_the_copy_too(hearing: DirectNode) -> None:
-    await put(hearing, "k")
-    await held(hearing, "k")
-    partition = hearing.keys.partition_of(b"k")
-    hearing.caches.wrote(partition, partition.cache + b"k", None)
-    assert await source(hearing, "k") == "redis"
+async def test_a_write_of_unknown_version_ends_the_copy_too(subscribed: DirectNode) -> None:
+    await put(subscribed, "k")
+    await held(subscribed, "k")
+    partition = subscribed.keys.partition_of(b"k")
+    subscribed.caches.wrote(partition, partition.cache + b"k", None)
+    assert await source(subscribed, "k") == "redis"
 
 
-async def test_without_a_subscription_no_copy_is_served(hearing: DirectNode) -> None:
-    await put(hearing, "k")
-    await held(hearing, "k")
-    hearing.caches.unsubscribe()
-    assert [await source(hearing, "k") for _ in range(2)] == ["redis"] * 2
+async def test_without_a_subscription_no_copy_is_served(subscribed: DirectNode) -> None:
+    await put(subscribed, "k")
+    await held(subscribed, "k")
+    subscribed.caches.unsubscribe()
+    assert [await source(subscribed, "k") for _ in range(2)] == ["redis"] * 2
 
 
-async def test_a_new_generation_ends_copies_and_waits(hearing: DirectNode) -> None:
-    await put(hearing, "k")
-    await held(hearing, "k")
-    first = await get(hearing, "missing", fill_ms=30_000)
-    waiting = asyncio.create_task(get(hearing, "missing", fill_ms=30_000))
+async def test_a_new_generation_ends_copies_and_waits(subscribed: DirectNode) -> None:
+    await put(subscribed, "k")
+    await held(subscribed, "k")
+    first = await get(subscribed, "missing", fill_ms=30_000)
+    waiting = asyncio.create_task(get(subscribed, "missing", fill_ms=30_000))
     await settled()
-    await hearing.link.execute("DEL", hearing.keys.partition_of(b"missing").cache + b"missing")
-    hearing.caches.begin_anew()
+    await subscribed.link.execute("DEL", subscribed.keys.partition_of(b"missing").cache + b"missing")
+    subscribed.caches.begin_anew()
     assert (await waiting)["fill_token"] != first["fill_token"], "the lease was lost with the data"
-    assert await source(hearing, "k") == "redis"
+    assert await source(subscribed, "k") == "redis"
 
 
 async def test_tags_given_with_any_write_find_the_value(node: DirectNode) -> None:
@@ -171,26 +171,26 @@ async def test_a_touch_says_how_long_the_value_stays(node: DirectNode) -> None:
 # -- several values
 
 
-async def test_values_are_read_where_they_are(hearing: DirectNode) -> None:
+async def test_values_are_read_where_they_are(subscribed: DirectNode) -> None:
     keys = [f"k{number}" for number in range(5)]
-    await hearing.ask("/cache/mput", items=[{"key": key, "value": key} for key in keys])
-    await held(hearing, *keys[:2])
-    entries = (await hearing.ask("/cache/mget", keys=[*keys, "none"]))["entries"]
+    await subscribed.ask("/cache/mput", items=[{"key": key, "value": key} for key in keys])
+    await held(subscribed, *keys[:2])
+    entries = (await subscribed.ask("/cache/mget", keys=[*keys, "none"]))["entries"]
     assert [one["value"] for one in entries] == [*keys, None]
     assert [one.get("source") for one in entries] == ["local"] * 2 + ["redis"] * 3 + [None]
-    entries = (await hearing.ask("/cache/mget", keys=keys[:1], consistency="strong"))["entries"]
+    entries = (await subscribed.ask("/cache/mget", keys=keys[:1], consistency="strong"))["entries"]
     assert entries[0]["source"] == "redis"
-    hearing.scripts.calls.clear()
-    await hearing.ask("/cache/mget", keys=keys[:2])
-    assert hearing.scripts.calls == []
+    subscribed.scripts.calls.clear()
+    await subscribed.ask("/cache/mget", keys=keys[:2])
+    assert subscribed.scripts.calls == []
 
 
 async def test_each_of_several_values_is_stored_or_refused_by_itself(node: DirectNode) -> None:
     version = await put(node, "{p}a")
     items = [{"key": "{p}a", "value": 2, "if_version": 0}, {"key": "{p}b", "value": 2}]
-    told = await node.ask("/cache/mput", items=items, request_id="r")
-    assert (told["ok"], [one["ok"] for one in told["results"]]) == (False, [False, True])
-    assert told["results"][0]["version"] == version
+    response = await node.ask("/cache/mput", items=items, request_id="r")
+    assert (response["ok"], [one["ok"] for one in response["results"]]) == (False, [False, True])
+    assert response["results"][0]["version"] == version
     refused = await node.refusal("/cache/mput", items=items[1:], request_id="r")
     assert refused.code == "request_id_reused"
 
@@ -219,24 +219,24 @@ async def test_values_of_a_tag_are_removed_everywhere(node: DirectNode, monkeypa
 # -- values that one reader makes
 
 
-async def test_one_reader_makes_a_value_and_the_others_wait_for_it(hearing: DirectNode) -> None:
-    filler = hearing.caches.filler
-    first = await get(hearing, "k", fill_ms=30_000)
+async def test_one_reader_makes_a_value_and_the_others_wait_for_it(subscribed: DirectNode) -> None:
+    filler = subscribed.caches.filler
+    first = await get(subscribed, "k", fill_ms=30_000)
     assert set(first) == {*NONE, "fill_token"}
-    told = await get(hearing, "k", fill_ms=30_000, wait_ms=0)
-    assert (set(told), 0 < told["filling_ms"] <= 30_000) == ({*NONE, "filling_ms"}, True)
-    leaving, *waiting = [asyncio.create_task(get(hearing, "k", fill_ms=30_000)) for _ in range(4)]
+    response = await get(subscribed, "k", fill_ms=30_000, wait_ms=0)
+    assert (set(response), 0 < response["filling_ms"] <= 30_000) == ({*NONE, "filling_ms"}, True)
+    leaving, *waiting = [asyncio.create_task(get(subscribed, "k", fill_ms=30_000)) for _ in range(4)]
     await settled()
     leaving.cancel()
     await settled()
     (key,) = filler._parked.awaited_keys()
     assert (filler.parked, len(filler._parked.get(key))) == (3, 3)
-    await put(hearing, "k", "made", fill_token=first["fill_token"])
-    hearing.scripts.calls.clear()
-    hearing.subscriber.deliver()
+    await put(subscribed, "k", "made", fill_token=first["fill_token"])
+    subscribed.scripts.calls.clear()
+    subscribed.subscriber.deliver()
     found = await asyncio.gather(*waiting)
     assert [(one["value"], "stale" in one) for one in found] == [("made", False)] * 3
-    assert hearing.scripts.calls == ["cache.get_or_lease"], "the others get the copy of the first"
+    assert subscribed.scripts.calls == ["cache.get_or_lease"], "the others get the copy of the first"
     assert (filler.parked, filler._parked.awaited_keys(), filler.granted, filler.refills_avoided) == (0, [], 1, 5)
     assert timers(filler.on_invalidation) == 0
 
@@ -247,7 +247,7 @@ def timers(of: Callable[[bytes], None]) -> int:
     return sum(one._callback == of for one in loop._scheduled if not one.cancelled())
 
 
-async def test_who_shares_the_answer_of_another_does_not_share_its_lease(node: DirectNode) -> None:
+async def test_coalesced_readers_do_not_share_a_fill_lease(node: DirectNode) -> None:
     """Three ask at once for a value that is removed after the first answer."""
 
     async def let_others_ask() -> None:
@@ -269,30 +269,30 @@ async def settled() -> None:
         await asyncio.sleep(0)
 
 
-async def test_when_a_lease_to_fill_ends_a_waiting_reader_gets_the_next(hearing: DirectNode) -> None:
-    """No message tells of its end."""
-    first = await get(hearing, "k", fill_ms=50)
-    second = await get(hearing, "k", fill_ms=50, wait_ms=30_000)
+async def test_when_a_lease_to_fill_ends_a_waiting_reader_gets_the_next(subscribed: DirectNode) -> None:
+    """No message announces the end of a lease."""
+    first = await get(subscribed, "k", fill_ms=50)
+    second = await get(subscribed, "k", fill_ms=50, wait_ms=30_000)
     assert second["fill_token"] != first["fill_token"]
 
 
-async def test_a_reader_waits_no_longer_than_it_says(hearing: DirectNode) -> None:
-    await get(hearing, "k", fill_ms=30_000)
-    told = await get(hearing, "k", fill_ms=30_000, wait_ms=10)
-    assert told["filling_ms"] > 0
+async def test_a_reader_waits_no_longer_than_it_says(subscribed: DirectNode) -> None:
+    await get(subscribed, "k", fill_ms=30_000)
+    response = await get(subscribed, "k", fill_ms=30_000, wait_ms=10)
+    assert response["filling_ms"] > 0
 
 
-async def test_a_limited_number_of_readers_waits(hearing: DirectNode) -> None:
-    await get(hearing, "k", fill_ms=30_000)
-    waiting = [asyncio.create_task(get(hearing, "k", fill_ms=30_000)) for _ in range(10)]
+async def test_a_limited_number_of_readers_waits(subscribed: DirectNode) -> None:
+    await get(subscribed, "k", fill_ms=30_000)
+    waiting = [asyncio.create_task(get(subscribed, "k", fill_ms=30_000)) for _ in range(10)]
     await settled()
-    assert (await get(hearing, "k", fill_ms=30_000))["filling_ms"] > 0
-    assert hearing.turned_away == 1
-    hearing.caches.filler.close()
+    assert (await get(subscribed, "k", fill_ms=30_000))["filling_ms"] > 0
+    assert subscribed.turned_away == 1
+    subscribed.caches.filler.close()
     assert all(one["filling_ms"] > 0 for one in await asyncio.gather(*waiting))
 
 
-async def test_an_old_value_is_given_to_all_but_the_one_who_makes_the_next(node: DirectNode) -> None:
+async def test_stale_value_is_served_to_all_but_the_filler(node: DirectNode) -> None:
     await put(node, "k", "old", ttl_ms=1, stale_ms=60_000)
     await asyncio.sleep(0.002)
     asks: dict[str, Any] = {"fill_ms": 60_000, "stale_ms": 60_000}
@@ -303,7 +303,7 @@ async def test_an_old_value_is_given_to_all_but_the_one_who_makes_the_next(node:
     assert await get(node, "k") == NONE
 
 
-async def test_while_redis_takes_no_writes_nobody_is_asked_to_make_a_value(node: DirectNode) -> None:
+async def test_no_fill_lease_is_granted_while_redis_refuses_writes(node: DirectNode) -> None:
     node.scripts.before["cache.get_or_lease"] = _full_disk_once
     assert await get(node, "k", fill_ms=60_000) == NONE
     node.link.memory.update(b"used_memory:90\r\nmaxmemory:100\r\n")
@@ -316,21 +316,21 @@ async def _full_disk_once() -> None:
     raise StoreDiskFailed()
 
 
-async def test_a_value_that_took_long_to_make_is_made_anew_before_it_ends(
-    hearing: DirectNode, monkeypatch: pytest.MonkeyPatch
+async def test_slow_value_is_recomputed_before_it_expires(
+    subscribed: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    token = (await get(hearing, "k", fill_ms=60_000))["fill_token"]
+    token = (await get(subscribed, "k", fill_ms=60_000))["fill_token"]
     await asyncio.sleep(0.005)
-    await put(hearing, "k", ttl_ms=60_000, fill_token=token)
-    assert "fill_token" not in await get(hearing, "k", fill_ms=60_000)
+    await put(subscribed, "k", ttl_ms=60_000, fill_token=token)
+    assert "fill_token" not in await get(subscribed, "k", fill_ms=60_000)
     monkeypatch.setattr("simpul_server.runtime.system_calls.rng.random", lambda: 0.5)
     monkeypatch.setattr("simpul_server.cache.filling.steady_s", lambda: 1e12)
-    hearing.scripts.before["cache.get_or_lease"] = _full_disk_once
-    assert "fill_token" not in await get(hearing, "k", fill_ms=60_000), "another reader tries again"
-    assert "fill_token" not in await get(hearing, "k"), "this one did not offer it"
-    assert "fill_token" in await get(hearing, "k", fill_ms=60_000)
-    assert "fill_token" not in await get(hearing, "k", fill_ms=60_000), "one is enough"
-    assert hearing.caches.filler.granted == 2
+    subscribed.scripts.before["cache.get_or_lease"] = _full_disk_once
+    assert "fill_token" not in await get(subscribed, "k", fill_ms=60_000), "another reader tries again"
+    assert "fill_token" not in await get(subscribed, "k"), "this one did not offer it"
+    assert "fill_token" in await get(subscribed, "k", fill_ms=60_000)
+    assert "fill_token" not in await get(subscribed, "k", fill_ms=60_000), "one is enough"
+    assert subscribed.caches.filler.granted == 2
 
 
 # -- names of keys

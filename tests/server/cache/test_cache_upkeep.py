@@ -44,12 +44,12 @@ async def source(node: DirectNode, key: str) -> str:
     return str((await node.ask("/cache/get", key=key))["source"])
 
 
-async def overwrite(node: DirectNode, key: str, *, is_heard: bool = False) -> None:
+async def overwrite(node: DirectNode, key: str, *, is_notified: bool = False) -> None:
     """By another node."""
     other = await DirectNode(node.link, node.keys).begin()
     await other.ask("/cache/put", key=key, value=2)
     other.subscriber.close()
-    if is_heard:
+    if is_notified:
         node.subscriber.deliver()
     else:
         node.subscriber.skip()
@@ -70,7 +70,7 @@ async def test_copies_that_are_read_stay_good_and_the_others_lapse(node: DirectN
     assert await source(node, "unread") == "redis"
 
 
-async def test_a_node_that_does_not_hear_asks_nothing(node: DirectNode) -> None:
+async def test_unsubscribed_node_sends_no_revalidation(node: DirectNode) -> None:
     await copies(node, "k")
     node.scripts.calls.clear()
     assert not await node.caches.anti_entropy.round()
@@ -91,7 +91,7 @@ async def test_after_a_lost_message_copies_are_compared_with_redis(node: DirectN
     assert node.caches.anti_entropy.repairs == 1
 
 
-async def test_a_message_that_an_answer_told_of_and_that_does_not_come_is_lost(node: DirectNode, clock: Clock) -> None:
+async def test_message_announced_by_a_reply_counts_as_lost_when_overdue(node: DirectNode, clock: Clock) -> None:
     node.caches.subscribe()
     await copies(node, "{p}a", "{p}b")
     await overwrite(node, "{p}a")
@@ -127,7 +127,7 @@ async def kept(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> AsyncIterat
     await node.caches.anti_entropy.stop()
 
 
-async def test_a_node_hears_of_writes_only_while_somebody_reads(
+async def test_node_subscribes_to_invalidations_only_while_it_has_readers(
     kept: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     near, keeper = kept.near, kept.caches.anti_entropy
@@ -239,10 +239,10 @@ async def test_a_copy_served_beyond_the_bound_breaks_it_and_is_dropped(
     found = await node.ask("/caches/audit")
     assert (found["stale"], found["broken"], node.auditor.broken) == (1, int(not goes_back), int(not goes_back))
     assert (node.near.held(key) is None) is not goes_back
-    assert time.sleeps < 100, "it looks less and less often"
+    assert time.sleeps < 100, "the checks back off"
 
 
-async def test_an_audit_looks_only_at_copies_that_may_be_served(node: DirectNode, clock: Clock) -> None:
+async def test_audit_checks_only_copies_that_may_be_served(node: DirectNode, clock: Clock) -> None:
     for entries in (0, 1):
         found = await node.ask("/caches/audit")
         await node.auditor.step()

@@ -19,8 +19,8 @@ async def put(node: DirectNode, *keys: str, **more: Any) -> None:
 
 async def remove(node: DirectNode, prefix: str = "pp:") -> tuple[int, bool]:
     """How many were removed, and whether there may be more."""
-    told = await node.ask("/cache/invalidate", prefix=prefix)
-    return told["invalidated"], "more" in told
+    response = await node.ask("/cache/invalidate", prefix=prefix)
+    return response["invalidated"], "more" in response
 
 
 async def left(node: DirectNode, *keys: str) -> list[str]:
@@ -70,7 +70,7 @@ async def test_one_request_removes_a_limited_number(
 
 
 @pytest.mark.parametrize("has_memory", [True, False])
-async def test_who_has_removed_as_much_as_one_request_may_does_not_know_whether_there_is_more(
+async def test_removal_that_reaches_the_request_limit_reports_more(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch, has_memory: bool
 ) -> None:
     for limit in ("PREFIX_REMOVED_MAX", "BATCH_SIZE"):
@@ -126,7 +126,7 @@ async def test_a_removal_that_fails_in_the_middle_is_no_refusal(
     assert (await node.refusal("/cache/invalidate", prefix="{p:}")).code == code
 
 
-async def test_who_cannot_wait_for_the_names_of_all_keys_asks_again(
+async def test_removal_that_times_out_on_the_key_name_index_can_be_repeated(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(prefix_removal, "BUILD_INDEX_TIMEOUT_S", 0.0)
@@ -150,7 +150,7 @@ async def test_names_that_redis_lost_meanwhile_are_no_complete_list(node: Direct
     assert await remove(node) == (1, False)
 
 
-async def test_names_are_made_once_for_all_who_wait(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_key_name_index_is_built_once_for_all_waiters(node: DirectNode, monkeypatch: pytest.MonkeyPatch) -> None:
     await put(node, *MANY)
     await asyncio.gather(*(node.caches.key_names.build_index(9.0) for _ in range(3)))
     assert node.scripts.calls.count("cache.begin_key_index") == len(node.keys.partitions)
@@ -158,15 +158,15 @@ async def test_names_are_made_once_for_all_who_wait(node: DirectNode, monkeypatc
     await node.caches.key_names.build_index(9.0)  # they are there, and no key is looked at
 
 
-async def test_a_search_that_nobody_waits_for_fails_silently(node: DirectNode) -> None:
-    told: list[Any] = []
-    asyncio.get_running_loop().set_exception_handler(lambda _, context: told.append(context))
+async def test_abandoned_index_build_fails_silently(node: DirectNode) -> None:
+    response: list[Any] = []
+    asyncio.get_running_loop().set_exception_handler(lambda _, context: response.append(context))
     node.scripts.before["cache.begin_key_index"] = _loading
     await node.caches.key_names.build_index(0.0)
     await eventually(node.caches.key_names._build.done, "the build to fail")
     node.caches.key_names._build = None
     gc.collect()
-    assert told == []
+    assert response == []
 
 
 async def test_a_node_that_stops_ends_its_search_for_names(node: DirectNode) -> None:
@@ -232,7 +232,7 @@ async def test_a_sweep_goes_on_where_the_last_one_ended_and_then_begins_anew(nod
     assert [len(await swept()) for _ in range(2)][-1] == 0
 
 
-async def test_a_prefix_means_what_it_says_where_all_keys_are_searched(node: DirectNode) -> None:
+async def test_prefix_is_literal_in_a_full_key_scan(node: DirectNode) -> None:
     keys = ["x*y:1", "xzy:1", "x[z]y:1", "x\\y:1", "x?y:1"]
     await put(node, *keys)
     for key in keys:

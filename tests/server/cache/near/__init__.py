@@ -1,1 +1,1 @@
-"""The near cache against everything that can happen to messages and answers on their way."""
+"""The near cache under every fault of invalidation messages and replies."""

@@ -99,7 +99,7 @@ class Node(NamedTuple):
         return found
 
     def write(self, value: bytes, name: str = K) -> int:
-        """By another node, as far as this one can see."""
+        """Write as another node would."""
         reply = self.elsewhere.put(name, value, channel=KEYS.invalidate_channel)
         assert reply.code == "ok"
         return int(reply.fields[0])
@@ -178,7 +178,7 @@ async def connected_node(
 
 
 async def a_stale_fill(node: Node) -> None:
-    """Asked before a write, answered after the write's message: passed on, not kept."""
+    """A read sent before a write and answered after its invalidation is returned, but not cached."""
     node.write(b"2")
     await eventually(lambda: node.near.held(_key()) is None, "the message")
     node.proxy.hold(CALLS)
@@ -209,7 +209,7 @@ async def a_reconnect_gap(node: Node) -> None:
     assert (await node.local(OTHER)).version == version
 
 
-async def a_subscription_on_its_way(node: Node) -> None:
+async def a_pending_subscription(node: Node) -> None:
     """What is read before Redis has confirmed it is compared, unasked, and then served."""
     node.write(b"2")
     await eventually(lambda: node.near.held(_key()) is None, "the message")
@@ -228,7 +228,7 @@ async def a_subscription_on_its_way(node: Node) -> None:
 
 
 async def a_subscription_ended_while_connecting(node: Node) -> None:
-    """Redis has got it already, and is told that it is not needed."""
+    """Redis has already received the SUBSCRIBE, and is sent an UNSUBSCRIBE."""
     node.proxy.kill(MESSAGES)
     node.proxy.hold(MESSAGES)
     await node.held(MESSAGES)
@@ -261,9 +261,9 @@ async def a_lost_message(node: Node) -> None:
     node.write(b"2", OTHER)
     await node.held(MESSAGES, 2)
     node.proxy.drop(MESSAGES)
-    heard = node.near.invalidations
+    received = node.near.invalidations
     node.proxy.let_go(MESSAGES)
-    await eventually(lambda: node.near.invalidations > heard, "the message after it")
+    await eventually(lambda: node.near.invalidations > received, "the message after it")
     assert (await node.get()).version == version
     await node.fresh_within_the_bound(version)
 
@@ -285,8 +285,8 @@ async def a_deaf_subscription(node: Node) -> None:
     await node.fresh_within_the_bound(version)
 
 
-async def a_message_heard_twice(node: Node) -> None:
-    """It must not stand in for one that was lost."""
+async def a_duplicate_message(node: Node) -> None:
+    """A duplicate must not hide the loss of another message."""
     node.proxy.hold(MESSAGES)
     node.write(b"2", OTHER)
     version = node.write(b"2")
@@ -299,7 +299,7 @@ async def a_message_heard_twice(node: Node) -> None:
     await node.fresh_within_the_bound(version)
 
 
-async def an_old_message_heard_again(node: Node) -> None:
+async def a_replayed_old_message(node: Node) -> None:
     """It drops no copy that is newer."""
     node.proxy.hold(MESSAGES)
     node.write(b"2")
@@ -312,9 +312,9 @@ async def an_old_message_heard_again(node: Node) -> None:
     node.proxy.pass_on(MESSAGES)
     await eventually(lambda: node.near.freshness.covers(7, version), "the newer message")
     assert (await node.local()).version == version
-    heard = node.near.invalidations
+    received = node.near.invalidations
     node.proxy.let_go(MESSAGES)
-    await eventually(lambda: node.near.invalidations > heard, "the old message")
+    await eventually(lambda: node.near.invalidations > received, "the old message")
     assert node.near.held(_key()) is not None
 
 
@@ -353,7 +353,7 @@ async def a_write_of_unknown_outcome(node: Node) -> None:
 
 
 async def a_rollback(node: Node) -> None:
-    """A server answers that has lost writes which this node has heard of, and then goes on counting."""
+    """A server has lost writes whose invalidations this node received, and then goes on counting."""
     before = node.elsewhere.snapshot()
     node.write(b"2")
     await eventually(lambda: node.near.held(_key()) is None, "the message")
@@ -376,14 +376,14 @@ SCENARIOS: dict[str, Scenario] = {
     for made in (
         a_stale_fill,
         a_reconnect_gap,
-        a_subscription_on_its_way,
+        a_pending_subscription,
         a_subscription_ended_while_connecting,
         a_wait_across_a_reconnect,
         a_lost_message,
         a_lost_last_message,
         a_deaf_subscription,
-        a_message_heard_twice,
-        an_old_message_heard_again,
+        a_duplicate_message,
+        a_replayed_old_message,
         a_swallowed_echo,
         a_swallowed_echo_of_a_group,
         a_write_of_unknown_outcome,

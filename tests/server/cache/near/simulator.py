@@ -85,7 +85,7 @@ class Values(NamedTuple):
 
 @dataclass(eq=False)
 class Question:
-    """A script call on its way; `answer` once Redis has run it."""
+    """A script call in flight; `answer` is set once Redis has run it."""
 
     name: str
     keys: tuple[bytes, ...]
@@ -231,13 +231,13 @@ class Life:
         self.tasks: set[asyncio.Task[Any]] = set()
         self.hits = 0
         self.tokens: set[str] = set()
-        self.looked_for = self.asked_for = self.heard = 0
+        self.lookups = self.asked_for = self.received = 0
         """How often a reader wanted a copy, how many values Redis was asked for, and how many messages arrived."""
-        look_for = near.get
+        original_get = near.get
 
         def get_copy(*args: Any) -> near_cache.Entry | None:
-            self.looked_for += 1
-            return look_for(*args)
+            self.lookups += 1
+            return original_get(*args)
 
         near.get = get_copy  # type: ignore[assignment, method-assign]
         self.events = {
@@ -305,9 +305,9 @@ class Life:
         assert not self.caches.filler._reads._pending, "what was kept for readers that shared an answer"
         assert not self.near._fills, "what was kept for reads in progress"
         near = self.near
-        assert near.hits + near.misses + near.lapsed == self.looked_for
+        assert near.hits + near.misses + near.lapsed == self.lookups
         assert near.unchanged + near.sent + near.not_found == self.asked_for
-        assert near.invalidations == self.heard
+        assert near.invalidations == self.received
 
     def _check_size(self) -> None:
         """What the near cache says of itself."""
@@ -386,7 +386,7 @@ class Life:
                 if message is CONFIRMED:
                     self.subscription.on_change(True)
                 elif self.subscription.handler:
-                    self.heard += 1
+                    self.received += 1
                     self.subscription.handler(b"%d %b" % message)
 
     def run_question(self) -> None:
@@ -445,7 +445,7 @@ class Life:
         self.redis.is_listened_to = False
 
     def answer_from_before(self) -> None:
-        """A server that was replaced answers once more. Only what this node has heard can show that it is too old."""
+        """A server that was replaced answers once more. Only received messages can show that its data is stale."""
         waiting = [question for question in self.redis.questions if not question.answer]
         older, seen = self.redis.older, self.near.freshness.stamp_request(self.partition.number, 0.0).seen
         if waiting and older is not None and older.counter < seen:

@@ -58,7 +58,7 @@ async def test_copies_that_are_the_latest_are_not_stale(emptied: RedisServer) ->
     assert found == CacheAudit(entries=2, sampled=2, stale=0, oldest_stale_ms=0, broken=0, bound_ms=LONG_MS)
 
 
-async def test_no_more_copies_are_looked_at_than_were_asked_for(emptied: RedisServer) -> None:
+async def test_audit_checks_no_more_copies_than_requested(emptied: RedisServer) -> None:
     async with connected_node(emptied, LONG_MS) as node:
         node.write(b"1", OTHER)
         await node.local(OTHER)
@@ -124,7 +124,7 @@ def _time_starts_with_the_audit(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @pytest.mark.usefixtures("_time_starts_with_the_audit")
-async def test_a_copy_whose_message_never_comes_is_stale_and_the_bound_is_kept(emptied: RedisServer) -> None:
+async def test_copy_whose_invalidation_never_arrives_is_stale_within_the_bound(emptied: RedisServer) -> None:
     async with connected_node(emptied) as node:
         node.proxy.deafen(MESSAGES)
         node.write(b"2")
@@ -133,7 +133,7 @@ async def test_a_copy_whose_message_never_comes_is_stale_and_the_bound_is_kept(e
     assert found.oldest_stale_ms <= BOUND_MS
 
 
-async def test_a_near_cache_that_breaks_its_bound_is_found_out(emptied: RedisServer) -> None:
+async def test_audit_detects_a_near_cache_that_breaks_its_bound(emptied: RedisServer) -> None:
     async with connected_node(emptied) as node:
         await serve_for_ever(node)
         node.proxy.deafen(MESSAGES)
@@ -146,8 +146,8 @@ async def test_a_near_cache_that_breaks_its_bound_is_found_out(emptied: RedisSer
 
 
 @pytest.mark.slow
-async def test_a_key_that_was_taken_from_redis_behind_every_script_is_found_out(emptied: RedisServer) -> None:
-    """By hand, or by Redis itself for want of memory: no message tells of it, and the counter does not rise."""
+async def test_audit_detects_a_key_deleted_directly_in_redis(emptied: RedisServer) -> None:
+    """By hand, or by Redis itself for want of memory: no invalidation is sent, and the counter does not rise."""
     async with connected_node(emptied, LONG_MS) as node:
         reading = asyncio.create_task(kept_good(node))
         node.elsewhere.redis.delete(_key_of(node))
@@ -175,7 +175,7 @@ async def test_a_copy_that_redis_went_back_to_breaks_no_bound(emptied: RedisServ
     assert (found.stale, found.broken) == (1, 0)
 
 
-async def test_an_audit_renews_nothing_and_copies_that_lapsed_are_not_looked_at(emptied: RedisServer) -> None:
+async def test_audit_renews_nothing_and_skips_lapsed_copies(emptied: RedisServer) -> None:
     async with connected_node(emptied) as node:
         hits = node.near.hits
         node.near.freshness.used[7] = 0
@@ -189,7 +189,7 @@ async def test_an_audit_renews_nothing_and_copies_that_lapsed_are_not_looked_at(
     assert (found.entries, found.sampled, found.stale) == (1, 0, 0)
 
 
-async def test_copies_in_use_are_looked_at_unasked_and_others_are_no_reason_to_ask_redis(emptied: RedisServer) -> None:
+async def test_background_audit_checks_only_copies_in_use(emptied: RedisServer) -> None:
     async with connected_node(emptied, LONG_MS) as node:
         await node.local(K)
         await node.auditor.step()

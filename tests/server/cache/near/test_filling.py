@@ -44,7 +44,7 @@ def _store_absent(node: Node, name: str) -> None:
     node.elsewhere.redis.set(_key(name), f"0~{now_ms(node.elsewhere) - 1000}.0..0.{version} ")
 
 
-async def test_a_reader_that_waits_makes_the_value_if_its_lease_was_lost_with_the_data(node: Node) -> None:
+async def test_waiting_reader_takes_over_the_fill_if_the_lease_was_lost_with_the_data(node: Node) -> None:
     asks = GetRequest(key=OTHER, fill_ms=LONG_MS)
     await get(node.caches, asks)
     waiting = asyncio.create_task(get(node.caches, asks))
@@ -107,14 +107,14 @@ async def test_a_node_that_stops_answers_waiting_readers(node: Node) -> None:
     await eventually(lambda: node.caches.filler.parked, "it to wait")
     node.caches.filler.close()
     async with asyncio.timeout(DEADLINE_S):
-        told, late = await waiting, await get(node.caches, asks)
-    assert isinstance(told, MissingValue)
+        response, late = await waiting, await get(node.caches, asks)
+    assert isinstance(response, MissingValue)
     assert isinstance(late, MissingValue)
-    assert told.filling_ms
+    assert response.filling_ms
     assert late.filling_ms, "nobody begins to wait"
 
 
-async def test_who_accepts_that_there_was_no_value_does_not_wait_for_one(node: Node) -> None:
+async def test_reader_that_accepts_a_stale_absence_does_not_wait(node: Node) -> None:
     _store_absent(node, OTHER)
     asks = GetRequest(key=OTHER, fill_ms=LONG_MS, stale_ms=LONG_MS)
     first = await get(node.caches, asks)

@@ -10,7 +10,7 @@ FIRST = 1 << 36
 
 
 def begun(counter: int = FIRST, *, at: float = 10.0) -> Freshness:
-    """One that hears, and knows that the partition has counted to `counter`."""
+    """Return a subscribed `Freshness` that knows the partition's counter to be `counter`."""
     freshness = Freshness(BOUND_S)
     freshness.begin(at)
     freshness.emptied(P)
@@ -79,7 +79,7 @@ def test_what_was_read_before_a_lost_write_is_not_kept() -> None:
 
 
 def test_after_a_comparison_an_older_answer_is_not_kept() -> None:
-    """The write between the two may have been lost, and nobody will tell of it any more."""
+    """The write between the two may have been lost, and no invalidation will follow."""
     freshness = begun()
     asked = freshness.stamp_request(P, 10.1)
     freshness.compared(P, FIRST + 2, asked)
@@ -96,7 +96,7 @@ def test_a_counter_that_is_ahead_confirms_once_its_messages_have_come() -> None:
     assert good_until(freshness) == 11.5
 
 
-def test_messages_that_an_answer_told_of_and_that_do_not_come_were_lost() -> None:
+def test_messages_announced_by_a_reply_count_as_lost_when_overdue() -> None:
     freshness = begun()
     freshness.on_reply(P, FIRST + 2, freshness.stamp_request(P, 10.5))
     assert freshness.overdue(10.5 + GRACE * BOUND_S) == []
@@ -132,7 +132,7 @@ def test_a_later_answer_does_not_give_late_messages_more_time() -> None:
     assert freshness.overdue(10.8) == [P]
 
 
-def test_a_message_that_comes_twice_makes_copies_doubted() -> None:
+def test_duplicate_message_makes_copies_suspect() -> None:
     """A server that has lost writes and counts them again sends such messages, too."""
     freshness = begun()
     freshness.on_invalidation(P, FIRST + 1)
@@ -140,7 +140,7 @@ def test_a_message_that_comes_twice_makes_copies_doubted() -> None:
     assert (freshness.repeats, freshness.is_suspect(P)) == (1, True)
 
 
-def test_a_message_that_was_made_up_for_may_still_come() -> None:
+def test_late_message_is_tolerated_after_revalidation() -> None:
     freshness = begun()
     freshness.compared(P, FIRST + 3, freshness.stamp_request(P, 10.1))
     for number in (1, 2, 3):
@@ -150,7 +150,7 @@ def test_a_message_that_was_made_up_for_may_still_come() -> None:
     assert freshness.covers(P, FIRST + 4)
 
 
-def test_a_counter_below_what_was_heard_empties_the_partition() -> None:
+def test_counter_below_the_last_received_message_empties_the_partition() -> None:
     freshness = begun(FIRST + 9)
     assert freshness.on_reply(P, FIRST + 8, freshness.stamp_request(P, 10.5)) is Verdict.EMPTY
     assert (good_until(freshness), freshness.rollbacks) == (0.0, 1)
@@ -166,7 +166,7 @@ def test_an_emptied_partition_has_no_doubted_copies() -> None:
     assert not freshness.is_suspect(P)
 
 
-def test_a_message_heard_since_the_question_is_no_sign_of_a_rollback() -> None:
+def test_message_received_after_the_request_is_no_sign_of_a_rollback() -> None:
     freshness = begun(FIRST)
     asked = freshness.stamp_request(P, 10.1)
     freshness.on_invalidation(P, FIRST + 1)
@@ -206,7 +206,7 @@ def test_copies_from_before_the_subscription_was_down_are_compared_first() -> No
     assert good_until(freshness) == 11.6
 
 
-def test_the_first_message_heard_is_no_gap_and_says_what_was_missed() -> None:
+def test_first_received_message_is_no_gap_and_reveals_missed_writes() -> None:
     freshness = Freshness(BOUND_S)
     freshness.begin(10.0)
     freshness.emptied(P)

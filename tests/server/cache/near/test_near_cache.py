@@ -32,7 +32,7 @@ def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
 
 
 def opened(*, entries_max: int = 100, bytes_max: int = 10_000) -> NearCache:
-    """One that hears, and whose partition has counted to 1."""
+    """Return a subscribed near cache whose partition's counter is 1."""
     cache = NearCache(entries_max=entries_max, bytes_max=bytes_max, bound_ms=HOUR_MS)
     cache.turn_on()
     end(cache, b"", begin(cache, b""), None)
@@ -69,7 +69,7 @@ def version_of(cache: NearCache, key: bytes) -> int | None:
     return entry.version if entry else None
 
 
-def test_a_copy_serves_who_must_see_a_write_only_if_that_write_was_heard_of() -> None:
+def test_copy_satisfies_min_version_only_after_that_write_was_received() -> None:
     cache = opened()
     read(cache, b"k", 1)
     assert cache.get(b"k", P, 1)
@@ -148,7 +148,7 @@ def test_a_value_larger_than_the_cache_is_not_kept_and_pushes_nothing_out() -> N
     assert version_of(cache, b"b") is None
 
 
-def test_bytes_are_given_back_whatever_way_an_entry_goes(clock: Clock) -> None:
+def test_bytes_are_freed_however_an_entry_is_removed(clock: Clock) -> None:
     cache = opened(entries_max=2)
     read(cache, b"replaced", 1, b"long value")
     read(cache, b"replaced", 2, b"")
@@ -293,7 +293,7 @@ def test_the_end_of_a_void_read_does_not_end_the_protection_of_a_later_one() -> 
     assert cache.get(b"k", P) is None
 
 
-def test_a_reply_that_has_the_write_told_of_meanwhile_is_kept() -> None:
+def test_reply_that_includes_a_concurrently_notified_write_is_kept() -> None:
     cache = opened()
     fill = begin(cache, b"k")
     cache.written(b"k", 2)
@@ -301,7 +301,7 @@ def test_a_reply_that_has_the_write_told_of_meanwhile_is_kept() -> None:
     assert version_of(cache, b"k") == 2
 
 
-def test_what_was_just_read_is_served_though_messages_of_other_keys_are_on_their_way(clock: Clock) -> None:
+def test_fresh_copy_is_served_while_invalidations_of_other_keys_are_in_flight(clock: Clock) -> None:
     cache = NearCache(entries_max=10, bytes_max=100, bound_ms=1_000)
     cache.turn_on()
     read(cache, b"first")
@@ -330,7 +330,7 @@ def test_a_copy_that_redis_confirms_is_used_and_good_for_the_bound_again(clock: 
     asked = begin(cache, b"a").asked
     copy = cache.held(b"a")
     assert copy
-    cache.on_reply(P, 9, asked)  # others were written, and are not heard of yet
+    cache.on_reply(P, 9, asked)  # others were written, and their invalidations are pending
     cache.confirm(b"a", copy, asked)
     assert version_of(cache, b"a") == 1
     assert version_of(cache, b"b") is None, "of which nothing was said"
@@ -468,7 +468,7 @@ def test_the_time_until_a_message_comes_is_not_measured_across_a_gap() -> None:
 
 
 @pytest.mark.parametrize("gap", ["down and up", "up again", "another generation"])
-def test_a_read_begun_before_a_gap_in_hearing_is_not_kept_after_it(gap: str) -> None:
+def test_read_begun_before_a_subscription_gap_is_not_kept_after_it(gap: str) -> None:
     cache = opened()
     fill = begin(cache, b"k")
     if gap == "another generation":
@@ -499,7 +499,7 @@ def test_a_read_of_an_earlier_generation_is_not_kept_and_keeps_no_later_one_out(
     assert cache.freshness.gaps == 0, "its versions begin elsewhere, and nothing was lost"
 
 
-def test_a_read_begun_while_it_was_deaf_is_not_kept() -> None:
+def test_read_begun_while_unsubscribed_is_not_kept() -> None:
     cache = opened()
     cache.turn_off()
     fill = begin(cache, b"k")

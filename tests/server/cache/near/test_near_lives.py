@@ -9,10 +9,10 @@ CALM_HITS = 240
 """In the first eight lives in which nothing goes wrong. A near cache that serves nothing is never wrong."""
 
 
-def test_copies_answer_readers_for_as_long_as_they_may() -> None:
+def test_simulated_near_cache_serves_the_expected_local_hits() -> None:
     assert sum(live(seed, is_calm=True) for seed in range(8)) > CALM_HITS
 
 
-def test_no_life_serves_a_value_overwritten_longer_ago_than_the_bound() -> None:
+def test_no_simulation_serves_a_value_staler_than_the_bound() -> None:
     for seed in (*range(LIVES), *SHARP):
         live(seed)
