@@ -52,7 +52,7 @@ def wrapped(message: Any = None) -> Any:
 
 
 @decorators
-def test_blocking_code_refuses_what_only_begins_when_it_is_called(
+def test_blocking_decorators_refuse_coroutine_and_generator_functions(
     decorator: Callable[[Any], Callable[[Any], Any]],
 ) -> None:
     with Simpul(NOWHERE) as sp:
@@ -86,7 +86,7 @@ def test_a_worker_that_could_handle_nothing_is_refused(sp: Any) -> None:
 
 
 @pytest.mark.parametrize("sp", [Simpul(NOWHERE), AsyncSimpul(NOWHERE)], ids=["blocking", "async"])
-def test_what_is_not_called_with_a_message_is_no_worker(sp: Any) -> None:
+def test_handler_that_cannot_take_a_message_is_refused(sp: Any) -> None:
     def blocking(to: str, subject: str) -> None: ...
 
     async def waiting(to: str, subject: str) -> None: ...

@@ -1,4 +1,4 @@
-"""What programs are told by both faces, in the words of the client."""
+"""The error messages and warnings of the blocking and the async client."""
 
 import asyncio
 import re
@@ -25,7 +25,7 @@ Name = Callable[[], str]
 OTHERS = r"^{} is held by alice for \d+ s more\. Wait longer with a larger `wait`"
 
 
-def test_blocking_code_hears_who_has_its_lock_and_why_it_was_lost(
+def test_blocking_errors_name_the_lock_holder_and_the_reason_for_a_loss(
     sp: Simpul, nodes: list[NodeProcess], name: Name
 ) -> None:
     lock = name()
@@ -37,7 +37,7 @@ def test_blocking_code_hears_who_has_its_lock_and_why_it_was_lost(
         end_hold(nodes, lock)
 
 
-async def test_async_code_hears_who_has_its_lock_and_why_it_was_lost(
+async def test_async_errors_name_the_lock_holder_and_the_reason_for_a_loss(
     urls: list[str], nodes: list[NodeProcess], name: Name
 ) -> None:
     lock = name()
@@ -91,7 +91,7 @@ def test_settings_and_states_that_do_not_exist_are_refused_with_those_that_do(sp
         topic.purge("inflight")  # type: ignore[arg-type]
 
 
-def test_what_to_do_is_said_in_names_of_the_client(sp: Simpul, name: Name) -> None:
+def test_advice_in_errors_uses_the_names_of_the_client(sp: Simpul, name: Name) -> None:
     topic = sp.topic(name(), max_length=1)
     topic.publish(1)
     with pytest.raises(TopicFull, match=r"or raise its `max_length`\.$"):
@@ -129,9 +129,9 @@ MISNAMED: list[tuple[Callable[[Any], object], str]] = [
 ]
 
 
-@pytest.mark.parametrize(("use", "told"), MISNAMED)
-def test_an_argument_with_a_wrong_name_is_refused_with_the_right_one_in_both_faces(
-    use: Callable[[Any], object], told: str
+@pytest.mark.parametrize(("use", "expected"), MISNAMED)
+def test_misnamed_argument_is_refused_with_the_right_name_in_both_clients(
+    use: Callable[[Any], object], expected: str
 ) -> None:
     async def use_async() -> None:
         async with AsyncSimpul("http://127.0.0.1:1") as sp:
@@ -139,9 +139,9 @@ def test_an_argument_with_a_wrong_name_is_refused_with_the_right_one_in_both_fac
             if isinstance(result, Awaitable):
                 await result
 
-    with Simpul("http://127.0.0.1:1") as sp, pytest.raises(TypeError, match=told):
+    with Simpul("http://127.0.0.1:1") as sp, pytest.raises(TypeError, match=expected):
         use(sp)
-    with pytest.raises(TypeError, match=told):
+    with pytest.raises(TypeError, match=expected):
         asyncio.run(use_async())
 
 
@@ -158,13 +158,13 @@ MISUSED: list[tuple[Callable[[Simpul], object], str]] = [
 ]
 
 
-@pytest.mark.parametrize(("use", "told"), MISUSED)
-def test_a_value_of_a_wrong_kind_is_refused_with_what_is_meant(use: Callable[[Simpul], object], told: str) -> None:
-    with Simpul("http://127.0.0.1:1") as sp, pytest.raises((TypeError, ValueError), match=told):
+@pytest.mark.parametrize(("use", "expected"), MISUSED)
+def test_value_of_the_wrong_type_is_refused_with_a_hint(use: Callable[[Simpul], object], expected: str) -> None:
+    with Simpul("http://127.0.0.1:1") as sp, pytest.raises((TypeError, ValueError), match=expected):
         use(sp)
 
 
-def test_what_is_probably_meant_otherwise_is_logged(caplog: pytest.LogCaptureFixture) -> None:
+def test_probable_mistakes_are_logged(caplog: pytest.LogCaptureFixture) -> None:
     with Simpul("http://127.0.0.1:1", timeout=5000) as sp:
         sp.lock("a", ttl=30_000)
         sp.semaphore("a", limit=3, ttl=86_400, max_hold=86_400)
@@ -177,7 +177,7 @@ def test_what_is_probably_meant_otherwise_is_logged(caplog: pytest.LogCaptureFix
     assert visibility.startswith("visibility=60000 is in seconds, and more than an hour.")
 
 
-async def test_a_blocking_client_in_async_code_is_told_to_be_another_one(sp: Simpul, name: Name) -> None:
+async def test_blocking_client_in_async_code_points_to_the_async_client(sp: Simpul, name: Name) -> None:
     """Its tasks are one owner, so a reentrant lock would let in all of them."""
     lock = name()
     with sp.lock(lock), pytest.raises(LockHeld, match=r"perhaps for another task\. Use AsyncSimpul in async code"):
@@ -225,7 +225,7 @@ def why_not_put(urls: Sequence[str], timeout_s: float = 10, tls: Path | None = N
         yield raised.value
 
 
-def test_what_went_wrong_at_each_node_is_said_in_both_faces(nodes: list[NodeProcess]) -> None:
+def test_both_clients_report_the_failure_of_each_node(nodes: list[NodeProcess]) -> None:
     without_tls = nodes[0].url.replace("http:", "https:")
     for error in why_not_put(["http://127.0.0.1:1", "http://name.invalid:1", without_tls]):
         assert "http://127.0.0.1:1: Connection refused" in error.detail
@@ -234,16 +234,14 @@ def test_what_went_wrong_at_each_node_is_said_in_both_faces(nodes: list[NodeProc
         assert error.retry == "later"
 
 
-def test_a_host_that_takes_no_connection_was_sent_nothing_in_both_faces() -> None:
+def test_both_clients_report_that_nothing_was_sent_to_an_unreachable_host() -> None:
     with socket.create_server(("127.0.0.1", 0), backlog=0) as host, socket.create_connection(host.getsockname()):
         url = f"http://127.0.0.1:{host.getsockname()[1]}"
         for error in why_not_put([url], 0.3):
             assert str(error).startswith(f"No node responds at {url}: timed out. Nothing was sent.")
 
 
-def test_who_is_no_known_authority_and_what_to_do_is_said_in_both_faces(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_both_clients_explain_an_unknown_certificate_authority(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     make_certificates(tmp_path, "localhost")
     own = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     own.load_cert_chain(tmp_path / "localhost.pem", tmp_path / "localhost-key.pem")
@@ -269,7 +267,7 @@ def test_who_is_no_known_authority_and_what_to_do_is_said_in_both_faces(
         host.shutdown(socket.SHUT_RDWR)
 
 
-def test_what_speaks_no_http_is_called_so_in_both_faces() -> None:
+def test_both_clients_report_a_server_that_does_not_speak_http() -> None:
     """The port for nodes, for example, which is in their log."""
     with socket.create_server(("127.0.0.1", 0)) as host:
 
@@ -293,7 +291,7 @@ def test_what_speaks_no_http_is_called_so_in_both_faces() -> None:
         host.shutdown(socket.SHUT_RDWR)
 
 
-def test_a_node_that_closes_the_connection_may_want_tls_in_both_faces() -> None:
+def test_both_clients_suggest_tls_when_a_node_closes_the_connection() -> None:
     with socket.create_server(("127.0.0.1", 0)) as host:
 
         def close_each() -> None:

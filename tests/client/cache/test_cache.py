@@ -126,7 +126,7 @@ def test_others_get_the_old_value_at_once_while_one_computes(
 
 
 @pytest.mark.slow
-def test_a_value_that_is_read_is_computed_anew_before_it_ends(programs: list[Program], sp: Simpul, name: Name) -> None:
+def test_hot_value_is_recomputed_before_it_expires(programs: list[Program], sp: Simpul, name: Name) -> None:
     key, were_there = name(), list[bool]()
 
     @programs[0](key, ttl=4, compute=WORKS_S)
@@ -140,7 +140,7 @@ def test_a_value_that_is_read_is_computed_anew_before_it_ends(programs: list[Pro
     assert were_there == [False, True]
 
 
-def test_all_values_with_a_tag_are_computed_anew_after_it_was_invalidated(
+def test_tagged_values_are_recomputed_after_the_tag_is_invalidated(
     programs: list[Program], sp: Simpul, name: Name
 ) -> None:
     key, tag, asked = name(), name(), list[str]()
@@ -152,7 +152,7 @@ def test_all_values_with_a_tag_are_computed_anew_after_it_was_invalidated(
 
     assert [price("a"), price("b"), price("a")] == [1, 2, 1]
     assert sp.invalidate(tag=tag) == 2
-    wait_until(lambda: price("a") == 3, "the node to hear that the values were removed")
+    wait_until(lambda: price("a") == 3, "the node to receive the invalidation")
 
 
 def test_a_tag_may_name_an_argument(programs: list[Program], sp: Simpul, name: Name) -> None:
@@ -165,12 +165,12 @@ def test_a_tag_may_name_an_argument(programs: list[Program], sp: Simpul, name: N
 
     assert [price("ada", "pen/blue"), price("bob", "pen/blue"), price("ada", "hat")] == [1, 2, 3]
     assert sp.invalidate(tag=f"{tag}:pen/blue") == 2
-    wait_until(lambda: price("ada", "pen/blue") == 4, "the node to hear that the values were removed")
+    wait_until(lambda: price("ada", "pen/blue") == 4, "the node to receive the invalidation")
     assert price("ada", "hat") == 3
     assert sp.invalidate(tag=f"{{{tag}}}") == 2
 
 
-def test_when_the_function_fails_one_of_those_who_wait_tries_at_once(
+def test_waiter_takes_over_at_once_when_the_function_fails(
     programs: list[Program], threads: ThreadPoolExecutor, name: Name
 ) -> None:
     key, begun, may_fail = name(), threading.Event(), threading.Event()
@@ -233,7 +233,7 @@ def test_a_result_that_cannot_be_stored_keeps_nobody_waiting(
         result.result()
 
 
-def test_a_value_that_does_not_fit_is_computed_once(
+def test_cached_value_of_the_wrong_type_is_recomputed_once(
     programs: list[Program], threads: ThreadPoolExecutor, sp: Simpul, name: Name
 ) -> None:
     work, key = Work(), name()
@@ -411,7 +411,7 @@ def test_values_are_read_from_the_cache_while_redis_refuses_to_store_new_ones(
 
 
 @pytest.mark.slow
-def test_a_removal_that_a_hung_node_carries_out_late_removes_nothing_newer(
+def test_late_invalidation_by_a_hung_node_removes_nothing_newer(
     sp: Simpul, nodes: list[NodeProcess], name: Name
 ) -> None:
     key = name()

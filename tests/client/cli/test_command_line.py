@@ -86,7 +86,7 @@ def test_options_end_where_the_command_begins(name: Name) -> None:
     ("error", "code"),
     [(LockHeld(), 75), (Deadlock(), 75), (NoAnswer(), 69), (StoreUnavailable(), 69), (FieldInvalid(), 2)],
 )
-def test_the_exit_code_tells_a_lock_that_is_held_from_a_cluster_that_is_away(error: SimpulError, code: int) -> None:
+def test_exit_code_distinguishes_a_held_lock_from_an_unreachable_cluster(error: SimpulError, code: int) -> None:
     assert exit_code_for(error) == code
 
 
@@ -130,11 +130,11 @@ def test_a_command_and_all_it_started_are_gone_before_the_lease_of_a_lost_lock_e
 
 
 def test_a_signal_is_passed_on_to_the_command(name: Name) -> None:
-    script = "trap 'echo told; exit 3' TERM; echo $$; while :; do sleep 0.01; done"
+    script = "trap 'echo caught; exit 3' TERM; echo $$; while :; do sleep 0.01; done"
     with running("lock", name(), "--", "sh", "-c", script) as process:
         pids(process, 1)
         process.send_signal(signal.SIGTERM)
-        assert process.communicate(timeout=DEADLINE_S)[0] == "told\n"
+        assert process.communicate(timeout=DEADLINE_S)[0] == "caught\n"
         assert process.returncode == 3
 
 
@@ -230,7 +230,7 @@ def test_a_message_with_an_id_is_stored_once(sp: Simpul, name: Name) -> None:
     assert "--id names one message" in run("queue", "publish", topic, "7", "8", "--id", "order-7").stderr
 
 
-def test_who_names_a_topic_that_does_not_exist_is_asked_whether_that_is_its_name(sp: Simpul, name: Name) -> None:
+def test_unknown_topic_gets_a_hint_to_check_its_name(sp: Simpul, name: Name) -> None:
     for words in (["peek"], ["redrive"], ["purge", "--yes"], ["pause"]):
         wrong = name()
         assert f"simpul: {wrong} has no messages and no settings" in run("queue", *words, wrong).stderr
@@ -240,7 +240,7 @@ def test_who_names_a_topic_that_does_not_exist_is_asked_whether_that_is_its_name
         assert run("queue", *words, topic.name).stderr == ""
 
 
-def test_who_names_a_topic_whose_messages_are_in_subscriptions_is_told_so(sp: Simpul, name: Name) -> None:
+def test_topic_whose_messages_are_in_subscriptions_gets_a_hint(sp: Simpul, name: Name) -> None:
     topic = sp.topic(name())
     topic.subscribe("mail")
     topic.publish(1)
@@ -308,7 +308,7 @@ def test_an_operator_sees_who_holds_a_lock_and_takes_it_away(sp: Simpul, name: N
         rf"{lock}: exclusive, held by alice for \d+ s, lease ends in \d+ s\n", run("locks", lock).stdout
     )
     assert json.loads(run("locks", lock, "--json").stdout)["token"] == held.token
-    assert run("unlock", lock).returncode == 2, "the holder is to be told why"
+    assert run("unlock", lock).returncode == 2, "a reason for the holder is required"
     assert run("unlock", lock, "--reason", "host-7 is gone").stdout == "alice\n"
     with pytest.raises(LockLost, match="host-7 is gone"):
         held.release()

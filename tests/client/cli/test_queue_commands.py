@@ -54,7 +54,7 @@ def test_a_job_is_followed_and_cancelled(queue, sp: Simpul, name: Name, nodes: l
     assert queue("batch", topic.name, batch["batch"]).stdout == "finished: 1 of 1 ended, 0 failed, then t\n"
 
 
-def test_dead_letters_are_mended_by_group(queue, sp: Simpul, name: Name) -> None:
+def test_dead_letters_are_handled_by_error_group(queue, sp: Simpul, name: Name) -> None:
     topic = sp.topic(name(), max_deliveries=1)
     topic.publish_many(range(3))
     for message, error in zip(topic.consume(3), ("no order 1", "\x1b[2Jno paper", "no order 22"), strict=True):
@@ -96,9 +96,9 @@ def test_a_topic_moves_through_a_file_or_a_pipe(queue, sp: Simpul, name: Name, t
     old, new, file = sp.topic(name()), name(), tmp_path / "topic.jsonl"
     old.publish_many([1, 2])
     old.consume()
-    told = queue("export", old.name, str(file)).stderr
-    assert "1 message in flight will be imported as ready" in told
-    assert f"simpul queue pause {old.name}" in told
+    notice = queue("export", old.name, str(file)).stderr
+    assert "1 message in flight will be imported as ready" in notice
+    assert f"simpul queue pause {old.name}" in notice
     assert "Check its name" in queue("export", name(), str(file), code=1).stderr
     assert queue("export", old.name).stdout == file.read_text()
     assert "imported 2 messages" in queue("import", new, str(file)).stderr
@@ -112,9 +112,9 @@ def test_a_damaged_file_changes_nothing(queue, sp: Simpul, name: Name, tmp_path:
     with file.open("wb") as stream:
         old.export_to(stream)
     whole = file.read_bytes()
-    for damaged, told in {whole[: whole.rindex(b"{")]: "cut off", gzip.compress(whole): "gunzip -c"}.items():
+    for damaged, expected in {whole[: whole.rindex(b"{")]: "cut off", gzip.compress(whole): "gunzip -c"}.items():
         file.write_bytes(damaged)
-        assert re.search(f"{told}.*Nothing was changed", queue("import", new.name, str(file), code=1).stderr)
+        assert re.search(f"{expected}.*Nothing was changed", queue("import", new.name, str(file), code=1).stderr)
     assert not new.status().exists
 
 

@@ -1,4 +1,4 @@
-"""Locks that are held through the client while somebody else waits for each: who counted on them, and until when."""
+"""Locks held through the client while a rival waits for each: until when each holder relied on its lock."""
 
 import asyncio
 import math
@@ -15,11 +15,11 @@ from simpul.common.clock import steady_s
 from simpul_server.keys import Keys
 from simpul_server.limits import CLOCK_DRIFT_MAX
 
-ToldBy = Literal["cancel", "check", "event"]
-TOLD_BY: tuple[ToldBy, ...] = ("cancel", "check", "event")
-"""How a holder hears of the loss: async code is cancelled, blocking code calls `check()` or waits for `lost`."""
+LossSignal = Literal["cancel", "check", "event"]
+LOSS_SIGNALS: tuple[LossSignal, ...] = ("cancel", "check", "event")
+"""How a holder learns of the loss: async code is cancelled, blocking code calls `check()` or waits for `lost`."""
 NEXT_TTL_S = 10.0
-LOOKS_EVERY_S = 0.01
+POLL_INTERVAL_S = 0.01
 END_MOST_S = 60.0
 
 
@@ -28,7 +28,7 @@ class Trial:
     """A lock, and what became of it. Times are by `steady_s`."""
 
     lock: str
-    told_by: ToldBy
+    loss_signal: LossSignal
     ttl_s: float
     believed_until: float = -math.inf
     """The last moment at which the holder counted on it, if there was one."""
@@ -56,7 +56,7 @@ async def hold_while(
             loop = asyncio.get_running_loop()
             holders = [
                 asyncio.create_task(_hold_in_a_task(for_tasks, trial, begun, is_over))
-                if trial.told_by == "cancel"
+                if trial.loss_signal == "cancel"
                 else loop.run_in_executor(threads, _hold_in_a_thread, sp, trial, begun, over)
                 for trial in trials
             ]
@@ -88,8 +88,8 @@ def _hold_in_a_thread(sp: Simpul, trial: Trial, begun: threading.Semaphore, over
         with sp.lock(trial.lock, ttl=trial.ttl_s) as held:
             begun.release()
             while not over.is_set():
-                if trial.told_by == "event":
-                    is_lost = held.lost.wait(LOOKS_EVERY_S)
+                if trial.loss_signal == "event":
+                    is_lost = held.lost.wait(POLL_INTERVAL_S)
                     trial.believed_until = steady_s()
                     if is_lost:
                         break
@@ -97,7 +97,7 @@ def _hold_in_a_thread(sp: Simpul, trial: Trial, begun: threading.Semaphore, over
                     now = steady_s()
                     held.check()
                     trial.believed_until = now
-                    over.wait(LOOKS_EVERY_S)
+                    over.wait(POLL_INTERVAL_S)
     except LockLost as loss:
         trial.loss = loss
 

@@ -1,8 +1,8 @@
-"""Nobody counts on a lock that he has lost: locks held through the client while nodes are killed, hung and cut off.
+"""No holder relies on a lost lock: locks held through the client while nodes are killed, hung and cut off.
 
     python -m tests.client.lock.lost_locks --trials 1000
 
-Somebody else waits for each lock. Before it is granted to him, the holder must have heard of its loss: its body was
+A rival waits for each lock. Before the rival gets it, the holder must have been notified of the loss: its body was
 cancelled, `check()` raised, or `lost` was set. Each round of 40 locks has a seed, which runs it again.
 """
 
@@ -26,7 +26,7 @@ from rich.table import Table
 from tests.chaos.nemeses import data_loss, nodes, redis_connections, redis_without_loss
 from tests.chaos.nemeses.registry import Fault
 from tests.chaos.world import Setup, World, wait_until_ready, world
-from tests.client.lock.held_and_wanted import TOLD_BY, Trial, hold_while
+from tests.client.lock.held_and_wanted import LOSS_SIGNALS, Trial, hold_while
 from tests.cluster.raft_cluster import joined, kill, pause, resume
 from tests.harness.proxy import FROM_TARGET, Proxy, ProxyThread
 
@@ -82,7 +82,7 @@ CUTS: dict[str, Cut | None] = {
 """What happens to the ways from the holders to all nodes."""
 
 
-class DutyScheduler:
+class FaultRound:
     """What its seed decides. What the nodes answer, and when, it does not."""
 
     def __init__(self, seed: int) -> None:
@@ -91,7 +91,7 @@ class DutyScheduler:
         self.fault = FAULTS[seed % len(FAULTS)]
         self.cut = self.chance.choice(list(CUTS))
         self.trials = [
-            Trial(f"lock-{seed}-{number}", TOLD_BY[number % len(TOLD_BY)], self.chance.uniform(*TTL_S))
+            Trial(f"lock-{seed}-{number}", LOSS_SIGNALS[number % len(LOSS_SIGNALS)], self.chance.uniform(*TTL_S))
             for number in range(LOCKS)
         ]
 
@@ -124,11 +124,11 @@ def _proxies(made: World) -> Iterator[list[Proxy]]:
         thread.stop()
 
 
-def play(made: World, to_nodes: Sequence[Proxy], turn: DutyScheduler) -> None:
+def play(made: World, to_nodes: Sequence[Proxy], fault_round: FaultRound) -> None:
     asyncio.run(
         hold_while(
-            turn.trials,
-            lambda: turn.harm(made, to_nodes),
+            fault_round.trials,
+            lambda: fault_round.harm(made, to_nodes),
             through=[f"http://127.0.0.1:{proxy.port}" for proxy in to_nodes],
             directly=[node.url for node in made.nodes],
             port=made.primary.port,
@@ -139,28 +139,28 @@ def play(made: World, to_nodes: Sequence[Proxy], turn: DutyScheduler) -> None:
     joined(made.nodes)
 
 
-def report(console: Console, rounds: Sequence[DutyScheduler]) -> None:
+def report(console: Console, rounds: Sequence[FaultRound]) -> None:
     table = Table("nodes", "way to them", "trials", "lost", "least margin, ms", box=None)
     groups: defaultdict[tuple[str, str], list[Trial]] = defaultdict(list)
-    for turn in rounds:
-        groups[turn.fault.__name__, turn.cut] += turn.trials
+    for fault_round in rounds:
+        groups[fault_round.fault.__name__, fault_round.cut] += fault_round.trials
     for (fault, cut), trials in sorted(groups.items()):
         lost = [one.margin_s * 1000 for one in trials if one.loss]
-        told = f"{min(lost):.0f}" if lost else ""
-        table.add_row(fault.replace("_", " "), cut, str(len(trials)), str(len(lost)), told)
+        least_margin = f"{min(lost):.0f}" if lost else ""
+        table.add_row(fault.replace("_", " "), cut, str(len(trials)), str(len(lost)), least_margin)
     console.print(table)
 
 
-def run(turns: Iterator[DutyScheduler], done: Callable[[DutyScheduler], None]) -> None:
-    """Play rounds on one cluster, and tell of each."""
+def run(planned: Iterator[FaultRound], done: Callable[[FaultRound], None]) -> None:
+    """Play rounds on one cluster, and report each to `done`."""
     with (
         tempfile.TemporaryDirectory(prefix="simpul-locks-") as folder,
         world(Path(folder), Setup()) as made,
         _proxies(made) as to_nodes,
     ):
-        for turn in turns:
-            play(made, to_nodes, turn)
-            done(turn)
+        for fault_round in planned:
+            play(made, to_nodes, fault_round)
+            done(fault_round)
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -178,26 +178,26 @@ def main(arguments: Sequence[str]) -> int:
     seeds = itertools.count(options.first if options.seed is None else options.seed)
     console = Console(soft_wrap=True)
     logging.getLogger("simpul").setLevel(logging.ERROR)
-    rounds: list[DutyScheduler] = []
+    rounds: list[FaultRound] = []
     failures: list[Trial] = []
     columns = TextColumn("trials"), BarColumn(), MofNCompleteColumn(), TextColumn("{task.fields[bad]} failed")
     with Progress(*columns, TimeRemainingColumn(), console=console) as progress:
         bar = progress.add_task("", total=count * LOCKS, bad=0)
 
-        def judge(turn: DutyScheduler) -> None:
-            rounds.append(turn)
-            for trial in turn.trials:
+        def judge(fault_round: FaultRound) -> None:
+            rounds.append(fault_round)
+            for trial in fault_round.trials:
                 if trial.margin_s <= 0:
                     failures.append(trial)
                     console.print(
                         f"{trial.lock} was counted on {-trial.margin_s * 1000:.0f} ms after another one had it, by"
-                        f" {trial.told_by}: python -m tests.client.lock.lost_locks --seed {turn.seed}"
+                        f" {trial.loss_signal}: python -m tests.client.lock.lost_locks --seed {fault_round.seed}"
                     )
             progress.update(bar, advance=LOCKS, bad=len(failures))
 
         while len(rounds) < count:
             try:
-                run(map(DutyScheduler, itertools.islice(seeds, count - len(rounds))), judge)
+                run(map(FaultRound, itertools.islice(seeds, count - len(rounds))), judge)
             except (AssertionError, TimeoutError) as error:
                 # A busy machine may take longer to start a node than a round waits.
                 console.print(f"a round broke down, and does not count: {str(error).splitlines()[:1]}")

@@ -54,7 +54,7 @@ class InsteadOfRedis:
         return None if holder is None else holder["owner"].encode()
 
     def pttl(self, name: str) -> int:
-        """As its holder was told: Redis keeps a lease a little longer, for clocks that are slow."""
+        """The remaining time as the holder sees it: Redis keeps a lease a little longer, for slow clocks."""
         holder = self._holder(name)
         return -2 if holder is None else int(holder["expires_in_ms"] * (1 - CLOCK_DRIFT_MAX) / (1 + CLOCK_DRIFT_MAX))
 

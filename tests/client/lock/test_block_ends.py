@@ -203,7 +203,7 @@ async def test_a_task_does_not_wait_for_a_lock_on_its_own_exit_stack(asp: AsyncS
             await stack.enter_async_context(lock)
 
 
-def test_a_wait_is_refused_at_once_only_where_it_must_be_in_vain(sp: Simpul, name: Name) -> None:
+def test_wait_for_an_own_lock_is_refused_only_if_it_cannot_succeed(sp: Simpul, name: Name) -> None:
     lock = name()
 
     def waits_s(**options: Any) -> float:

@@ -49,7 +49,7 @@ def test_renewals_near_the_end_of_max_hold_come_at_a_slow_pace(
         held.check()
 
 
-def test_who_comes_in_vain_is_told_who_holds_the_lock(sp: Simpul, name: Name) -> None:
+def test_lock_held_error_names_the_holder(sp: Simpul, name: Name) -> None:
     lock = name()
     with sp.lock(lock) as held:
         with pytest.raises(LockHeld) as refused, sp.lock(lock, wait=0, owner="late"):
@@ -60,12 +60,12 @@ def test_who_comes_in_vain_is_told_who_holds_the_lock(sp: Simpul, name: Name) ->
 
 @pytest.mark.slow
 def test_a_lock_is_lost_before_others_can_get_it(sp: Simpul, hung: Callable[[], None], name: Name) -> None:
-    told: list[LockLost] = []
-    held = sp.lock(name(), ttl=4, on_lost=told.append).acquire()
+    reported: list[LockLost] = []
+    held = sp.lock(name(), ttl=4, on_lost=reported.append).acquire()
     hung()
     assert held.lost.wait(DEADLINE_S)
     assert held._ends_at - time.clock_gettime(time.CLOCK_BOOTTIME) > 0, "the lease runs yet"
-    wait_until(lambda: told, "the callback")
+    wait_until(lambda: reported, "the callback")
     with pytest.raises(LockLost, match="was not renewed in time"):
         held.check()
     with pytest.raises(LockLost):
@@ -94,13 +94,13 @@ def test_a_lock_that_an_operator_ended_is_lost_when_it_is_released(
         assert nodes[0].post("/lock/force-release", {"resource": lock, "reason": "test"}).status == 200
 
 
-async def test_a_release_whose_answer_is_lost_has_worked_though_a_namesake_has_the_lock(
+async def test_release_with_a_lost_response_succeeds_although_the_same_owner_name_holds_the_lock(
     sp: Simpul, urls: list[str], name: Name, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     lock = name()
 
     def hand_over(request: Call) -> None:
-        """The request was carried out, nobody heard the answer, and another program took the lock."""
+        """The request was executed, its response was lost, and another program took the lock."""
         with Simpul(urls) as other:
             other._call(request)
             other.lock(lock, owner="nightly", ttl=0.5, max_hold=0.5).acquire()
@@ -140,7 +140,7 @@ async def test_a_release_whose_answer_is_lost_has_worked_though_a_namesake_has_t
         hand_over(held._release_request())
 
 
-async def test_a_lock_that_was_released_cannot_be_counted_on(sp: Simpul, asp: AsyncSimpul, name: Name) -> None:
+async def test_released_lock_is_no_longer_valid(sp: Simpul, asp: AsyncSimpul, name: Name) -> None:
     held = sp.lock(name()).acquire()
     held.release()
     assert held.left == 0
@@ -156,7 +156,7 @@ async def test_a_lock_that_was_released_cannot_be_counted_on(sp: Simpul, asp: As
         await own.release()
 
 
-async def test_a_lock_can_be_released_by_itself(sp: Simpul, asp: AsyncSimpul, name: Name) -> None:
+async def test_lock_object_has_a_release_method(sp: Simpul, asp: AsyncSimpul, name: Name) -> None:
     """As those of redis-py and of Python can, also when several threads share it."""
     lock, awaited = sp.lock(name(), wait=0), asp.lock(name(), wait=0)
     held = lock.acquire()
@@ -245,7 +245,7 @@ def test_each_thread_is_an_owner_of_its_own(sp: Simpul, name: Name) -> None:
     assert (len(most), max(most)) == (40, 1)
 
 
-def test_a_circle_of_waits_is_told_to_one_of_them(sp: Simpul, name: Name) -> None:
+def test_deadlock_is_raised_in_one_of_the_waiters(sp: Simpul, name: Name) -> None:
     one, two = name(), name()
     met = threading.Barrier(2)
     cycles: list[list[dict[str, str]]] = []
@@ -431,7 +431,7 @@ def test_a_client_that_nobody_closes_leaves_no_connection_open(urls: list[str], 
     assert [one.fileno() for one in sockets] == [-1]
 
 
-def test_a_program_that_ends_itself_without_an_error_has_done_its_work(sp: Simpul, name: Name) -> None:
+def test_once_counts_a_successful_system_exit_as_done(sp: Simpul, name: Name) -> None:
     lock = name()
     with pytest.raises(SystemExit), sp.lock(lock, once="2031"):
         sys.exit("the printer is on fire")
@@ -447,7 +447,7 @@ def test_work_is_done_once_only_where_its_end_can_be_seen(sp: Simpul, name: Name
         sp.lock(name(), once="2031").acquire()
 
 
-async def test_nobody_waits_for_the_end_of_a_block_that_it_is_in(sp: Simpul, asp: AsyncSimpul, name: Name) -> None:
+async def test_waiting_for_a_lock_inside_its_own_block_is_refused(sp: Simpul, asp: AsyncSimpul, name: Name) -> None:
     lock, own = name(), r"already held by this (thread.*Use AsyncSimpul|task.*reentrant=True)"
     with sp.lock(lock, wait=0), sp.lock(name()), pytest.raises(LockHeld, match=own):
         sp.lock(lock, wait=None).acquire()
@@ -458,14 +458,14 @@ async def test_nobody_waits_for_the_end_of_a_block_that_it_is_in(sp: Simpul, asp
         sp.lock(lock, wait=None).acquire().release()  # the first hold ends by itself
 
 
-def test_who_shares_an_owner_name_is_not_told_to_share_the_lock(sp: Simpul, name: Name) -> None:
+def test_error_for_a_shared_owner_name_does_not_suggest_reentrant(sp: Simpul, name: Name) -> None:
     lock, said = name(), r"same name, nightly.*Omit `owner`"
-    with sp.lock(lock, owner="nightly"), pytest.raises(LockHeld, match=said) as told:
+    with sp.lock(lock, owner="nightly"), pytest.raises(LockHeld, match=said) as reported:
         sp.lock(lock, owner="nightly", wait=0).acquire()
-    assert "reentrant" not in str(told.value)
+    assert "reentrant" not in str(reported.value)
 
 
-async def test_a_lock_can_be_looked_at_without_taking_it(sp: Simpul, asp: AsyncSimpul, name: Name) -> None:
+async def test_lock_can_be_inspected_without_acquiring_it(sp: Simpul, asp: AsyncSimpul, name: Name) -> None:
     lock, other = name(), name()
     with sp.lock(lock):
         assert [sp.lock(lock).locked(), sp.locks(other, lock).locked(), sp.lock(other).locked()] == [True, True, False]

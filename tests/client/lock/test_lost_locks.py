@@ -1,4 +1,4 @@
-"""Nobody counts on a lock that he has lost: `python -m tests.client.lock.lost_locks` tries it under many faults."""
+"""No holder relies on a lost lock. `python -m tests.client.lock.lost_locks` checks this under many faults."""
 
 import asyncio
 import time
@@ -8,7 +8,7 @@ import pytest
 from simpul import AsyncSimpul, LockLost, Simpul
 from simpul.common import clock
 
-from tests.client.lock.held_and_wanted import TOLD_BY, Trial, hold_while
+from tests.client.lock.held_and_wanted import LOSS_SIGNALS, Trial, hold_while
 from tests.harness.proxy import Proxy, ProxyThread
 from tests.harness.support import NodeProcess, RedisServer
 
@@ -27,7 +27,7 @@ def test_holders_that_are_cut_off_know_it_before_others_get_their_locks(
             proxy.hold()
         time.sleep(TTL_S)
 
-    trials = [Trial(name(), told_by, TTL_S) for told_by in TOLD_BY * 4]
+    trials = [Trial(name(), loss_signal, TTL_S) for loss_signal in LOSS_SIGNALS * 4]
     try:
         through = [f"http://127.0.0.1:{proxy.port}" for proxy in to_nodes]
         directly = [node.url for node in nodes]
@@ -38,7 +38,7 @@ def test_holders_that_are_cut_off_know_it_before_others_get_their_locks(
     assert min(trial.margin_s for trial in trials) > 0
 
 
-async def test_the_end_of_a_block_tells_a_program_that_stood_still_for_longer_than_the_lease(
+async def test_end_of_the_block_raises_if_the_program_was_paused_beyond_the_lease(
     sp: Simpul, asp: AsyncSimpul, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Nothing else in the program runs before the block ends, so nothing else notices."""

@@ -42,7 +42,7 @@ def test_blocking_code_pauses_between_refused_renewals(
 
 
 @pytest.mark.slow
-def test_blocking_code_is_told_of_a_loss_after_an_upgrade(
+def test_blocking_code_is_notified_of_a_loss_after_an_upgrade(
     sp: Simpul, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """An upgrade lengthens the lease, so it ends later than it would have when the first renewal failed."""
@@ -81,7 +81,9 @@ def test_an_error_in_the_background_ends_no_other_renewal(sp: Simpul, name: Call
 
 
 @pytest.mark.slow
-def test_a_page_of_a_proxy_is_no_answer(sp: Simpul, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch) -> None:
+def test_proxy_page_does_not_count_as_a_response(
+    sp: Simpul, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
+) -> None:
     """It stands for a proxy that is restarted, and answers 200 and 404 with pages of its own meanwhile."""
     send, pages = sp._connections.send, [200, 404]
 

@@ -1,4 +1,4 @@
-"""What a release tells of a hold that has ended, and what it gives back."""
+"""What a release reports about a hold that has ended, and what it frees."""
 
 import asyncio
 import gc
@@ -18,7 +18,7 @@ from tests.harness.support import NodeProcess, wait_until
 Name = Callable[[], str]
 
 
-async def test_of_several_locks_those_that_were_not_lost_are_given_back(
+async def test_multi_lock_release_frees_the_locks_that_were_not_lost(
     sp: Simpul, asp: AsyncSimpul, nodes: list[NodeProcess], name: Name
 ) -> None:
     ended, kept = name(), name()
@@ -43,7 +43,7 @@ async def test_of_several_locks_those_that_were_not_lost_are_given_back(
 async def test_a_caller_that_is_interrupted_as_its_grant_arrives_holds_nothing(
     sp: Simpul, asp: AsyncSimpul, name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Its node has answered, and takes nothing back."""
+    """The node has responded, so it will not revoke the grant."""
     lock, held, call, async_call = name(), sp.lock(name(), reentrant=True).acquire(), sp._call, asp._call
 
     def interrupt(request: Call, **options: Any) -> Reply:
@@ -73,7 +73,7 @@ async def test_a_caller_that_is_interrupted_as_its_grant_arrives_holds_nothing(
     assert not sp.lock(*held.names).locked(), "and no other"
 
 
-async def test_what_gives_a_lock_back_late_ends_no_later_hold_of_the_same_task(
+async def test_late_cleanup_release_ends_no_later_hold_of_the_same_task(
     asp: AsyncSimpul, name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """Redis hangs, for example, and then does what several nodes have sent in any order."""
@@ -95,11 +95,11 @@ async def test_what_gives_a_lock_back_late_ends_no_later_hold_of_the_same_task(
     await held.release()
 
 
-def test_a_renewal_that_a_release_overtakes_tells_of_no_loss(
+def test_renewal_overtaken_by_a_release_reports_no_loss(
     sp: Simpul, name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    call, told = sp._call, list[LockLost]()
-    held = sp.lock(name(), on_lost=told.append).acquire()
+    call, losses = sp._call, list[LockLost]()
+    held = sp.lock(name(), on_lost=losses.append).acquire()
 
     def release_before(request: Call, **options: Any) -> Reply:
         if request.path == "/lock/renew":
@@ -109,7 +109,7 @@ def test_a_renewal_that_a_release_overtakes_tells_of_no_loss(
     monkeypatch.setattr(sp, "_call", release_before)
     held._renew()
     assert not held.lost.is_set()
-    assert not told
+    assert not losses
 
 
 def test_a_released_lock_stays_in_memory_no_longer_than_the_program_needs_it(sp: Simpul, name: Name) -> None:

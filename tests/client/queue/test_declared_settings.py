@@ -29,7 +29,7 @@ def changes(sp: Simpul, monkeypatch: pytest.MonkeyPatch) -> list[Call]:
     return found
 
 
-def test_they_are_sent_before_the_first_message_and_only_if_others_hold(
+def test_declared_settings_are_sent_before_the_first_message_only_if_they_differ(
     sp: Simpul, urls: list[str], changes: list[Call], name: Name
 ) -> None:
     topic = sp.topic(name(), max_deliveries=3, backoff=0.2)
@@ -54,7 +54,9 @@ def test_they_are_sent_before_the_first_message_and_only_if_others_hold(
     assert topic.status().settings["max_deliveries"] == 4
 
 
-async def test_they_are_sent_before_a_group_that_publishes(sp: Simpul, asp: AsyncSimpul, name: Name) -> None:
+async def test_declared_settings_are_sent_before_a_group_that_publishes(
+    sp: Simpul, asp: AsyncSimpul, name: Name
+) -> None:
     topic, other = sp.topic(name(), max_deliveries=3), asp.topic(name(), max_deliveries=4)
     with sp.atomic() as group:
         group.publish(topic.name, 1)
@@ -64,7 +66,7 @@ async def test_they_are_sent_before_a_group_that_publishes(sp: Simpul, asp: Asyn
     assert ((await other.status()).settings["max_deliveries"], (await other.status()).ready) == (4, 1)
 
 
-def test_a_worker_begins_with_them(sp: Simpul, name: Name) -> None:
+def test_worker_applies_declared_settings_at_its_start(sp: Simpul, name: Name) -> None:
     topic = sp.topic(name(), max_deliveries=1)
     Simpul(sp._nodes.urls).topic(topic.name).publish("bad")
 
@@ -84,7 +86,7 @@ def test_a_worker_hides_messages_for_as_long_as_its_topic_says(sp: Simpul, name:
     assert [worker.options.visibility for worker in sp._workers] == [2, 3, 60]
 
 
-def test_what_is_set_later_stays(sp: Simpul, name: Name) -> None:
+def test_later_configuration_overrides_declared_settings(sp: Simpul, name: Name) -> None:
     topic = sp.topic(name(), max_deliveries=3, visibility=20)
     topic.configure(max_deliveries=2)
     topic.publish(1)
@@ -92,7 +94,7 @@ def test_what_is_set_later_stays(sp: Simpul, name: Name) -> None:
     assert (settings["max_deliveries"], settings["visibility"]) == (2, 20)
 
 
-def test_a_program_that_changes_settings_of_an_existing_topic_is_told(
+def test_changing_the_settings_of_an_existing_topic_is_logged(
     sp: Simpul, name: Name, caplog: pytest.LogCaptureFixture
 ) -> None:
     first = sp.topic(name(), max_deliveries=3, visibility=20)
@@ -116,7 +118,7 @@ def test_settings_that_a_program_names_in_several_places_all_apply(sp: Simpul, n
     assert settings() == (2, 30), "the first is not sent again"
 
 
-def test_a_program_is_told_that_they_do_not_apply_to_subscriptions(
+def test_settings_that_do_not_apply_to_subscriptions_are_logged(
     sp: Simpul, name: Name, caplog: pytest.LogCaptureFixture
 ) -> None:
     topic = sp.topic(name())
@@ -127,7 +129,7 @@ def test_a_program_is_told_that_they_do_not_apply_to_subscriptions(
     assert "each has settings of its own: mail." in caplog.text
 
 
-def test_one_that_cannot_hold_yet_keeps_no_message_out(
+def test_setting_that_cannot_be_applied_yet_blocks_no_publish(
     sp: Simpul, name: Name, caplog: pytest.LogCaptureFixture
 ) -> None:
     topic = sp.topic(name())
@@ -137,7 +139,7 @@ def test_one_that_cannot_hold_yet_keeps_no_message_out(
     assert f"{topic.name} keeps its settings until this program restarts" in caplog.text
 
 
-def test_the_status_of_a_topic_says_what_holds_as_configure_takes_it(sp: Simpul, name: Name) -> None:
+def test_status_returns_settings_in_the_form_that_configure_takes(sp: Simpul, name: Name) -> None:
     topic = sp.topic(name())
     topic.configure(visibility=0.5, max_length=7, dead_letter_topic=name(), overflow="drop_oldest")
     before = topic.status()

@@ -23,7 +23,7 @@ def own(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[RedisServer,
 
 
 @pytest.fixture
-def looks(monkeypatch: pytest.MonkeyPatch) -> list[None]:
+def checks(monkeypatch: pytest.MonkeyPatch) -> list[None]:
     """Gets an item whenever a client has asked whether Redis was emptied, and has done what follows from it."""
     done, watch = [], Declarations.watch
 
@@ -61,16 +61,16 @@ def shown(operator: Simpul, topic: str) -> tuple:
 
 @pytest.mark.parametrize("kind", [Simpul, AsyncSimpul])
 @pytest.mark.parametrize("path", ["/cluster/emptied", "/unknown-to-release-0.1.0"])
-async def test_what_is_absent_comes_back_only_after_redis_was_emptied(own, looks, monkeypatch, kind, path) -> None:
+async def test_what_is_absent_comes_back_only_after_redis_was_emptied(own, checks, monkeypatch, kind, path) -> None:
     monkeypatch.setattr(declarations, "_LAST_EMPTYING", replace(declarations._LAST_EMPTYING, path=path))
     (redis, node), sp, topic = own, kind(own[1].url), f"orders-{kind.__name__}-{len(path)}"
 
     async def do(result):
         return await result if kind is AsyncSimpul else result
 
-    async def after_a_look() -> tuple:
-        looks.clear()
-        await eventually(lambda: len(looks) >= 2, "the client to look")
+    async def after_a_check() -> tuple:
+        checks.clear()
+        await eventually(lambda: len(checks) >= 2, "the client to check")
         return shown(operator, topic)
 
     with Simpul(node.url) as operator:
@@ -87,17 +87,17 @@ async def test_what_is_absent_comes_back_only_after_redis_was_emptied(own, looks
         node.ok("/queue/unsubscribe", topic=topic, subscription="audit")
         node.ok("/queue/unschedule", topic=topic, name="audit")
         node.ok("/queue/settings", topic=topic, max_deliveries=None)
-        assert await after_a_look() == (["mail"], [], (5, 20, 7)), "the emptying in an earlier test does not count"
+        assert await after_a_check() == (["mail"], [], (5, 20, 7)), "the emptying in an earlier test does not count"
 
         empty(redis, node)
         whole = ["audit", "mail"], [("audit", 1)], (3, 20, 7)
         await eventually(lambda: shown(operator, topic) == whole, "all declarations")
         node.ok("/queue/unsubscribe", topic=topic, subscription="audit")
-        assert await after_a_look() == (["mail"], *whole[1:])
+        assert await after_a_check() == (["mail"], *whole[1:])
     await do(sp.close())
 
 
-def test_nothing_comes_back_after_redis_went_back_to_older_data(own, looks, name) -> None:
+def test_nothing_is_redeclared_after_redis_rolled_back_to_older_data(own, checks, name) -> None:
     redis, node = own
     with Simpul(node.url) as sp:
         topic = sp.topic(name())
@@ -110,13 +110,13 @@ def test_nothing_comes_back_after_redis_went_back_to_older_data(own, looks, name
             redis.start()
             await_generation_after(node, before)
         assert node.get("/cluster").json["data_losses"][0]["is_certain"]
-        looks.clear()
-        wait_until(lambda: len(looks) >= 2, "the client to look")
+        checks.clear()
+        wait_until(lambda: len(checks) >= 2, "the client to check")
         assert not topic.status().subscriptions
 
 
 def test_what_others_have_chosen_since_stays_and_publishes_in_between_wait_in_the_topic(own, name, monkeypatch) -> None:
-    """Each call has an event loop of its own, so the client looks only when it publishes."""
+    """Each call has an event loop of its own, so the client checks only when it publishes."""
     redis, node = own
     sp = AsyncSimpul(node.url)
     topic = sp.topic(name(), max_deliveries=3, visibility=20)
@@ -135,7 +135,7 @@ def test_what_others_have_chosen_since_stays_and_publishes_in_between_wait_in_th
         assert [[one.data for one in queue.peek()] for queue in queues] == [["in between"], ["afterwards"]]
 
 
-def test_a_client_that_is_closed_or_dropped_stops_looking(own, looks, name) -> None:
+def test_closed_or_dropped_client_stops_checking(own, checks, name) -> None:
     before = set(threading.enumerate())
     closed, dropped = Simpul(own[1].url), Simpul(own[1].url)
     closed.topic(name()).subscribe("mail")

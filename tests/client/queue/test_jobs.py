@@ -144,7 +144,9 @@ def test_a_consumer_that_makes_a_dead_letter_logs_one_error(sp: Simpul, name: Na
 
 
 @pytest.mark.slow
-def test_a_thread_hears_of_a_cancel_and_is_left_behind_after_its_time(sp: Simpul, name: Name, start_workers) -> None:
+def test_thread_is_notified_of_a_cancel_and_abandoned_after_its_time_limit(
+    sp: Simpul, name: Name, start_workers
+) -> None:
     topic, ends = sp.topic(name(), keep=60, max_deliveries=1), threading.Event()
 
     @sp.task(topic)
@@ -210,7 +212,7 @@ async def test_async_code_is_cancelled_and_its_worker_is_listed(asp: AsyncSimpul
     assert not await is_listed(worker)
 
 
-def test_a_consumer_without_a_worker_hears_of_a_cancel_when_it_extends(sp: Simpul, name: Name) -> None:
+def test_consumer_without_a_worker_learns_of_a_cancel_when_it_extends(sp: Simpul, name: Name) -> None:
     topic = sp.topic(name(), keep=60)
     topic.publish(1, id="x")
     (message,) = topic.consume()
@@ -233,7 +235,7 @@ def test_rates_and_moments_are_given_in_seconds(sp: Simpul, name: Name) -> None:
     assert topic.status().settings.items() >= {"rate": 2, "per": 60, "key_rate": 1, "keep": 5}.items()
 
 
-def test_the_last_job_of_a_batch_is_told_how_many_failed(sp: Simpul, name: Name, start_workers) -> None:
+def test_batch_callback_gets_the_number_of_failed_jobs(sp: Simpul, name: Name, start_workers) -> None:
     topic = name()
 
     @sp.task(topic)
@@ -275,8 +277,8 @@ MISTAKES: list[tuple[Callable[[Simpul, Any], object], str]] = [
 ]
 
 
-@pytest.mark.parametrize(("mistake", "told"), MISTAKES)
-def test_a_mistake_is_explained_before_anything_is_sent(mistake, told: str) -> None:
+@pytest.mark.parametrize(("mistake", "expected"), MISTAKES)
+def test_a_mistake_is_explained_before_anything_is_sent(mistake, expected: str) -> None:
     sp = Simpul("http://127.0.0.1:1")
-    with pytest.raises((TypeError, ValueError, LookupError), match=told):
+    with pytest.raises((TypeError, ValueError, LookupError), match=expected):
         mistake(sp, sp.task("images")(resize))

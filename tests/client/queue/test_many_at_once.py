@@ -3,7 +3,7 @@
 import pytest
 
 
-def test_many_messages_are_given_back_or_acknowledged_and_the_late_ones_are_named(sp, name):
+def test_bulk_nack_and_ack_name_the_messages_that_were_too_late(sp, name):
     topic = sp.topic(name())
     topic.publish_many([1, 2, 3])
     first, *others = topic.consume(3)

@@ -46,7 +46,7 @@ async def test_topics_are_listed_over_several_pages_in_the_order_that_is_asked_f
     assert [one.name for one in await asp.topics(prefix)] == [f"{prefix}1", f"{prefix}2"]
 
 
-def test_what_threads_publish_while_a_request_is_under_way_shares_the_next_one(
+def test_publishes_during_an_in_flight_request_share_the_next_one(
     sp: Simpul, nodes: list[NodeProcess], hung: Callable[[], None], name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     topic = sp.topic(name())
@@ -89,7 +89,7 @@ def test_a_thread_that_is_interrupted_while_it_publishes_fails_no_other(
             topic.publish("never sent")
         others = [pool.submit(topic.publish, number) for number in range(8)]
         publisher = sp._state.publishers[False][topic.name]
-        wait_until(lambda: publisher._alone.locked() and publisher._sending.locked(), "requests under way")
+        wait_until(lambda: publisher._alone.locked() and publisher._sending.locked(), "requests in flight")
 
         def interrupt() -> None:
             wait_until(lambda: any(bytes(one.message.data) == b"8" for one in publisher._waiting.copy()), "it to wait")
@@ -228,7 +228,7 @@ def test_data_is_a_value_of_the_type_of_the_topic(sp: Simpul, name: Name) -> Non
             _ = bad.data
 
 
-def test_a_message_given_back_keeps_the_error_also_as_a_dead_letter(sp: Simpul, name: Name) -> None:
+def test_nacked_message_keeps_its_error_also_as_a_dead_letter(sp: Simpul, name: Name) -> None:
     topic, dead = sp.topic(name()), sp.topic(name())
     topic.configure(max_deliveries=2)
     topic.publish(1)
@@ -263,7 +263,7 @@ def test_one_message_is_found_and_says_why_it_waits(sp: Simpul, name: Name) -> N
         topic.find(first)
 
 
-def test_a_message_is_finished_together_with_what_its_work_brought_forth(sp: Simpul, name: Name) -> None:
+def test_message_is_acknowledged_atomically_with_the_results_of_its_work(sp: Simpul, name: Name) -> None:
     shop = f"{{{name()}}}"
     orders, mails = sp.topic(f"{shop}:orders"), sp.topic(f"{shop}:mails")
     orders.publish(7)
@@ -280,7 +280,7 @@ def test_a_message_is_finished_together_with_what_its_work_brought_forth(sp: Sim
     assert orders.consume() == []
 
 
-def test_a_paused_topic_takes_and_gives_nothing_until_it_is_resumed(sp: Simpul, name: Name) -> None:
+def test_paused_topic_stops_publishes_and_deliveries_until_resumed(sp: Simpul, name: Name) -> None:
     topic = sp.topic(name())
     topic.publish(1)
     topic.pause(publish=False)
@@ -491,10 +491,10 @@ async def test_several_values_are_read_at_once(sp: Simpul, asp: AsyncSimpul, nam
     assert await asp.get_many(keys[118:], type=int) == {keys[118]: 118, keys[119]: 119}
 
 
-async def test_messages_that_arrive_as_their_consumer_is_interrupted_are_given_back(
+async def test_messages_that_arrive_as_their_consumer_is_interrupted_are_requeued(
     sp: Simpul, asp: AsyncSimpul, name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Its node has answered, and takes nothing back."""
+    """The node has responded, so it will not requeue the messages."""
     topic, call, async_call, interrupted = sp.topic(name()), sp._call, asp._call, list[str]()
 
     def interrupt(request: Call, **options: Any) -> Reply:

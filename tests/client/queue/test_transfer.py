@@ -58,8 +58,8 @@ def test_every_field_arrives(sp: Simpul, name: Name, nodes: list[NodeProcess]) -
     old.pause(consume=False)
 
     text = exported(old)
-    told = new.import_from(io.BytesIO(text))
-    assert (told.messages, told.subscriptions, told.schedules, told.is_paused) == (11, 2, 2, True)
+    summary = new.import_from(io.BytesIO(text))
+    assert (summary.messages, summary.subscriptions, summary.schedules, summary.is_paused) == (11, 2, 2, True)
     assert exported(new).replace(new.name.encode(), old.name.encode()) == text
     assert b'"idle_ms":3600000' in text
     for one in messages_in(text)[:8]:
@@ -83,8 +83,14 @@ def test_what_cannot_be_carried_over_is_counted_and_not_lost(sp: Simpul, name: N
     old.consume(2)
     old.cancel("stops")
     file = io.BytesIO()
-    told = old.export_to(file)
-    assert (told.inflight, told.cancelling, told.in_batches, told.after_batches, told.was_paused) == (1, 1, 2, 1, False)
+    summary = old.export_to(file)
+    assert (summary.inflight, summary.cancelling, summary.in_batches, summary.after_batches, summary.was_paused) == (
+        1,
+        1,
+        2,
+        1,
+        False,
+    )
     new.import_from(io.BytesIO(file.getvalue()))
     assert {one.id for one in new.peek("dead")} == {"stops", "then"}
     assert [(one.id, one.attempt) for one in new.consume(9)] == [("runs", 2)]
@@ -119,8 +125,8 @@ async def test_an_interrupted_import_delivers_nothing_and_is_repeated(sp: Simpul
         with pytest.raises(ValueError, match="cut off after line 122"):
             await own.topic(new.name).import_from(io.BytesIO(b"".join(lines[:122])))
         assert new.consume() == []
-        told = await own.topic(new.name).import_from(io.BytesIO(b"".join(lines)))
-    assert (told.messages, told.present) == (50, 100)
+        summary = await own.topic(new.name).import_from(io.BytesIO(b"".join(lines)))
+    assert (summary.messages, summary.present) == (50, 100)
     assert drained(new) == ids
 
 
@@ -134,12 +140,14 @@ def line(**fields) -> str:
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
-def test_a_file_that_windows_saved_is_read_and_skipped_messages_are_told(sp: Simpul, name: Name, encoding: str) -> None:
+def test_file_saved_on_windows_is_imported_and_skipped_messages_are_reported(
+    sp: Simpul, name: Name, encoding: str
+) -> None:
     topic = sp.topic(name())
     topic.publish("mine", id="b")
     text = HEAD + line() + line(id="b") + line(id="c", expires_ms=6) + END
-    told = topic.import_from(io.BytesIO(text.replace("\n", "\r\n").encode(encoding)))
-    assert (told.messages, told.taken_ids, told.expired) == (1, ["b"], 1)
+    summary = topic.import_from(io.BytesIO(text.replace("\n", "\r\n").encode(encoding)))
+    assert (summary.messages, summary.taken_ids, summary.expired) == (1, ["b"], 1)
     assert [one.data for one in topic.peek()] == ["mine", "Köln"]
 
 

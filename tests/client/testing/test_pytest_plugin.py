@@ -210,7 +210,7 @@ def test_other_fixtures_of_any_scope_use_the_test_server(
 
 
 @pytest.mark.slow
-def test_a_module_that_publishes_when_it_is_imported_is_told_so(
+def test_publish_at_import_time_gets_an_explanation(
     suite: pytest.Pytester, urls: list[str], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SIMPUL_URL", urls[0])
@@ -368,10 +368,10 @@ def test_all_missed_ticks_are_published(simpul):
     assert topic.status().ready == 2881
 
 def test_a_lease_that_is_over_is_lost_at_once(simpul):
-    told = []
-    with pytest.raises(LockLost), simpul.lock("l", ttl=30, on_lost=lambda _: told.append(simpul.now())) as held:
+    losses = []
+    with pytest.raises(LockLost), simpul.lock("l", ttl=30, on_lost=lambda _: losses.append(simpul.now())) as held:
         simpul.advance(31)
-        seen = held.lost.is_set(), len(told)
+        seen = held.lost.is_set(), len(losses)
     assert seen == (True, 1)
 
     async def work(goes_on):

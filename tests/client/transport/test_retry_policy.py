@@ -41,7 +41,7 @@ def bad_gateway(one: Exchange) -> Any:
     return one.on_response(502, None, b"<html>Bad Gateway</html>")
 
 
-def test_an_answer_says_when_its_request_was_sent_and_whether_that_was_a_repeat() -> None:
+def test_reply_has_the_send_time_and_whether_the_request_was_a_retry() -> None:
     one = exchange()
     one.begin()
     one.failed("cut off")
@@ -61,7 +61,7 @@ def test_a_request_that_no_node_received_before_is_no_repeat() -> None:
 
 
 @pytest.mark.parametrize("code", ["lock_held", "lock_lost", "topic_full", "field_invalid"])
-def test_what_stands_against_a_request_is_raised_and_not_repeated(code: str) -> None:
+def test_definitive_refusal_is_raised_without_a_retry(code: str) -> None:
     one = exchange()
     one.begin()
     with pytest.raises(BY_CODE[code]) as refused:
@@ -95,7 +95,7 @@ def test_each_other_node_is_asked_at_once_and_then_there_are_growing_pauses(fail
 
 
 @pytest.mark.parametrize(("code", "others"), [("store_busy", 2), ("quota_exceeded", 0)])
-def test_a_node_that_says_when_to_come_back_is_obeyed_once_no_other_can_help(code: str, others: int) -> None:
+def test_retry_after_is_obeyed_once_no_other_node_can_help(code: str, others: int) -> None:
     one = exchange()
     for _ in range(others):
         one.begin()
@@ -115,7 +115,7 @@ def test_a_retry_after_without_a_number_of_seconds_counts_as_one(retry_after: st
     assert 1 <= one.pause_s <= 1.5
 
 
-def test_a_503_for_good_is_raised_when_each_node_has_given_it() -> None:
+def test_permanent_503_is_raised_once_every_node_has_returned_it() -> None:
     one = exchange()
     for _ in range(2):
         one.begin()
@@ -229,7 +229,7 @@ def test_the_log_says_once_that_no_node_answers_and_once_that_one_does_again(
     ]
 
 
-def test_what_is_no_node_is_called_so() -> None:
+def test_server_that_is_not_a_node_is_reported_as_such() -> None:
     one = exchange(timeout_s=0)
     node = one.begin()[0]
     with pytest.raises(SimpulError, match=f"^{node} does not respond like a Simpul node: HTTP 200, # HELP simpul"):
@@ -328,7 +328,7 @@ def test_without_an_address_the_cluster_that_runs_in_this_folder_or_above_is_ask
     assert nodes_at(None).urls == ("http://n1:8001",)
 
 
-def test_an_error_has_the_fields_that_the_node_told() -> None:
+def test_error_has_the_fields_of_the_response() -> None:
     one = exchange()
     one.begin()
     body = msgspec.json.encode(

@@ -1,4 +1,4 @@
-"""A worker that is told to end while an answer is on its way to it loses and repeats nothing."""
+"""A worker that is stopped while a response is in flight loses and repeats nothing."""
 
 import os
 import signal
@@ -52,7 +52,7 @@ def relay(node: NodeProcess, path: str, moment: Callable[[], None]) -> Iterator[
 @pytest.mark.slow
 @pytest.mark.parametrize("path", ["/queue/consume", "/queue/ack", "/queue/nack", "/queue/extend", "/queue/undeliver"])
 @pytest.mark.parametrize("late_s", [0, 1, 4], ids=["in time", "late", "too late"])
-def test_no_moment_is_a_bad_one_to_end(
+def test_worker_can_stop_at_any_moment_without_losing_or_repeating_messages(
     nodes: list[NodeProcess], sp: Simpul, name: Name, path: str, late_s: float
 ) -> None:
     topic, begun, delays, has_ended = sp.topic(name()), Counter[int](), [late_s], threading.Event()

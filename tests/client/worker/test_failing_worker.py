@@ -109,7 +109,7 @@ def test_nothing_that_an_async_function_raises_stops_its_worker(
     assert "after the acknowledgement" in caplog.text
 
 
-async def test_nothing_goes_on_after_a_worker_whose_nodes_hang(
+async def test_no_task_outlives_a_worker_whose_nodes_hang(
     urls: list[str],
     name: Name,
     hung: Callable[[], None],
@@ -125,7 +125,7 @@ async def test_nothing_goes_on_after_a_worker_whose_nodes_hang(
         async def handle(message: AsyncMessage) -> None:
             hung()
             os.kill(os.getpid(), signal.SIGTERM)
-            raise ValueError("no node hears of this")
+            raise ValueError("never reaches a node")
 
         await topic.publish(1)
         await sp.run_workers()

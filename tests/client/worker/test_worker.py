@@ -25,7 +25,7 @@ async def has_died(topic: AsyncTopic, count: int) -> bool:
     return len(await topic.peek("dead")) == count
 
 
-async def test_what_raised_comes_again_as_its_error_says(urls: list[str], name: Name) -> None:
+async def test_failed_message_is_retried_as_its_exception_specifies(urls: list[str], name: Name) -> None:
     async with AsyncSimpul(urls) as sp:
         topic, attempts = sp.topic(name()), list[tuple[str, int]]()
         await topic.configure(max_deliveries=2, backoff=0.01)
@@ -66,9 +66,7 @@ async def test_what_raised_comes_again_as_its_error_says(urls: list[str], name: 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("takes_s", [DEADLINE_S, 0.5], ids=["one that hangs", "many that are slow"])
-async def test_messages_that_were_fetched_behind_long_ones_are_given_back(
-    urls: list[str], name: Name, takes_s: float
-) -> None:
+async def test_messages_prefetched_behind_slow_ones_are_requeued(urls: list[str], name: Name, takes_s: float) -> None:
     async with AsyncSimpul(urls) as sp:
         topic, ends, has_begun = sp.topic(name()), asyncio.Event(), asyncio.Event()
 
@@ -121,7 +119,7 @@ async def test_a_cancelled_message_that_waits_to_be_handled_alone_never_begins(u
         assert begun == ["first"]
 
 
-async def test_a_worker_that_is_told_to_stop_names_the_message_that_it_waits_for(
+async def test_stopping_worker_logs_the_message_that_it_waits_for(
     urls: list[str], name: Name, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("simpul.aio.worker._LOG_STOPPING_AFTER_S", 0.1)
@@ -146,7 +144,7 @@ async def is_logged(text: str, caplog: pytest.LogCaptureFixture) -> bool:
     return text in caplog.messages
 
 
-async def test_a_worker_is_told_when_a_subscription_takes_its_messages(
+async def test_worker_warns_when_a_subscription_takes_its_messages(
     urls: list[str], name: Name, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("simpul.aio.worker.WAIT_S", 0.1)
@@ -176,9 +174,9 @@ def test_a_job_runs_once_though_it_outlasts_its_visibility_and_redis_fails_over(
 def test_a_busy_process_that_is_asked_to_end_loses_and_repeats_nothing(
     nodes: list[NodeProcess], name: Name, tmp_path: Path
 ) -> None:
-    """`python -m tests.client.worker.worker_process` tries it as often as it is told to."""
+    """`python -m tests.client.worker.worker_process` runs any number of such trials."""
     for seed in range(3):
-        assert terminate(Trial(nodes, name(), tmp_path, seed)) == 0, "what was only fetched is given back"
+        assert terminate(Trial(nodes, name(), tmp_path, seed)) == 0, "prefetched messages are requeued"
 
 
 @pytest.mark.slow
@@ -206,7 +204,7 @@ sp.run_workers()
 
 
 @pytest.mark.slow
-def test_a_message_that_kills_its_process_takes_no_other_along(sp: Simpul, urls: list[str], name: Name) -> None:
+def test_message_that_kills_its_process_does_not_fail_other_messages(sp: Simpul, urls: list[str], name: Name) -> None:
     topic = sp.topic(name())
     topic.publish_many(["bomb", *range(6)])
     program = [sys.executable, "-c", BOMBED, ",".join(urls), topic.name]
@@ -221,12 +219,12 @@ def test_a_message_that_kills_its_process_takes_no_other_along(sp: Simpul, urls:
     assert "the worker vanished" in (letter.error or "")
 
 
-def test_a_program_without_a_worker_is_told_so(urls: list[str]) -> None:
+def test_running_workers_without_any_worker_is_an_error(urls: list[str]) -> None:
     with pytest.raises(RuntimeError, match=r"topic\.worker"):
         asyncio.run(AsyncSimpul(urls).run_workers())
 
 
-def test_a_worker_that_would_block_an_event_loop_is_told_what_to_use() -> None:
+def test_blocking_worker_in_an_event_loop_is_refused_with_the_alternative() -> None:
     async def run() -> None:
         Simpul().run_workers()
 

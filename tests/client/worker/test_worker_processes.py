@@ -152,11 +152,11 @@ def test_a_child_that_hangs_or_dies_costs_one_attempt_of_one_job(worker: Worker)
 def test_a_cancel_stops_a_child_and_no_child_outlives_a_killed_parent(worker: Worker) -> None:
     worker.start("--processes", "1")
     for job in (worker.enqueue("wait_for", "never"), worker.enqueue("hold_the_gil")):
-        told = progress_of(job)
+        pids = progress_of(job)
         assert job.cancel()
         with pytest.raises(JobCancelled):
             job.result(DEADLINE_S)
-    wait_until(lambda: all(map(has_ended, told)), "the end of the child and of its program")
+    wait_until(lambda: all(map(has_ended, pids)), "the end of the child and of its program")
     processes = progress_of(worker.enqueue("hold_the_gil"))
     try:
         worker.process.kill()
@@ -170,20 +170,20 @@ def test_a_cancel_stops_a_child_and_no_child_outlives_a_killed_parent(worker: Wo
 @pytest.mark.slow
 def test_children_are_replaced_and_finish_their_jobs_after_a_signal(worker: Worker) -> None:
     jobs = [worker.enqueue("pid") for _ in range(2)]
-    last = worker.enqueue("wait_for", "told")
+    last = worker.enqueue("wait_for", "signalled")
     worker.start("--processes", "1", "--max-jobs", "2", "--topic", worker.topic)
     child = progress_of(last)
     assert jobs[0].result() == jobs[1].result() != child
     os.killpg(worker.process.pid, signal.SIGINT)  # as a terminal does
     os.kill(child, signal.SIGTERM)  # as systemd does
-    (worker.folder / "told").touch()
+    (worker.folder / "signalled").touch()
     assert worker.process.wait(DEADLINE_S) == 0
     assert last.status().state == "done"
     assert has_ended(child)
 
 
 @pytest.mark.parametrize(
-    ("arguments", "told"),
+    ("arguments", "expected"),
     [
         ("no.such.module", "There is no module 'no.such.module'"),
         ("json:nothing", "json has no nothing"),
@@ -193,10 +193,10 @@ def test_children_are_replaced_and_finish_their_jobs_after_a_signal(worker: Work
         ("json --processes 2 --concurrency 2", "give --processes or --concurrency"),
     ],
 )
-def test_a_wrong_command_is_explained(arguments: str, told: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_wrong_command_is_explained(arguments: str, expected: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(sys, "path", list(sys.path))
     done = CliRunner().invoke(cli, ["worker", *arguments.split()])
-    assert (done.exit_code, told in done.output) == (2, True), done.output
+    assert (done.exit_code, expected in done.output) == (2, True), done.output
 
 
 @pytest.mark.slow

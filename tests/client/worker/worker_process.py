@@ -72,8 +72,8 @@ class Trial:
 
     def begin(self) -> BaseProcess:
         urls = [node.url for node in self._nodes]
-        told = (urls, self._topic, str(self._notes), self._visibility, self._seed)
-        process = _processes.Process(target=work, args=told)
+        work_args = (urls, self._topic, str(self._notes), self._visibility, self._seed)
+        process = _processes.Process(target=work, args=work_args)
         process.start()
         self._processes.append(process)
         return process
@@ -118,7 +118,7 @@ def end(process: BaseProcess, number: int) -> int | None:
 
 
 def terminate(trial: Trial) -> int:
-    """A busy process is asked to end. Returns how many messages it could not give back: they wait for the end of their
+    """A busy process is asked to end. Returns how many messages it could not requeue: they wait for the end of their
     visibility, since no node answered in time."""
     process = trial.begin_busy()
     assert end(process, signal.SIGTERM) == 0, process
