@@ -1,4 +1,4 @@
-"""Nothing tells a node that the host of a client was switched off. So the system has to check silent connections."""
+"""A node is not notified when a client's host is switched off, so TCP keepalive must probe idle connections."""
 
 import socket
 
@@ -9,7 +9,7 @@ from simpul_server.settings.config import Address
 
 
 @pytest.mark.skipif(not hasattr(socket, "TCP_KEEPIDLE"), reason="not every system has the options")
-def test_accepted_connections_are_checked() -> None:
+def test_accepted_connections_have_tcp_keepalive() -> None:
     with _bound_socket(Address("127.0.0.1", 0), "HTTP_PORT") as bound:
         bound.listen()
         with socket.create_connection(bound.getsockname()), bound.accept()[0] as accepted:

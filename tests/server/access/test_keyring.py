@@ -54,7 +54,7 @@ def test_a_key_allows_its_verb_on_the_names_that_begin_with_its_prefix() -> None
             access.require(verb, name)
 
 
-def test_who_may_write_to_the_cache_may_read_there_and_nowhere_else() -> None:
+def test_cache_write_scope_implies_cache_read_and_nothing_else() -> None:
     cluster = Cluster()
     access = cluster.keyring.access_of(header(cluster.key("cache:write:a", "cache:read:b")))
     assert access.allows("cache:read", "a")
@@ -65,20 +65,20 @@ def test_who_may_write_to_the_cache_may_read_there_and_nowhere_else() -> None:
 @pytest.mark.parametrize(
     "wrong", [b"Bearer simpul_a_b", b"simpul_a", b"Bearer simpul_root_" + b"0" * 48, b"simpul_" + b"\xff" * 9]
 )
-def test_what_is_no_key_of_this_cluster_is_refused_also_by_an_open_node(wrong: bytes) -> None:
+def test_unknown_key_is_refused_also_by_an_open_node(wrong: bytes) -> None:
     for is_open in (True, False):
         with pytest.raises(KeyUnknown):
             Cluster(is_open=is_open).keyring.access_of(wrong)
 
 
 @pytest.mark.parametrize("foreign", [b"", b"Bearer", b"Basic YTpi", b"Bearer ey.ab.cd", b"\xff" * 9])
-def test_a_header_for_a_proxy_on_the_way_is_no_key(foreign: bytes) -> None:
+def test_authorization_header_for_a_proxy_is_not_treated_as_a_key(foreign: bytes) -> None:
     assert Cluster(is_open=True).keyring.access_of(foreign) is ANYBODY
     with pytest.raises(KeyMissing):
         Cluster().keyring.access_of(foreign)
 
 
-def test_the_secret_of_another_key_does_not_open_this_one() -> None:
+def test_secret_of_another_key_is_refused() -> None:
     cluster = Cluster()
     one, other = cluster.key("lock:use:"), cluster.key("cluster:operate")
     with pytest.raises(KeyUnknown):
@@ -94,7 +94,7 @@ def test_a_revoked_key_is_refused_though_it_was_used_just_before() -> None:
         cluster.keyring.access_of(header(made))
 
 
-def test_a_key_ends_at_its_time() -> None:
+def test_key_is_refused_after_its_expiry() -> None:
     cluster = Cluster()
     now_ms = int(wall_s() * 1000)
     cluster.keyring.access_of(header(cluster.key("lock:use:", expires_at_ms=now_ms + 60_000)))

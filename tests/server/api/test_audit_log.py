@@ -1,4 +1,4 @@
-"""What stands in the audit log, and what nobody can push out of it."""
+"""What the audit log records, and which entries cannot be pushed out of it."""
 
 import asyncio
 import json
@@ -25,8 +25,8 @@ def log(tmp_path: Path) -> Iterator[AuditLog]:
     made.close()
 
 
-def told(log: AuditLog) -> list[AuditEntry]:
-    """To other nodes."""
+def shared_entries(log: AuditLog) -> list[AuditEntry]:
+    """The entries that are reported to other nodes."""
     answer = asyncio.run(ClusterAudit(log, cast("Any", None)).answer("n2", b""))
     return msgspec.msgpack.decode(answer, type=list[AuditEntry])
 
@@ -38,8 +38,8 @@ def test_refusals_push_out_no_actions(log: AuditLog, tmp_path: Path, monkeypatch
         log.refused("evil", "10.0.0.9", "/lock/acquire", {"code": "scope_missing", "name": LONG_NAME})
     assert "boss" in (tmp_path / "audit.jsonl").read_text()
     assert "evil" not in (tmp_path / "audit.jsonl").read_text()
-    assert [one.key for one in told(log) if one.outcome == "did"] == ["boss"]
-    assert len(told(log)) > 100
+    assert [one.key for one in shared_entries(log) if one.outcome == "did"] == ["boss"]
+    assert len(shared_entries(log)) > 100
 
 
 def test_a_refusal_is_short(log: AuditLog, tmp_path: Path) -> None:
@@ -52,7 +52,7 @@ def test_one_key_hides_neither_the_actions_of_others_nor_its_own_others(log: Aud
     log.did("busy", "10.0.0.9", "/queue/purge", {})
     for _ in range(1_000):
         log.did("busy", "10.0.0.9", "/queue/kick", {"request": {"topic": LONG_NAME}})
-    *kicks, purge, revocation = told(log)
+    *kicks, purge, revocation = shared_entries(log)
     assert (purge.action, revocation.action) == ("/queue/purge", "/access/revoke-key")
     assert len(kicks) > 10
 

@@ -86,9 +86,7 @@ BATCH = [{"data": 1, "id": "a"}, {"data": 2}]
     ],
     ids=lambda value: repr(value)[:60],
 )
-async def test_the_field_that_does_not_fit_is_named(
-    node: DirectNode, path: str, body: dict[str, Any], field: str
-) -> None:
+async def test_contradicting_field_is_named(node: DirectNode, path: str, body: dict[str, Any], field: str) -> None:
     refused = await node.refusal(path, **body)
     assert isinstance(refused, FieldInvalid | FieldMissing | PayloadTooLarge)
     assert (refused.fields["field"], node.scripts.calls) == (field, [])
@@ -107,9 +105,9 @@ async def test_the_field_that_does_not_fit_is_named(
     ],
     ids=lambda value: repr(value)[:60],
 )
-async def test_fields_that_say_nothing_contradict_nothing(node: DirectNode, path: str, body: dict[str, Any]) -> None:
+async def test_empty_fields_contradict_nothing(node: DirectNode, path: str, body: dict[str, Any]) -> None:
     assert await node.ask(path, **body)
 
 
-async def test_a_schedule_without_times_is_told_that_they_are_missing(node: DirectNode) -> None:
+async def test_schedule_without_times_is_refused_with_the_missing_fields(node: DirectNode) -> None:
     assert (await node.refusal("/queue/schedule", name="s", data=1)).code == "field_missing"

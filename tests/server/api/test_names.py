@@ -14,7 +14,7 @@ def test_any_text_without_control_characters_is_a_name(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", ["", "a\x00", "\n", "a\tb", "\x1f", "\x7f", "\x80", "\x9f", "\ud800", "a\udfff"])
-def test_what_cannot_stand_in_a_key_or_a_log_is_refused_by_field(name: str) -> None:
+def test_name_that_is_unsafe_in_a_key_or_a_log_is_refused_by_field(name: str) -> None:
     with pytest.raises(FieldInvalid) as refused:
         encode_name("resource", name)
     assert refused.value.fields["field"] == "resource"
@@ -26,7 +26,7 @@ def test_the_limit_is_in_bytes() -> None:
         encode_name("resource", "é" * (NAME_BYTES_MAX // 2 + 1))
 
 
-def test_without_a_request_id_there_is_nothing_to_recognise() -> None:
+def test_request_without_a_request_id_has_no_identity() -> None:
     identity = identity_of("lock.acquire", AcquireRequest("r", "o"), None)
     assert (identity.key_suffix, identity.fingerprint) == (b"", b"")
 

@@ -63,7 +63,7 @@ def test_a_payload_comes_back_as_the_bytes_that_were_sent(payload: bytes) -> Non
     ],
 )
 @pytest.mark.parametrize("before", [b"", b" " * 5_000], ids=["short", "long"])
-def test_what_some_reader_would_choke_on_is_refused_by_field(before: bytes, payload: bytes) -> None:
+def test_payload_that_some_json_parsers_reject_is_refused_by_field(before: bytes, payload: bytes) -> None:
     with pytest.raises(FieldInvalid) as refused:
         check(before + payload)
     assert refused.value.fields["field"] == "data"
@@ -79,12 +79,12 @@ def test_the_limit_of_size_is_in_bytes_and_inclusive() -> None:
 
 @pytest.mark.parametrize(("opening", "closing"), [(b"[", b"]"), (b'{"a":', b"}"), (b'[{"a":', b"}]")])
 def test_the_limit_of_depth_is_inclusive(opening: bytes, closing: bytes) -> None:
-    per_turn = opening.count(b"[") + opening.count(b"{")
+    per_repeat = opening.count(b"[") + opening.count(b"{")
     inside = b"" if opening == b"[" else b"1"
-    turns = PAYLOAD_DEPTH_MAX // per_turn
-    check(opening * turns + inside + closing * turns)
+    repeats = PAYLOAD_DEPTH_MAX // per_repeat
+    check(opening * repeats + inside + closing * repeats)
     with pytest.raises(FieldInvalid, match="deeper than 128"):
-        check(opening * (turns + 1) + inside + closing * (turns + 1))
+        check(opening * (repeats + 1) + inside + closing * (repeats + 1))
 
 
 def test_depth_is_not_length() -> None:

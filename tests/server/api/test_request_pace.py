@@ -57,7 +57,7 @@ async def test_requests_begin_at_the_rate_of_the_quota_and_the_surplus_is_refuse
     assert all(0 <= one.refused_s - came_s < 3 for one in sent if one not in begun)
 
 
-async def test_who_has_left_takes_no_turn_from_the_others() -> None:
+async def test_disconnected_requests_use_no_quota() -> None:
     pace, left, last = RequestPace(10), [Sent() for _ in range(9)], Sent()
     first = Sent()
     _send(first, pace)
@@ -66,11 +66,11 @@ async def test_who_has_left_takes_no_turn_from_the_others() -> None:
         one.is_abandoned = True
     _send(last, pace)
     await _answered(last)
-    assert last.began_s - first.began_s < 0.5  # and not after nine turns of 0.1 s
+    assert last.began_s - first.began_s < 0.5  # and not after nine slots of 0.1 s
     assert not any(one.began_s for one in left)
 
 
-async def test_a_burst_of_one_tenant_leaves_room_for_others_in_each_turn_of_the_loop() -> None:
+async def test_burst_of_one_tenant_leaves_room_for_others_in_each_loop_iteration() -> None:
     pace, sent = RequestPace(100_000), [Sent() for _ in range(3 * STEPS_PER_ITERATION)]
     for one in sent:
         _send(one, pace)
@@ -79,7 +79,7 @@ async def test_a_burst_of_one_tenant_leaves_room_for_others_in_each_turn_of_the_
     assert sum(one.answered.is_set() for one in sent) == 2 * STEPS_PER_ITERATION
 
 
-async def test_those_that_wait_when_the_quota_falls_wait_for_no_longer_than_a_newcomer() -> None:
+async def test_lowering_the_quota_delays_queued_requests_no_longer_than_new_ones() -> None:
     pace, sent, came_s = RequestPace(300), [Sent() for _ in range(300)], steady_s()
     for one in sent:
         _send(one, pace)
@@ -91,11 +91,11 @@ async def test_those_that_wait_when_the_quota_falls_wait_for_no_longer_than_a_ne
 
 def test_the_loop_sleeps_between_thousands_of_refusals() -> None:
     """It has timers of a millisecond or more. Shorter ones are run at once, again and again."""
-    looks = []
+    wakeups = []
 
     class Watched(RefusalPace):
         def _send_due(self) -> None:
-            looks.append(1)
+            wakeups.append(1)
             super()._send_due()
 
     async def refuse() -> None:
@@ -106,4 +106,4 @@ def test_the_loop_sleeps_between_thousands_of_refusals() -> None:
         await asyncio.wait_for(last.wait(), 10)
 
     uvloop.run(refuse())
-    assert len(looks) < 1_000
+    assert len(wakeups) < 1_000

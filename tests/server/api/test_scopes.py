@@ -25,7 +25,7 @@ def test_a_scope_reads_as_it_was_written(text: str) -> None:
         ("lock", "does not begin with one of"),
     ],
 )
-def test_what_is_no_scope_is_refused_with_what_is_wrong(text: str, says: str) -> None:
+def test_invalid_scope_is_refused_with_the_reason(text: str, says: str) -> None:
     with pytest.raises(ScopeInvalid, match=says):
         Scope.parse(text)
 

@@ -34,14 +34,14 @@ def simpul(*words: str, **env: str) -> Result:
     return CliRunner().invoke(cli.cli, words, env=given)
 
 
-def test_with_the_client_alone_an_operator_is_told_what_to_install(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_operator_command_without_the_service_says_what_to_install(monkeypatch: pytest.MonkeyPatch) -> None:
     assert "There is no command statsu. Did you mean status?" in simpul("statsu").output
     assert "There is no command frobnicate. There are adopt, cache, " in simpul("frobnicate").output
     main = sys.modules["simpul.cli.main"]
     own = tuple(one for one in main._installed() if one.module.startswith("simpul."))
     monkeypatch.setattr(main, "_installed", lambda: own)
-    told = " ".join(simpul("status").output.split())
-    assert re.search(r"There is no command status\..*service.*pip install \./client \./$", told)
+    output = " ".join(simpul("status").output.split())
+    assert re.search(r"There is no command status\..*service.*pip install \./client \./$", output)
 
 
 def line(*words: str, **env: str) -> list[str]:
@@ -252,7 +252,7 @@ def test_a_command_for_nodes_says_which_one_does_not_answer_and_what_to_check(wo
 
 
 @pytest.mark.parametrize("answer", [b"HTTP/1.0 404 Not Found\r\n\r\nnothing here", b"HTTP/1.0 500 Oops\r\n\r\n{}"])
-def test_a_server_that_is_no_node_is_told_as_such(answer: bytes) -> None:
+def test_server_that_is_not_a_node_is_reported_as_such(answer: bytes) -> None:
     with answering(answer) as url:
         result = simpul("status", "--url", url)
     assert result.exit_code == 1
@@ -260,7 +260,7 @@ def test_a_server_that_is_no_node_is_told_as_such(answer: bytes) -> None:
 
 
 @pytest.mark.parametrize("answer", [b"HTTP/1.0 200 OK\r\n\r\n<html>", b"+PONG\r\n", b""])
-def test_gibberish_is_no_answer(answer: bytes) -> None:
+def test_garbage_response_is_an_error(answer: bytes) -> None:
     with answering(answer) as url:
         result = simpul("status", "--url", url)
     assert result.exit_code == 1
@@ -289,7 +289,7 @@ def answering(answer: bytes) -> Iterator[str]:
         thread.join()
 
 
-def test_the_node_is_the_one_named_else_this_environment_s_else_that_of_a_running_up(tmp_path: Path) -> None:
+def test_node_address_comes_from_the_option_then_the_environment_then_a_running_up(tmp_path: Path) -> None:
     asked = ("status", "--data", str(tmp_path))
     (tmp_path / "node-url").write_text("http://127.0.0.1:2\n")
     assert "at http://127.0.0.1:2 (" in simpul(*asked).stderr
@@ -302,7 +302,7 @@ def test_an_address_needs_no_scheme() -> None:
     assert "at http://127.0.0.1:5 (" in simpul("status", SIMPUL_URL="127.0.0.1:5").stderr
 
 
-def test_an_address_that_cannot_be_used_is_told_with_where_it_comes_from() -> None:
+def test_invalid_address_is_reported_with_its_source() -> None:
     for result, source in (
         (simpul("status", "--url", "ftp://n1:8001"), "--url"),
         (simpul("status", SIMPUL_URL="http://n2:8001,ftp://n1:8001"), "SIMPUL_URL"),

@@ -24,10 +24,10 @@ def node_that_found(audit: Mapping[str, Any] | None) -> Iterator[ThreadingHTTPSe
     class Answer(BaseHTTPRequestHandler):
         def do_GET(self) -> None:
             asked.append(self.path)
-            told = {"nodes": nodes} if self.path == "/cluster" else audit
+            document = {"nodes": nodes} if self.path == "/cluster" else audit
             self.send_response(200)
             self.end_headers()
-            self.wfile.write(json.dumps(told).encode())
+            self.wfile.write(json.dumps(document).encode())
 
         def log_message(self, *_: Any) -> None:
             pass
@@ -49,12 +49,12 @@ def audit(*words: str, **found: Mapping[str, Any] | None) -> Result:
     """What the command does with nodes that found this, asked through the first."""
     with node_that_found(found.get("n1")) as one, node_that_found(found.get("n2")) as two:
         urls = {name: f"http://127.0.0.1:{server.server_address[1]}" for name, server in (("n1", one), ("n2", two))}
-        for name, told in found.items():
-            one.nodes[urls[name] if told else "http://127.0.0.1:1"] = {"name": name}  # type: ignore[attr-defined]
+        for name, document in found.items():
+            one.nodes[urls[name] if document else "http://127.0.0.1:1"] = {"name": name}  # type: ignore[attr-defined]
         result = CliRunner().invoke(cli.cli, ["cache", "audit", "--url", urls["n1"], *words])
-        for server, told in ((one, found.get("n1")), (two, found.get("n2"))):
+        for server, document in ((one, found.get("n1")), (two, found.get("n2"))):
             wanted = f"/caches/audit?sample={words[1] if words[:1] == ('--sample',) else 100}"
-            assert (wanted in server.asked) == (told is not None)  # type: ignore[attr-defined]
+            assert (wanted in server.asked) == (document is not None)  # type: ignore[attr-defined]
     return result
 
 
@@ -82,7 +82,7 @@ def test_a_node_that_does_not_answer_was_not_audited() -> None:
     assert "1 node did not respond: n2" in result.stderr
 
 
-def test_both_are_told() -> None:
+def test_broken_bound_and_unreachable_node_are_both_reported() -> None:
     result = audit(n1=BROKEN, n2=None)
     assert result.exit_code == 1
     assert "staleness bound exceeded: n1" in result.stderr
@@ -96,7 +96,7 @@ def test_the_size_of_the_sample_is_passed_on(number: str) -> None:
 
 
 @pytest.mark.parametrize("number", ["0", "1001", "-1", "all"])
-def test_a_sample_that_cannot_be_is_misuse(number: str) -> None:
+def test_invalid_sample_size_is_a_usage_error(number: str) -> None:
     result = CliRunner().invoke(cli.cli, ["cache", "audit", "--sample", number])
     assert result.exit_code == 2
     assert "--sample" in result.stderr

@@ -12,21 +12,21 @@ from tests.harness.script_replies import read_reply
 
 
 class _NothingDue:
-    """Answers the calls, and knows how many were under way at once."""
+    """Responds to calls, and records how many were in flight at once."""
 
     def __init__(self) -> None:
-        self.calls = self.under_way = self.most = 0
+        self.calls = self.in_flight = self.most = 0
 
     async def call(self, *_: Any, **__: Any) -> Reply:
         self.calls += 1
-        self.under_way += 1
-        self.most = max(self.most, self.under_way)
+        self.in_flight += 1
+        self.most = max(self.most, self.in_flight)
         await asyncio.sleep(0)
-        self.under_way -= 1
+        self.in_flight -= 1
         return read_reply("queue.due_schedules", [b"ok", -1, b"0"])
 
 
-def test_a_node_asks_few_partitions_at_once_what_is_due() -> None:
+def test_node_polls_few_partitions_at_once_for_due_schedules() -> None:
     store, partitions = _NothingDue(), Keys("simpul").partitions
 
     async def one_second() -> None:

@@ -1,4 +1,4 @@
-"""When duties are done: at once, again when they say so, sooner when somebody says so, and never twice for that."""
+"""When background tasks run: at the start, after the delay that they return, and once when they are woken early."""
 
 import asyncio
 
@@ -16,7 +16,7 @@ ME = "http://me"
 
 
 class Noted:
-    """A duty that notes when it was done; it says when it wants to be done again."""
+    """A background task that records its runs and returns the delay until the next one."""
 
     def __init__(self, *pauses_s: float | None, error: SimpulError | None = None) -> None:
         self.pauses_s = list(pauses_s)
@@ -52,7 +52,7 @@ async def settled() -> None:
         await asyncio.sleep(0)
 
 
-async def test_every_own_partition_is_begun_with_and_no_other() -> None:
+async def test_task_starts_for_every_owned_partition_and_no_other() -> None:
     duty = Noted()
     round_ = DutyScheduler(ME, machine_with({3, 9}), KEYS, [duty])
     round_.start()
@@ -62,7 +62,7 @@ async def test_every_own_partition_is_begun_with_and_no_other() -> None:
     await round_.stop()
 
 
-async def test_a_duty_is_done_again_when_it_says_so() -> None:
+async def test_task_runs_again_after_the_delay_that_it_returns() -> None:
     duty = Noted(0.0, 0.01, None)
     round_ = DutyScheduler(ME, machine_with({3}), KEYS, [duty])
     round_.start()
@@ -72,15 +72,15 @@ async def test_a_duty_is_done_again_when_it_says_so() -> None:
     await round_.stop()
 
 
-@pytest.mark.parametrize("looks", [1, 5])
-async def test_a_look_does_one_duty_of_one_partition_once_and_what_was_planned_is_not_done_too(looks: int) -> None:
+@pytest.mark.parametrize("wakeups", [1, 5])
+async def test_wakeup_runs_one_task_of_one_partition_once_and_replaces_its_planned_run(wakeups: int) -> None:
     looked_at, other = Noted(3600.0, 3600.0), Noted(3600.0, 3600.0)
     round_ = DutyScheduler(ME, machine_with({3, 9}), KEYS, [looked_at, other])
     round_.start()
     await looked_at.until(2)
     await other.until(2)
     await settled()
-    for _ in range(looks):
+    for _ in range(wakeups):
         round_.wake_partitions(KEYS.partitions[9].fence.removesuffix(b"fence"), looked_at)
     round_.wake_partitions(KEYS.partitions[8].fence.removesuffix(b"fence"), looked_at)
     await looked_at.until(3)
@@ -91,7 +91,7 @@ async def test_a_look_does_one_duty_of_one_partition_once_and_what_was_planned_i
 
 
 @pytest.mark.parametrize(("error", "times"), [(StoreLoading(), 2), (DutyStale(partition=3, duty="2 x"), 1)])
-async def test_a_duty_that_was_refused_is_tried_again_unless_another_does_it(error: SimpulError, times: int) -> None:
+async def test_refused_task_is_retried_unless_another_node_takes_over(error: SimpulError, times: int) -> None:
     duty = Noted(error=error)
     round_ = DutyScheduler(ME, machine_with({3}), KEYS, [duty])
     round_.start()

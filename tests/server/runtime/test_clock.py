@@ -6,7 +6,7 @@ import time
 from simpul_server.runtime import clock
 
 
-def test_it_goes_on_while_the_machine_is_suspended_where_the_system_has_such_a_clock() -> None:
+def test_lease_clock_counts_suspended_time_where_the_system_supports_it() -> None:
     if not hasattr(time, "CLOCK_BOOTTIME"):
         assert clock.COUNTS_FROM_BOOT is (sys.platform == "darwin")
         return

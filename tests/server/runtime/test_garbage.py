@@ -1,4 +1,4 @@
-"""What short collections have set aside is looked at again before it can fill the memory."""
+"""Objects that young collections skip are collected before they can fill the memory."""
 
 import gc
 import weakref
@@ -35,7 +35,7 @@ def test_a_few_objects_with_much_memory_are_freed_when_the_process_has_grown() -
 
 
 @pytest.mark.slow
-def test_a_circle_that_was_set_aside_while_in_use_is_freed_when_much_has_come_since() -> None:
+def test_skipped_reference_cycle_is_freed_after_many_new_allocations() -> None:
     collections = ShortCollections(aside_more_max=1_000, counted_every=1)
     collections.begin()
     try:

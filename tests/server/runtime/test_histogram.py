@@ -18,7 +18,7 @@ def test_what_exceeds_every_bound_is_counted_last() -> None:
     assert histogram.counts == [0] * len(BOUNDS_S) + [1]
 
 
-def test_counts_and_sum_tell_of_every_observation() -> None:
+def test_counts_and_sum_include_every_observation() -> None:
     histogram = LatencyHistogram()
     for seconds in (0.0, 0.0002, 0.5, 20.0):
         histogram.observe(seconds)

@@ -96,7 +96,7 @@ def test_every_line_has_its_priority_only_in_the_journal(
     assert priorities == (["6", "4", "3", "3"] if is_journal else [])
 
 
-def test_the_level_chooses_our_lines_and_libraries_are_heard_from_warning_upwards(output: Output) -> None:
+def test_log_level_applies_to_our_loggers_and_libraries_log_from_warning_up(output: Output) -> None:
     configured(SIMPUL_LOG_LEVEL="error")
     logging.getLogger("simpul.store").warning("ours, not asked for")
     logging.getLogger("asyncio").info("library chatter")

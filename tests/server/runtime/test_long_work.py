@@ -1,4 +1,4 @@
-"""Requests about many things let others be answered in between."""
+"""Large requests yield to the event loop, so that others are served in between."""
 
 import asyncio
 from collections.abc import Awaitable, Callable
@@ -15,14 +15,14 @@ PARTITIONS_OF_MANY = 25
 """At least so many partitions have a topic then."""
 
 
-async def turns_of(work: Awaitable[Any]) -> int:
-    """Turns of the event loop until it is done."""
-    doing, turns = asyncio.ensure_future(work), 0
+async def iterations_of(work: Awaitable[Any]) -> int:
+    """Count the event-loop iterations until `work` is done."""
+    doing, iterations = asyncio.ensure_future(work), 0
     while not doing.done():
-        turns += 1
+        iterations += 1
         await asyncio.sleep(0)
     await doing
-    return turns
+    return iterations
 
 
 async def publish_one_by_one(node: DirectNode) -> None:
@@ -40,17 +40,17 @@ async def publish_one_by_one(node: DirectNode) -> None:
     ],
     ids=["publish", "mput", "queues", "totals"],
 )
-async def test_who_takes_long_passes_on_after_each_step(
+async def test_slow_request_yields_after_each_step(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch, ask: Callable[[DirectNode], Awaitable[Any]], steps: int
 ) -> None:
     await publish_one_by_one(node)
     monkeypatch.setattr(time_slices, "steady_s", lambda: 0)
-    fast = await turns_of(ask(node))
-    monkeypatch.setattr(time_slices, "steady_s", count().__next__)  # a second for every look at the clock
-    assert await turns_of(ask(node)) >= fast + steps
+    fast = await iterations_of(ask(node))
+    monkeypatch.setattr(time_slices, "steady_s", count().__next__)  # a second for every read of the clock
+    assert await iterations_of(ask(node)) >= fast + steps
 
 
-async def test_one_request_in_a_turn_searches_for_ticks_of_cron(node: DirectNode) -> None:
+async def test_one_cron_search_runs_per_loop_iteration(node: DirectNode) -> None:
     asked = {"topic": "t", "data": 1, "cron": "0 3 * * *"}
     both = [node.ask("/queue/schedule", name=str(number), **asked) for number in range(MANY)]
-    assert await turns_of(asyncio.gather(*both)) >= 2 * MANY - 2
+    assert await iterations_of(asyncio.gather(*both)) >= 2 * MANY - 2

@@ -1,4 +1,4 @@
-"""The secret that nodes share: where it comes from, and whose word is not taken for it."""
+"""The cluster secret: where it comes from, and which files are not trusted."""
 
 import os
 from concurrent.futures import ProcessPoolExecutor
@@ -22,7 +22,7 @@ def file(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return cluster_secret.file_of_user()
 
 
-def test_nodes_on_loopback_that_start_at_once_share_one_unasked(file: Path) -> None:
+def test_loopback_nodes_that_start_at_once_share_a_generated_secret(file: Path) -> None:
     with ProcessPoolExecutor(8, mp_context=get_context("fork")) as pool:
         found = set(pool.map(cluster_secret.of, [load(LOCAL)] * 32))
     assert found == {file.read_text().strip()}
@@ -30,14 +30,14 @@ def test_nodes_on_loopback_that_start_at_once_share_one_unasked(file: Path) -> N
     assert file.stat().st_mode & 0o777 == 0o600
 
 
-def test_nodes_on_other_machines_need_one_and_are_told_how_to_make_it(file: Path) -> None:
+def test_remote_nodes_need_a_secret_and_the_error_says_how_to_make_it(file: Path) -> None:
     with pytest.raises(ConfigError, match=r"SIMPUL_CLUSTER_SECRET.*openssl rand -hex 32"):
         cluster_secret.of(load(REMOTE))
     assert not file.exists()
     assert cluster_secret.of(load({**REMOTE, "SIMPUL_CLUSTER_SECRET": "0123456789abcdef"})) == "0123456789abcdef"
 
 
-def test_nodes_that_are_told_of_a_file_share_what_the_first_one_puts_there(tmp_path: Path) -> None:
+def test_nodes_with_a_secret_file_share_what_the_first_one_writes(tmp_path: Path) -> None:
     settings = load({**REMOTE, "SIMPUL_CLUSTER_SECRET_FILE": str(tmp_path / "shared" / "secret")})
     assert cluster_secret.of(settings) == cluster_secret.of(settings) != ""
 
@@ -53,7 +53,7 @@ def _refusal(settings: Config) -> str:
     return str(refused.value)
 
 
-def test_a_file_that_others_may_know_is_not_taken(file: Path) -> None:
+def test_secret_file_accessible_to_others_is_refused(file: Path) -> None:
     settings = load(LOCAL)
     cluster_secret.of(settings)
     file.chmod(0o644)
@@ -64,7 +64,7 @@ def test_a_file_that_others_may_know_is_not_taken(file: Path) -> None:
 
 
 @pytest.mark.skipif(os.geteuid() != 0, reason="only root can give a file away")
-def test_a_file_of_another_user_is_not_taken(file: Path) -> None:
+def test_secret_file_of_another_user_is_refused(file: Path) -> None:
     settings = load(LOCAL)
     cluster_secret.of(settings)
     os.chown(file, 12345, 12345)

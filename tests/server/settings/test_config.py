@@ -76,7 +76,7 @@ THREE = "http://127.0.0.1:8001,http://localhost:8002,http://[::1]:8003"
         ),
     ],
 )
-def test_the_port_for_nodes_can_be_told_from_the_public_one(env: dict[str, str], listens: str, reached: str) -> None:
+def test_peer_port_is_distinct_from_the_public_port(env: dict[str, str], listens: str, reached: str) -> None:
     config = load(env)
     assert (str(config.peer_socket), str(config.peer_address)) == (listens, reached)
 
@@ -111,7 +111,7 @@ def test_quotes_stay_part_of_a_secret() -> None:
     assert load({"SIMPUL_CLUSTER_SECRET": '"0123456789abcdef"'}).cluster_secret == '"0123456789abcdef"'
 
 
-def test_a_misspelt_variable_is_told_its_name_and_no_other_is_warned_of() -> None:
+def test_misspelt_variable_gets_a_suggestion_and_others_get_no_warning() -> None:
     known = [setting.env for setting in SETTINGS]
     for typed, meant in {
         "SIMPUL_ACESS": "SIMPUL_ACCESS",

@@ -58,6 +58,6 @@ def test_a_time_may_have_units() -> None:
 
 
 @pytest.mark.parametrize("text", ["", "s", "1,5", "1M", "1h30", "3 parsecs", "nan", "inf", "-1", "-1s"])
-def test_a_time_that_is_none_or_may_be_two_is_refused(text: str) -> None:
+def test_invalid_or_ambiguous_time_is_refused(text: str) -> None:
     with pytest.raises(click.BadParameter):
         Seconds().convert(text, None, None)

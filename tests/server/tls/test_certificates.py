@@ -35,7 +35,7 @@ async def serial_seen(port: int, context: ssl.SSLContext, host: str = "localhost
     return int(certificate["serialNumber"], 16)
 
 
-async def test_nodes_show_each_other_certificates_of_their_authority_and_take_no_others(tmp_path: Path) -> None:
+async def test_nodes_accept_only_certificates_of_their_ca(tmp_path: Path) -> None:
     make(tmp_path / "ours", "n1", "10.0.0.2")
     make(tmp_path / "theirs", "n1")
     one, other = of_node(tmp_path / "ours", "n1"), of_node(tmp_path / "ours", "10.0.0.2")
@@ -51,7 +51,7 @@ async def test_nodes_show_each_other_certificates_of_their_authority_and_take_no
     server.close()
 
 
-async def test_a_new_certificate_is_taken_up_and_a_broken_one_is_not(
+async def test_new_certificate_is_reloaded_and_a_broken_one_is_not(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     monkeypatch.setattr(certificates, "POLL_EVERY_S", 0.02)
