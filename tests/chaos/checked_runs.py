@@ -28,6 +28,6 @@ def _judge(trial: Trial) -> None:
     assert trial.grants >= GRANTS_LEAST
     for operation in ("renew", "release", "publish", "ack", "put", "get", "write"):
         assert select(trial.history, operation, outcome="ok"), f"no {operation} succeeded"
-    told = "\n".join(str(violation) for violation in trial.violations)
+    report = "\n".join(str(violation) for violation in trial.violations)
     if trial.violations:
-        raise Violated(f"replay: {trial.command}\n{told}")
+        raise Violated(f"replay: {trial.command}\n{report}")

@@ -102,7 +102,7 @@ def sweep(
             name, seed = running[future]
             try:
                 trial = future.result()
-            except Exception:  # a run that breaks down is told with the others, and does not end the sweep
+            except Exception:  # a run that crashes is reported with the others, and does not end the sweep
                 command = f"python -m tests.chaos --nemesis {name} --seed {seed}"
                 failures.append(f"BROKE DOWN {command}\n{traceback.format_exc()}")
                 console.print(failures[-1], markup=False, highlight=False)

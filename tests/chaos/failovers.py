@@ -209,7 +209,7 @@ def measure(event: Event, folder: Path, down_after_ms: int = DOWN_AFTER_MS, rele
             event.happen(stage)
             back_at, before = time.monotonic(), len(program.acknowledged)
             live = [node for node in stage.nodes if _state_of(node.process.pid) != "T"]
-            # A grant that was under way at the event does not count.
+            # A grant that was in flight at the event does not count.
             wait_until(lambda: sum(at > back_at for at in program.granted_at) > 1, "grants", FAILOVER_S_MAX)
             granted_at = [at for at in program.granted_at if at > back_at][1]
             wait_until(lambda: len(program.acknowledged) > before + 50, "publishes", FAILOVER_S_MAX)

@@ -22,10 +22,10 @@ def event(
 
 
 def acquire(client: str, at: At, token: int, *, ttl_ms: int = 1000, outcome: Outcome = "ok", **values: Any) -> Event:
-    told: dict[str, Any] = (
+    fields: dict[str, Any] = (
         {"mode": "exclusive", "ttl_ms": ttl_ms} | ({"token": token} if outcome == "ok" else {}) | values
     )
-    return event(client, "acquire", "r", at, outcome, **told)
+    return event(client, "acquire", "r", at, outcome, **fields)
 
 
 def renew(
@@ -98,8 +98,8 @@ def publish(name: str, at: At, outcome: Outcome = "ok", **values: Any) -> Event:
 
 
 def consume(name: str, at: At, attempt: int = 1, *, visibility_ms: int = 300, **values: Any) -> Event:
-    told: dict[str, Any] = {"id": name, "receipt": f"{name}/{attempt}", "attempt": attempt} | values
-    return event("c", "consume", "t", at, visibility_ms=visibility_ms, **told)
+    fields: dict[str, Any] = {"id": name, "receipt": f"{name}/{attempt}", "attempt": attempt} | values
+    return event("c", "consume", "t", at, visibility_ms=visibility_ms, **fields)
 
 
 def consume_in_vain(at: At, outcome: Outcome = "ok", **values: Any) -> Event:

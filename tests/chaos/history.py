@@ -39,12 +39,12 @@ class Event:
         return float(self.values.get("asked_ms", self.invoked_ms))
 
     def __str__(self) -> str:
-        told = " ".join(f"{name}={value}" for name, value in self.values.items())
+        fields = " ".join(f"{name}={value}" for name, value in self.values.items())
         through = f" through {self.node}" if self.node else ""
         outcome = f"{self.outcome} {self.code}".strip()
         return (
             f"{self.invoked_ms:9.2f} - {self.completed_ms:9.2f} ms  {self.client} {self.operation} {self.target}"
-            f"{through}: {outcome} {told}".rstrip()
+            f"{through}: {outcome} {fields}".rstrip()
         )
 
 

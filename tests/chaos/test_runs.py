@@ -10,5 +10,5 @@ from tests.chaos.checked_runs import passes
 
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["lagging_failover", "restart_with_aof", "cache_is_full"])
-def test_the_promises_hold_while_parts_fail(name: str, tmp_path: Path) -> None:
+def test_guarantees_hold_under_injected_faults(name: str, tmp_path: Path) -> None:
     passes(name, tmp_path)

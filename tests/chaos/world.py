@@ -3,9 +3,9 @@
     client ── node 1..3 ── a proxy each ── the primary ── a proxy ── the replica (where a nemesis wants one)
                  └──────── a proxy before each node ──── the other nodes
 
-Each node tells its peers to reach it at its proxy (SIMPUL_PEER_ADVERTISE), so that each way between two nodes can be
+Each node advertises its proxy to its peers (SIMPUL_PEER_ADVERTISE), so that each link between two nodes can be
 cut in every run, without network namespaces and root: the proxy finds out which process called. Sentinels and the
-servers of a Redis Cluster tell the nodes where to go, so there is no proxy on the way to those.
+servers of a Redis Cluster redirect the nodes to their own addresses, so they have no proxy.
 """
 
 import os

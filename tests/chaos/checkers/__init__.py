@@ -80,9 +80,9 @@ COUNTERS: tuple[Checker, ...] = (each_increment_counts_once, one_writer_replaces
 JOBS: tuple[Checker, ...] = (
     jobs.an_end_is_found_while_it_is_kept,
     jobs.progress_does_not_go_back,
-    jobs.a_waiting_find_hears_of_the_end,
+    jobs.a_waiting_find_returns_when_the_job_ends,
     jobs.no_delivery_after_a_cancel,
-    jobs.a_worker_hears_of_a_cancel,
+    jobs.a_worker_is_notified_of_a_cancel,
     jobs.a_key_has_one_worker,
     jobs.a_batch_is_followed_once,
     jobs.every_job_ends,

@@ -1,6 +1,6 @@
-"""The checkers of what owners may believe of semaphores and re-entrant locks, from the answers alone.
+"""Checkers of what owners may assume about semaphores and re-entrant locks, based on the responses alone.
 
-A hold is an owner and a token. `enter` and `take` add an entry to it, `leave` and `give` take one back, and `prolong`
+A hold is an owner and a token. `enter` and `take` add an entry to it, `leave` and `give` remove one, and `prolong`
 renews it. An owner may send several of these at a time, but only one release. A re-entrant lock has one permit.
 """
 
@@ -34,26 +34,26 @@ def _by_hold(events: list[Event]) -> Iterable[list[Event]]:
 def _beliefs(events: list[Event], *, has_losses: bool) -> Iterator[Belief]:
     """Yield the intervals of one hold. They do not overlap.
 
-    While a lease runs, the owner counts on the hold if it has heard of more entries than it has sent releases, or if
-    its latest release has answered that entries are left.
+    While a lease runs, the owner counts on the hold if it has more confirmed entries than it has sent releases, or if
+    its latest release has reported that entries are left.
     """
     moments = [(event.completed_ms, True, event) for event in events if event.outcome == "ok"]
     moments += [(event.invoked_ms, False, event) for event in events if event.operation in RELEASES]
     moments.sort(key=lambda moment: (moment[0], not moment[1]))
-    entries, permits, ends_ms, is_told, has_open_release = 0, 1, 0.0, False, False
+    entries, permits, ends_ms, has_reported_entries, has_open_release = 0, 1, 0.0, False, False
     for at, (now_ms, is_answer, event) in enumerate(moments):
         if not is_answer:
             has_open_release |= event.outcome == "unknown"
             if has_open_release and has_losses:
-                return  # Redis may have lost the outcome, and then each repeat takes back another entry
-            entries, is_told = entries - (event.asked_ms == event.invoked_ms), False
+                return  # Redis may have lost the outcome, and then each retry releases another entry
+            entries, has_reported_entries = entries - (event.asked_ms == event.invoked_ms), False
         elif event.operation in RELEASES:
-            is_told = event.values.get("holds", 0) > 0 and not has_open_release
+            has_reported_entries = event.values.get("holds", 0) > 0 and not has_open_release
         else:
             entries += event.operation in ENTRIES
             permits, ends_ms = event.values.get("permits", permits), max(ends_ms, lease_end_ms(event))
         end_ms = min(ends_ms, moments[at + 1][0] if at + 1 < len(moments) else math.inf)
-        if (entries > 0 or is_told) and now_ms < end_ms:
+        if (entries > 0 or has_reported_entries) and now_ms < end_ms:
             yield Belief(event, permits, now_ms, end_ms)
 
 
@@ -73,7 +73,7 @@ def beliefs_fit_the_limit(history: History) -> list[Violation]:
 
 
 def no_entry_is_lost(history: History) -> list[Violation]:
-    """Check that a release answers at least the entries that its owner has heard of and not given back.
+    """Check that a release reports at least the entries that were confirmed to its owner and not released.
 
     A hold is not checked once Redis may have lost data, because older data has a lower count.
     """
@@ -84,9 +84,9 @@ def no_entry_is_lost(history: History) -> list[Violation]:
         for left in select(own, "leave", outcome="ok"):
             if any(began_ms <= one.completed_ms and one.invoked_ms <= left.completed_ms for one in lost):
                 break
-            heard = [event for event in entries if event.completed_ms < left.asked_ms]
-            least = len(heard) - sum(event.invoked_ms <= left.completed_ms for event in releases)
+            confirmed = [event for event in entries if event.completed_ms < left.asked_ms]
+            least = len(confirmed) - sum(event.invoked_ms <= left.completed_ms for event in releases)
             if left.values.get("holds", least) < least:
-                says = f"{left.target}: {left.values['owner']} has {least} entries left, and is told of fewer"
-                found.append(conflict("entry lost", says, *heard, left))
+                says = f"{left.target}: {left.values['owner']} has {least} entries left, but the response has fewer"
+                found.append(conflict("entry lost", says, *confirmed, left))
     return found

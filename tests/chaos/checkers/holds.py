@@ -6,7 +6,7 @@ from tests.chaos.checkers.lease import lease_end_ms, token_of
 from tests.chaos.history import Event, History, Violation, by_target, conflict, select
 
 LOST_CODES = ("lock_lost", "lock_not_held", "token_stale")
-"""The error codes that tell a client that it no longer holds the lock."""
+"""The error codes that mean that a client no longer holds the lock."""
 ROUNDING_MS = 1.0
 """Replies round the remaining lease down to whole milliseconds."""
 DRIFT = 0.02
@@ -19,7 +19,7 @@ class Hold:
     """An interval in which a client may rely on a lock because of one reply, `since`.
 
     It starts when the reply arrives. It ends when the promised lease expires, or when the client releases the lock, is
-    told that it lost it, or is force-released. Each successful reply starts a new hold and leaves the earlier ones
+    notified that it lost it, or is force-released. Each successful reply starts a new hold and leaves the earlier ones
     running, because a renewal never shortens a lease.
     """
 
@@ -132,9 +132,7 @@ def no_answer_shortens_a_lease(history: History) -> list[Violation]:
             is_later = before is not None and hold.since.invoked_ms > before.since.completed_ms
             passed_ms = hold.since.completed_ms - before.since.invoked_ms if before else 0.0
             if before is not None and is_later and short_ms > ROUNDING_MS + DRIFT * passed_ms:
-                says = (
-                    f"{resource}: {hold.client} was told of a lease that ends {short_ms:.2f} ms before the one it had"
-                )
+                says = f"{resource}: {hold.client} received a lease that ends {short_ms:.2f} ms before the one it had"
                 found.append(conflict("lease shortened", says, before.since, hold.since))
             if before is None or before.end_ms < hold.end_ms:
                 longest[id(hold.grant)] = hold

@@ -12,7 +12,7 @@ from tests.chaos.checkers.messages import TASKS, Delivery, Message, Topic, at_le
 from tests.chaos.history import Event, History, Violation, conflict
 
 SOON_MS = 1_000.0
-"""The time in which a waiting request hears of an end or a cancel."""
+"""The time in which a waiting request is notified of an end or a cancel."""
 RECOVERY_MS = 1_000.0
 """A fault may delay notices for this long after its end, because nodes connect again."""
 
@@ -101,9 +101,9 @@ def _answered_finds(topic: Topic, one: Message, after: Event) -> list[Event]:
     ]
 
 
-def a_waiting_find_hears_of_the_end(history: History) -> list[Violation]:
+def a_waiting_find_returns_when_the_job_ends(history: History) -> list[Violation]:
     return [
-        conflict("end heard late", f"{topic.name}: a find still waited for {one.id} after its end", end, find)
+        conflict("end reported late", f"{topic.name}: a find still waited for {one.id} after its end", end, find)
         for topic, one in _jobs(history)
         for end in _final_ends(topic, one)
         for find in _about(topic, one, "find")
@@ -126,8 +126,8 @@ def no_delivery_after_a_cancel(history: History) -> list[Violation]:
     return found
 
 
-def a_worker_hears_of_a_cancel(history: History) -> list[Violation]:
-    """Check that every later extension tells of a cancel, and that a heartbeat does so soon.
+def a_worker_is_notified_of_a_cancel(history: History) -> list[Violation]:
+    """Check that every later extension reports a cancel, and that a heartbeat does so soon.
 
     Only the workers of TASKS send heartbeats.
     """
@@ -137,15 +137,18 @@ def a_worker_hears_of_a_cancel(history: History) -> list[Violation]:
             for extend in _done(one.tried("extend")):
                 is_silent = extend.asked_ms > cancel.completed_ms and not extend.values.get("cancelling")
                 if is_silent and not topic.may_have_lost_data(cancel.asked_ms, extend.completed_ms):
-                    says = f"{topic.name}: an extension of {one.id} did not tell of its cancel"
-                    found.append(conflict("cancel not told", says, cancel, extend))
+                    says = f"{topic.name}: an extension of {one.id} did not report its cancel"
+                    found.append(conflict("cancel not reported", says, cancel, extend))
             due_ms = cancel.completed_ms + SOON_MS
             beats = [beat for beat in topic.of("heartbeat") if beat.completed_ms <= due_ms]
-            told = {beat.values["consumer"] for beat in beats if one.id in beat.values["ids"]}
+            notified = {beat.values["consumer"] for beat in beats if one.id in beat.values["ids"]}
             for delivery in one.deliveries if topic.name == TASKS and _is_calm(topic, cancel.completed_ms) else ():
-                if delivery.received_ms < due_ms < _runs_until_ms(delivery, one) and delivery.event.client not in told:
-                    says = f"{topic.name}: the worker of {one.id} did not hear of its cancel in time"
-                    found.append(conflict("cancel heard late", says, delivery.event, cancel))
+                if (
+                    delivery.received_ms < due_ms < _runs_until_ms(delivery, one)
+                    and delivery.event.client not in notified
+                ):
+                    says = f"{topic.name}: the worker of {one.id} was not notified of its cancel in time"
+                    found.append(conflict("cancel reported late", says, delivery.event, cancel))
     return found
 
 

@@ -49,6 +49,6 @@ def is_a_semaphore(history: History) -> list[Violation]:
             continue
         if stuck is not None:
             out = sum(one.permits for one in stuck.state)
-            says = f"{resource}: no order of the operations allows this one with {out} permits not given back"
+            says = f"{resource}: no order of the operations allows this one with {out} permits not released"
             found.append(conflict(RULE, says, stuck.event))
     return found

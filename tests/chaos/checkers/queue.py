@@ -122,7 +122,7 @@ def every_attempt_was_observed(history: History) -> list[Violation]:
                 others = {d.event.values["receipt"] for d in one.deliveries if d.asked_ms <= last.received_ms}
                 possible = len(others) + topic.unobserved_deliveries(last.received_ms)
                 if last.attempt > possible:
-                    says = f"{topic.name}: {one.id} came for the {last.attempt}. time, and clients heard of {possible}"
+                    says = f"{topic.name}: {one.id} had attempt {last.attempt}, but at most {possible} were possible"
                     found.append(conflict("attempt of nobody", says, last.event))
     return found
 

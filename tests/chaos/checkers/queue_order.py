@@ -37,7 +37,7 @@ def _check_pair(topic: Topic, key: str, first: Message, second: Message) -> list
         says = f"{topic.name}: {second.id} of key {key} was delivered before {first.id}, which came before it, was done"
         return [conflict("order of a key", says, first.publishes[0], second.publishes[0], *shown)]
     if not _may_have_left(topic, second, one.received_ms):
-        says = f"{topic.name}: {first.id} and {second.id} of key {key} were under way at the same time"
+        says = f"{topic.name}: {first.id} and {second.id} of key {key} were in flight at the same time"
         return [conflict("two of a key", says, *shown)]
     return []
 

@@ -16,7 +16,7 @@ KEPT_MS = 600_000
 WAIT_MS = int(3 * SOON_MS)
 """How long a find or a heartbeat waits. One that misses its notice is answered too late."""
 LONG_S = 1.5 * SOON_MS / 1000
-"""How long a long job runs unless its worker hears of a cancel."""
+"""How long a long job runs unless its worker is notified of a cancel."""
 VISIBILITY_MS, EXTENDS_EVERY_S = 600, 0.2
 RATES = {"rate": 5, "key_rate": 2, "per_ms": 300}
 _FOUND = {name: name for name in ("state", "result", "progress")}

@@ -367,7 +367,7 @@ class _BusyOwner:
         self._session, self._beside, self._rng = session, beside, session.rng
         self._token = 0
         self._depth = 0
-        """The entries that it has heard of and not given back, or 1 if a release has said that some are left."""
+        """The confirmed entries that were not released, or 1 if a release has reported that some are left."""
 
     async def work(self) -> None:
         rng = self._rng

@@ -251,7 +251,7 @@ async def _waiting_consumer(context: RunContext, name: str) -> None:
 
 
 async def _next_publish(context: RunContext, rng: random.Random) -> None:
-    """Return at about the time when the next published message is on its way to the waiting consumers."""
+    """Return at about the time when the next published message is in flight to the waiting consumers."""
     context.published.clear()
     await context.published.wait()
     await asyncio.sleep(rng.uniform(0, rng.choice((0.001, 0.001, 0.01))))
@@ -444,8 +444,8 @@ async def drain(context: RunContext) -> None:
 
 def published(context: RunContext, queues: list[tuple[str, str]]) -> list[tuple[str, str]]:
     """Return those of `queues` that anybody has published to. The others are empty."""
-    told = {event.target for event in context.recorder.history if event.operation in ("publish", "schedule")}
-    return [(topic, name) for topic, name in queues if (f"{topic}/{name}" if name else topic) in told]
+    published_to = {event.target for event in context.recorder.history if event.operation in ("publish", "schedule")}
+    return [(topic, name) for topic, name in queues if (f"{topic}/{name}" if name else topic) in published_to]
 
 
 async def drain_all(context: RunContext, queues: list[tuple[str, str]], name: str = "drain") -> None:

@@ -52,7 +52,7 @@ def isolate_the_leader(world: World, _: random.Random) -> None:
 
 @nemesis("partitions")
 def one_way_partition(world: World, _: random.Random) -> None:
-    """The leader is heard by nobody, and hears all."""
+    """Drop the leader's outgoing messages. It still receives those of the other nodes."""
     leader = world.leader
     world.cut_ways({(leader, other) for other in range(NODES) if other != leader})
     time.sleep(2 * FAULT_S)

@@ -1,4 +1,4 @@
-"""The way from the nodes to Redis fails, or only the messages on it: what near caches and waiters are told."""
+"""Faults of the connections to Redis, or only of the Pub/Sub notifications for near caches and waiters."""
 
 import random
 import time
@@ -19,7 +19,7 @@ def one_node_loses_redis(world: World, rng: random.Random) -> None:
 
 @nemesis("way to redis")
 def answers_of_redis_lost(world: World, rng: random.Random) -> None:
-    """What one node asks is done, and it never hears of it."""
+    """Redis executes the calls of one node, but the replies are lost."""
     proxy = rng.choice(world.to_redis)
     proxy.mute(FROM_TARGET)
     time.sleep(FAULT_S)

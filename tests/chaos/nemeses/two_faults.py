@@ -82,7 +82,7 @@ def flush_after_a_restart(world: World, _: random.Random) -> None:
     node = world.nodes[_granted_jobs(world)]
     kill(node)
     node.start()
-    # So soon a node has taken back an announcement that nothing needs.
+    # By this time a node has withdrawn an announcement that is no longer needed.
     time.sleep(1.2 * int(SETTINGS["SIMPUL_LEASE_COVER_MS"]) / 1000)
     command(world.primary, "FLUSHALL")
 
@@ -104,7 +104,7 @@ def _force_release(world: World, number: int) -> None:
 
 @nemesis("two in a row", loses=True, job_ms=2_000)
 def flush_during_a_renewal(world: World, rng: random.Random) -> None:
-    """A node hangs, and another may want to hear of it before it answers a renewal. Meanwhile Redis forgets."""
+    """A node hangs while another may wait for it before confirming a renewal. Meanwhile Redis loses data."""
     granting = _granted_jobs(world)
     hung = world.nodes[(granting + rng.choice((1, 2))) % NODES]
     pause(hung)

@@ -111,7 +111,7 @@ BAD: dict[str, tuple[Checker, list[Event]]] = {
         no_two_holders,
         [acquire("a", (0, 5), 1), acquire("b", (10, 15), 2), release("a", (20, 25), 1)],
     ),
-    "a grant before the holder was told of its loss": (
+    "a grant before the holder was notified of its loss": (
         no_two_holders,
         [
             acquire("a", (0, 5), 1),
@@ -210,12 +210,12 @@ BAD: dict[str, tuple[Checker, list[Event]]] = {
         is_a_reentrant_mutex,
         [enter("a", (0, 5), 1, 1), enter("a", (6, 7), 1, 2), leave("a", (8, 9), 1, 0)],
     ),
-    "an entry of which nobody heard, counted twice": (
+    "an unacknowledged entry, counted twice": (
         is_a_reentrant_mutex,
         [enter("a", (0, 5), 1, 1), enter("a", (6, 20), 1, 2, "unknown"), leave("a", (21, 22), 1, 2)],
     ),
     "an entry counted twice": (is_a_reentrant_mutex, [enter("a", (0, 5), 1, 1), enter("a", (6, 7), 1, 3)]),
-    "an owner who is still in, and was told after a loss that it is not": (
+    "an owner who still holds the lock, but is reported not to after a loss": (
         is_a_reentrant_mutex,
         [enter("a", (0, 5), 1, 1), enter("a", (6, 7), 1, 2), loss((10, 11)), leave("a", (20, 21), 1, 0)],
     ),
@@ -237,13 +237,13 @@ BAD: dict[str, tuple[Checker, list[Event]]] = {
         beliefs_fit_the_limit,
         [busy_enter("a", (0, 5), 1, 2), busy_leave("a", (6, 7), 1, 1), busy_enter("b", (10, 15), 2, 1)],
     ),
-    "a repeated release that takes back two entries": (beliefs_fit_the_limit, RELEASED_BY_A_REPEAT),
-    "an entry that was heard and is not counted": (
+    "a repeated release that removes two entries": (beliefs_fit_the_limit, RELEASED_BY_A_REPEAT),
+    "an acknowledged entry that is not counted": (
         no_entry_is_lost,
         [busy_enter("a", (0, 5), 1, 1), busy_enter("a", (6, 7), 1, 2), busy_leave("a", (8, 9), 1, 0)],
     ),
-    "a permit given back twice": (is_a_semaphore, [take("a", (0, 5), 1), give("a", (6, 7), 1), give("a", (8, 9), 1)]),
-    "a permit given back by a stranger": (is_a_semaphore, [take("a", (0, 5), 1), give("b", (6, 7), 1)]),
+    "a permit released twice": (is_a_semaphore, [take("a", (0, 5), 1), give("a", (6, 7), 1), give("a", (8, 9), 1)]),
+    "a permit released by another owner": (is_a_semaphore, [take("a", (0, 5), 1), give("b", (6, 7), 1)]),
     "an overwritten value": (no_stale_read, [put(1, (0, 1)), put(2, (5, 6)), get(1, (1007, 1008))]),
     "a value that is said to be missing": (no_stale_read, [put(1, (0, 1)), get(0, (1002, 1003))]),
     "an invalidated value": (no_stale_read, [put(1, (0, 1)), invalidate((5, 6)), get(1, (1007, 1008))]),
@@ -251,7 +251,7 @@ BAD: dict[str, tuple[Checker, list[Event]]] = {
         no_stale_read,
         [put(1, (0, 1)), put(2, (5, 6)), put(3, (900, 901)), get(1, (1007, 1008))],
     ),
-    "a value overwritten by a put whose rival was lost on its way": (
+    "a value overwritten by a put whose rival was lost in flight": (
         no_stale_read,
         [put(1, (0, 1)), put(3, (5, 6)), put(2, (4, 7), "unknown"), get(1, (1007, 1008))],
     ),
@@ -293,7 +293,7 @@ GOOD: dict[str, list[Event]] = {
         renew("a", (900, 905), 1, ttl_ms=300),
         acquire("b", (1000, 1205), 2),
     ],
-    "a grant after the lease that a repeat was told of": [
+    "a grant after the lease that a retry received": [
         acquire("a", (0, 5), 1, outcome="unknown"),
         acquire("a", (800, 805), 1, asked_ms=0, ttl_ms=200),
         acquire("b", (990, 1005), 2),
@@ -325,25 +325,25 @@ GOOD: dict[str, list[Event]] = {
         change_mode("a", "downgrade", (10, 20), 1, ttl_ms=990),
         acquire("b", (11, 15), 2, mode="shared"),
     ],
-    "a grant after a forced release, which the holder has not heard of": [
+    "a grant after a forced release, of which the holder was not notified": [
         acquire("a", (0, 5), 1),
         force_release("a", (10, 15), 1),
         acquire("b", (12, 16), 2),
         renew("a", (18, 19), 1, outcome="refused", code="lock_lost"),
     ],
-    "a renewal on its way while the release was forced": [
+    "a renewal in flight while the release was forced": [
         acquire("a", (0, 5), 1),
         renew("a", (8, 20), 1),
         force_release("a", (10, 15), 1),
         acquire("b", (16, 25), 2),
     ],
     "a generation for a loss, and one for a new leader": [put(COUNTER, (0, 1)), loss((2, 3)), put(3 * COUNTER, (4, 5))],
-    "a grant while the release is on its way": [
+    "a grant while the release is in flight": [
         acquire("a", (0, 5), 1),
         release("a", (6, 20), 1),
         acquire("b", (7, 9), 2),
     ],
-    "a grant while a release of unknown outcome is on its way": [
+    "a grant while a release of unknown outcome is in flight": [
         acquire("a", (0, 5), 1),
         release("a", (6, 20), 1, "unknown"),
         acquire("b", (30, 35), 2),
@@ -398,18 +398,18 @@ GOOD: dict[str, list[Event]] = {
         enter("a", (500, 505), 1, 2),
         enter("b", (1400, 1505), 2, 1),
     ],
-    "somebody who enters while leaving of unknown outcome is on its way": [
+    "somebody who enters while leaving of unknown outcome is in flight": [
         enter("a", (0, 5), 1, 1),
         leave("a", (6, 20), 1, 0, "unknown"),
         enter("b", (30, 35), 2, 1),
     ],
-    "an entry of which nobody heard, and that counted": [
+    "an unacknowledged entry that counted": [
         enter("a", (0, 5), 1, 1),
         enter("a", (6, 20), 1, 2, "unknown"),
         leave("a", (21, 22), 1, 1),
         leave("a", (23, 24), 1, 0),
     ],
-    "an entry of which nobody heard, and that did nothing": [
+    "an unacknowledged entry that did nothing": [
         enter("a", (0, 5), 1, 1),
         enter("a", (6, 20), 1, 2, "unknown"),
         leave("a", (21, 22), 1, 0),
@@ -434,7 +434,7 @@ GOOD: dict[str, list[Event]] = {
         prolong("a", (800, 805), 1, "unknown"),
         take("b", (1100, 1105), 2),
     ],
-    "somebody who enters while the release of the entry that was left is on its way": [
+    "somebody who enters while the release of the entry that was left is in flight": [
         busy_enter("a", (0, 5), 1, 2),
         busy_leave("a", (6, 7), 1, 1),
         busy_leave("a", (8, 20), 1, 0),
@@ -448,7 +448,7 @@ GOOD: dict[str, list[Event]] = {
         busy_enter("a", (10, 11), 1, 2),
         busy_leave("a", (20, 21), 1, 1, asked_ms=8),
     ],
-    "a permit taken and never told": [take("a", (0, 5), 1, 3, "unknown"), take("b", (6, 7), 2)],
+    "a permit taken without a response": [take("a", (0, 5), 1, 3, "unknown"), take("b", (6, 7), 2)],
     "writes that build on each other": [write(1, "a", 1, 0, 1), write(2, "a", 1, 1, 2), write(3, "b", 2, 2, 3)],
     "a stale writer that was refused": [
         write(1, "b", 2, 0, 1),
@@ -485,20 +485,20 @@ def test_a_bad_history_is_flagged_with_its_events(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", GOOD)
-def test_its_good_twin_passes_every_rule(name: str) -> None:
+def test_a_valid_history_passes_every_checker(name: str) -> None:
     assert [str(violation) for violation in violations(GOOD[name])] == []
 
 
 @pytest.mark.parametrize(
-    "told",
+    "notification",
     [
         renew("a", (6, 9), 1, outcome="refused", code="lock_lost"),
         release("a", (6, 9), 1, "refused", "lock_not_held"),
     ],
     ids=lambda event: event.code,
 )
-def test_a_holder_that_was_told_of_its_loss_holds_no_more(told: Event) -> None:
-    history = [acquire("a", (0, 5), 1), told, acquire("b", (10, 15), 2)]
+def test_a_hold_ends_when_its_holder_receives_a_lock_lost_error(notification: Event) -> None:
+    history = [acquire("a", (0, 5), 1), notification, acquire("b", (10, 15), 2)]
     assert no_two_holders(history) == []
     assert is_an_owner_aware_mutex(history), "the lease was promised all the same"
 
@@ -519,7 +519,7 @@ def test_a_holder_that_was_told_of_its_loss_holds_no_more(told: Event) -> None:
         ([put(1, (0, 1)), put(2, (5, 6)), loss((7, 8)), get(1, (10, 11))], 0),
     ],
 )
-def test_how_old_a_read_is_counts_from_what_was_acknowledged_first(history: list[Event], stale_ms: float) -> None:
+def test_read_staleness_counts_from_the_first_acknowledged_newer_write(history: list[Event], stale_ms: float) -> None:
     assert [read.stale_ms for read in reads(history)] == [stale_ms]
 
 

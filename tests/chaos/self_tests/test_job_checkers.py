@@ -30,7 +30,7 @@ PUBLISHED = did("publish", 0, keep_finished_ms=60_000)
 ACKED = did("ack", 20, receipt=receipt(10), result="r")
 DONE = [PUBLISHED, got(10), ACKED]
 CANCELLING = [PUBLISHED, got(10, key="k"), did("cancel", 15, state="cancelling")]
-HEARD = [*CANCELLING, did("heartbeat", 0, 16, consumer="worker", ids=["a"])]
+NOTIFIED = [*CANCELLING, did("heartbeat", 0, 16, consumer="worker", ids=["a"])]
 REPORTED = [*DONE, *(did("extend", at, receipt=receipt(10), visibility_ms=50, progress=at) for at in (12, 15))]
 BATCH = [*DONE, did("publish", 2, id="z", members=["a"]), did("ack", 50, id="z", receipt=receipt(30, "z"))]
 RATES = Event("worker", "settings", TASKS, 0, 1, "ok", values={"rate": 2, "key_rate": 1, "per_ms": 100})
@@ -40,15 +40,15 @@ FOUND = {"state": "done", "result": "r"}
 CASES = {
     "end not found": (DONE, did("find", 30, state="done"), did("find", 30, **FOUND)),
     "progress lost": (REPORTED, did("find", 18, progress=12), did("find", 18, progress=15)),
-    "end heard late": (DONE, did("find", 5, 1_100, **FOUND), did("find", 5, 900, **FOUND)),
+    "end reported late": (DONE, did("find", 5, 1_100, **FOUND), did("find", 5, 900, **FOUND)),
     "delivered after cancel": ([PUBLISHED, did("cancel", 5, state="cancelled")], got(10), got(5)),
-    "cancel heard late": (CANCELLING, replace(HEARD[-1], completed_ms=1_100), HEARD[-1]),
-    "cancel not told": (
-        HEARD,
+    "cancel reported late": (CANCELLING, replace(NOTIFIED[-1], completed_ms=1_100), NOTIFIED[-1]),
+    "cancel not reported": (
+        NOTIFIED,
         did("extend", 20, receipt=receipt(10), visibility_ms=50),
         did("extend", 20, receipt=receipt(10), visibility_ms=50, cancelling=True),
     ),
-    "key freed early": (HEARD, got(4_000, "b", key="k"), got(5_100, "b", key="k")),
+    "key freed early": (NOTIFIED, got(4_000, "b", key="k"), got(5_100, "b", key="k")),
     "batch ends early": (BATCH, then(15, 0), then(30, 0)),
     "batch miscounted": (BATCH, then(30, 1), then(30, 0)),
     "batch ends twice": ([*BATCH, then(30, 0)], then(40, 0), did("find", 40, **FOUND)),

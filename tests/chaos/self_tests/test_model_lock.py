@@ -22,7 +22,7 @@ def rules_broken(history: History) -> set[str]:
 @pytest.mark.slow
 @settings(max_examples=50, deadline=None)
 @given(rng=st.randoms(use_true_random=False), clients=st.integers(1, 7), shared=st.booleans())
-def test_a_right_lock_is_never_flagged(rng: random.Random, clients: int, shared: bool) -> None:
+def test_a_correct_model_lock_is_never_flagged(rng: random.Random, clients: int, shared: bool) -> None:
     history = run_workload(rng, clients=clients, operations=60, shared=shared)
     assert rules_broken(history) == set()
 
@@ -39,7 +39,7 @@ SHOWN_BY: dict[Bug, str] = {
 
 
 @pytest.mark.parametrize("bug", SHOWN_BY)
-def test_a_wrong_lock_is_flagged(bug: Bug) -> None:
+def test_a_buggy_model_lock_is_flagged(bug: Bug) -> None:
     for seed in range(SEEDS):
         history = run_workload(random.Random(seed), clients=5, operations=100, shared=bug == "lets readers in", bug=bug)
         if SHOWN_BY[bug] in rules_broken(history):

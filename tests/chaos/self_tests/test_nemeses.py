@@ -36,7 +36,7 @@ def test_an_isolated_leader_is_deposed_and_comes_back_a_follower(lasting: World)
     assert joined(lasting.nodes) is not lasting.nodes[old]
 
 
-def test_an_isolated_follower_hears_nothing_and_serves(lasting: World) -> None:
+def test_an_isolated_follower_loses_leader_contact_and_keeps_serving(lasting: World) -> None:
     joined(lasting.nodes)
     away = next(number for number in range(3) if number != lasting.leader)
     fault = threading.Thread(target=nodes.isolate, args=(lasting, away))
@@ -47,7 +47,7 @@ def test_an_isolated_follower_hears_nothing_and_serves(lasting: World) -> None:
     joined(lasting.nodes)
 
 
-def test_a_leader_that_nobody_hears_steps_down(lasting: World) -> None:
+def test_a_leader_whose_outgoing_messages_are_dropped_steps_down(lasting: World) -> None:
     joined(lasting.nodes)
     term = state(lasting.nodes[0])["term"]
     nodes.one_way_partition(lasting, CHANCE)

@@ -289,7 +289,7 @@ BAD: dict[str, tuple[str, list[Event]]] = {
 }
 
 GOOD: dict[str, list[Event]] = {
-    "nothing for a consumer while one who heard nothing had the message": [
+    "nothing for a consumer while one whose response was lost had the message": [
         publish("m", (0, 5)),
         consume_in_vain((6, 7), "unknown"),
         consume_in_vain((8, 9)),
@@ -330,7 +330,7 @@ GOOD: dict[str, list[Event]] = {
     ],
     "a publish of unknown outcome": [publish("m", (0, 5), "unknown")],
     "delivered while its publish was being answered": [publish("m", (0, 50)), consume("m", (6, 7)), ack("m", (8, 9))],
-    "published again by a client that heard nothing": [
+    "published again by a client whose response was lost": [
         publish("m", (0, 5), "unknown"),
         publish("m", (6, 7)),
         consume("m", (8, 9)),
@@ -345,7 +345,7 @@ GOOD: dict[str, list[Event]] = {
         ack("m", (12, 13), 1, "refused", "receipt_expired"),
         consume("m", (14, 15), 1, receipt="other"),
     ],
-    "an ack while the next delivery is on its way": [
+    "an ack while the next delivery is in flight": [
         publish("m", (0, 5)),
         consume("m", (6, 7), visibility_ms=80),
         consume("m", (80, 120), 2),
@@ -363,7 +363,7 @@ GOOD: dict[str, list[Event]] = {
         consume("m", (401, 402), 3),
         ack("m", (403, 404), 3),
     ],
-    "given back, and its answer was lost": [
+    "requeued, and the response was lost": [
         *DELIVERED,
         nack("m", (8, 9), outcome="unknown"),
         consume("m", (10, 11), 2),
@@ -423,7 +423,7 @@ GOOD: dict[str, list[Event]] = {
         ack("a", (12, 13)),
         ack("b", (14, 15)),
     ],
-    "given back to the head of its priority": [
+    "requeued at the head of its priority": [
         publish("a", (0, 5)),
         publish("b", (6, 7)),
         consume("a", (8, 9)),
@@ -433,7 +433,7 @@ GOOD: dict[str, list[Event]] = {
         ack("a", (16, 17), 2),
         ack("b", (18, 19)),
     ],
-    "taken by a consumer that heard nothing, and passed": [
+    "taken by a consumer whose response was lost, and passed": [
         publish("a", (0, 5)),
         publish("b", (6, 7)),
         consume_in_vain((8, 9), "unknown"),
@@ -458,7 +458,11 @@ GOOD: dict[str, list[Event]] = {
         ack("m", (10, 11)),
     ],
     "done once": [*TAKEN, *finish("m", "e", (8, 20)), *seen("e", "m", (30, 31))],
-    "done, though nobody heard": [*TAKEN, *finish("m", "e", (8, 20), outcome="unknown"), *seen("e", "m", (30, 31))],
+    "done, though the response was lost": [
+        *TAKEN,
+        *finish("m", "e", (8, 20), outcome="unknown"),
+        *seen("e", "m", (30, 31)),
+    ],
     "done by the second": [
         *(*TAKEN, *finish("m", "e1", (8, 20), outcome="unknown"), AGAIN, *finish("m", "e2", (402, 410), 2)),
         *seen("e2", "m", (500, 501)),
@@ -483,7 +487,7 @@ def test_a_bad_history_is_flagged_by_its_rule_with_its_events(name: str) -> None
 
 
 @pytest.mark.parametrize("name", GOOD)
-def test_its_good_twin_passes_every_rule(name: str) -> None:
+def test_a_valid_queue_history_passes_every_checker(name: str) -> None:
     assert [str(violation) for violation in violations(GOOD[name])] == []
 
 
