@@ -7,7 +7,7 @@ from simpul_server.raft.disk.storage import Job
 
 
 class PromptDisk:
-    """Durable in the next turn of the loop, unless it hangs."""
+    """Storage whose writes are durable in the next event-loop iteration, unless it hangs."""
 
     def __init__(self) -> None:
         self.pending = 0

@@ -172,7 +172,7 @@ def test_a_log_is_never_restored_to_a_snapshot_behind_its_commit_index() -> None
         log.restore(Snapshot(2, 1, MEMBERS))
 
 
-def test_durability_is_believed_only_of_entries_the_log_still_has_and_never_falls() -> None:
+def test_the_durable_index_covers_only_entries_still_in_the_log_and_never_decreases() -> None:
     log = Log(None, log_of(1, 1), 0)
     log.append((Entry(2, 3), Entry(2, 4)))
     reached = []

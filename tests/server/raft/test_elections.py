@@ -1,4 +1,4 @@
-"""Elections: PreVote, CheckQuorum, a heard leader's defence, and the replies that free a stuck candidate."""
+"""Elections: PreVote, CheckQuorum, leader stickiness, and the replies that free a stuck candidate."""
 
 from random import Random
 
@@ -49,7 +49,7 @@ def test_a_pre_vote_request_changes_neither_term_nor_vote_nor_timer() -> None:
     assert ready.write_ack is None
 
 
-def test_a_pre_vote_request_is_ignored_while_a_leader_is_heard() -> None:
+def test_a_pre_vote_request_is_ignored_while_in_contact_with_a_leader() -> None:
     world = World(3)
     world.elect("n1")
     world.run(HEARTBEAT)
@@ -57,7 +57,7 @@ def test_a_pre_vote_request_is_ignored_while_a_leader_is_heard() -> None:
     assert [m for m in world.of_type(PreVoteReply) if m.sender == "n2" and m.to == "n3"] == []
 
 
-def test_a_leader_that_hears_a_bare_majority_stays() -> None:
+def test_a_leader_in_contact_with_a_bare_majority_stays_leader() -> None:
     world = World(5)
     world.elect("n1")
     world.isolate("n4")
@@ -66,7 +66,7 @@ def test_a_leader_that_hears_a_bare_majority_stays() -> None:
     assert world.leaders() == ["n1"]
 
 
-def test_an_old_leader_is_told_by_a_member_of_a_newer_term() -> None:
+def test_a_stale_leader_learns_the_newer_term_from_a_member() -> None:
     """etcd's free-stuck-candidate: the member's own vote requests are ignored, so it must speak up here."""
     world = World(3)
     world.elect("n1")
@@ -80,7 +80,7 @@ def test_an_old_leader_is_told_by_a_member_of_a_newer_term() -> None:
 
 
 @pytest.mark.parametrize("request_type", [Heartbeat, AppendRequest])
-def test_an_old_terms_leader_gets_the_newer_term_as_answer(request_type: type) -> None:
+def test_a_stale_leader_gets_the_newer_term_in_the_reply(request_type: type) -> None:
     core = Raft(config("n1", 3), Random(1), Stored(HardState(5, None)))
     request = Heartbeat("n2", "n1", 3, 0, 0) if request_type is Heartbeat else AppendRequest("n2", "n1", 3, 0, 0, (), 0)
     core.step(request)
@@ -186,7 +186,7 @@ def test_a_restarted_member_that_asks_early_does_not_disturb_its_leader() -> Non
     assert [type(event) for event in world.hosts["n1"].events].count(SteppedDown) == 0
 
 
-def test_the_time_before_a_start_is_waited_for_but_not_told_as_silence() -> None:
+def test_downtime_shortens_the_election_timeout_but_is_not_reported_as_leader_silence() -> None:
     world = World(3)
     core = world.core("n1")
     core.count_absence(ELECTION - HEARTBEAT)
@@ -196,7 +196,7 @@ def test_the_time_before_a_start_is_waited_for_but_not_told_as_silence() -> None
     assert (asked.why, asked.silent_ticks) == (Why.NO_LEADER, waited)
 
 
-def test_events_tell_an_operator_who_leads_and_why() -> None:
+def test_events_report_who_leads_and_why() -> None:
     world = World(3)
     world.elect("n1")
     world.isolate("n1")

@@ -191,7 +191,7 @@ def test_a_single_member_leads_and_commits_alone() -> None:
     assert world.core("n1").role is Role.LEADER
 
 
-def test_a_member_ignores_what_is_not_for_it_and_answers_of_strangers() -> None:
+def test_a_member_ignores_misaddressed_messages_and_replies_from_non_members() -> None:
     world = World(3)
     world.elect("n1")
     core = world.core("n2")

@@ -24,13 +24,13 @@ def positions(log: Log) -> tuple[int, int, int, int, int, int, int]:
     return log.base, log.applied, log.applying, log.commit, log.durable, log.handed, log.last
 
 
-def test_a_first_start() -> None:
+def test_log_is_empty_on_first_start() -> None:
     log = Log(None, (), 0)
     assert positions(log) == (0, 0, 0, 0, 0, 0, 0)
     assert (log.last_term, log.term_at(0), log.term_at(1), log.pending_snapshot) == (0, 0, None, None)
 
 
-def test_a_restart_believes_what_was_stored_and_applies_it_anew() -> None:
+def test_a_restart_loads_the_stored_log_and_applies_it_again() -> None:
     log = Log(None, log_of(1, 1, 2), 2)
     assert positions(log) == (0, 0, 0, 2, 3, 3, 3)
     assert [entry.index for entry in log.next_committed(1000)] == [1, 2]
@@ -48,7 +48,7 @@ def test_a_log_that_ends_before_its_commit_index_has_lost_entries() -> None:
         Log(None, log_of(1, 1), 3)
 
 
-def test_fresh_entries_are_appended_and_neither_handed_nor_durable() -> None:
+def test_appended_entries_are_neither_handed_to_storage_nor_durable() -> None:
     log = Log(None, log_of(1, 1), 1)
     assert log.merge(2, 1, (Entry(1, 3), Entry(2, 4))) == 4
     assert positions(log) == (0, 0, 0, 1, 2, 2, 4)
@@ -57,7 +57,7 @@ def test_fresh_entries_are_appended_and_neither_handed_nor_durable() -> None:
     assert log.unhanded() == ()
 
 
-def test_a_conflict_takes_back_what_was_handed_and_durable() -> None:
+def test_a_conflict_rewinds_the_handed_and_durable_indexes() -> None:
     log = Log(None, log_of(1, 1, 1, 1), 1)
     assert log.merge(1, 1, (Entry(1, 2), Entry(2, 3))) == 3
     assert positions(log) == (0, 0, 0, 1, 2, 2, 3)
@@ -79,7 +79,7 @@ def test_a_conflict_with_a_committed_entry_is_impossible() -> None:
     assert terms(log) == [1, 1, 1]
 
 
-def test_entries_that_do_not_meet_the_log_change_nothing() -> None:
+def test_entries_that_do_not_match_the_log_change_nothing() -> None:
     log = Log(None, log_of(1, 1), 0)
     assert log.merge(2, 2, (Entry(2, 3),)) is None
     assert log.merge(3, 1, (Entry(2, 4),)) is None
@@ -141,7 +141,7 @@ def test_compaction_keeps_what_trails_the_snapshot() -> None:
     assert (log.base, log.snapshot) == (2, snapshot(5, 2)), "nothing more to forget"
 
 
-def test_the_bounds_of_a_slice() -> None:
+def test_log_slice_respects_its_bounds() -> None:
     log = Log(None, log_of(1, 1, 1), 0)
     size = len(b"1") + 32
     assert [entry.index for entry in log.slice(1, 2 * size)] == [1, 2]
@@ -155,5 +155,5 @@ def test_the_bounds_of_a_slice() -> None:
 @pytest.mark.parametrize(
     ("last_index", "last_term", "is_complete"), [(3, 2, True), (2, 2, False), (9, 1, False), (1, 3, True)]
 )
-def test_the_last_term_decides_and_then_the_length(last_index: int, last_term: int, is_complete: bool) -> None:
+def test_logs_are_compared_by_last_term_and_then_by_length(last_index: int, last_term: int, is_complete: bool) -> None:
     assert Log(None, log_of(1, 1, 2), 0).is_up_to_date(last_index, last_term) is is_complete

@@ -69,7 +69,7 @@ def test_a_member_that_moves_keeps_its_name() -> None:
     assert back.without("http://b").without("http://c#1") == members.without("http://b").without("http://c#1")
 
 
-def test_all_members_learn_where_one_is() -> None:
+def test_all_members_learn_the_new_address_of_a_member() -> None:
     world = World(3)
     world.elect("n1")
     core = world.core("n1")
@@ -119,7 +119,7 @@ def test_a_learner_gets_the_log_and_decides_nothing() -> None:
     assert world.core("n1").role is not Role.LEADER, "the answers of learners keep nobody in office"
 
 
-def test_an_answer_of_a_learner_is_no_vote() -> None:
+def test_a_vote_from_a_learner_does_not_count() -> None:
     world = World(3, spares=1)
     world.elect("n1")
     world.core("n1").add_learner("n4")
@@ -147,7 +147,7 @@ def test_a_learner_never_campaigns() -> None:
         assert not [message for message in world.log_of_messages if message.sender == node and "Vote" in str(message)]
 
 
-def test_a_node_that_joins_hears_a_leader_that_it_does_not_know() -> None:
+def test_a_joining_node_accepts_an_unknown_leader() -> None:
     world = World(1, spares=1)
     world.elect("n1")
     world.core("n1").add_learner("n2")
@@ -170,7 +170,7 @@ def test_a_learner_behind_a_snapshot_learns_the_members_from_it() -> None:
     assert world.core("n5").log.members == Members(("n1", "n2", "n3"), ("n4", "n5"))
 
 
-def test_one_change_at_a_time() -> None:
+def test_only_one_membership_change_is_pending_at_a_time() -> None:
     world = World(3, spares=2)
     world.elect("n1")
     world.core("n1").add_learner("n4")
@@ -180,7 +180,7 @@ def test_one_change_at_a_time() -> None:
     world.core("n1").add_learner("n5")
 
 
-def test_a_new_leader_changes_nobody_before_it_commits_in_its_term() -> None:
+def test_a_new_leader_changes_no_membership_before_it_commits_in_its_term() -> None:
     """Diego Ongaro, "bug in single-server membership changes", raft-dev, 2015."""
     world = World(3, spares=1)
     world.elect("n1")
@@ -191,7 +191,7 @@ def test_a_new_leader_changes_nobody_before_it_commits_in_its_term() -> None:
     assert obstacle_to(world, "add_learner", "n4") is Obstacle.TERM_NOT_OPEN
 
 
-def test_a_change_that_is_cut_off_counts_no_more() -> None:
+def test_a_truncated_membership_change_is_reverted() -> None:
     world = World(3, spares=1)
     world.elect("n1")
     world.isolate("n1")
@@ -242,7 +242,7 @@ def test_a_demotion_that_is_interrupted_leaves_a_cluster_that_elects() -> None:
     assert world.core("n2").log.members == world.core("n3").log.members == Members(("n1", "n2", "n3"))
 
 
-def test_a_learner_is_promoted_only_with_the_log() -> None:
+def test_a_learner_is_promoted_only_once_it_has_caught_up() -> None:
     world = World(3, spares=1, promotion_lag_entries=2)
     world.elect("n1")
     world.core("n1").add_learner("n4")
@@ -273,7 +273,7 @@ def test_a_change_that_too_few_could_commit_is_refused() -> None:
     assert world.core("n1").log.commit == world.core("n1").log.last
 
 
-def test_a_new_leader_counts_on_nobody_whom_it_has_not_heard() -> None:
+def test_a_new_leader_does_not_count_voters_without_contact_as_available() -> None:
     world = World(3, spares=1)
     world.elect("n1")
     world.core("n1").add_learner("n4")
@@ -284,7 +284,7 @@ def test_a_new_leader_counts_on_nobody_whom_it_has_not_heard() -> None:
     assert obstacle_to(world, "promote", "n4") is Obstacle.NOT_CAUGHT_UP
 
 
-def test_a_vote_is_given_like_any_other_change() -> None:
+def test_promotion_has_the_same_preconditions_as_other_membership_changes() -> None:
     world = World(3, spares=3)
     world.elect("n1")
     for node in ("n4", "n5"):
@@ -302,7 +302,7 @@ def test_a_vote_is_given_like_any_other_change() -> None:
     assert world.core("n1").log.members.voters == ("n1", "n2", "n3", "n4", "n5")
 
 
-def test_changes_are_for_the_leader_and_for_known_members() -> None:
+def test_membership_changes_require_the_leader_and_a_known_member() -> None:
     world = World(3, spares=1)
     with pytest.raises(NotLeader):
         world.core("n1").add_learner("n4")
@@ -364,7 +364,7 @@ def test_changes_before_a_snapshot_are_forgotten_with_their_entries() -> None:
     assert log.changes == [(2, members[2]), (3, members[3])]
 
 
-def test_a_vote_is_not_given_while_too_few_voters_answer() -> None:
+def test_promotion_is_refused_while_too_few_voters_respond() -> None:
     world = World(3, spares=1)
     world.elect("n1")
     world.core("n1").add_learner("n4")
@@ -386,7 +386,7 @@ def test_a_learner_may_lack_as_many_entries_as_the_setting_says() -> None:
     world.core("n1").promote("n4")
 
 
-def test_a_voter_answers_until_it_has_missed_two_heartbeats() -> None:
+def test_a_voter_counts_as_responsive_until_it_misses_two_heartbeats() -> None:
     for ticks in (2 * HEARTBEAT, 2 * HEARTBEAT + 1):
         world = World(3)
         world.elect("n1")

@@ -30,7 +30,7 @@ def test_flow_control_by_mode(progress: Progress, window: int, may: bool) -> Non
     assert progress.may_send(window) is may
 
 
-def test_an_optimistic_request_moves_next_and_an_empty_one_only_settles_what_was_owed() -> None:
+def test_an_optimistic_append_advances_next_and_an_empty_append_only_clears_owed() -> None:
     progress = replace(copy_of(REPLICATING), owed=True)
     progress.sent(7, 0)
     assert progress == REPLICATING
@@ -58,7 +58,9 @@ def test_a_probe_is_waited_for_and_does_not_move_next() -> None:
         (INSTALLING, 20, True, replace(INSTALLING, mode=Mode.REPLICATE, match=20, next=21)),
     ],
 )
-def test_an_acknowledgement(before: Progress, match: int, is_news: bool, after: Progress) -> None:
+def test_an_acknowledgement_updates_progress_unless_it_is_stale(
+    before: Progress, match: int, is_news: bool, after: Progress
+) -> None:
     progress = copy_of(before)
     assert progress.acknowledged(match) is is_news
     assert progress == after
@@ -77,13 +79,15 @@ def test_an_acknowledgement(before: Progress, match: int, is_news: bool, after: 
         (INSTALLING, 7, 6, False, INSTALLING),
     ],
 )
-def test_a_refusal(before: Progress, rejected: int, retry: int, is_news: bool, after: Progress) -> None:
+def test_a_rejection_updates_progress_unless_it_is_stale(
+    before: Progress, rejected: int, retry: int, is_news: bool, after: Progress
+) -> None:
     progress = copy_of(before)
     assert progress.refused(rejected, retry) is is_news
     assert progress == after
 
 
-def test_a_snapshot_silences_everything_else() -> None:
+def test_a_pending_snapshot_pauses_all_appends() -> None:
     progress = replace(copy_of(REPLICATING), snapshot_ticks=9, owed=True)
     progress.await_snapshot(20)
     assert progress == replace(INSTALLING, snapshot_ticks=0)

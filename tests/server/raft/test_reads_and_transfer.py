@@ -56,7 +56,7 @@ def test_a_read_that_is_not_urgent_causes_no_message_and_is_confirmed_by_the_nex
     assert _reads(world, "n1") == [(b"r", core.log.commit), (b"s", core.log.commit)]
 
 
-def test_an_urgent_read_takes_along_those_that_are_not() -> None:
+def test_an_urgent_read_also_confirms_pending_non_urgent_reads() -> None:
     world = World(3)
     world.elect("n1")
     world.core("n1").read_index(b"can wait", is_urgent=False)
@@ -67,7 +67,7 @@ def test_an_urgent_read_takes_along_those_that_are_not() -> None:
     assert [context for context, _ in _reads(world, "n1")] == [b"can wait", b"cannot", b"can wait, too"]
 
 
-def test_a_leader_without_followers_confirms_a_read_with_the_heartbeat_that_nobody_gets() -> None:
+def test_a_single_leader_confirms_a_read_at_its_next_heartbeat() -> None:
     world = World(1)
     world.elect("n1")
     world.core("n1").read_index(b"r", is_urgent=False)

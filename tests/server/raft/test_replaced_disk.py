@@ -12,7 +12,7 @@ def _replace_disk(world: World, node: str) -> None:
     world.core(world.leader()).report_disk_replaced(node)
 
 
-def test_a_replaced_disk_is_filled_anew_and_told_of_no_commit_only_the_old_one_had() -> None:
+def test_a_replaced_disk_is_refilled_and_gets_no_commit_index_beyond_its_log() -> None:
     world = World(3)
     world.elect("n1")
     world.propose(b"a")
@@ -38,7 +38,7 @@ def test_what_the_old_disk_acknowledged_does_not_count_for_commitment() -> None:
     assert world.core("n1").log.commit == place.index
 
 
-def test_a_replaced_disk_is_looked_for_with_an_empty_request() -> None:
+def test_a_replaced_disk_is_probed_with_an_empty_append() -> None:
     """It has nothing, so whatever a first request carried would be refused and sent again."""
     world = World(3)
     world.elect("n1")
@@ -48,7 +48,7 @@ def test_a_replaced_disk_is_looked_for_with_an_empty_request() -> None:
     assert (asked.to, asked.prev_index, asked.entries) == ("n3", place.index, ())
 
 
-def test_a_replaced_disk_is_no_sign_of_life() -> None:
+def test_a_disk_replacement_report_does_not_count_as_quorum_contact() -> None:
     world = World(3)
     world.elect("n1")
     world.run(HEARTBEAT)
@@ -59,7 +59,7 @@ def test_a_replaced_disk_is_no_sign_of_life() -> None:
     assert world.core("n1").role is Role.FOLLOWER
 
 
-def test_only_a_leader_has_anything_to_forget() -> None:
+def test_a_disk_replacement_report_affects_only_a_leader() -> None:
     world = World(3)
     world.elect("n1")
     world.core("n2").report_disk_replaced("n3")

@@ -23,7 +23,7 @@ def _follower(world: World, node: str, term: int, log: tuple[Entry, ...]) -> Non
     world.restart(node)
 
 
-def test_a_delayed_duplicate_append_does_not_cut_off_what_came_after_it() -> None:
+def test_a_delayed_duplicate_append_does_not_truncate_later_entries() -> None:
     """§5.3: only a conflict removes entries."""
     world = World(3)
     entries = log_of(1, 1, 1)
@@ -88,7 +88,7 @@ def test_a_probing_leader_sends_one_request_until_answered_then_streams() -> Non
     assert core.peers["n3"].match == core.log.last
 
 
-def test_a_refusal_names_the_entry_to_go_on_after() -> None:
+def test_a_rejection_names_the_index_to_retry_from() -> None:
     world = World(3)
     world.elect("n1")
     world.isolate("n3")

@@ -23,7 +23,7 @@ from tests.server.raft.world import ELECTION, HEARTBEAT, World, config, log_of
 MEMBERS = Members(("n1", "n2", "n3"))
 
 
-def test_a_vote_request_of_an_old_term_gets_the_newer_one_as_answer() -> None:
+def test_a_stale_vote_request_gets_the_newer_term_in_the_reply() -> None:
     core = Raft(config("n1", 3), Random(1), Stored(HardState(5, None)))
     core.step(VoteRequest("n2", "n1", 3, 9, 3))
     assert core.ready().messages == (VoteReply("n1", "n2", 5, granted=False),)
@@ -50,7 +50,7 @@ def test_a_pre_candidate_that_a_majority_refuses_gives_up_at_once() -> None:
     assert core.soft_state().role is Role.FOLLOWER, "late answers elect nobody"
 
 
-def test_whoever_counts_a_members_ticks_may_sleep_through_all_but_the_last_of_its_quiet_ones() -> None:
+def test_a_member_produces_no_output_before_the_last_of_its_quiet_ticks() -> None:
     following, asking, leading = World(3), World(3), World(3)
     following.elect("n2")
     following.run(HEARTBEAT)
@@ -81,7 +81,7 @@ def test_a_lost_vote_request_costs_a_heartbeat_not_an_election_timeout() -> None
     assert world.leaders() == ["n1"]
 
 
-def test_a_leader_elected_late_in_its_own_timeout_is_defended_by_itself() -> None:
+def test_a_leader_elected_late_in_its_timeout_ignores_a_disruptive_vote_request() -> None:
     world = World(3)
     world.core("n1").start_election()
     world.core("n1").election_elapsed = ELECTION
@@ -102,7 +102,7 @@ def test_a_member_whose_disk_hangs_does_not_campaign_and_says_that_it_knows_no_l
     ready = core.ready()
     assert ready.soft_state == SoftState(Role.FOLLOWER, 1, None)
     assert (ready.messages, ready.events) == ((), ())
-    assert core.ready().soft_state is None, "it is told once"
+    assert core.ready().soft_state is None, "the change is reported once"
 
 
 def test_a_member_that_is_installing_a_snapshot_does_not_take_over() -> None:
@@ -112,7 +112,7 @@ def test_a_member_that_is_installing_a_snapshot_does_not_take_over() -> None:
     assert core.role is Role.FOLLOWER
 
 
-def test_only_a_follower_takes_over_and_only_from_its_own_leader() -> None:
+def test_timeout_now_is_accepted_only_by_a_follower_from_its_own_leader() -> None:
     core = Raft(config("n1", 3), Random(1), Stored(HardState(1, None, 0)))
     core.step(TimeoutNow("n2", "n1", 1))
     assert core.role is Role.FOLLOWER, "n2 is not known to lead"
@@ -125,7 +125,7 @@ def test_only_a_follower_takes_over_and_only_from_its_own_leader() -> None:
     assert (core.role, core.term) == (Role.CANDIDATE, 2), "it campaigns already"
 
 
-def test_a_member_that_takes_over_starts_afresh() -> None:
+def test_timeout_now_resets_the_election_timer_and_drops_forwarded_reads() -> None:
     """Its own timer may have been nearly out, and its forwarded reads were asked of a leader that is no more."""
     world = World(3)
     world.elect("n1")
@@ -139,7 +139,7 @@ def test_a_member_that_takes_over_starts_afresh() -> None:
     assert core.ready().reads_lost == (b"r",)
 
 
-def test_a_read_forwarded_to_a_leader_that_fell_silent_is_lost_when_the_search_begins() -> None:
+def test_a_read_forwarded_to_a_silent_leader_is_dropped_when_pre_vote_begins() -> None:
     world = World(3)
     world.elect("n1")
     world.run(HEARTBEAT)
@@ -152,7 +152,7 @@ def test_a_read_forwarded_to_a_leader_that_fell_silent_is_lost_when_the_search_b
     assert core.ready().reads_lost == (b"r",)
 
 
-def test_only_those_who_have_not_answered_are_asked_again() -> None:
+def test_vote_requests_are_resent_only_to_members_that_have_not_replied() -> None:
     world = World(5)
     world.campaign("n1")
     core = world.core("n1")
@@ -191,7 +191,7 @@ def test_a_candidate_that_a_majority_refuses_gives_up_at_once() -> None:
     assert core.soft_state().role is Role.FOLLOWER
 
 
-def test_an_operator_reads_whether_a_leader_was_ever_heard() -> None:
+def test_events_report_whether_there_was_ever_leader_contact() -> None:
     world = World(3)
     world.campaign("n1")
     world.elect("n1")
@@ -246,7 +246,7 @@ def test_a_repeated_vote_request_costs_no_second_write() -> None:
     assert ready.messages.count(VoteReply("n1", "n2", 1, granted=True)) == 2
 
 
-def test_nothing_of_an_office_outlives_it() -> None:
+def test_stepping_down_clears_all_leader_state() -> None:
     world = World(3)
     world.core("n1").start_election(transfer=True)
     world.deliver()
@@ -258,7 +258,7 @@ def test_nothing_of_an_office_outlives_it() -> None:
     assert (core.election_elapsed, core.leader_silence) == (0, 0)
 
 
-def test_a_leader_that_is_heard_again_resets_both_clocks() -> None:
+def test_a_heartbeat_resets_the_election_timer_and_the_leader_silence() -> None:
     core = Raft(config("n1", 3), Random(1), Stored())
     core.step(Heartbeat("n2", "n1", 1, 0, 0))
     for _ in range(5):
@@ -268,7 +268,7 @@ def test_a_leader_that_is_heard_again_resets_both_clocks() -> None:
     assert (core.election_elapsed, core.leader_silence) == (0, 0)
 
 
-def test_the_disk_is_silent_one_tick_after_an_election_timeout() -> None:
+def test_storage_counts_as_hung_one_tick_after_an_election_timeout() -> None:
     core = Raft(config("n1", 3), Random(1), Stored())
     core.step(Heartbeat("n2", "n1", 1, 0, 0))
     assert core.ready().write_ack is not None

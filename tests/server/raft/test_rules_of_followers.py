@@ -42,14 +42,14 @@ def test_the_sender_of_a_snapshot_is_the_leader_and_gets_an_acknowledgement() ->
     assert world.of_type(AppendReply) == [AppendReply("n1", "n2", 1, 5)]
 
 
-def test_an_answer_of_an_old_term_is_not_answered() -> None:
+def test_a_reply_of_an_old_term_is_ignored() -> None:
     core = Raft(config("n1", 3), Random(1), Stored(HardState(5)))
     for message in (VoteReply("n2", "n1", 3, True), AppendReply("n2", "n1", 3, 0), HeartbeatReply("n2", "n1", 3, 0)):
         core.step(message)
     assert not core.has_ready()
 
 
-def test_a_ready_taken_without_asking_carries_what_was_proposed() -> None:
+def test_ready_includes_proposals_without_a_prior_has_ready_call() -> None:
     world = World(3)
     world.elect("n1")
     core = world.core("n1")
@@ -68,7 +68,7 @@ def test_an_old_or_excessive_apply_ack_moves_nothing() -> None:
     assert core.log.applied == core.log.applying == applied
 
 
-def test_a_snapshot_that_brings_nothing_is_acknowledged_all_the_same() -> None:
+def test_a_redundant_snapshot_is_still_acknowledged() -> None:
     """Or the leader would send it again and again: one the commit index has passed, and one whose entry is held."""
     core = Raft(config("n1", 3), Random(1), Stored(HardState(1, None, 2), None, log_of(1, 1, 1)))
     core.step(InstallSnapshot("n2", "n1", 1, Snapshot(1, 1, MEMBERS, b"1")))

@@ -26,7 +26,7 @@ def test_an_empty_backlog_takes_any_legal_entry_and_another_may_fill_it_exactly(
         core.propose(b"")
 
 
-def test_a_new_leader_counts_what_it_inherits_and_commits_give_back_exactly_that() -> None:
+def test_a_new_leader_counts_inherited_entries_in_its_backlog_until_they_commit() -> None:
     world = World(3, max_entry_bytes=100, max_uncommitted_bytes=200)
     world.elect("n1")
     world.isolate("n1")
@@ -50,7 +50,7 @@ def test_a_new_leader_counts_what_it_inherits_and_commits_give_back_exactly_that
     assert core.uncommitted_bytes == 0
 
 
-def test_a_commit_gives_back_only_what_it_commits() -> None:
+def test_a_commit_frees_only_the_committed_bytes_of_the_backlog() -> None:
     world = World(3)
     world.elect("n1")
     world.isolate("n1")
@@ -85,7 +85,7 @@ def test_a_leader_that_compacted_entries_and_has_no_snapshot_stops() -> None:
         world.run(4 * HEARTBEAT)
 
 
-def test_nothing_goes_out_optimistically_to_a_member_that_cannot_be_reached() -> None:
+def test_no_optimistic_append_is_sent_to_an_unreachable_member() -> None:
     world = World(3)
     world.elect("n1")
     world.run(HEARTBEAT)
@@ -110,7 +110,7 @@ def test_a_snapshot_that_was_not_delivered_is_followed_by_one_probe_after_a_hear
     core = world.core("n1")
     peer = core.peers["n2"]
     core.report_snapshot("n2", delivered=False)
-    assert core.peer_states()["n2"].mode == "replicate", "no snapshot was under way"
+    assert core.peer_states()["n2"].mode == "replicate", "no snapshot was in flight"
     peer.await_snapshot(9)
     core.report_snapshot("n2", delivered=True)
     assert core.peer_states()["n2"].mode == "snapshot", "until it is acknowledged"
@@ -126,7 +126,7 @@ def test_an_idle_cluster_exchanges_heartbeats_only() -> None:
     world.sent.clear()
     world.run(4 * HEARTBEAT)
     assert world.sent == {"Heartbeat": 8, "HeartbeatReply": 8}
-    assert isinstance(world.hosts["n1"].events[-1], BecameLeader), "there is nothing else to tell"
+    assert isinstance(world.hosts["n1"].events[-1], BecameLeader), "no other event follows"
 
 
 def test_a_snapshot_is_given_up_after_its_time_and_not_before() -> None:

@@ -11,7 +11,7 @@ from simpul_server.raft.messages import (
 from tests.server.raft.world import ELECTION, HEARTBEAT, World
 
 
-def test_reads_that_followers_ask_for_are_bounded_too_and_only_a_leader_takes_them() -> None:
+def test_forwarded_reads_are_bounded_and_accepted_only_by_a_leader() -> None:
     world = World(3, max_pending_reads=2)
     world.elect("n1")
     world.run(HEARTBEAT)
@@ -24,7 +24,7 @@ def test_reads_that_followers_ask_for_are_bounded_too_and_only_a_leader_takes_th
     assert not world.core("n2").postponed
 
 
-def test_a_confirmation_is_believed_once_and_only_of_a_read_that_was_asked_for() -> None:
+def test_a_read_confirmation_is_accepted_once_and_only_for_a_pending_read() -> None:
     world = World(3)
     world.elect("n1")
     world.run(HEARTBEAT)
@@ -35,7 +35,7 @@ def test_a_confirmation_is_believed_once_and_only_of_a_read_that_was_asked_for()
     assert [read.context for read in core.ready().read_states] == [b"r"]
 
 
-def test_who_loses_office_gives_up_every_read_and_tells_its_own() -> None:
+def test_a_deposed_leader_drops_all_reads_and_reports_its_own_as_lost() -> None:
     world = World(3)
     world.elect("n1")
     world.run(HEARTBEAT)
@@ -48,7 +48,7 @@ def test_who_loses_office_gives_up_every_read_and_tells_its_own() -> None:
     assert set(core.ready().reads_lost) == {b"pending", b"postponed"}
 
 
-def test_a_second_transfer_has_its_own_time() -> None:
+def test_a_second_transfer_has_its_own_timeout() -> None:
     world = World(3)
     world.elect("n1")
     world.run(HEARTBEAT)
@@ -64,7 +64,7 @@ def test_a_second_transfer_has_its_own_time() -> None:
     assert [core.transferee, core.transfer_ticks] == ["n3", 0]
 
 
-def test_a_transfer_target_is_told_as_soon_as_it_has_caught_up() -> None:
+def test_a_transfer_target_gets_timeout_now_as_soon_as_it_has_caught_up() -> None:
     world = World(3)
     world.elect("n1")
     world.run(HEARTBEAT)
@@ -76,7 +76,7 @@ def test_a_transfer_target_is_told_as_soon_as_it_has_caught_up() -> None:
     assert [m.to for m in core.ready().messages if isinstance(m, TimeoutNow)] == ["n2"]
 
 
-def test_an_older_confirmation_takes_no_round_back() -> None:
+def test_an_older_heartbeat_reply_does_not_lower_the_read_round() -> None:
     world = World(3)
     world.elect("n1")
     core = world.core("n1")
@@ -97,7 +97,7 @@ def test_a_transfer_is_given_up_after_an_election_timeout_and_not_before() -> No
     assert not core.transferee
 
 
-def test_nobody_silent_is_handed_leadership() -> None:
+def test_leadership_is_not_transferred_to_an_unresponsive_member() -> None:
     world = World(3)
     world.elect("n1")
     core = world.core("n1")

@@ -142,7 +142,7 @@ async def test_a_single_node_leads_without_waiting_for_an_election_timeout() -> 
     one.runner.stop()
 
 
-async def test_a_start_neither_waits_a_whole_election_timeout_nor_tells_of_silence_it_did_not_hear() -> None:
+async def test_startup_neither_waits_a_whole_election_timeout_nor_reports_false_leader_silence() -> None:
     sent: list[Message] = []
     one = One("a", ("a", "b", "c"), sent.extend)
     one.runner.start()
@@ -174,7 +174,7 @@ async def test_a_restarted_member_does_not_disturb_its_leader(three: Three) -> N
     assert three.ones[leader].runner.leads()
 
 
-async def test_proposals_of_one_turn_share_one_write() -> None:
+async def test_proposals_of_one_event_loop_iteration_share_one_write() -> None:
     one = await leading(alone())
     await one.runner.propose(b"first")
     before = len(one.disk.jobs)
@@ -183,7 +183,7 @@ async def test_proposals_of_one_turn_share_one_write() -> None:
     one.runner.stop()
 
 
-async def test_outcomes_reach_the_proposer_and_every_tape_is_the_same(three: Three) -> None:
+async def test_outcomes_reach_the_proposer_and_all_state_machines_agree(three: Three) -> None:
     leader = three.ones[await three.leader()]
     outcomes = await asyncio.gather(*(leader.runner.propose(b"%d" % number) for number in range(20)))
     assert outcomes == list(range(1, 21))
@@ -212,7 +212,7 @@ async def test_a_proposal_that_another_leader_overwrote_is_certainly_not_committ
     assert three.ones[old].tape.played == [b"kept"]
 
 
-async def test_a_stopping_node_does_not_claim_to_know_what_became_of_a_proposal(three: Three) -> None:
+async def test_a_stopping_node_reports_an_unknown_outcome_for_a_pending_proposal(three: Three) -> None:
     old = await three.leader()
     three.cut.add(old)
     waiting = three.ones[old].runner.propose(b"x")
@@ -247,7 +247,7 @@ async def test_a_read_shows_what_was_committed_before_it(three: Three) -> None:
     assert follower.tape.played == [b"x"]
 
 
-async def test_time_is_counted_whole_although_no_timer_wakes_a_follower_that_hears_its_leader(three: Three) -> None:
+async def test_a_follower_in_contact_with_its_leader_counts_all_ticks_with_few_timer_wake_ups(three: Three) -> None:
     leader = await three.leader()
     await three.ones[leader].runner.propose(b"x")
     runner = next(one.runner for name, one in three.ones.items() if name != leader)
@@ -264,7 +264,7 @@ async def test_time_is_counted_whole_although_no_timer_wakes_a_follower_that_hea
 
 
 @pytest.mark.parametrize(("passed_ticks", "counted"), [(4, 4), (9, 0)], ids=["asleep", "stalled"])
-async def test_a_message_finds_the_time_counted_before_it_unless_that_was_a_stall(
+async def test_elapsed_ticks_are_counted_before_a_message_unless_the_loop_stalled(
     passed_ticks: int, counted: int
 ) -> None:
     one = One("a", ("a", "b", "c"), lambda _: None)
@@ -303,7 +303,7 @@ async def test_a_stall_of_the_loop_does_not_count_as_the_leaders_silence(three: 
     assert {one.runner.soft_state.term for one in three.ones.values()} == {term}
 
 
-async def test_a_hung_disk_ends_the_leader_and_another_takes_over(three: Three) -> None:
+async def test_a_hung_disk_stops_the_leader_and_another_takes_over(three: Three) -> None:
     old = await three.leader()
     three.ones[old].disk.hangs = True
     waiting = three.ones[old].runner.propose(b"x")
@@ -316,7 +316,7 @@ async def test_a_hung_disk_ends_the_leader_and_another_takes_over(three: Three) 
     assert waiting.exception() is None or isinstance(waiting.exception(), Superseded | Unknown)
 
 
-async def test_nothing_is_said_or_done_after_the_end() -> None:
+async def test_a_dead_runner_sends_no_messages_and_refuses_proposals() -> None:
     sent: list[Message] = []
     one = One("a", ("a", "b", "c"), sent.extend)
     one.runner.start()
@@ -330,7 +330,7 @@ async def test_nothing_is_said_or_done_after_the_end() -> None:
     assert one.deaths == ["test"]
 
 
-async def test_a_command_that_cannot_be_applied_ends_the_member() -> None:
+async def test_a_command_that_cannot_be_applied_stops_the_member() -> None:
     one = await leading(alone())
     with pytest.raises(Unknown):
         await one.runner.propose(b"poison")
@@ -352,7 +352,7 @@ OTHERS_SAY = {
 
 
 @pytest.mark.parametrize("message", OTHERS_SAY.values(), ids=OTHERS_SAY)
-async def test_nothing_that_another_member_says_ends_a_member_or_spoils_its_log(message: Message) -> None:
+async def test_no_peer_message_stops_a_member_or_corrupts_its_log(message: Message) -> None:
     stored = Stored(HardState(1, None, 1), None, (Entry(1, 1, b"x"),))
     one = One("a", ("a", "b", "c"), lambda _: None, stored)
     one.runner.start()
@@ -365,7 +365,7 @@ async def test_nothing_that_another_member_says_ends_a_member_or_spoils_its_log(
     one.runner.stop()
 
 
-async def test_no_acknowledgement_ends_a_leader(three: Three) -> None:
+async def test_no_acknowledgement_stops_a_leader(three: Three) -> None:
     leader = await three.leader()
     runner = three.ones[leader].runner
     other = next(name for name in "abc" if name != leader)

@@ -39,7 +39,7 @@ class ChangesBeforeOwnCommit(Raft):
 
 
 class AckBeforeFsync(Raft):
-    """Entries are acknowledged while their write is under way (figure 2)."""
+    """Entries are acknowledged while their write is in flight (figure 2)."""
 
     def must_wait_for_disk(self, message: Message) -> bool:
         return not isinstance(message, AppendReply) and super().must_wait_for_disk(message)
@@ -66,7 +66,7 @@ def test_members_come_and_go_in_runs_with_spare_nodes() -> None:
     assert len({cluster.checker.members.voters for cluster in clusters}) > 3
 
 
-def test_two_leaders_that_change_the_members_are_told_apart_only_by_a_commit_in_the_new_term() -> None:
+def test_competing_membership_changes_are_safe_only_after_a_commit_in_the_new_term() -> None:
     """Ongaro, raft-dev, 2015."""
     outcomes = (simulate(Spec(seed, 5, 2), raft=ChangesBeforeOwnCommit, is_traced=False) for seed in range(15))
     assert any(outcome.violation for outcome in outcomes)

@@ -44,7 +44,7 @@ def test_a_repeated_append_is_not_acknowledged_before_the_first_ones_write() -> 
     assert core.ready().messages == (AppendReply("n1", "n2", 1, 1),), "said once, however often asked"
 
 
-def test_a_leader_sends_entries_while_its_own_write_is_under_way() -> None:
+def test_a_leader_sends_entries_while_its_own_write_is_in_flight() -> None:
     """Thesis §10.2.1."""
     world = World(3)
     world.elect("n1")
@@ -97,7 +97,7 @@ def test_a_storage_ack_for_replaced_entries_of_the_same_index_counts_for_nothing
     assert core.log.durable == 1
 
 
-def test_a_repeated_ack_and_the_ack_of_an_earlier_life_are_ignored() -> None:
+def test_a_duplicate_storage_ack_and_an_ack_from_before_a_restart_are_ignored() -> None:
     old = _core()
     old.step(AppendRequest("n2", "n1", 1, 0, 0, (Entry(1, 1, b"a"),), 0))
     stale = _ack(old.ready())
@@ -123,7 +123,7 @@ def test_the_ack_of_a_later_write_covers_the_earlier_ones() -> None:
     assert [message.match for message in core.ready().messages if isinstance(message, AppendReply)] == [1, 2]
 
 
-def test_an_ack_releases_only_what_its_own_write_made_true() -> None:
+def test_a_storage_ack_releases_only_the_messages_that_depend_on_its_write() -> None:
     core = _core()
     core.step(AppendRequest("n2", "n1", 1, 0, 0, (Entry(1, 1),), 0))
     first = core.ready()
@@ -180,7 +180,7 @@ def test_a_commit_alone_causes_no_write() -> None:
     assert world.core("n2").write_number == writes
 
 
-def test_late_answers_to_earlier_writes_do_not_hide_a_hung_disk() -> None:
+def test_late_acks_of_earlier_writes_do_not_hide_a_hung_disk() -> None:
     """Found by the simulator: the acks trickle in long after their writes, while the newest write hangs."""
     world = World(3)
     world.elect("n1")
@@ -206,7 +206,7 @@ def test_a_write_torn_after_its_first_record_leaves_a_disk_that_starts() -> None
     assert Raft(config("n1", 3), Random(1), torn.load()).term == 3
 
 
-def test_a_snapshot_under_way_stores_no_commit_index_of_the_old_log() -> None:
+def test_a_pending_snapshot_stores_no_commit_index_of_the_old_log() -> None:
     """Found by the simulator: the write is torn after its first record; entries 2 and 3 are uncommitted."""
     core = _core(Stored(HardState(1, None, 1), None, (Entry(1, 1), Entry(1, 2), Entry(1, 3))))
     core.step(InstallSnapshot("n2", "n1", 2, Snapshot(9, 2, MEMBERS, b"x")))

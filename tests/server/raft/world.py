@@ -1,4 +1,4 @@
-"""A hand-driven world for scenarios: messages move when told to, disks answer at once unless held.
+"""A hand-driven world for scenarios: messages are delivered on demand, disks answer at once unless held.
 
 Unlike the simulator nothing here is random except message loss where a scenario asks for it.
 """
@@ -213,7 +213,7 @@ class World:
             self.work(node)
 
     def elect(self, node: NodeId) -> None:
-        """Make `node` campaign, again if it first has to learn a newer term, while nobody hears a leader."""
+        """Make `node` campaign, again if it first has to learn a newer term, while no member has leader contact."""
         for _ in range(4):
             self.campaign(node)
             self.deliver()
@@ -222,7 +222,7 @@ class World:
         raise AssertionError(f"{node} is {self.core(node).role}")
 
     def campaign(self, node: NodeId) -> None:
-        """Let `node` alone run out of patience; the others only stop defending their leader."""
+        """Expire the election timeout of `node` alone; the others only lose leader stickiness."""
         for other, host in self.hosts.items():
             if other != node and host.core is not None and host.core.role is not Role.LEADER:
                 while host.core.election_elapsed < ELECTION:

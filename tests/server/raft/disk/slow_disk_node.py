@@ -1,4 +1,4 @@
-"""A real node on a disk that hangs when told to: `python -m tests.server.raft.disk.slow_disk_node`, for tests only.
+"""A real node on a disk that hangs on demand: `python -m tests.server.raft.disk.slow_disk_node`, for tests only.
 
 The fault is put in at the seam of the file, a connection to SQLite whose flush waits while the file named by
 TEST_HANGS_WHILE exists; everything above it is the node as it is.

@@ -1,4 +1,4 @@
-"""Whose disk is believed: the first one heard under a name, until the cluster declares it lost."""
+"""Disk identity: the first disk seen under a node's name is trusted until the cluster declares it lost."""
 
 from collections.abc import Callable
 
@@ -30,7 +30,7 @@ def unregistered(_: str) -> str:
     return ""
 
 
-def test_a_member_is_heard_only_once_its_disk_is_durably_known() -> None:
+def test_messages_of_a_member_are_accepted_only_once_its_disk_id_is_durable() -> None:
     saved = Saved()
     admission = Admission({}, unregistered, saved)
     assert not admission.admits("b", "disk1")
@@ -49,7 +49,7 @@ def test_another_disk_under_a_known_name_is_refused() -> None:
     assert admission.admits("b", "disk1")
 
 
-def test_a_second_disk_is_refused_even_when_it_speaks_before_the_first_is_durable() -> None:
+def test_a_second_disk_is_refused_even_before_the_first_disk_id_is_durable() -> None:
     saved = Saved()
     admission = Admission({}, unregistered, saved)
     assert not admission.admits("b", "disk1")
@@ -60,7 +60,7 @@ def test_a_second_disk_is_refused_even_when_it_speaks_before_the_first_is_durabl
         admission.admits("b", "disk2")
 
 
-def test_a_lost_disk_is_refused_for_ever_and_the_next_one_is_taken_up() -> None:
+def test_a_lost_disk_is_refused_forever_and_its_replacement_is_accepted() -> None:
     saved = Saved()
     admission = Admission({"b": "disk1", "c": "disk9"}, unregistered, saved)
     assert admission.forget(["disk1"]) == ["b"]
@@ -74,7 +74,7 @@ def test_a_lost_disk_is_refused_for_ever_and_the_next_one_is_taken_up() -> None:
     assert admission.admits("c", "disk9")
 
 
-def test_a_member_never_heard_is_known_by_the_disk_in_the_log() -> None:
+def test_a_member_without_prior_contact_is_identified_by_the_disk_id_in_the_log() -> None:
     """Two followers may never have met. A wiped one must not be new to the other."""
     saved = Saved()
     admission = Admission({}, {"b": "disk1"}.__getitem__, saved)

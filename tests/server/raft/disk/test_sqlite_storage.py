@@ -78,7 +78,7 @@ def full(path: Path) -> Path:
     )
 
 
-async def test_a_first_start_is_empty_and_keeps_the_disk_it_drew(path: Path) -> None:
+async def test_a_first_start_is_empty_and_persists_its_generated_disk_id(path: Path) -> None:
     first = loaded(path)
     assert (first.stored.hard_state, first.stored.snapshot, first.stored.entries) == (HardState(), None, ())
     assert loaded(path, replace(IDENTITY, disk="another draw")).identity.disk == "disk-a"
@@ -108,7 +108,7 @@ def test_a_compaction_that_a_leaders_snapshot_overtook_changes_nothing(path: Pat
     assert loaded(path).stored.snapshot == snapshot(20)
 
 
-def test_a_noop_is_told_from_an_empty_command(path: Path) -> None:
+def test_a_noop_is_distinguished_from_an_empty_command(path: Path) -> None:
     both = (Entry(1, 1, b"", EntryKind.NOOP), Entry(1, 2, b""))
     written(path, Save(HardState(1), None, both))
     assert loaded(path).stored.entries == both
@@ -143,8 +143,8 @@ def test_a_file_without_decisions_is_not_used_at_another_url(path: Path) -> None
         loaded(path, replace(IDENTITY, node="http://x"))
 
 
-def test_a_founder_with_more_peers_is_told_how_nodes_join(full: Path) -> None:
-    """To empty all folders would throw the cluster away."""
+def test_a_founder_restarted_with_more_peers_gets_instructions_for_joining_nodes(full: Path) -> None:
+    """Emptying all data folders would destroy the cluster."""
     with pytest.raises(StorageRefused, match=r"Set it back\. More nodes join with SIMPUL_JOIN") as refused:
         loaded(full, replace(IDENTITY, members=(*MEMBERS, "http://d")))
     assert "empty" not in str(refused.value)

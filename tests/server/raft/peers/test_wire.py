@@ -113,7 +113,7 @@ def test_fields_that_a_later_release_appended_are_ignored() -> None:
     assert _altered(append, beat) == parcel(beat)
 
 
-def test_a_message_type_of_a_later_release_is_dropped_and_the_others_are_heard() -> None:
+def test_an_unknown_message_type_is_dropped_and_the_other_messages_are_delivered() -> None:
     beat = wire.to_wire(Heartbeat("a", "b", 7, 40, 3))
     assert _altered(lambda elements: elements[7].insert(0, [99, "anything"]), beat) == parcel(beat)
     with pytest.raises(WireError):

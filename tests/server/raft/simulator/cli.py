@@ -126,7 +126,7 @@ def sweep(console: Console, options: argparse.Namespace) -> int:
 
 
 def counts_of(specs: Sequence[Spec], jobs: int) -> Iterator[Count]:
-    """What each run came to, in the order of `specs`, `jobs` at a time."""
+    """Return the counts of each run, in the order of `specs`, `jobs` at a time."""
     if jobs == 1:
         yield from map(count, specs)
         return

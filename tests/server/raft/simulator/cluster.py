@@ -33,7 +33,7 @@ class Spec:
 
     seed: int
     members: int = 3
-    """Who found the cluster."""
+    """The number of founding members."""
     spares: int = 0
     """Nodes that may join later. With them, members come and go."""
     keep: tuple[int, ...] | None = None
@@ -108,7 +108,7 @@ class Cluster:
         return Random(f"{self.spec.seed}:{self.spec.members}:{name}")
 
     def voters(self) -> list[Member]:
-        """Who decides, by the latest change that was committed."""
+        """The voters according to the latest committed membership change."""
         return [member for member in self.members if member.id in self.checker.members.voters]
 
     def _config(self, name: NodeId, names: tuple[NodeId, ...], settings: Random) -> Config:
@@ -147,19 +147,19 @@ class Cluster:
             self.by_id[to].deliver(message)
 
     def rename(self, member: Member, name: NodeId) -> None:
-        """`member` comes back as somebody else."""
+        """Give `member` a new node id."""
         del self.by_id[member.id]
         member.id = name
         self.by_id[name] = member
 
     def may_lose(self) -> int:
-        """So many voters can go without taking the majority along, also if a change that is under way is committed."""
+        """The number of voters that can fail without losing the majority, even if a pending change commits."""
         logs = [member.core.voters for member in self.voters() if member.core is not None]
         stored = [voters_on(member.disk) for member in self.voters()]
         return (min(len(voters) for voters in (*logs, *stored, self.voters()) if voters) - 1) // 2
 
     def run(self) -> None:
-        """Chaos, then order. Raises Violation."""
+        """Run the fault phase, then the liveness phase. Raises Violation."""
         for member in self.members:
             member.start()
             self.scheduler.after(0, member.run_clock)

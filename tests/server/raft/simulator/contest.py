@@ -2,7 +2,7 @@
 share nobody (Ongaro, raft-dev, 2015).
 
 It needs an even number of voters, 2k. The first leader changes to 2k ± 1 and reaches k - 1 of the others at most. The
-next one is elected by those who have not heard of it. It removes the first, and reaches another k - 1. Each would have
+next one is elected by voters that lack that change. It removes the first, and reaches another k - 1. Each would have
 a majority of the members it goes by, if the second changed them before it has committed in its own term.
 """
 
@@ -25,7 +25,7 @@ STEP_US = 20 * MS
 ALONE_US = 330 * MS
 """Long enough to notice that nobody answers, and too short to give up leadership."""
 WATCH_US = 1 * MS
-"""How often to look whether there is a new leader: what it sends first must not arrive."""
+"""How often to poll for a new leader: its first messages must not arrive."""
 ELECTION_US = 1_500 * MS
 """Time for the other voters to elect their leader, and for that one to change the members."""
 
@@ -99,7 +99,7 @@ class Contest:
                 membership.change(self._random.choice(strangers))
 
     def _part(self, old: Member) -> bool:
-        """The first leader changes the members, and no other voter hears of it."""
+        """The first leader changes the members, and no other voter receives the change."""
         assert old.core is not None
         members = old.core.log.members
         others = [voter for voter in members.voters if voter != old.id]
@@ -115,16 +115,16 @@ class Contest:
         return is_changed
 
     def _await_leader(self, old: Member, others: list[NodeId], parted: Links, until_us: int) -> None:
-        """Half of those who elect the next leader hear the first one again, and not the next."""
+        """Reconnect half of the next leader's voters to the first leader, and cut them off from the next."""
         cluster = self._cluster
         leader = cluster.workload.leader()
         if leader is not None and leader.id in others:
             cluster.network.unblock(parted)
-            hearing = [node for node in others if node != leader.id]
-            self._random.shuffle(hearing)
-            deaf = [hearing.pop() for _ in range(len(others) // 2)]
+            connected = [node for node in others if node != leader.id]
+            self._random.shuffle(connected)
+            cut_off = [connected.pop() for _ in range(len(others) // 2)]
             inside = [node for node, _ in parted if node not in others]
-            parted = _between([leader.id, *hearing], [*dict.fromkeys(inside), *deaf])
+            parted = _between([leader.id, *connected], [*dict.fromkeys(inside), *cut_off])
             cluster.network.block(parted)
             self._answer(old, leader, parted, until_us)
         elif cluster.scheduler.now < until_us:

@@ -36,7 +36,7 @@ class Write:
 
 
 class Disk:
-    """Durable records of one member, and the writes on their way."""
+    """Durable records of one member, and its in-flight writes."""
 
     def __init__(self, scheduler: Scheduler, random: Random) -> None:
         self.hard_state = HardState()

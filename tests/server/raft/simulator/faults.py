@@ -74,7 +74,7 @@ def draw(random: Random, members: int, spares: int, length_us: int) -> tuple[Fau
 
 
 def inject(cluster: Cluster, fault: Fault) -> None:
-    """Make it happen."""
+    """Inject the fault."""
     cluster.trace.add("fault", str(fault))
     KINDS[fault.kind](cluster, fault)
 
@@ -174,7 +174,7 @@ def _misdeliver(cluster: Cluster, fault: Fault) -> None:
 
 
 def _lonely_campaign(cluster: Cluster, fault: Fault) -> None:
-    """A member that was told to take over, and cut off at that moment, comes back with a newer term."""
+    """A member that received TimeoutNow, and was cut off at that moment, comes back with a newer term."""
     member = cluster.members[fault.who]
     core = member.core
     if core is None or member.paused or core.role is Role.LEADER or not core.may_campaign():
@@ -220,7 +220,7 @@ def _flip(cluster: Cluster, fault: Fault) -> None:
 
 
 def _replace_disk(cluster: Cluster, fault: Fault) -> None:
-    """Of anyone, or of the follower that a leader counts most on, as soon as there is one."""
+    """Replace any member's disk, or that of the follower that a leader relies on most, once there is one."""
     if not cluster.workload.running:
         return  # it waited beyond the chaos: with a permanent fault the decision might never find a majority
     leader = cluster.workload.leader()

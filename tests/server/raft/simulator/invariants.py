@@ -81,8 +81,8 @@ class Seen:
     applied: int = 0
     led_term: int = 0
     led_last: int = 0
-    heard_term: int = -1
-    heard_tick: int = 0
+    leader_contact_term: int = -1
+    leader_contact_tick: int = 0
     contact: dict[NodeId, int] = field(default_factory=dict)
     match: dict[NodeId, int] = field(default_factory=dict)
     members: Members | None = None
@@ -166,8 +166,10 @@ class Checker:
             seen.match = {node: match for node, match in seen.match.items() if node in core.peers}
         self._check_peers(member, core, seen)
         limit, voters = core.config.election_ticks + 2, core.voters
-        heard = sum([core.ticks - tick <= limit for node, tick in seen.contact.items() if node in voters])
-        self._require(heard >= len(voters) // 2, "check quorum", "{} leads but hears no majority", member.id)
+        reachable = sum([core.ticks - tick <= limit for node, tick in seen.contact.items() if node in voters])
+        self._require(
+            reachable >= len(voters) // 2, "check quorum", "{} leads without contact to a majority", member.id
+        )
         if member.disk.queue:
             waited = core.ticks - member.disk.queue[0].submitted_tick
             self._require(waited <= limit, "hung disk", "{} leads though its disk is silent", member.id)
@@ -195,8 +197,10 @@ class Checker:
                 caught_up = lacks <= core.config.promotion_lag_entries
                 self._require(caught_up, "votes for the caught up", "{} lacks {} entries", other.id, lacks)
         contact, limit = self.seen[member.id].contact, RESPONSIVE_HEARTBEATS * core.config.heartbeat_ticks
-        heard = sum(node == core.id or core.ticks - contact.get(node, core.ticks) <= limit for node in voters)
-        self._require(heard > len(voters) // 2, "quorum for a change", "{} hears {} of {}", core.id, heard, voters)
+        reachable = sum(node == core.id or core.ticks - contact.get(node, core.ticks) <= limit for node in voters)
+        self._require(
+            reachable > len(voters) // 2, "quorum for a change", "{} reaches {} of {}", core.id, reachable, voters
+        )
 
     def _voters(self, core: Raft) -> list[Member]:
         voters = voters_of(core, self._founders)
@@ -343,7 +347,7 @@ class Checker:
         )
         if entry.kind is EntryKind.MEMBERS and entry.index > self.max_committed and node in self.members.voters:
             is_demoted = node in Members.decode(entry.data).learners
-            self._require(not is_demoted, "votes until the change is committed", "{} is told that it has none", node)
+            self._require(not is_demoted, "votes until the change is committed", "{} is reported as demoted", node)
 
     def _check_promise(self, member: Member, core: Raft, message: Message) -> None:
         """Nothing may be sent before it is durable."""
@@ -397,9 +401,12 @@ class Checker:
     # Messages in
 
     def on_step(self, member: Member, core: Raft, message: Message, before: Before) -> None:
-        """After a message: old terms and pre-votes change nothing, and a heard leader is defended."""
+        """After a message: old terms and pre-votes change nothing, and a leader with recent contact is kept."""
         seen = self.seen[member.id]
-        heard = seen.heard_term == before.term and core.ticks - seen.heard_tick < core.config.election_ticks
+        has_leader = (
+            seen.leader_contact_term == before.term
+            and core.ticks - seen.leader_contact_tick < core.config.election_ticks
+        )
         is_for_another = is_foreign(message, member.id)
         if message.term < before.term or is_for_another:
             self._require(Before.of(core) == before, "old or foreign changes nothing", "{} on {}", member.id, message)
@@ -409,12 +416,12 @@ class Checker:
             unchanged = (core.term, core.vote) == before[:2]
             self._require(unchanged, "pre-vote changes nothing", "{} on {}", member.id, message)
             granted = any(isinstance(said, PreVoteReply) and said.granted for said in core.outbox.messages)
-            self._require(not (heard and granted), "leader stickiness", "{} grants {}", member.id, message)
+            self._require(not (has_leader and granted), "leader stickiness", "{} grants {}", member.id, message)
         elif isinstance(message, VoteRequest) and not message.transfer and core.term > before.term:
-            self._require(not heard, "leader stickiness", "{} heard its leader, yet {}", member.id, message)
+            self._require(not has_leader, "leader stickiness", "{} had leader contact, yet {}", member.id, message)
         if message.term == core.term:
             if isinstance(message, FROM_LEADER):
-                seen.heard_term, seen.heard_tick = core.term, core.ticks
+                seen.leader_contact_term, seen.leader_contact_tick = core.term, core.ticks
             if message.sender in seen.contact:
                 seen.contact[message.sender] = core.ticks
 

@@ -36,7 +36,7 @@ def fault_for(random: Random, members: int) -> str:
 
 
 def settle(cluster: Cluster, fault: str) -> None:
-    """End all passing faults, install the permanent one, and demand progress. Raises Violation."""
+    """End all transient faults, install the permanent one, and demand progress. Raises Violation."""
     cluster.trace.add("liveness", fault)
     cluster.network.heal()
     for member in cluster.members:
@@ -57,7 +57,7 @@ def settle(cluster: Cluster, fault: str) -> None:
 
 
 def _find_what_was_lost(cluster: Cluster, election_us: int) -> None:
-    """What is lost in the last moment of bad weather is found missing by the core itself, not by the next command."""
+    """Check that the core recovers the last messages lost to faults by itself, without a new command."""
     leader = cluster.workload.leader()
     if leader is not None:
         for _ in range(3):
@@ -123,7 +123,7 @@ def _unavailable(cluster: Cluster) -> int:
 
 
 def _reached(cluster: Cluster, leader: Member) -> list[Member]:
-    """The members that run and hear the leader."""
+    """The members that are running and receive the leader's messages."""
     assert leader.core is not None
     return [
         member
@@ -177,7 +177,7 @@ def _converge(cluster: Cluster, election_us: int, fault: str) -> None:
 
 
 def _stay_calm(cluster: Cluster, election_us: int, fault: str) -> None:
-    """With a leader in place no member may raise the term again, whoever it cannot hear."""
+    """With a leader in place no member may raise the term again, whichever peers are unreachable."""
     # Members that had just begun to campaign when the leader won may finish doing so.
     cluster.scheduler.run_until(cluster.scheduler.now + 2 * election_us)
     term = cluster.checker.max_term
@@ -190,7 +190,7 @@ def _stay_calm(cluster: Cluster, election_us: int, fault: str) -> None:
 
 
 def _hand_over(cluster: Cluster, election_us: int) -> None:
-    """Leadership goes to whom it is given to, and stays if that one does not answer (thesis §3.10)."""
+    """Leadership moves to the transfer target, and stays if the target does not respond (thesis §3.10)."""
     old, target = _leader_and_another(cluster)
     assert old.core is not None
     old.core.transfer_leadership(target.id)

@@ -1,4 +1,4 @@
-"""One simulated process: a core, its disk, a state machine, and the runner's duties between them."""
+"""One simulated process: a core, its disk, a state machine, and the runner logic that connects them."""
 
 from __future__ import annotations
 
@@ -93,7 +93,7 @@ class Member:
         self._pump()
 
     def crash(self, why: str) -> None:
-        """Stop between two instructions; queued writes meet their fate."""
+        """Stop between two instructions; queued writes may be lost or torn."""
         if self.core is None:
             return
         self.old_acks = list(self.core.writes_out)

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 
 class Membership:
-    """Asks whoever takes itself for the leader, the deposed ones too."""
+    """Requests membership changes from any member that acts as leader, including deposed ones."""
 
     def __init__(self, cluster: Cluster) -> None:
         self.done = 0
@@ -118,19 +118,19 @@ class Membership:
             cluster.rename(member, name)
             member.config = replace(member.config, node=name, members=())
             member.start()
-        # The log or a snapshot tells it which disks were lost while it was no member.
+        # It learns from the log or a snapshot which disks were lost while it was no member.
         cluster.network.begin_anew(member.id)
         return True
 
 
 def voters_on(disk: Disk) -> tuple[str, ...]:
-    """Who votes, by what was written last; nobody where no entry says so."""
+    """Return the voters of the last membership change written; none if there is no such entry."""
     changes = [index for index, entry in disk.entries.items() if entry.kind is EntryKind.MEMBERS]
     return Members.decode(disk.entries[max(changes)].data).voters if changes else ()
 
 
 def voters_of(core: Raft, founders: Members) -> tuple[str, ...]:
-    """Who votes, by the newest entry of the log that says so: read anew, not as the core remembers it."""
+    """Return the voters of the log's newest membership entry, decoded again and not taken from the core's cache."""
     for entry in reversed(core.log.entries):
         if entry.kind is EntryKind.MEMBERS:
             return Members.decode(entry.data).voters

@@ -41,7 +41,7 @@ class Network:
     """Carries messages between members. Independent random delays reorder them."""
 
     def __init__(self, scheduler: Scheduler, random: Random, deliver: Callable[[NodeId, Message], None]) -> None:
-        """`deliver` takes the member at whose door the message arrives, which need not be its addressee."""
+        """`deliver` takes the member that receives the message, which need not be its addressee."""
         self.weather = Weather()
         self.cuts: dict[tuple[NodeId, NodeId], int] = {}
         self.permanent: set[tuple[NodeId, NodeId]] = set()
@@ -54,7 +54,7 @@ class Network:
         self._rare: deque[_Parcel] = deque(maxlen=OVERHEARD_MESSAGES // 10)
 
     def send(self, message: Message) -> None:
-        """Accept a message and let fate decide how often and when it arrives."""
+        """Accept a message and draw at random how often and when it arrives."""
         known = self._known_disk(message.sender, message.to)
         to_disk = known if known <= self._disks[message.to] else None
         parcel = _Parcel(message, self._disks[message.sender], to_disk)
@@ -88,8 +88,8 @@ class Network:
         return parcel.disk == self._known_disk(to, sender) and parcel.to_disk in (None, self._disks[to])
 
     def _known_disk(self, at: NodeId, node: NodeId) -> int:
-        """The one after that which `at` knows to be lost. Who was removed before the cluster decided that it was knows
-        the old one for ever, and hears no other."""
+        """Return the disk after the last one that `at` knows to be lost. A member removed before that decision keeps
+        the old disk forever, and accepts no other."""
         return self._forgotten.get((node, at), -1) + 1
 
     def forget_disk(self, node: NodeId, at: NodeId) -> None:
@@ -102,7 +102,7 @@ class Network:
         self.begin_anew(node)
 
     def begin_anew(self, node: NodeId) -> None:
-        """`node` has an empty disk, and takes everybody as he is now."""
+        """`node` has an empty disk, and accepts the current disk of every peer."""
         for other, disk in self._disks.items():
             self._forgotten[other, node] = disk - 1
 
@@ -132,7 +132,7 @@ class Network:
                 self._scheduler.after(delay, self._arrive, self._random.choice(memory))
 
     def misdeliver(self, count: int) -> None:
-        """Old messages once more, as if from a stranger or to somebody else's door."""
+        """Replay old messages with an unknown sender or to the wrong member."""
         for _ in range(count):
             memory = self._rare if self._rare and self._random.random() < 0.5 else self._overheard
             if memory:
@@ -147,7 +147,7 @@ class Network:
                 self._scheduler.after(delay, self._deliver, message.sender, message)
 
     def heal(self) -> None:
-        """End every cut and the bad weather."""
+        """End every cut and all random network faults."""
         self.cuts.clear()
         self.weather = Weather()
 

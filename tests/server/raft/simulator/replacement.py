@@ -49,7 +49,7 @@ class Replacement:
         return f"replace {member.id} after {self.done}".encode()
 
     def on_apply(self, member: Member, entry: Entry) -> None:
-        """A member learns that the disk is lost: it hears the old one no more, and forgets what it acknowledged."""
+        """A member learns that the disk is lost: it rejects the old disk, and forgets that disk's acknowledgements."""
         if self.of is None or member.core is None or entry.data != self._command(self.of):
             return
         self._decided_at = self._decided_at or entry.index
@@ -61,7 +61,7 @@ class Replacement:
         """Once all others show the decision, whether from the log or in a snapshot, the new disk is put in."""
         if self.of is None or not self._decided_at:
             return
-        # Who is no member any more, and never hears of the decision, knows the old disk and refuses the new one.
+        # A removed member never receives the decision, so it keeps the old disk and refuses the new one.
         members = self._cluster.checker.members
         others = [member for member in self._cluster.members if member is not self.of and member.id in members]
         if any(member.core is None or member.machine.applied < self._decided_at for member in others):
