@@ -20,7 +20,7 @@ def release(node: TimedNode, resource: str, owner: str) -> None:
 
 
 def target(names: list[str]) -> dict[str, Any]:
-    """How a request names one lock or several."""
+    """Return the request fields that name one lock or several."""
     return {"resources": names} if len(names) > 1 else {"resource": names[0]}
 
 
@@ -30,7 +30,7 @@ def release_all(node: TimedNode, names: list[str], owner: str) -> None:
 
 
 def wait_queue(node: TimedNode, resource: str) -> list[str]:
-    """The owners in it."""
+    """Return the owners in the lock's wait queue."""
     return [waiter["owner"] for waiter in node.get(f"/lock/{resource}").json["waiters"]]
 
 
@@ -45,7 +45,7 @@ def metric(node: TimedNode, name: str) -> float:
 
 
 def in_partitions(name: str, count: int) -> list[str]:
-    """Names that live in so many partitions, in the order in which a request for several locks takes them."""
+    """Return lock names in different partitions, in the order in which a multi-lock request takes them."""
     keys = Keys("simpul")
     found = {keys.partition_of(f"{name}{number}".encode()).number: f"{name}{number}" for number in range(200)}
     assert len(found) >= count
@@ -53,7 +53,7 @@ def in_partitions(name: str, count: int) -> list[str]:
 
 
 def left_behind(cluster: TimedCluster, names: list[str]) -> list[bytes]:
-    """Keys of locks and wait queues of these names."""
+    """Return the remaining Redis keys of these locks and their wait queues."""
     return [key for key in cluster.redis.names() for name in names if key.endswith(f":{name}".encode())]
 
 
@@ -70,7 +70,7 @@ class Waiting:
         path: str = "/lock/acquire",
         **more: Any,
     ) -> None:
-        """`resource`: the one that it waits for, also where it asks for several `resources`."""
+        """`resource`: the lock that the request waits for, even if it asks for several `resources`."""
         self._cluster = cluster
         what = {} if "resources" in more else {"resource": resource}
         self._asked = node.begin_post(path, {"owner": owner, "timeout": 10, **what, **more})

@@ -11,7 +11,7 @@ import subprocess
 
 
 def why_not() -> str:
-    """Why there are no network namespaces here; empty if there are."""
+    """Return why network namespaces are unavailable, or an empty string if they work."""
     if shutil.which("ip") is None:
         return "real partitions need `ip` of iproute2"
     if os.geteuid() != 0:

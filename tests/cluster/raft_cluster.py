@@ -15,7 +15,7 @@ from simpul_server.raft.peers.wire import PARCEL_BYTES_MAX
 from tests.harness.support import DEADLINE_S, START_MOST_S, Answer, HttpNode, NodeProcess, wait_until
 
 SETTING = "outcomes_kept"
-"""A decision to make: harmless, and shown by GET /cluster."""
+"""A harmless setting to propose, which is shown by GET /cluster."""
 _DELEGATION_LEFT = re.compile(rb"^simpul_delegation_left_seconds ([0-9.]+)$", re.MULTILINE)
 
 
@@ -42,8 +42,8 @@ def leader_of(nodes: Iterable[NodeProcess], deadline_s: float = DEADLINE_S) -> N
 
 
 def joined(nodes: Iterable[NodeProcess]) -> NodeProcess:
-    """The leader, once every one of `nodes` is registered and shows it; if that does not come, how each node stands and
-    what it said last."""
+    """The leader, once every one of `nodes` is registered and shows it. On timeout, reports each node's state and
+    latest output."""
     nodes = list(nodes)
     leader = leader_of(nodes, START_MOST_S)
     wanted = {node.url for node in nodes}
@@ -56,12 +56,12 @@ def joined(nodes: Iterable[NodeProcess]) -> NodeProcess:
 
 
 def secret_of(node: NodeProcess) -> str:
-    """What the nodes of a test share without having been told."""
+    """Return the cluster secret that the nodes of a test share by default."""
     return Path(node.env["XDG_STATE_HOME"], "simpul", "cluster-secret").read_text().strip()
 
 
 def say(node: NodeProcess, by: NodeProcess, path: str, body: bytes) -> Reply:
-    """What `node` answers to somebody who knows the secret of the cluster and speaks as the node `by`."""
+    """Send `node` a peer request, authenticated with the cluster secret as node `by`. Return the response."""
 
     async def ask() -> Reply:
         network = Network(node.env.get("CLUSTER_NAME", "simpul"), by.url, [node.url], [secret_of(node)])
@@ -79,7 +79,7 @@ def others(nodes: Iterable[NodeProcess], *without: NodeProcess) -> list[NodeProc
 
 
 def decide(node: HttpNode, value: int, **fields: Any) -> Answer:
-    """Ask for a decision through `node`, whoever leads."""
+    """Propose a change through `node`, which need not be the leader."""
     return node.post("/cluster/settings", {"name": SETTING, "value": value, **fields})
 
 
@@ -113,7 +113,7 @@ def ended(node: NodeProcess, deadline_s: float = DEADLINE_S) -> int:
 
 
 def start_in_vain(node: NodeProcess) -> str:
-    """Start a node that refuses to; what it said."""
+    """Start a node whose startup must fail, and return its output."""
     before = node.log.stat().st_size if node.log.exists() else 0
     node.spawn()
     assert ended(node) in (1, 2), "refused at once, or by the others"

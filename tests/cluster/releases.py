@@ -14,7 +14,7 @@ from tests.harness import forked_nodes
 from tests.harness.support import DEADLINE_S, ROOT, Answer, HttpNode, NodeProcess, python_path
 
 Edits = Mapping[str, tuple[tuple[str, str], ...]]
-"""By path in the tree: what stands there, and what stands there in the other release."""
+"""By path in the tree: pairs of the current text and its replacement in the other release."""
 
 STEP_OF_TWO: Edits = {
     "lua/cache/put.lua": (

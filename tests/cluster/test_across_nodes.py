@@ -26,12 +26,12 @@ def get(node: NodeProcess, key: str) -> Any:
 
 
 def copy_on(node: NodeProcess, key: str) -> Any:
-    """What the node has of its own: not after the first read, if the message of the put came while it read."""
+    """Read from the node's near cache. One read may not fill it, if the put's invalidation arrives meanwhile."""
     found = get(node, key)
     return found if found["source"] == "local" else None
 
 
-def test_a_group_on_one_node_empties_the_copies_on_another(pair: Pair) -> None:
+def test_a_group_on_one_node_invalidates_the_near_cache_of_another(pair: Pair) -> None:
     _, one, two = pair
     keys = [f"{{near}}:{number}" for number in range(3)]
     for key in keys:
@@ -104,7 +104,7 @@ def test_a_node_that_lost_its_subscription_reads_from_redis_until_it_is_back(own
     wait_until(lambda: get(two, "gap")["source"] == "local", "the near cache to be on again")
 
 
-def test_many_ask_the_leader_through_one_node_at_once(pair: Pair) -> None:
+def test_concurrent_requests_to_the_leader_through_one_node_succeed(pair: Pair) -> None:
     _, one, two = pair
     leader = wait_until(lambda: one.get("/raft/state").json["leader_url"], "a leader")
     node = two if leader == one.url else one
@@ -114,7 +114,7 @@ def test_many_ask_the_leader_through_one_node_at_once(pair: Pair) -> None:
     assert all(state["heard_ms"] is not None for one in answers[::2] for state in one.json["nodes"].values())
 
 
-def test_a_stopping_node_answers_those_who_wait_and_ends_with_zero(pair: Pair, tmp_path: Any) -> None:
+def test_a_stopping_node_responds_to_waiters_and_exits_with_zero(pair: Pair, tmp_path: Any) -> None:
     server, *_ = pair
     node = NodeProcess(tmp_path, server.url, NODE_ID="n9", CLUSTER_NAME="stopping").start()
     node.post("/lock/acquire", {"resource": "stop", "owner": "alice"})

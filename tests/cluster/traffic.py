@@ -16,7 +16,7 @@ NAMES = tuple(f"name-{number}" for number in range(12))
 
 
 def use_every_operation(node: NodeProcess, tag: str) -> None:
-    """Lock, queue and cache on many partitions; the first unexpected answer fails."""
+    """Lock, queue and cache on many partitions; the first unexpected response fails."""
     for name in (f"{tag}-{name}" for name in NAMES):
         held = ok(node.post("/lock/acquire", {"resource": name, "owner": "o", "timeout": 0}))
         assert ok(node.get(f"/lock/{name}"))["holders"][0]["token"] == held["token"]
@@ -63,7 +63,7 @@ def _remove_by_prefix(node: NodeProcess) -> None:
 
 
 def run_by_hand(redis_url: str, *words: str) -> str:
-    """What redis-cli answers to the line that `simpul evalsha` prints for this Redis."""
+    """Return the output of the redis-cli command that `simpul evalsha` prints for this Redis."""
     line = simpul(ROOT, "evalsha", *words, "--redis-url", redis_url).stdout
     return subprocess.run(["sh", "-c", line], capture_output=True, text=True, check=True).stdout
 
@@ -74,7 +74,7 @@ def ok(answer: Answer) -> Any:
 
 
 class Load:
-    """What the callers were answered so far."""
+    """The responses that the callers have received so far."""
 
     def __init__(self) -> None:
         self.statuses: Counter[int] = Counter()

@@ -40,14 +40,14 @@ class Load:
     # What the test does with it
 
     def leave(self, node: NodeProcess) -> None:
-        """As a balancer does with a node that is not ready."""
+        """Take a node out of rotation, as a load balancer does when it is not ready."""
         self._ports = [port for port in self._ports if port != node.port]
 
     def join(self, node: NodeProcess) -> None:
         self._ports = [*self._ports, node.port]
 
     def goes_on(self, rounds: int = 20) -> None:
-        """Return once every kind of work was done so many times more."""
+        """Wait until every kind of operation has completed this many more times."""
         wanted = {kind: self.done[kind] + rounds for kind in self.work}
         wait_until(
             lambda: self.failures or all(self.done[kind] >= count for kind, count in wanted.items()),
@@ -84,7 +84,7 @@ class Load:
             time.sleep(_PAUSE_S)
 
     def ask(self, path: str, **fields: Any) -> dict[str, Any]:
-        """The answer of some node, with status 200."""
+        """Return a 200 response from any node."""
         body = json.dumps({**fields, **({} if path in _WITHOUT_REQUEST_ID else {"request_id": uuid.uuid4().hex})})
         ends_at = time.monotonic() + DEADLINE_S
         while True:

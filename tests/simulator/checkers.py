@@ -21,7 +21,7 @@ NEAR_STALE_MS = 1_000
 PROBES_MS = 1_000
 """Three status probes count as consecutive only if they fit into this time."""
 SLACK = 1.05
-"""The factor by which Redis may keep a lease longer than its holder was told."""
+"""The factor by which Redis may keep a lease longer than was reported to its holder."""
 ROUNDED_MS = 3
 """The time by which a node's record of a lease may fall short, because several steps round it down."""
 
@@ -64,7 +64,7 @@ def _is_excused_by(rollback_ms: float, found: Violation, history: Sequence[Event
     kills = [one for one in select(history, RESTART) if one.values.get("was_killed")]
     was_in_last_second = first.completed_ms > rollback_ms - unnoticed_ms
     all_nodes_forgot = len(_restarted(kills, first.completed_ms, ended_ms)) == NODES
-    # A node that restarts may not have told the others of its last tokens.
+    # A node that restarts may not have reported its last tokens to the others.
     granting_node_restarted = first.node in _restarted(history, first.completed_ms, rollback_ms)
     return was_in_last_second or all_nodes_forgot or (granting_node_restarted and ended_before_discovery)
 
@@ -158,7 +158,7 @@ def lost_locks_have_a_reason(history: Sequence[Event]) -> list[Violation]:
             if refusal is None or any(since.asked_ms <= one.completed_ms <= hold.end_ms for one in restarts):
                 continue
             if (hold.end_ms - since.invoked_ms) * SLACK + ROUNDED_MS < lease_end_ms(since) - since.invoked_ms:
-                says = f"{resource}: {hold.client} was told that it lost a lock whose lease ran"
+                says = f"{resource}: {hold.client} was notified that it lost a lock whose lease ran"
                 found.append(conflict("lost without a reason", says, since, refusal))
     return found
 

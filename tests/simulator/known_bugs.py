@@ -60,7 +60,7 @@ def _known_bug(name: str) -> Callable[[Callable[[], None]], Callable[[], None]]:
 # -- locks
 
 
-@_known_bug("a repeated acquire is told the whole lease")
+@_known_bug("a repeated acquire reports the whole lease")
 def _whole_lease() -> None:
     async def run(self: Any) -> list[hold.Hold]:
         return [one._replace(ttl_ms=self._claim.request.ttl_ms) for one in await real(self)]
@@ -247,7 +247,7 @@ def _in_lua(name: str, **edits: Edit) -> None:
 _in_lua("jobs: a result is not stored", job=before("end_job", "result = nil"))
 _in_lua("jobs: a result goes before its time", job=text("(now_ms + keep_ms) / 1000", "now_ms / 1000"))
 _in_lua("jobs: an end is not announced", job=text('"e" .. queue.ready', '"" .. queue.ready'))
-_in_lua("jobs: a cancelled message is given back", job=function("is_cancelled", "return false"))
+_in_lua("jobs: a cancelled message is requeued", job=function("is_cancelled", "return false"))
 _in_lua("jobs: a batch does not wait for its last member", job=text("batch.pending > 0", "batch.pending > 1"))
 _in_lua("jobs: a batch is never followed", job=text("batch.pending > 0", "batch.pending >= 0"))
 _in_lua("jobs: a batch is followed twice", job=text("make_ready(queue, id, priority)", r"\0 \0"))
@@ -270,7 +270,7 @@ def _frees_key() -> None:
     replace_in_lua({"queue/jobs/cancel": text("mark_jobs(queue)", frees)})
 
 
-@_known_bug("jobs: an extension does not tell of a cancel")
+@_known_bug("jobs: an extension does not report a cancel")
 def _silent_extension() -> None:
     replace_in_lua({"queue/delivery/extend": never("may_be_job")})
 

@@ -11,7 +11,7 @@ RULE = "leak"
 CLEANUP_S = 6.0
 """The time allowed after the last request for leases to expire and for delayed withdrawals to finish."""
 _FIRST_LOOK_S = 0.01
-"""The time before the first look for leaks. The wait doubles until no leak is left or CLEANUP_S is over."""
+"""The time before the first check for leaks. The wait doubles until no leak is left or CLEANUP_S is over."""
 _HELD = ("lock", "readers", "reader_holds")
 """The kinds of keys that exist only while a lock is held."""
 _WAITING = ("waiters", "waiter_info", "takers")

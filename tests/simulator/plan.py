@@ -93,7 +93,7 @@ class Spec(NamedTuple):
     with_digest: bool = False
     """Whether to record every byte for the trace's digest. Recording does not change the run."""
     with_whole_story: bool = False
-    """Whether the result tells of every request, also if the run passes."""
+    """Whether the result lists every request, also if the run passes."""
 
     @property
     def command(self) -> str:

@@ -33,7 +33,7 @@ def _calls_after_all_data_is_lost() -> dict[str, int]:
 
 
 @pytest.mark.slow
-def test_duties_are_looked_at_where_a_quarantine_ends_and_not_in_all_partitions() -> None:
+def test_due_topics_are_checked_only_a_few_times_per_partition_after_data_loss() -> None:
     calls = in_fork(_calls_after_all_data_is_lost)
     # Partitions are checked at the new generation, when its quarantine ends, and a few more times.
     assert PARTITIONS <= calls["queue.due_topics"] < 3 * PARTITIONS

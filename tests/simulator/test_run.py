@@ -28,7 +28,7 @@ def test_many_seeds_begin_at_once() -> None:
 
 
 @pytest.mark.slow
-def test_no_promise_is_broken() -> None:
+def test_no_guarantee_is_violated() -> None:
     coverage, requests = Coverage(), 0
     for result in run_specs([Spec(seed) for seed in range(SEEDS)], jobs=2):
         coverage.add(result)

@@ -139,11 +139,11 @@ class TimedNode(HttpNode):
     def go_on(self) -> None:
         self.node.machine.resume()
 
-    def hears_redis_late_by(self, delay_ms: int) -> None:
+    def delay_redis_replies(self, delay_ms: int) -> None:
         redis = self._cluster.redis.machine.name
         self._cluster.network.slow_us[redis, self.node.name] = delay_ms * MS
 
-    def hears_late(self, other: "TimedNode", delay_ms: int) -> None:
+    def delay_messages_from(self, other: "TimedNode", delay_ms: int) -> None:
         self._cluster.network.slow_us[other.node.name, self.node.name] = delay_ms * MS
 
     def cut_from_redis(self) -> None:

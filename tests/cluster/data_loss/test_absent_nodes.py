@@ -34,7 +34,7 @@ def test_a_clean_reboot_of_node_and_redis_holds_back_only_the_held_lock(
     assert acquire(other, "bob", resource="free", timeout=2).get("granted")
     assert [holder["token"] for holder in other.get("/lock/held").json["holders"]] == [token]
     renewal = other.post("/lock/renew", {"resource": "held", "owner": "alice", "token": token})
-    assert (renewal.status == 200) is keeps_data, "only Redis can tell that the lease outlasted the reboot"
+    assert (renewal.status == 200) is keeps_data, "only Redis can confirm that the lease outlasted the reboot"
 
 
 @pytest.mark.slow

@@ -12,7 +12,7 @@ from tests.harness.support import Answer
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 
-def give_to(cluster: TimedCluster, cluster_id: str, *, only_half: bool = False) -> None:
+def assign_to_cluster(cluster: TimedCluster, cluster_id: str, *, only_half: bool = False) -> None:
     """Make partitions look like the data of another cluster."""
     partitions = Keys("simpul").partitions
     for partition in partitions[len(partitions) // 2 if only_half else 0 :]:
@@ -26,14 +26,14 @@ def adopt(node: TimedNode, cluster_id: str, quarantine_ms: int = 0) -> Answer:
 
 @pytest.mark.slow
 @on_virtual_time
-def test_only_clusters_whose_data_redis_holds_are_adopted_and_their_leases_are_waited_for(
+def test_adoption_accepts_only_clusters_with_data_in_redis_and_waits_for_their_leases(
     cluster: TimedCluster,
 ) -> None:
     former = cluster.nodes[0]
     assert former.post("/cache/put", {"key": "k", "value": "kept"}).status == 200
     first = former.get("/cluster").json["cluster_id"]
     cluster.stop_nodes()
-    give_to(cluster, "second", only_half=True)
+    assign_to_cluster(cluster, "second", only_half=True)
     node = cluster.replace_with_one_node(keeps_redis=True)
     for expected in (first, "second"):
         cluster.wait_until(partial(is_refused_for, node, expected), f"a refusal that names {expected}")
@@ -46,9 +46,9 @@ def test_only_clusters_whose_data_redis_holds_are_adopted_and_their_leases_are_w
     assert node.post("/cache/get", {"key": "k"}).json["value"] == "kept"
     schedule = {"topic": "t", "name": "s", "every_ms": 1_000, "data": 1}
     assert node.post("/queue/schedule", schedule).status == 200
-    cluster.wait_until(lambda: node.get("/queue/t").json["ready"], "a tick, which is a duty")
+    cluster.wait_until(lambda: node.get("/queue/t").json["ready"], "a tick, which a background task publishes")
 
-    give_to(cluster, "third")
+    assign_to_cluster(cluster, "third")
     cluster.restart_redis(cluster.redis.copy())
     cluster.wait_until(partial(is_refused_for, node, "third"), "a refusal of data that came later")
     adopt_and_lose(cluster, node, "third")
@@ -57,10 +57,10 @@ def test_only_clusters_whose_data_redis_holds_are_adopted_and_their_leases_are_w
 
 @pytest.mark.slow
 @on_virtual_time
-def test_leases_of_a_former_cluster_are_waited_for_whatever_is_lost_meanwhile(cluster: TimedCluster) -> None:
+def test_leases_of_an_adopted_cluster_are_honoured_across_further_data_loss(cluster: TimedCluster) -> None:
     cluster.stop_nodes()
     cluster.redis.go_back(b"")
-    give_to(cluster, "former")
+    assign_to_cluster(cluster, "former")
     node = cluster.replace_with_one_node(keeps_redis=True)
     cluster.wait_until(partial(is_refused_for, node, "former"), "the refusal")
     adopt_and_lose(cluster, node, "former")
@@ -82,7 +82,7 @@ def adopt_and_lose(cluster: TimedCluster, node: TimedNode, cluster_id: str) -> N
 
 
 def held_back_ms(cluster: TimedCluster) -> int:
-    """For how long locks are; waits until they are granted or held back."""
+    """Return for how long locks are held back. Waits until they are either granted or held back."""
 
     def answered() -> dict[str, Any] | None:
         answer: dict[str, Any] = acquire(cluster.nodes[0], "r", "o")

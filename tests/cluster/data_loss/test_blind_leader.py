@@ -1,4 +1,4 @@
-"""A leader that cannot reach Redis keeps nobody from a Redis that was restarted: it makes way for one that can."""
+"""A leader that cannot reach Redis transfers leadership to a node that can, so a restarted Redis is used again."""
 
 import pytest
 
@@ -22,7 +22,7 @@ def test_a_leader_without_redis_gives_leadership_to_a_node_that_has_it(cluster: 
 
 
 @on_virtual_time
-def test_a_leader_that_is_led_to_another_redis_takes_nobody_along(cluster: TimedCluster) -> None:
+def test_a_leader_routed_to_the_wrong_redis_steps_down_without_affecting_other_nodes(cluster: TimedCluster) -> None:
     astray, *others = cluster.leader_and_followers()
     assert serves(others[0])
     with cluster.another_redis() as wrong:

@@ -1,4 +1,4 @@
-"""After Redis lost data the cluster works again within a minute. What was lost is said for an hour."""
+"""After Redis lost data the cluster works again within a minute. The loss is reported for an hour."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def evict(cluster: TimedCluster) -> None:
 
 
 def restore(cluster: TimedCluster) -> None:
-    """A copy from before the last loss."""
+    """Restore a snapshot from before the last loss."""
     before = cluster.redis.copy()
     empty(cluster)
     cluster.wait_until(lambda: len(losses(cluster)) == 1, "the loss to be noticed")
@@ -44,7 +44,7 @@ def losses(cluster: TimedCluster) -> list[dict[str, Any]]:
 
 
 def ready_at(node: TimedNode) -> Answer | None:
-    """The answer while locks, queues and caches work."""
+    """The readiness response while locks, queues and caches work."""
     answer = node.get("/readyz?part=locks")
     return answer if answer.status == 200 else None
 
@@ -61,7 +61,7 @@ def ready_at(node: TimedNode) -> Answer | None:
 )
 @pytest.mark.slow
 @on_virtual_time
-def test_what_redis_lost_is_said_for_an_hour(
+def test_data_loss_is_reported_for_an_hour(
     cluster: TimedCluster, *, lose: Callable[[TimedCluster], None], said: str
 ) -> None:
     node = cluster.nodes[1]

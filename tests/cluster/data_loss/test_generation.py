@@ -32,7 +32,7 @@ def fence(node: HttpNode) -> bytes:
 
 @pytest.mark.slow
 @on_virtual_time
-def test_a_fence_of_scripts_that_nobody_decided_is_put_right_unseen(cluster: TimedCluster) -> None:
+def test_a_fence_with_an_unknown_script_set_is_repaired_without_a_new_generation(cluster: TimedCluster) -> None:
     node = cluster.replace_with_one_node()
     fences = cluster.redis.command("KEYS *fence")
     for key in fences:
@@ -43,7 +43,7 @@ def test_a_fence_of_scripts_that_nobody_decided_is_put_right_unseen(cluster: Tim
 
 
 @on_virtual_time
-def test_two_clusters_share_one_redis_without_meeting(cluster: TimedCluster) -> None:
+def test_two_clusters_on_one_redis_are_isolated(cluster: TimedCluster) -> None:
     other = cluster.new_node(CLUSTER_NAME="other")
     other.start()
     for node, owner in ((cluster.nodes[0], "a"), (other, "b")):
@@ -51,7 +51,7 @@ def test_two_clusters_share_one_redis_without_meeting(cluster: TimedCluster) -> 
 
 
 @pytest.mark.slow
-def test_a_primary_that_followed_another_and_came_back_is_noticed_though_no_connection_was_lost(
+def test_a_primary_demoted_and_promoted_again_is_detected_without_a_disconnect(
     tmp_path: Path, server: RedisServer
 ) -> None:
     with (
@@ -73,7 +73,7 @@ def test_a_primary_that_followed_another_and_came_back_is_noticed_though_no_conn
 
 
 @pytest.mark.slow
-def test_a_first_replica_is_no_loss(tmp_path: Path, server: RedisServer) -> None:
+def test_adding_the_first_replica_is_not_reported_as_data_loss(tmp_path: Path, server: RedisServer) -> None:
     with redis_server(tmp_path / "other") as other, cluster(tmp_path, server.url, nodes=1) as (node,):
         with other.client() as copy, server.client() as client:
             before = client.info("replication")["master_replid"]
@@ -87,7 +87,7 @@ def test_a_first_replica_is_no_loss(tmp_path: Path, server: RedisServer) -> None
 
 @pytest.mark.slow
 @on_virtual_time
-def test_a_node_with_a_wrong_redis_url_is_refused_and_takes_nobody_along(cluster: TimedCluster) -> None:
+def test_a_node_with_a_wrong_redis_url_is_refused_without_affecting_other_nodes(cluster: TimedCluster) -> None:
     astray, *rest = cluster.nodes
     known = generation(astray)
     with cluster.another_redis() as wrong:

@@ -87,7 +87,7 @@ def test_versions_rise_across_a_loss_and_near_caches_are_emptied(cluster: TimedC
 
 
 @on_virtual_time
-def test_work_on_a_message_goes_on_across_a_restart_of_redis(cluster: TimedCluster) -> None:
+def test_message_processing_continues_across_a_redis_restart(cluster: TimedCluster) -> None:
     node = cluster.nodes[0]
     node.post("/queue/publish", {"topic": "t", "data": 1, "id": "m"})
     delivery = {"topic": "t", "receipt": node.post("/queue/consume", {"topic": "t"}).json["receipt"]}

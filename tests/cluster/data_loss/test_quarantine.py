@@ -7,12 +7,12 @@ import pytest
 from simpul_server.decisions.recovery import known_holds
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
-NEWS_S = 12
-"""So long nothing is asked: every node has told the others what it knows."""
+REPORTS_SETTLED_S = 12
+"""After this long without requests, every node has reported its state to the others."""
 
 
 def lose(cluster: TimedCluster) -> None:
-    """Everything, without a connection being lost."""
+    """Lose all data in Redis without closing any connection."""
     cluster.redis.go_back(b"")
 
 
@@ -35,7 +35,7 @@ def release_once(node: TimedNode, grant: dict[str, Any]) -> dict[str, Any]:
 
 
 def check(node: TimedNode, grant: dict[str, Any]) -> str:
-    """What a group says to a hold."""
+    """Return the result of a group's check of this hold."""
     operation = {"op": "lock.check", "resource": grant["resource"], "owner": grant["owner"], "token": grant["token"]}
     answer = node.post("/atomic", {"operations": [operation]})
     return "held" if answer.status == 200 else str(answer.json["refusal"]["code"])
@@ -64,7 +64,7 @@ def end_quarantine(cluster: TimedCluster, node: TimedNode) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("ttl_ms", [2_000, 3_600_000])
 @on_virtual_time
-def test_only_the_locks_that_were_held_wait(cluster: TimedCluster, ttl_ms: int) -> None:
+def test_quarantine_blocks_only_the_locks_that_were_held(cluster: TimedCluster, ttl_ms: int) -> None:
     one, two, _ = cluster.nodes
     assert acquire(one, "held", "alice", ttl_ms=ttl_ms)["granted"]
     lose(cluster)
@@ -223,7 +223,7 @@ def test_a_hold_whose_lease_ended_before_the_loss_is_not_restored(cluster: Timed
 
 @pytest.mark.slow
 @on_virtual_time
-def test_a_hold_keeps_the_longest_length_that_any_node_gave(cluster: TimedCluster) -> None:
+def test_a_restored_hold_keeps_the_longest_ttl_that_any_node_granted(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
     hold = acquire(one, "r", "alice", ttl_ms=10_000)
     cluster.pass_time(8)
@@ -285,7 +285,7 @@ def test_a_hold_that_was_renewed_after_a_node_died_is_kept_during_the_quarantine
 @pytest.mark.parametrize("is_removed", [False, True])
 @pytest.mark.slow
 @on_virtual_time
-def test_a_lease_that_only_a_missing_node_knows_keeps_others_out(cluster: TimedCluster, *, is_removed: bool) -> None:
+def test_a_lease_known_only_to_a_missing_node_blocks_other_owners(cluster: TimedCluster, *, is_removed: bool) -> None:
     leader, missing, other = cluster.leader_and_followers()
     assert acquire(missing, "r", "alice", ttl_ms=20_000)["granted"]
     if is_removed:
@@ -305,7 +305,7 @@ def test_a_long_lease_that_was_released_through_another_node_is_announced_no_lon
     leader, one, two = cluster.leader_and_followers()
     assert acquire(one, "day", "alice", ttl_ms=86_400_000)["granted"]
     two.post("/lock/release", {"resource": "day", "owner": "alice"})
-    cluster.pass_time(NEWS_S)
+    cluster.pass_time(REPORTS_SETTLED_S)
     one.node.crash()
     lose(cluster)
     assert acquire(leader, "day", "bob")["left_ms"] < 72_000
@@ -329,7 +329,7 @@ def test_without_quarantine_a_lock_of_a_silent_node_is_granted_at_once_and_the_s
 @pytest.mark.parametrize("is_asked", [True, False], ids=["stopped", "killed"])
 @pytest.mark.slow
 @on_virtual_time
-def test_nodes_that_stopped_as_asked_remember_their_holds(cluster: TimedCluster, *, is_asked: bool) -> None:
+def test_gracefully_stopped_nodes_remember_their_holds(cluster: TimedCluster, *, is_asked: bool) -> None:
     one, two, _ = cluster.nodes
     held, released = (acquire(one, name, "alice", ttl_ms=60_000) for name in ("held", "released"))
     release_once(two, released)

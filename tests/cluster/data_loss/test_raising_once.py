@@ -18,7 +18,7 @@ def serves(node: TimedNode) -> bool:
 
 @pytest.mark.parametrize(("is_lost_again", "raised_to"), [(False, 2), (True, 3)], ids=["one loss", "two losses"])
 @on_virtual_time
-def test_a_lost_answer_to_the_leader_costs_no_generation_and_hides_no_loss(
+def test_a_lost_response_to_the_leader_neither_wastes_a_generation_nor_hides_a_loss(
     cluster: TimedCluster, *, is_lost_again: bool, raised_to: int
 ) -> None:
     def lose() -> None:
@@ -32,7 +32,7 @@ def test_a_lost_answer_to_the_leader_costs_no_generation_and_hides_no_loss(
 
 
 def drop_fences(cluster: TimedCluster, but: str = "") -> None:
-    """Of all partitions but that of this key."""
+    """Delete the fences of all partitions except that of this key."""
     kept = Keys("simpul").partition_of(but.encode()).fence if but else b""
     cluster.redis.evict([name for name in cluster.redis.names() if name.endswith(b"fence") and name != kept])
 
@@ -46,7 +46,7 @@ def test_a_redis_that_loses_its_data_again_and_again_is_accepted_once_a_minute(c
         assert serves(node), "it is accepted at once"
     assert generation(node) == RAISES_AN_HOUR
     drop_fences(cluster, but="k")
-    assert node.get("/cluster").status == 200, "it looks at all partitions"
+    assert node.get("/cluster").status == 200, "the status checks all partitions"
     for _ in range(2):
         cluster.wait_until(lambda: refusal(node) == "generation_delayed", "all partitions to be closed")
         assert generation(node) == RAISES_AN_HOUR

@@ -8,8 +8,8 @@ import pytest
 from simpul_server.keys import Keys
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
-NEWS_S = 12
-"""So long nothing is asked: every node has reported what it knows, and what a snapshot lacks was marked."""
+REPORTS_SETTLED_S = 12
+"""After this long without requests, every node has reported its state and marked the writes that a snapshot lacks."""
 
 
 def acquire(node: TimedNode, resource: str, owner: str, **more: Any) -> dict[str, Any]:
@@ -23,7 +23,7 @@ def generation(node: TimedNode) -> int:
 
 
 @on_virtual_time
-def test_no_token_is_given_twice(cluster: TimedCluster) -> None:
+def test_no_token_is_issued_twice_after_a_rollback(cluster: TimedCluster) -> None:
     node = cluster.nodes[0]
     snapshot = cluster.redis.copy()
     tokens = [acquire(node, "r", "alice")["token"]]
@@ -36,7 +36,7 @@ def test_no_token_is_given_twice(cluster: TimedCluster) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("crashes", [False, True])
 @on_virtual_time
-def test_no_token_is_given_twice_if_the_data_goes_back_while_all_nodes_are_stopped(
+def test_no_token_is_issued_twice_after_a_rollback_while_all_nodes_are_stopped(
     cluster: TimedCluster, *, crashes: bool
 ) -> None:
     """What a node stored when it was stopped also serves after a later crash."""
@@ -55,7 +55,7 @@ def test_no_token_is_given_twice_if_the_data_goes_back_while_all_nodes_are_stopp
 
 @pytest.mark.slow
 @on_virtual_time
-def test_nodes_that_were_stopped_find_no_loss_where_there_is_none(cluster: TimedCluster) -> None:
+def test_restarted_nodes_report_no_false_data_loss(cluster: TimedCluster) -> None:
     node = cluster.nodes[0]
     acquire(node, "r", "alice", ttl_ms=100)
     cluster.stop_nodes()
@@ -85,7 +85,7 @@ def shared_token(node: TimedNode) -> int:
 def by_hand_over(cluster: TimedCluster, node: TimedNode) -> dict[str, Any]:
     body = {"resource": "{z}held", "owner": "bob", "ttl_ms": 1_000, "timeout": 10}
     waiting = node.begin_post("/lock/acquire", body)
-    cluster.wait_until(lambda: node.get("/lock/%7Bz%7Dheld").json["waiter_count"], "bob to stand in line")
+    cluster.wait_until(lambda: node.get("/lock/%7Bz%7Dheld").json["waiter_count"], "bob to join the queue")
     node.post("/lock/release", {"resource": "{z}held", "owner": "alice"})
     answer: dict[str, Any] = cluster.result(waiting).json
     return answer
@@ -93,7 +93,7 @@ def by_hand_over(cluster: TimedCluster, node: TimedNode) -> dict[str, Any]:
 
 @pytest.mark.parametrize("grant", [by_several_locks, by_upgrade, by_hand_over])
 @on_virtual_time
-def test_no_way_to_be_granted_a_lock_gives_a_token_twice(
+def test_no_grant_path_issues_a_token_twice_after_a_rollback(
     cluster: TimedCluster, grant: Callable[[TimedCluster, TimedNode], dict[str, Any]]
 ) -> None:
     """Only one counter goes back, so that nothing but the grant itself can notice it."""
@@ -114,13 +114,13 @@ def renew_for_a_minute(node: TimedNode, hold: dict[str, Any]) -> None:
 
 @pytest.mark.slow
 @on_virtual_time
-def test_a_lease_whose_renewal_is_forgotten_is_waited_for(cluster: TimedCluster) -> None:
-    """No token tells: none was given since the snapshot."""
+def test_a_lease_is_honoured_when_a_rollback_loses_its_renewal(cluster: TimedCluster) -> None:
+    """Tokens do not reveal this rollback: none was issued since the snapshot."""
     one, two, _ = cluster.nodes
     hold = acquire(one, "r", "alice", ttl_ms=5_000)
     snapshot = cluster.redis.copy()
     renew_for_a_minute(one, hold)
-    for _ in range(3):  # a node marks once a second when it has used Redis since its last look
+    for _ in range(3):  # a node marks once a second when it has used Redis since its last check
         assert one.get("/lock/r").status == 200
         cluster.pass_time(1)
     cluster.redis.go_back(snapshot)
@@ -130,12 +130,12 @@ def test_a_lease_whose_renewal_is_forgotten_is_waited_for(cluster: TimedCluster)
 
 @pytest.mark.slow
 @on_virtual_time
-def test_a_node_that_connects_again_grants_nothing_by_old_data(cluster: TimedCluster) -> None:
+def test_a_reconnecting_node_grants_no_lock_from_rolled_back_data(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
     hold = acquire(one, "r", "alice", ttl_ms=1_000)
     snapshot = cluster.redis.copy()
     renew_for_a_minute(one, hold)
-    cluster.pass_time(NEWS_S)
+    cluster.pass_time(REPORTS_SETTLED_S)
     cluster.redis.go_back(snapshot)
     cluster.lose_connections()
     answer = cluster.wait_until(lambda: answered(two), "an answer of Redis") or {}
@@ -163,7 +163,7 @@ def test_the_status_says_that_locks_are_refused_while_no_leader_repairs_a_counte
 
 
 @on_virtual_time
-def test_a_look_at_the_status_has_a_counter_repaired_as_an_acquire_would(cluster: TimedCluster) -> None:
+def test_a_status_request_triggers_counter_repair_like_an_acquire(cluster: TimedCluster) -> None:
     _, node, _ = cluster.leader_and_followers()
     acquire(node, "r", "alice", ttl_ms=100)
     cluster.pass_time(0.2)

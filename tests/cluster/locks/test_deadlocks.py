@@ -1,4 +1,4 @@
-"""Deadlocks over nodes and partitions: found, one wait ended, and everybody else served."""
+"""Deadlocks across nodes and partitions are detected: one wait is aborted and the others are granted."""
 
 import asyncio
 from typing import Any
@@ -21,13 +21,13 @@ FOUND_WITHIN_S = 0.2
 
 
 def reported(cluster: TimedCluster) -> float:
-    """How many waits the leader knows, whoever that is."""
+    """Return the number of waits reported to the current leader."""
     return sum(metric(one, "simpul_lock_waits_told") for one in cluster.nodes if one.node.is_running)
 
 
 @pytest.mark.slow
 @on_virtual_time
-def test_planted_circles_of_every_length_are_found_and_the_last_wait_is_ended(cluster: TimedCluster) -> None:
+def test_deadlock_cycles_of_every_length_are_detected_and_the_newest_wait_is_aborted(cluster: TimedCluster) -> None:
     addresses = [node.address for node in cluster.nodes]
     for seed in range(2 * len(planted_deadlocks.LENGTHS)):
         assert cluster.result(cluster.begin(planted_deadlocks.run(seed, addresses))).after_s < FOUND_WITHIN_S
@@ -35,7 +35,7 @@ def test_planted_circles_of_every_length_are_found_and_the_last_wait_is_ended(cl
 
 @pytest.mark.slow
 @on_virtual_time
-def test_random_schedules_give_no_false_alarm_and_nobody_waits_in_vain(cluster: TimedCluster) -> None:
+def test_random_schedules_cause_no_false_deadlock_and_no_wait_timeout(cluster: TimedCluster) -> None:
     async def all_of_them() -> list[schedule.Outcome]:
         addresses = [node.address for node in cluster.nodes]
         return await asyncio.gather(*(schedule.run(seed, addresses) for seed in range(12)))
@@ -45,7 +45,7 @@ def test_random_schedules_give_no_false_alarm_and_nobody_waits_in_vain(cluster: 
 
 
 @on_virtual_time
-def test_the_refusal_tells_the_whole_circle(cluster: TimedCluster) -> None:
+def test_the_deadlock_error_lists_the_whole_cycle(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     tokens = {owner: acquire(one, f"of-{owner}", owner)["token"] for owner in ("ann", "bob")}
     first = Waiting(cluster, two, "of-bob", "ann")
@@ -93,7 +93,7 @@ def test_every_node_shows_who_waits_for_whom(cluster: TimedCluster) -> None:
 
 
 @on_virtual_time
-def test_a_request_for_several_locks_that_closes_a_circle_gives_back_what_it_had_taken(cluster: TimedCluster) -> None:
+def test_a_multi_lock_request_that_closes_a_cycle_releases_its_partial_locks(cluster: TimedCluster) -> None:
     """Its locks are in different partitions, so it holds the first while it waits for the second."""
     one, two, three = cluster.nodes
     first, second = in_partitions("several", 2)
@@ -109,8 +109,8 @@ def test_a_request_for_several_locks_that_closes_a_circle_gives_back_what_it_had
 
 
 @on_virtual_time
-def test_who_waits_behind_a_request_for_several_locks_that_waits_for_it_is_ended(cluster: TimedCluster) -> None:
-    """In one partition it stands in all wait queues at once, and holds nothing."""
+def test_a_holder_queued_behind_a_multi_lock_request_that_waits_for_it_is_aborted(cluster: TimedCluster) -> None:
+    """Within one partition, a multi-lock request joins all wait queues at once, and holds nothing."""
     one, two, three = cluster.nodes
     acquire(one, "{t}a", "holder")
     several = Waiting(cluster, two, "{t}b", "m", resources=["{t}a", "{t}b"])
@@ -123,7 +123,7 @@ def test_who_waits_behind_a_request_for_several_locks_that_waits_for_it_is_ended
 
 
 @on_virtual_time
-def test_a_request_for_several_locks_that_is_ended_leaves_all_its_queues(cluster: TimedCluster) -> None:
+def test_an_aborted_multi_lock_request_leaves_all_its_wait_queues(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     for resource, owner in (("{u}own", "m"), ("{u}x", "b"), ("{u}y", "innocent")):
         acquire(one, resource, owner)
@@ -136,7 +136,7 @@ def test_a_request_for_several_locks_that_is_ended_leaves_all_its_queues(cluster
 
 
 @on_virtual_time
-def test_an_upgrade_that_closes_a_circle_is_found(cluster: TimedCluster) -> None:
+def test_an_upgrade_that_closes_a_deadlock_cycle_is_detected(cluster: TimedCluster) -> None:
     """a and b read x; b waits for what a holds; then a wants to write x."""
     one, two, three = cluster.nodes
     acquire(one, "own", "a")
@@ -153,7 +153,7 @@ def test_an_upgrade_that_closes_a_circle_is_found(cluster: TimedCluster) -> None
 
 
 @on_virtual_time
-def test_a_lease_that_ends_breaks_the_circle_and_nobody_is_ended(cluster: TimedCluster) -> None:
+def test_lease_expiry_breaks_the_cycle_without_a_deadlock_victim(cluster: TimedCluster) -> None:
     """The lease is shorter than the time for which no wait is reported."""
     one, two, three = cluster.nodes
     acquire(one, "1", "a")
@@ -166,8 +166,8 @@ def test_a_lease_that_ends_breaks_the_circle_and_nobody_is_ended(cluster: TimedC
 
 
 @on_virtual_time
-def test_those_who_wait_for_themselves_under_one_name_are_left_alone(cluster: TimedCluster) -> None:
-    """Two processes of one name: the lock is there for them, too."""
+def test_waiting_for_a_lock_held_under_the_same_owner_name_is_no_deadlock(cluster: TimedCluster) -> None:
+    """Two processes may share an owner name and still use the lock to exclude each other."""
     one, two, _ = cluster.nodes
     acquire(one, "r", "worker")
     waiting = Waiting(cluster, two, "r", "worker")
@@ -207,7 +207,7 @@ def test_waits_are_reported_once_and_cost_nothing_while_they_last(cluster: Timed
 
 @pytest.mark.slow
 @on_virtual_time
-def test_a_circle_that_forms_while_the_leader_dies_is_found_by_the_next(cluster: TimedCluster) -> None:
+def test_a_deadlock_formed_during_leader_failover_is_detected_by_the_next_leader(cluster: TimedCluster) -> None:
     leader, one, two = cluster.leader_and_followers()
     acquire(one, "1", "a")
     acquire(two, "2", "b")
@@ -221,7 +221,7 @@ def test_a_circle_that_forms_while_the_leader_dies_is_found_by_the_next(cluster:
 
 
 @on_virtual_time
-def test_a_victim_whose_message_was_lost_hears_of_it_when_its_node_attends(cluster: TimedCluster) -> None:
+def test_a_deadlock_victim_gets_its_error_even_if_the_notification_is_lost(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     acquire(one, "1", "a")
     acquire(one, "2", "b")
@@ -234,7 +234,7 @@ def test_a_victim_whose_message_was_lost_hears_of_it_when_its_node_attends(clust
 
 
 @on_virtual_time
-def test_a_place_that_could_not_be_withdrawn_makes_no_deadlock_with_its_owners_next_wait(cluster: TimedCluster) -> None:
+def test_a_stale_wait_queue_entry_causes_no_false_deadlock_with_its_owners_next_wait(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     first, second = "{pair}:first", "{pair}:second"
     acquire(one, first, "holder")

@@ -17,7 +17,9 @@ def acquire(node: TimedNode, resource: str, **more: Any) -> dict[str, Any]:
 @pytest.mark.slow
 @pytest.mark.parametrize("is_leader", [True, False], ids=["leader", "follower"])
 @on_virtual_time
-def test_a_node_alone_grants_and_renews_nothing_and_serves_the_rest(cluster: TimedCluster, *, is_leader: bool) -> None:
+def test_an_isolated_node_refuses_grants_and_renewals_but_serves_other_requests(
+    cluster: TimedCluster, *, is_leader: bool
+) -> None:
     alone, *rest = cluster.leader_and_followers() if is_leader else reversed(cluster.leader_and_followers())
     held = acquire(alone, "r")["token"]
     for node in rest:
@@ -46,13 +48,13 @@ def cover_ms(node: TimedNode) -> int:
 
 
 @on_virtual_time
-def test_a_long_lease_is_announced_before_it_is_granted_and_taken_back_after(cluster: TimedCluster) -> None:
+def test_a_long_lease_is_announced_before_the_grant_and_withdrawn_afterwards(cluster: TimedCluster) -> None:
     node = cluster.nodes[1]
     assert cover_ms(node) == 60_000
     assert acquire(node, "long", ttl_ms=300_000)["granted"]
     assert cover_ms(node) == 600_000
     node.post("/lock/release", {"resource": "long", "owner": "alice"})
-    cluster.wait_until(lambda: cover_ms(node) == 60_000, "the announcement to be taken back")
+    cluster.wait_until(lambda: cover_ms(node) == 60_000, "the announcement to be withdrawn")
 
 
 @on_virtual_time
@@ -63,12 +65,12 @@ def test_a_long_renewal_is_announced_too(cluster: TimedCluster) -> None:
     assert two.post("/lock/renew", renewal).json["renewed"]
     assert cover_ms(two) == 24 * 60 * 60 * 1000
     two.post("/lock/release", {"resource": "renewed", "owner": "alice"})
-    cluster.wait_until(lambda: cover_ms(two) == 60_000, "the announcement to be taken back")
+    cluster.wait_until(lambda: cover_ms(two) == 60_000, "the announcement to be withdrawn")
 
 
 @on_virtual_time
-def test_a_refusal_that_says_later_has_changed_nothing(cluster: TimedCluster) -> None:
-    """The node loses its right to grant locks while Redis carries out what it was asked for."""
+def test_a_refusal_with_retry_later_has_no_side_effects(cluster: TimedCluster) -> None:
+    """The node loses its right to grant locks while Redis executes its calls."""
     leader, alone, other = cluster.leader_and_followers()
     body = {
         operation: {"resource": operation, "owner": "alice", "token": acquire(leader, operation, mode=mode)["token"]}
@@ -78,13 +80,13 @@ def test_a_refusal_that_says_later_has_changed_nothing(cluster: TimedCluster) ->
     leader.hang()
     other.hang()
     cluster.pass_time(delegation_left_s(alone) - 0.3)
-    alone.hears_redis_late_by(600)
+    alone.delay_redis_replies(600)
     asked = {operation: alone.begin_post(f"/lock/{operation}", body[operation]) for operation in body}
     refusals = {operation: cluster.result(answer).json.get("retry") for operation, answer in asked.items()}
     assert refusals == {"renew": "same-id", "upgrade": "same-id", "downgrade": "same-id", "acquire": "later"}
-    alone.hears_redis_late_by(0)
+    alone.delay_redis_replies(0)
     shown = cluster.wait_until(lambda: holders_of(alone, "given-back"), "Redis to be in time again")
-    assert shown == ([],), "it was given back"
+    assert shown == ([],), "the lock was released"
 
 
 def delegation_left_s(node: TimedNode) -> float:
@@ -93,6 +95,6 @@ def delegation_left_s(node: TimedNode) -> float:
 
 
 def holders_of(node: TimedNode, resource: str) -> tuple[Any] | None:
-    """None while the node refuses to ask Redis, whose last answers were late."""
+    """None while the node refuses to call Redis because the last replies were late."""
     answer = node.get(f"/lock/{resource}")
     return (answer.json["holders"],) if answer.status == 200 else None

@@ -1,4 +1,4 @@
-"""What watchers are told of locks, through whatever node things happen, and what operators can do about holds."""
+"""Lock events that watchers receive through any node, and operator actions on holds."""
 
 from typing import Any
 
@@ -22,7 +22,7 @@ def test_nothing_is_recorded_while_nobody_watches(cluster: TimedCluster) -> None
 
 
 @on_virtual_time
-def test_a_watcher_hears_what_happens_through_other_nodes_in_order(cluster: TimedCluster) -> None:
+def test_a_watcher_receives_events_from_other_nodes_in_order(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     acquire(one, "r", "a")
     with watching(cluster, one, lock="r") as stream:
@@ -33,12 +33,12 @@ def test_a_watcher_hears_what_happens_through_other_nodes_in_order(cluster: Time
         assert waiting.result()["granted"]
         release(three, "r", "b")
         assert stream.names(3) == [("released", "a"), ("granted", "b"), ("released", "b")]
-    tokens = [told.data["token"] for told in stream.seen[1:]]
+    tokens = [event.data["token"] for event in stream.seen[1:]]
     assert tokens[0] < tokens[1] == tokens[2]
 
 
 @on_virtual_time
-def test_a_watcher_that_comes_back_to_another_node_missed_nothing(cluster: TimedCluster) -> None:
+def test_a_watcher_that_reconnects_to_another_node_misses_no_event(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     with watching(cluster, one, lock="r") as stream:
         begun(stream)
@@ -52,7 +52,7 @@ def test_a_watcher_that_comes_back_to_another_node_missed_nothing(cluster: Timed
 
 
 @on_virtual_time
-def test_the_end_of_a_lease_is_told_without_anybody_touching_the_lock(cluster: TimedCluster) -> None:
+def test_lease_expiry_emits_an_event_without_any_request_to_the_lock(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     with watching(cluster, one, lock="expiring") as stream, watching(cluster, three, lock_prefix="expir") as other:
         begun(stream)
@@ -66,7 +66,7 @@ def test_the_end_of_a_lease_is_told_without_anybody_touching_the_lock(cluster: T
 
 
 @on_virtual_time
-def test_the_history_of_a_lock_is_there_while_it_is_recorded(cluster: TimedCluster) -> None:
+def test_lock_history_is_available_while_events_are_recorded(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     with watching(cluster, one, lock="history") as stream:
         begun(stream)
@@ -88,14 +88,14 @@ def forced_on(node: TimedNode) -> list[tuple[str, str]]:
 
 
 def renewal(node: TimedNode, token: int) -> Any:
-    """What the former holder is answered."""
+    """Return the response to the former holder's renewal."""
     refused = node.post("/lock/renew", {"resource": "stuck", "owner": "a", "token": token})
     assert (refused.status, refused.json["code"]) == (409, "lock_lost")
     return refused.json
 
 
 @on_virtual_time
-def test_a_hold_ended_by_force_is_lost_for_a_reason_and_goes_to_the_next(cluster: TimedCluster) -> None:
+def test_force_release_reports_its_reason_and_grants_the_lock_to_the_next_waiter(cluster: TimedCluster) -> None:
     leader, follower, third = cluster.leader_and_followers()
     token = acquire(leader, "stuck", "a", ttl_ms=60_000)["token"]
     waiting = Waiting(cluster, leader, "stuck", "b")
@@ -112,7 +112,7 @@ def test_a_hold_ended_by_force_is_lost_for_a_reason_and_goes_to_the_next(cluster
 
 
 @on_virtual_time
-def test_a_forced_release_that_is_repeated_ends_nothing_that_came_later(cluster: TimedCluster) -> None:
+def test_a_retried_force_release_does_not_end_a_later_hold(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     acquire(one, "r", "a")
     body = {"resource": "r", "reason": "twice", "request_id": "force-again"}
@@ -125,7 +125,7 @@ def test_a_forced_release_that_is_repeated_ends_nothing_that_came_later(cluster:
 
 
 @on_virtual_time
-def test_who_watches_the_lock_hears_of_a_deadlock(cluster: TimedCluster) -> None:
+def test_a_lock_watcher_receives_a_deadlock_event(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     acquire(one, "1", "ann")
     acquire(one, "2", "bob")
@@ -140,7 +140,7 @@ def test_who_watches_the_lock_hears_of_a_deadlock(cluster: TimedCluster) -> None
 
 
 @on_virtual_time
-def test_pages_of_locks_show_each_that_is_held_or_waited_for(cluster: TimedCluster) -> None:
+def test_the_paginated_lock_listing_has_every_held_or_awaited_lock(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     held = {f"page:{number}" for number in range(23)}
     for resource in sorted(held):
@@ -158,15 +158,15 @@ def test_pages_of_locks_show_each_that_is_held_or_waited_for(cluster: TimedClust
 
 
 @on_virtual_time
-def test_watchers_are_told_that_redis_may_have_lost_data(cluster: TimedCluster) -> None:
+def test_watchers_are_notified_of_possible_data_loss(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     token = acquire(one, "doubtful", "a", ttl_ms=20_000)["token"]
     with watching(cluster, two, lock="doubtful") as stream:
         begun(stream)
         cluster.redis.go_back(b"")
-        gap = stream.until(lambda told: told.name == "gap")
+        gap = stream.until(lambda event: event.name == "gap")
         assert gap.data["reason"] == "generation"
-        state = stream.until(lambda told: told.name == "state")
+        state = stream.until(lambda event: event.name == "state")
         assert [holder["token"] for holder in state.data["holders"]] == [token], "the restored hold"
         assert three.post("/lock/release", {"resource": "doubtful", "owner": "a", "token": token}).status == 200
-        stream.until(lambda told: told.what == ("released", "a"))
+        stream.until(lambda event: event.what == ("released", "a"))

@@ -1,4 +1,4 @@
-"""What an operator ended by force stays ended, whatever Redis forgets or shows again."""
+"""A force-released hold stays revoked, even if Redis loses data or rolls back."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -20,8 +20,8 @@ def acquire(node: TimedNode, resource: str, owner: str, **more: Any) -> dict[str
 
 
 @contextmanager
-def shown_again(cluster: TimedCluster, name: str) -> Iterator[None]:
-    """Afterwards Redis has again what it has now under names with this in them, and all nodes know what was decided."""
+def rolled_back(cluster: TimedCluster, name: str) -> Iterator[None]:
+    """After the block, the matching Redis keys have their current values again, and all nodes know the decision."""
     copies = {key: cluster.redis.command("DUMP", key) for key in cluster.redis.names() if name.encode() in key}
     assert copies
     yield
@@ -36,11 +36,11 @@ def force_release(node: TimedNode, resource: str) -> None:
 
 
 @on_virtual_time
-def test_a_hold_that_redis_shows_again_is_not_kept(cluster: TimedCluster) -> None:
+def test_a_force_released_hold_that_reappears_in_redis_stays_revoked(cluster: TimedCluster) -> None:
     """As after a failover to a replica that was behind, or when the operator's node died before it ended the hold."""
     one, two, _ = cluster.nodes
     hold = acquire(one, "shown-again", "alice")
-    with shown_again(cluster, "lock:shown-again"):
+    with rolled_back(cluster, "lock:shown-again"):
         force_release(two, "shown-again")
     beside = acquire(one, "beside", "alice")
     tokens = {held["resource"]: held["token"] for held in (hold, beside)}
@@ -52,11 +52,11 @@ def test_a_hold_that_redis_shows_again_is_not_kept(cluster: TimedCluster) -> Non
 
 
 @on_virtual_time
-def test_an_upgraded_hold_that_redis_shows_again_is_not_kept_by_its_earlier_token(cluster: TimedCluster) -> None:
+def test_a_force_released_upgraded_hold_that_reappears_is_revoked_for_its_earlier_token(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
     hold = acquire(one, "upgraded", "alice", mode="shared")
     assert one.post("/lock/upgrade", hold).status == 200
-    with shown_again(cluster, ":upgraded"):
+    with rolled_back(cluster, ":upgraded"):
         force_release(two, "upgraded")
     for path in ("/lock/renew", "/lock/upgrade", "/lock/downgrade"):
         assert two.post(path, hold).json["code"] == "lock_lost", path
@@ -64,13 +64,13 @@ def test_an_upgraded_hold_that_redis_shows_again_is_not_kept_by_its_earlier_toke
 
 @pytest.mark.parametrize("again", [{"request_id": "again"}, {"reentrant": True}], ids=["retry", "re-entrant"])
 @on_virtual_time
-def test_a_hold_that_redis_shows_again_is_not_taken_up_by_acquiring(
+def test_a_force_released_hold_that_reappears_is_not_resumed_by_acquire(
     cluster: TimedCluster, again: dict[str, Any]
 ) -> None:
     one, two, three = cluster.nodes
     resource = f"{{acquired}}{[*again]}"
     hold = acquire(one, resource, "alice", **again)
-    with shown_again(cluster, f":{resource}"):
+    with rolled_back(cluster, f":{resource}"):
         force_release(two, resource)
     body = {"resource": resource, "owner": "alice", "timeout": 0, "ttl_ms": 60_000, **again}
     answer = three.post("/lock/acquire", body).json
@@ -81,23 +81,23 @@ def test_a_hold_that_redis_shows_again_is_not_taken_up_by_acquiring(
 
 
 @on_virtual_time
-def test_a_hold_that_is_ended_while_its_renewal_is_under_way_is_not_renewed(cluster: TimedCluster) -> None:
+def test_force_release_makes_an_in_flight_renewal_fail(cluster: TimedCluster) -> None:
     """Also when Redis renews it, as after a failover that forgot its end."""
     one, two, _ = cluster.nodes
     holds = [acquire(one, f"{{underway}}{number}", "alice") for number in range(3)]
     tokens = {hold["resource"]: hold["token"] for hold in holds[1:]}
     several = {"resources": [*tokens], "owner": "alice", "tokens": tokens}
-    with shown_again(cluster, "lock:{underway}"):
+    with rolled_back(cluster, "lock:{underway}"):
         two.cut_from_redis()
         renewals = [two.begin_post("/lock/renew", body) for body in (holds[0], several)]
-        cluster.wait_until(lambda: script_calls_under_way(two) >= len(renewals), "the renewals to be sent")
+        cluster.wait_until(lambda: script_calls_in_flight(two) >= len(renewals), "the renewals to be sent")
         for hold in holds[:2]:
             force_release(one, hold["resource"])
     two.reaches_redis_again()
     assert all(cluster.result(renewal).status != 200 for renewal in renewals)
 
 
-def script_calls_under_way(node: TimedNode) -> float:
+def script_calls_in_flight(node: TimedNode) -> float:
     return float(node.get("/metrics").body.partition(b"\nsimpul_store_in_flight ")[2].split()[0])
 
 
@@ -106,7 +106,7 @@ def commit_index(node: TimedNode) -> int:
 
 
 @on_virtual_time
-def test_a_force_release_that_redis_refuses_may_have_taken_the_lock_away(cluster: TimedCluster) -> None:
+def test_a_force_release_that_redis_refuses_has_an_unknown_outcome_and_can_be_retried(cluster: TimedCluster) -> None:
     """Its decision stands: the holder cannot renew, and a repeat ends the hold."""
     one, two, three = cluster.nodes
     acquire(one, "refused", "alice")
@@ -120,8 +120,8 @@ def test_a_force_release_that_redis_refuses_may_have_taken_the_lock_away(cluster
 
 
 @on_virtual_time
-def test_a_hold_whose_owner_changes_its_mode_meanwhile_ends(cluster: TimedCluster) -> None:
-    """Each upgrade gives it another token than the one that the cluster decides on."""
+def test_force_release_ends_a_hold_despite_a_concurrent_mode_change(cluster: TimedCluster) -> None:
+    """Each upgrade gives the hold a different token from the one that the cluster decides on."""
     one, two, three = cluster.nodes
     for number in range(3):
         hold = {"resource": f"changing{number}", "owner": "alice"}
@@ -146,7 +146,7 @@ async def change_until_lost(node: TimedNode, hold: dict[str, Any]) -> None:
 
 @pytest.mark.slow
 @on_virtual_time
-def test_a_hold_is_not_taken_up_again_after_many_other_force_releases_and_a_loss(cluster: TimedCluster) -> None:
+def test_a_hold_stays_revoked_after_many_other_force_releases_and_data_loss(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
     hold = acquire(one, "stuck", "alice")
     force_release(two, "stuck")
@@ -159,7 +159,7 @@ def test_a_hold_is_not_taken_up_again_after_many_other_force_releases_and_a_loss
 
 
 @on_virtual_time
-def test_a_lost_hold_that_is_ended_in_the_quarantine_is_not_taken_up_by_a_node_that_does_not_know_it(
+def test_a_hold_force_released_in_quarantine_is_not_restored_by_an_unaware_node(
     cluster: TimedCluster,
 ) -> None:
     """The node is cut off from the others, and may grant locks until its delegation ends."""

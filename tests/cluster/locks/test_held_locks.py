@@ -1,4 +1,4 @@
-"""Whoever looks at locks learns since when they are held, who waits behind them, and whom Redis may have forgotten."""
+"""Lock inspection shows since when a lock is held, its waiters, and the holders that Redis may have lost."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ def test_every_node_knows_since_when_a_lock_is_held_and_who_waits_for_it(cluster
 
 @pytest.mark.slow
 @on_virtual_time
-def test_the_lock_that_is_blocked_longest_is_told_however_many_others_are_waited_for(cluster: TimedCluster) -> None:
+def test_the_longest_blocked_lock_is_reported_however_many_locks_have_waiters(cluster: TimedCluster) -> None:
     leader, follower, other = cluster.leader_and_followers()
     for name in ("old", "older"):
         follower.post("/lock/acquire", {"resource": name, "owner": "alice", "ttl_ms": 600_000})
@@ -50,7 +50,7 @@ def test_the_lock_that_is_blocked_longest_is_told_however_many_others_are_waited
 
 @pytest.mark.slow
 @on_virtual_time
-def test_a_lock_whose_holder_redis_forgot_is_not_said_to_be_free(cluster: TimedCluster) -> None:
+def test_a_lock_whose_holder_redis_lost_is_not_reported_as_free(cluster: TimedCluster) -> None:
     node, silent, _ = cluster.leader_and_followers()
     silent.post("/lock/acquire", {"resource": "r", "owner": "alice", "ttl_ms": 10_000})
     silent.hang()

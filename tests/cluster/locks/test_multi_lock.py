@@ -39,7 +39,7 @@ def test_locks_of_several_partitions_are_granted_and_end_together(cluster: Timed
 
 
 @on_virtual_time
-def test_a_lower_partition_is_held_while_a_higher_one_is_awaited_and_never_the_other_way(cluster: TimedCluster) -> None:
+def test_multi_lock_acquires_partitions_in_ascending_order(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     low, middle, high = in_partitions("order", 3)
     acquire(one, middle, "first")
@@ -51,7 +51,7 @@ def test_a_lower_partition_is_held_while_a_higher_one_is_awaited_and_never_the_o
 
 
 @on_virtual_time
-def test_a_wait_in_vain_gives_everything_back_at_once(cluster: TimedCluster) -> None:
+def test_multi_lock_timeout_releases_partial_locks_at_once(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     low, high, higher = in_partitions("vain", 3)
     acquire(one, high, "first")
@@ -69,7 +69,7 @@ def test_a_wait_in_vain_gives_everything_back_at_once(cluster: TimedCluster) -> 
 
 
 @on_virtual_time
-def test_one_that_does_not_wait_gives_everything_back(cluster: TimedCluster) -> None:
+def test_non_blocking_multi_lock_failure_releases_partial_locks(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
     low, high = in_partitions("try", 2)
     acquire(one, high, "first")
@@ -80,7 +80,7 @@ def test_one_that_does_not_wait_gives_everything_back(cluster: TimedCluster) -> 
 
 
 @on_virtual_time
-def test_a_client_that_goes_away_leaves_all_queues_and_what_it_held(cluster: TimedCluster) -> None:
+def test_client_disconnect_leaves_all_wait_queues_and_releases_partial_locks(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     low, high = in_partitions("gone", 2)
     acquire(one, high, "first")
@@ -95,7 +95,7 @@ def test_a_client_that_goes_away_leaves_all_queues_and_what_it_held(cluster: Tim
 
 
 @on_virtual_time
-def test_the_order_of_arrival_is_kept_between_one_lock_and_several(cluster: TimedCluster) -> None:
+def test_single_and_multi_lock_waiters_are_served_in_arrival_order(cluster: TimedCluster) -> None:
     nodes, names = cluster.nodes, ["{fifo}:a", "{fifo}:b"]
     for name in names:
         acquire(nodes[0], name, "first")
@@ -147,7 +147,7 @@ def test_a_retry_through_another_node_gets_the_one_grant(cluster: TimedCluster) 
 
 
 @on_virtual_time
-def test_a_message_that_was_lost_is_made_up_for(cluster: TimedCluster) -> None:
+def test_multi_lock_grant_is_detected_when_its_notification_is_lost(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
     names = ["{lost}:a", "{lost}:b"]
     acquire(one, names[1], "first")
@@ -157,11 +157,11 @@ def test_a_message_that_was_lost_is_made_up_for(cluster: TimedCluster) -> None:
     released_s = cluster.now_s
     release(one, names[1], "first")
     assert several.result()["granted"]
-    assert cluster.now_s - released_s < 2.0, "not by its own look after ten seconds"
+    assert cluster.now_s - released_s < 2.0, "sooner than the fallback poll after ten seconds"
 
 
 @on_virtual_time
-def test_what_cannot_be_given_back_ends_with_its_lease(cluster: TimedCluster) -> None:
+def test_a_partial_lock_that_cannot_be_released_expires_with_its_lease(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     low, high = in_partitions("away", 2)
     acquire(one, high, "first", ttl_ms=60_000)
@@ -178,7 +178,7 @@ def test_what_cannot_be_given_back_ends_with_its_lease(cluster: TimedCluster) ->
     ("timeout", "ttl_ms"), [(1, 60_000), (10, 3_000)], ids=["refused at the end", "one lost on the way"]
 )
 @on_virtual_time
-def test_a_refusal_says_so_when_a_lock_could_not_be_given_back(
+def test_the_refusal_reports_a_partial_lock_that_could_not_be_released(
     cluster: TimedCluster, timeout: int, ttl_ms: int
 ) -> None:
     """A renewal, after a third of the lease, shows that one is lost."""
@@ -194,7 +194,7 @@ def test_a_refusal_says_so_when_a_lock_could_not_be_given_back(
     assert (refused["code"], refused["retry"]) == ("outcome_unknown", "same-id")
     assert holder(one, low) == "m"
     cluster.redis.accept_writes()
-    cluster.wait_until(lambda: holder(three, low) is None, "the lock to be given back")
+    cluster.wait_until(lambda: holder(three, low) is None, "the lock to be released")
 
 
 @pytest.mark.slow
@@ -225,7 +225,7 @@ def test_many_overlapping_requests_all_finish_and_exclude_each_other(cluster: Ti
 
 
 @on_virtual_time
-def test_a_node_that_stops_gives_up_its_places_and_what_it_took(cluster: TimedCluster) -> None:
+def test_node_shutdown_withdraws_multi_lock_waiters_and_releases_partial_locks(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     low, high = in_partitions("stop", 2)
     acquire(one, high, "first", ttl_ms=60_000)
@@ -241,7 +241,7 @@ def test_a_node_that_stops_gives_up_its_places_and_what_it_took(cluster: TimedCl
 
 
 @on_virtual_time
-def test_a_node_killed_with_half_of_the_locks_holds_up_nobody_for_longer_than_its_lease(cluster: TimedCluster) -> None:
+def test_partial_locks_of_a_killed_node_block_others_for_at_most_one_lease(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     low, high = in_partitions("half", 2)
     acquire(one, high, "first", ttl_ms=60_000)
@@ -258,7 +258,7 @@ def test_a_node_killed_with_half_of_the_locks_holds_up_nobody_for_longer_than_it
 
 
 @on_virtual_time
-def test_several_that_wait_stand_in_line_again_after_a_loss_of_data_and_holders_keep_theirs(
+def test_multi_lock_waiters_requeue_after_data_loss_and_holders_keep_their_locks(
     cluster: TimedCluster,
 ) -> None:
     one, two, _ = cluster.nodes

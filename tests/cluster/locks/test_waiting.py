@@ -1,4 +1,4 @@
-"""One wait queue for a lock over all nodes: who is next, and what becomes of those who cannot be."""
+"""One wait queue for a lock over all nodes: grant order, timeouts, disconnects and node failures."""
 
 import asyncio
 from typing import Any
@@ -30,7 +30,7 @@ def test_a_lock_is_granted_in_the_order_of_arrival_over_three_nodes(cluster: Tim
 
 
 @on_virtual_time
-def test_nobody_passes_those_who_wait(cluster: TimedCluster) -> None:
+def test_a_new_request_does_not_overtake_waiters(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     acquire(one, "r", "reader", mode="shared")
     writer = Waiting(cluster, two, "r", "writer")
@@ -41,7 +41,7 @@ def test_nobody_passes_those_who_wait(cluster: TimedCluster) -> None:
 
 
 @on_virtual_time
-def test_a_wait_that_ends_in_vain_says_at_what_place(cluster: TimedCluster) -> None:
+def test_a_wait_timeout_reports_the_queue_position(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     acquire(one, "r", "a")
     ahead = Waiting(cluster, two, "r", "b")
@@ -53,7 +53,7 @@ def test_a_wait_that_ends_in_vain_says_at_what_place(cluster: TimedCluster) -> N
 
 
 @on_virtual_time
-def test_a_client_that_left_is_passed_over(cluster: TimedCluster) -> None:
+def test_a_disconnected_waiter_is_skipped(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
     acquire(one, "r", "a")
     gone = Waiting(cluster, two, "r", "gone", timeout=60)
@@ -65,7 +65,7 @@ def test_a_client_that_left_is_passed_over(cluster: TimedCluster) -> None:
 
 
 @on_virtual_time
-def test_a_wait_that_ends_while_redis_refuses_writes_keeps_nobody_out(cluster: TimedCluster) -> None:
+def test_a_wait_that_ends_while_redis_refuses_writes_does_not_block_the_lock(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
     single, free, held, upgraded, other = (f"{{refused}}:{name}" for name in ("s", "f", "h", "u", "o"))
     tokens = [acquire(one, upgraded, owner, mode="shared")["token"] for owner in ("a", "b")]
@@ -86,7 +86,7 @@ def test_a_wait_that_ends_while_redis_refuses_writes_keeps_nobody_out(cluster: T
 
 
 @on_virtual_time
-def test_a_client_that_leaves_while_its_place_is_withdrawn_keeps_nobody_out(cluster: TimedCluster) -> None:
+def test_a_disconnect_while_the_waiter_is_withdrawn_does_not_block_the_lock(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
     acquire(one, "r", "a", mode="shared")
     token = acquire(one, "r", "b", mode="shared")["token"]
@@ -101,7 +101,7 @@ def test_a_client_that_leaves_while_its_place_is_withdrawn_keeps_nobody_out(clus
 
 
 @on_virtual_time
-def test_an_upgrade_whose_hold_ends_while_it_waits_keeps_nobody_out(cluster: TimedCluster) -> None:
+def test_a_waiting_upgrade_whose_hold_ends_does_not_block_the_lock(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
     acquire(one, "r", "a", mode="shared")
     token = acquire(one, "r", "b", mode="shared", ttl_ms=500)["token"]
@@ -114,7 +114,7 @@ def test_an_upgrade_whose_hold_ends_while_it_waits_keeps_nobody_out(cluster: Tim
 
 
 @on_virtual_time
-def test_waiters_of_a_killed_node_cost_the_living_nothing_once_its_session_has_ended(cluster: TimedCluster) -> None:
+def test_waiters_of_a_killed_node_delay_nobody_after_its_session_expires(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     acquire(one, "r", "a", ttl_ms=60_000)
     for number in range(5):
@@ -142,7 +142,7 @@ def test_a_grant_to_a_killed_node_passes_on_within_seconds(cluster: TimedCluster
 
 
 @on_virtual_time
-def test_a_grant_whose_message_was_lost_is_found(cluster: TimedCluster) -> None:
+def test_a_grant_is_detected_when_its_notification_is_lost(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
     acquire(one, "r", "a")
     waiting = Waiting(cluster, two, "r", "b")
@@ -155,7 +155,7 @@ def test_a_grant_whose_message_was_lost_is_found(cluster: TimedCluster) -> None:
 
 
 @on_virtual_time
-def test_a_retry_through_another_node_keeps_the_place_and_gets_the_one_grant(cluster: TimedCluster) -> None:
+def test_a_retry_through_another_node_keeps_its_queue_position_and_is_granted_once(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     same: dict[str, Any] = {"timeout": 3, "request_id": "retry-1"}
     acquire(one, "r", "a")
@@ -175,7 +175,7 @@ def test_a_retry_through_another_node_keeps_the_place_and_gets_the_one_grant(clu
 
 @pytest.mark.parametrize("mode", ["exclusive", "shared"])
 @on_virtual_time
-def test_a_lease_that_ends_is_handed_on_at_once(cluster: TimedCluster, mode: str) -> None:
+def test_an_expired_lock_is_granted_to_the_next_waiter_at_once(cluster: TimedCluster, mode: str) -> None:
     one, two, three = cluster.nodes
     acquire(one, "r", "dead client", mode=mode, ttl_ms=400)
     ends_s = cluster.now_s + 0.4
@@ -208,7 +208,7 @@ def test_a_writer_is_served_while_readers_keep_coming(cluster: TimedCluster) -> 
 
 
 @on_virtual_time
-def test_those_who_wait_stand_in_line_again_after_a_loss_of_data(cluster: TimedCluster) -> None:
+def test_waiters_requeue_after_data_loss(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
     acquire(one, "r", "a", ttl_ms=1_500)
     waiting = [Waiting(cluster, two, "r", f"w{number}", timeout=14, ttl_ms=3_000) for number in range(3)]
@@ -221,7 +221,7 @@ def test_those_who_wait_stand_in_line_again_after_a_loss_of_data(cluster: TimedC
 
 
 @on_virtual_time
-def test_a_node_that_stops_gives_up_its_places(cluster: TimedCluster) -> None:
+def test_node_shutdown_withdraws_its_waiters(cluster: TimedCluster) -> None:
     one, two, three = cluster.nodes
     acquire(one, "r", "a")
     stopped = [Waiting(cluster, three, "r", f"stopped{number}") for number in range(3)]
@@ -236,7 +236,7 @@ def test_a_node_that_stops_gives_up_its_places(cluster: TimedCluster) -> None:
 
 @pytest.mark.slow
 @on_virtual_time
-def test_a_waiter_joins_again_if_no_answer_says_that_its_session_had_ended(cluster: TimedCluster) -> None:
+def test_a_waiter_requeues_when_the_response_reporting_its_expired_session_is_lost(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
     acquire(one, "r", "a", ttl_ms=60_000)
     waiting = Waiting(cluster, two, "r", "b", timeout=60)
@@ -254,12 +254,12 @@ def test_a_waiter_joins_again_if_no_answer_says_that_its_session_had_ended(clust
 
 
 @on_virtual_time
-def test_an_upgrade_that_another_request_has_done_leaves_the_queue(cluster: TimedCluster) -> None:
+def test_a_waiting_upgrade_completed_by_another_request_leaves_the_wait_queue(cluster: TimedCluster) -> None:
     one, two, _ = cluster.nodes
     token = acquire(one, "r", "alice", mode="shared")["token"]
     acquire(one, "r", "bob", mode="shared")
     waiting = Waiting(cluster, two, "r", "alice", path="/lock/upgrade", token=token)
-    two.hears_redis_late_by(100)
+    two.delay_redis_replies(100)
     release(one, "r", "bob")
     assert one.post("/lock/upgrade", {"resource": "r", "owner": "alice", "token": token}).json["upgraded"]
     assert waiting.result()["upgraded"]

@@ -1,4 +1,4 @@
-"""Any node tells who did what through all of them."""
+"""Any node returns the audit log of all nodes."""
 
 import signal
 from pathlib import Path
@@ -6,7 +6,7 @@ from pathlib import Path
 from tests.harness.support import RedisServer, cluster
 
 
-def test_each_node_shows_the_actions_of_all_and_names_those_that_do_not_answer(
+def test_each_node_shows_the_audit_log_of_all_nodes_and_names_unreachable_ones(
     tmp_path: Path, server: RedisServer
 ) -> None:
     with cluster(tmp_path, server.url) as (first, second, third):

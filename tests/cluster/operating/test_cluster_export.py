@@ -23,7 +23,7 @@ def _create_key(node: HttpNode, *words: str) -> str:
 
 
 @pytest.mark.slow
-def test_export_of_the_last_survivor_gives_programs_their_keys_back(
+def test_export_from_the_last_surviving_node_restores_api_keys(
     tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setenv("SIMPUL_CLUSTER_SECRET", secret := "0123456789abcdef")

@@ -1,4 +1,4 @@
-"""The commands that speak with nodes, on real ones."""
+"""CLI commands that call nodes, run against real nodes."""
 
 import json
 import shlex
@@ -24,7 +24,9 @@ def foreign(node: NodeProcess) -> dict[str, Any]:
     return dict(answer) if answer.get("code") == "cluster_foreign" else {}
 
 
-def test_status_tells_of_a_loss_why_and_for_how_long_locks_are_held_back(tmp_path: Path, server: RedisServer) -> None:
+def test_status_reports_data_loss_with_the_reason_and_duration_of_the_quarantine(
+    tmp_path: Path, server: RedisServer
+) -> None:
     with cluster(tmp_path, server.url, nodes=1) as (node,):
         assert node.post("/lock/acquire", {"resource": "r", "owner": "o", "ttl_ms": 60_000}).status == 200
         before = status(node)
@@ -48,9 +50,7 @@ def test_status_tells_of_a_loss_why_and_for_how_long_locks_are_held_back(tmp_pat
         assert "\x1b" not in shown, "colour is for terminals"
 
 
-def test_status_names_fences_that_are_not_as_decided_and_a_redis_that_is_away(
-    tmp_path: Path, server: RedisServer
-) -> None:
+def test_status_reports_mismatched_fences_and_an_unreachable_redis(tmp_path: Path, server: RedisServer) -> None:
     with cluster(tmp_path, server.url, nodes=1) as (node,):
         with server.client() as client, client.pipeline() as transaction:
             transaction.set("simpul:simpul:{p07}:fence", "1.another")
@@ -67,7 +67,7 @@ def test_status_names_fences_that_are_not_as_decided_and_a_redis_that_is_away(
 
 
 @pytest.mark.slow
-def test_waits_tells_which_node_is_silent(tmp_path: Path, server: RedisServer) -> None:
+def test_waits_command_reports_an_unreachable_node(tmp_path: Path, server: RedisServer) -> None:
     with cluster(tmp_path, server.url) as (node, _, other):
 
         def shown() -> str:
@@ -90,8 +90,8 @@ def test_the_data_of_a_cluster_that_is_gone_is_adopted_by_command(tmp_path: Path
     try:
         node.start(ready=False)
         refused = wait_until(lambda: foreign(node), "a refusal that names the other cluster")
-        told = simpul(ROOT, "adopt", refused["cluster_id"], "--quarantine-ms", "60000", "--url", node.url)
-        assert told.stdout == f"the data of cluster {refused['cluster_id']} is adopted\n", told.stderr
+        adoption = simpul(ROOT, "adopt", refused["cluster_id"], "--quarantine-ms", "60000", "--url", node.url)
+        assert adoption.stdout == f"the data of cluster {refused['cluster_id']} is adopted\n", adoption.stderr
         node.wait_for("/readyz")
         assert node.post("/cache/get", {"key": "k"}).json["value"] == "kept"
         assert node.post("/cache/put", {"key": "k", "value": "new"}).json["version"] > version
@@ -132,7 +132,7 @@ def test_evalsha_takes_the_scripts_that_the_cluster_runs(tmp_path: Path, server:
         assert shipped().scripts["cache.put"].sha in unknown.stdout
 
 
-def test_the_sets_of_the_cluster_are_listed_for_programs_too(tmp_path: Path, server: RedisServer) -> None:
+def test_script_sets_are_listed_in_machine_readable_form(tmp_path: Path, server: RedisServer) -> None:
     with cluster(tmp_path, server.url, nodes=1) as (node,):
         listed = json.loads(simpul(ROOT, "scripts", "--json", "--url", node.url).stdout)
         assert listed["script_set"] == shipped().version
@@ -142,7 +142,7 @@ def test_the_sets_of_the_cluster_are_listed_for_programs_too(tmp_path: Path, ser
         assert shown.keys() == node.get("/cluster").json.keys()
 
 
-def test_commands_of_the_operator_are_not_among_the_clients_without_a_key(
+def test_operator_commands_are_not_counted_as_clients_without_a_key(
     tmp_path: Path, server: RedisServer, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """`simpul keys enforce` lists them as clients that would be refused."""

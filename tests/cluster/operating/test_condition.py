@@ -1,4 +1,4 @@
-"""What a node says of itself is what its clients meet: GET /readyz, GET /cluster and `simpul status`."""
+"""The health that a node reports matches what its clients experience: GET /readyz, GET /cluster and `simpul status`."""
 
 import asyncio
 import re
@@ -32,7 +32,7 @@ def node(tmp_path_factory: pytest.TempPathFactory, server: RedisServer) -> Itera
 
 
 def parts(node: HttpNode) -> dict[str, Any]:
-    """What GET /readyz says that locks, queues and caches are refused with; None where they work."""
+    """Return the errors that GET /readyz reports for locks, queues and caches; None for those that work."""
     answer = node.get("/readyz")
     assert answer.status == 200, answer
     return {name: answer.json[name].get("code") for name in ("locks", "queues", "caches")}
@@ -79,7 +79,9 @@ def test_while_redis_refuses_writes_the_status_begins_with_why_and_what_to_do(
     assert summary(node) == FINE
 
 
-def test_while_locks_are_held_back_queues_and_caches_are_said_to_work(node: NodeProcess, server: RedisServer) -> None:
+def test_status_reports_queues_and_caches_as_working_during_a_lock_quarantine(
+    node: NodeProcess, server: RedisServer
+) -> None:
     assert node.post("/lock/acquire", {"resource": "held", "owner": "o", "ttl_ms": 60_000}).status == 200
     node.signal(signal.SIGKILL)
     node.stop()
@@ -94,7 +96,7 @@ def test_while_locks_are_held_back_queues_and_caches_are_said_to_work(node: Node
         wait_until(lambda: parts(node)["locks"] is None, "the end of the quarantine")
 
 
-def test_a_redis_that_answers_the_node_with_errors_is_told_as_such(node: NodeProcess, server: RedisServer) -> None:
+def test_status_reports_error_replies_from_redis(node: NodeProcess, server: RedisServer) -> None:
     ask(server, "ACL", "SETUSER", "app", "-time", "-info")
     try:
         shown = node.get("/cluster")
@@ -107,7 +109,7 @@ def test_a_redis_that_answers_the_node_with_errors_is_told_as_such(node: NodePro
 
 @pytest.mark.slow
 @on_virtual_time
-def test_a_node_that_hears_no_leader_says_so(cluster: TimedCluster) -> None:
+def test_status_reports_a_missing_leader(cluster: TimedCluster) -> None:
     one, *others = cluster.nodes
     for node in others:
         node.node.crash()
@@ -116,14 +118,14 @@ def test_a_node_that_hears_no_leader_says_so(cluster: TimedCluster) -> None:
         """What `simpul status` begins with."""
         return next((str(fault["detail"]) for fault in one.get("/cluster").json["wrong"]), "")
 
-    cluster.wait_until(lambda: "There is no leader" in first_fault(), "the status to tell")
+    cluster.wait_until(lambda: "There is no leader" in first_fault(), "the status to report no leader")
     cluster.wait_until(lambda: parts(one)["locks"] == "no_delegation", "the end of the delegation")
     assert parts(one)["queues"] is None
     assert one.post("/queue/publish", {"topic": "t", "data": 1}).status == 200
 
 
 @on_virtual_time
-def test_a_redis_that_hangs_is_said_to_hang_from_its_first_moment(cluster: TimedCluster) -> None:
+def test_status_reports_a_hung_redis_immediately(cluster: TimedCluster) -> None:
     node = cluster.nodes[0]
     node.cut_from_redis()
     ready = node.get("/readyz")

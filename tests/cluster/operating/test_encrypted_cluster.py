@@ -60,7 +60,7 @@ class Encrypted:
         return Simpul(self.urls, key=key, tls=self.trusted)
 
     def make_key(self, *allow: str, root: str = OLD) -> str:
-        """Through the first node, as the root key of this secret allows it."""
+        """Create an API key through the first node, authenticated by the root key of this secret."""
         made = Credential.make()
         body = json.dumps({"name": "test", "digest": made.digest.hex(), "allow": allow}).encode()
         self.ask("/access/create-key", body, root)
@@ -122,7 +122,7 @@ def test_keys_secrets_and_certificates_are_replaced_while_clients_work(encrypted
 
 
 @pytest.mark.slow
-def test_a_client_is_told_what_its_key_lacks_and_a_revoked_one_is_refused_by_all_nodes(encrypted: Encrypted) -> None:
+def test_a_missing_permission_is_named_and_a_revoked_key_is_refused_by_all_nodes(encrypted: Encrypted) -> None:
     with encrypted.client(None) as nobody, pytest.raises(KeyMissing):
         nobody.topic("a").publish(1)
     key = encrypted.make_key("queue:publish:a/")
@@ -151,7 +151,7 @@ def test_a_client_is_told_what_its_key_lacks_and_a_revoked_one_is_refused_by_all
         wait_until(is_refused, f"{url} to refuse a revoked key", 1.0)
 
 
-def test_a_node_that_stops_does_not_wait_for_who_is_about_to_be_secured(tmp_path: Path) -> None:
+def test_node_shutdown_does_not_wait_for_an_unfinished_tls_handshake(tmp_path: Path) -> None:
     make_certificates(tmp_path, "localhost")
     with redis_server(tmp_path / "redis") as server:
         port = free_port()

@@ -30,7 +30,7 @@ def check_that_changes_apply_at_once(*, made_at: TimedNode, used_at: TimedNode) 
 @on_virtual_time
 def test_a_node_that_lags_accepts_a_new_key_and_refuses_a_revoked_one_at_once(cluster: TimedCluster) -> None:
     leader, lagging, _ = cluster.leader_and_followers()
-    lagging.hears_late(leader, LAG_MS)
+    lagging.delay_messages_from(leader, LAG_MS)
     check_that_changes_apply_at_once(made_at=leader, used_at=lagging)
 
 
@@ -45,7 +45,7 @@ def test_a_node_that_hangs_delays_a_new_key_by_less_than_a_second(cluster: Timed
 
 @pytest.mark.parametrize("is_asked", [True, False])
 @on_virtual_time
-def test_a_follower_with_a_slow_disk_applies_a_change_of_keys_before_it_is_answered(
+def test_a_follower_with_a_slow_disk_applies_a_key_change_before_the_response(
     cluster: TimedCluster, *, is_asked: bool
 ) -> None:
     leader, slow, _ = cluster.leader_and_followers()

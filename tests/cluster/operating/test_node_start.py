@@ -51,7 +51,7 @@ def test_a_data_folder_that_cannot_be_written_is_named(tmp_path: Path) -> None:
     assert "SIMPUL_DATA" in ended.stderr
 
 
-def test_a_quorum_that_is_no_majority_ends_the_start(tmp_path: Path) -> None:
+def test_a_quorum_below_a_majority_fails_startup(tmp_path: Path) -> None:
     ended = start(tmp_path, QUORUM="1", PEERS="http://127.0.0.1:8002,http://127.0.0.1:8003")
     assert ended.returncode == 2
     assert "QUORUM=1 is not the majority of 3 members" in ended.stderr

@@ -1,4 +1,4 @@
-"""Script sets on nodes of different releases: staged, activated, taken back, refused; clients never feel it."""
+"""Script sets on nodes of different releases: staged, activated, rolled back, refused; clients are unaffected."""
 
 import re
 from base64 import b64encode
@@ -94,7 +94,7 @@ def test_nodes_of_different_releases_run_the_same_scripts_through_a_roll_out(
         assert step(*nodes) == 1
         assert sets(nodes[0])[new]["state"] == "former"
         assert simpul(ROOT, "scripts", "rollback", *at).stdout == f"script set {new} is active again\n"
-        assert step(*nodes) == 2, "a rollback is taken back in the same way"
+        assert step(*nodes) == 2, "a rollback is reverted in the same way"
         for node in nodes[:2]:
             assert node.post("/scripts/rollback", {"request_id": "once"}).json["version"] == old, (
                 "a repeat goes no further"
@@ -124,7 +124,7 @@ def test_a_rollback_under_the_id_of_another_request_is_refused(cluster: TimedClu
 
 @pytest.mark.slow
 @on_virtual_time
-def test_what_the_active_set_lacks_is_refused_by_name_until_it_is_activated(
+def test_an_operation_missing_from_the_active_script_set_is_refused_until_activation(
     cluster: TimedCluster, tmp_path: Path
 ) -> None:
     older = scripts_of(edited_scripts(tmp_path, {}, without=("lua/lock/inspect.lua", "lua/queue/listing/reports.lua")))
@@ -148,7 +148,9 @@ def test_no_set_is_activated_that_a_live_node_has_not_loaded(cluster: TimedClust
     wanted = scripts_of(edited_scripts(tmp_path, STEP_OF_TWO))
     _, other, hung = cluster.leader_and_followers()
     other.upgrade(wanted)
-    cluster.wait_until(lambda: decided(other)["nodes"][hung.url]["heard_ms"] is not None, "the leader to hear it")
+    cluster.wait_until(
+        lambda: decided(other)["nodes"][hung.url]["heard_ms"] is not None, "the node's report to reach the leader"
+    )
     # So long it counts as live.
     assert other.post("/cluster/settings", {"name": "owner_silent_ms", "value": 600_000}).status == 200
     hung.hang()
@@ -172,9 +174,9 @@ def test_a_set_that_redis_cannot_compile_never_activates(tmp_path: Path, server:
         reason = wait_until(lambda: not_loaded(node, broken, "cache.get"), "a refusal that names the script")
         assert reason == f"n1: cache.get at 127.0.0.1:{server.port}: it returned an error; see this node's log"
         assert "compiling" in node.log.read_text()
-        told = simpul(ROOT, "scripts", "activate", broken.version, "--url", node.url, "--wait", "0")
-        assert told.returncode == 1
-        assert reason in told.stderr
+        activation = simpul(ROOT, "scripts", "activate", broken.version, "--url", node.url, "--wait", "0")
+        assert activation.returncode == 1
+        assert reason in activation.stderr
         assert active(node) == shipped().version
         assert step(node) == 1
 

@@ -60,7 +60,7 @@ class Up:
         return self
 
     def children(self) -> dict[str, int]:
-        """Process numbers by name, `redis` and `n1`..."""
+        """Process ids by name, `redis` and `n1`..."""
         found = {}
         for number in _children_of(self.process.pid):
             environment = Path(f"/proc/{number}/environ").read_bytes().split(b"\0")
@@ -231,7 +231,7 @@ def test_a_port_asked_for_twice_is_named(tmp_path: Path, ups: list[Up], words: s
     assert f"is asked for twice: {overlap}" in up.said
 
 
-def test_an_answer_of_another_server_is_not_taken_for_the_local_one(tmp_path: Path, server: RedisServer) -> None:
+def test_up_does_not_mistake_another_server_for_its_local_redis(tmp_path: Path, server: RedisServer) -> None:
     with pytest.raises(local_redis.LocalRedisError, match=f"port {server.port} is in use by another program"):
         asyncio.run(local_redis.start(tmp_path / "redis", port=server.port))
 
@@ -242,7 +242,9 @@ def test_a_folder_that_cannot_be_written_is_named(tmp_path: Path) -> None:
         asyncio.run(local_redis.start(tmp_path / "file" / "redis"))
 
 
-def test_a_machine_without_a_server_is_told_what_to_install(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_missing_redis_binary_prints_installation_instructions(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     monkeypatch.setenv("PATH", str(tmp_path))
     monkeypatch.setattr(sys, "executable", str(tmp_path / "python"))
     with pytest.raises(local_redis.LocalRedisError, match=r"apt install redis-server.*--redis-url"):
@@ -270,7 +272,7 @@ def test_data_of_a_local_redis_survives_a_restart(
 
 
 @pytest.mark.slow
-def test_other_nodes_on_the_same_folder_take_over_its_data_and_the_first_take_it_back(
+def test_a_new_cluster_on_the_same_folder_adopts_the_data_and_so_does_the_original(
     tmp_path: Path, ups: list[Up]
 ) -> None:
     ups.append(first := Up(tmp_path / "data", nodes=1).ready())

@@ -36,7 +36,7 @@ def ballasted_node(folder: Path, server: RedisServer) -> Iterator[NodeProcess]:
 
 
 def refuses_new_work(node: HttpNode) -> bool:
-    """Asked with a put that changes nothing."""
+    """Probe with a put that changes nothing."""
     probe = node.post("/cache/put", {"key": "no such key", "value": 1, "if_version": 1})
     return bool(probe.json["code"] == "store_nearly_full")
 

@@ -24,7 +24,7 @@ from tests.harness.support import (
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 WAIT_MS = 30_000
-"""Longer than any test waits for anything: an answer within the deadline was caused by a wake-up."""
+"""Longer than any test waits for anything: a response within the deadline was caused by a wake-up."""
 
 
 @pytest.fixture(scope="module")
@@ -35,7 +35,7 @@ def nodes(tmp_path_factory: pytest.TempPathFactory) -> Iterator[list[NodeProcess
 
 
 class Consumer(threading.Thread):
-    """One request that waits."""
+    """A long-polling consume request."""
 
     def __init__(self, node: NodeProcess, topic: str, **more: Any) -> None:
         super().__init__(daemon=True)
@@ -66,7 +66,7 @@ def waiting(node: NodeProcess, topic: str, count: int) -> None:
 
 
 def park(nodes: list[NodeProcess], topic: str, count: int) -> list[Consumer]:
-    """One after the other, on the nodes in turn."""
+    """Start waiting consumers one by one, round-robin over the nodes."""
     parked = []
     for number in range(count):
         parked.append(Consumer(nodes[number % len(nodes)], topic, consumer=f"c{number}"))
@@ -88,14 +88,14 @@ def publish(node: HttpNode, topic: str, *data: Any, **more: Any) -> None:
     assert reply.status == 200, reply
 
 
-def test_those_who_came_first_are_served_first_over_all_nodes(nodes: list[NodeProcess]) -> None:
+def test_consumers_are_served_in_arrival_order_across_nodes(nodes: list[NodeProcess]) -> None:
     parked = park(nodes, "fair", 6)
     for number in range(6):
         publish(nodes[2], "fair", number)
         assert parked[number].result()["message"]["data"] == number
 
 
-def test_a_batch_wakes_as_many_as_it_has_messages(nodes: list[NodeProcess]) -> None:
+def test_a_batch_wakes_one_consumer_per_message(nodes: list[NodeProcess]) -> None:
     parked = park(nodes, "batch", 4)
     publish(nodes[0], "batch", *"abc")
     got = sorted(one.result()["message"]["data"] for one in parked[:3])
@@ -105,7 +105,7 @@ def test_a_batch_wakes_as_many_as_it_has_messages(nodes: list[NodeProcess]) -> N
     assert parked[3].result()["message"]["data"] == "d"
 
 
-def test_a_group_wakes_as_many_as_it_publishes_and_a_refused_one_nobody(nodes: list[NodeProcess]) -> None:
+def test_a_group_wakes_one_consumer_per_message_and_a_refused_group_wakes_none(nodes: list[NodeProcess]) -> None:
     tag = "{group}"
     parked = park(nodes, f"{tag}:out", 3)
     publish_one = {"op": "queue.publish", "topic": f"{tag}:out", "data": "a"}
@@ -120,20 +120,20 @@ def test_a_group_wakes_as_many_as_it_publishes_and_a_refused_one_nobody(nodes: l
     assert parked[2].result()["message"]["data"] == "c"
 
 
-def test_a_delayed_message_wakes_at_its_time_through_the_owner(nodes: list[NodeProcess]) -> None:
+def test_the_partition_owner_wakes_a_consumer_when_a_delayed_message_is_due(nodes: list[NodeProcess]) -> None:
     (parked,) = park(nodes, "later", 1)
     publish(nodes[1], "later", "x", delay_ms=300)
     assert parked.result()["message"]["data"] == "x"
 
 
-def test_a_lapsed_delivery_wakes_a_consumer(nodes: list[NodeProcess]) -> None:
+def test_an_expired_visibility_timeout_wakes_a_consumer(nodes: list[NodeProcess]) -> None:
     publish(nodes[0], "lapse", "x")
     first = nodes[0].post("/queue/consume", {"topic": "lapse", "visibility_ms": 300}).json
     parked = Consumer(nodes[1], "lapse")
     assert (parked.result()["id"], parked.result()["attempt"]) == (first["id"], 2)
 
 
-def test_a_client_that_goes_takes_no_message_along(nodes: list[NodeProcess]) -> None:
+def test_a_disconnected_consumer_takes_no_message(nodes: list[NodeProcess]) -> None:
     first, second = park(nodes, "gone", 2)
     assert first.connection.sock is not None
     first.connection.sock.shutdown(2)
@@ -143,8 +143,8 @@ def test_a_client_that_goes_takes_no_message_along(nodes: list[NodeProcess]) -> 
     assert second.result()["message"]["data"] == "x"
 
 
-def test_clients_that_go_while_they_are_woken_take_no_message_along(nodes: list[NodeProcess]) -> None:
-    """Their node hears of the messages and of their going in one moment."""
+def test_messages_are_requeued_when_consumers_disconnect_during_wake_up(nodes: list[NodeProcess]) -> None:
+    """The node receives the wake-ups and the disconnects at the same moment."""
     parked = [Consumer(nodes[0], "both") for _ in range(40)]
     waiting(nodes[1], "both", len(parked))
     nodes[0].signal(signal.SIGSTOP)
@@ -160,7 +160,7 @@ def test_clients_that_go_while_they_are_woken_take_no_message_along(nodes: list[
         found.update({one["message"]["data"]: one["attempt"] for one in messages})
         return len(found) == len(parked)
 
-    wait_until(have_all_come, "all messages, also those that were given back")
+    wait_until(have_all_come, "all messages, also those that were requeued")
     assert found == dict.fromkeys(range(len(parked)), 1)
     waiting(nodes[1], "both", 0)
 
@@ -179,7 +179,7 @@ def test_an_ack_may_wait_for_the_next_message(nodes: list[NodeProcess]) -> None:
 
 
 @on_virtual_time
-def test_a_node_that_dies_keeps_no_message_from_the_others(cluster: TimedCluster) -> None:
+def test_a_dead_node_does_not_withhold_messages_from_other_consumers(cluster: TimedCluster) -> None:
     one, two, dying = cluster.nodes
     on_dying = park_on_virtual_time(cluster, dying, "t")
     other = park_on_virtual_time(cluster, one, "t")
@@ -211,10 +211,10 @@ def test_one_publish_wakes_a_consumer_of_every_subscription_on_whatever_node(nod
         counts = nodes[0].get("/queue/fanned").json["subscriptions"].values()
         return all(one["consumers"] == 1 for one in counts)
 
-    wait_until(all_wait, "both to stand in line")
+    wait_until(all_wait, "both consumers to join the wait queue")
     assert nodes[0].post("/queue/publish", {"topic": "fanned", "data": 1, "id": "m"}).status == 200
     assert [one.result()["id"] for one in first] == ["m", "m"]
-    # A node that has heard of other subscriptions is told those there are.
+    # A node that has an outdated list of subscriptions receives the current one.
     assert nodes[1].post("/queue/subscribe", {"topic": "fanned", "subscription": "c"}).status == 200
     assert nodes[0].post("/queue/publish", {"topic": "fanned", "data": 2, "id": "n"}).status == 200
     counts = nodes[2].get("/queue/fanned").json["subscriptions"]
@@ -242,8 +242,8 @@ def test_a_repeated_ack_with_then_gets_the_message_that_its_wait_took(cluster: T
 
 
 @on_virtual_time
-def test_a_repeat_that_gets_the_first_answer_leaves_the_wait_queue(cluster: TimedCluster) -> None:
-    """Its place would keep the next message from other consumers for a second."""
+def test_a_retry_that_gets_the_stored_response_leaves_the_wait_queue(cluster: TimedCluster) -> None:
+    """Its wait queue entry would withhold the next message from other consumers for a second."""
     one, two, three = cluster.nodes
     request = {"topic": "t", "wait_ms": 1_000, "request_id": "sent twice"}
     first = one.begin_post("/queue/consume", request)
@@ -255,16 +255,16 @@ def test_a_repeat_that_gets_the_first_answer_leaves_the_wait_queue(cluster: Time
     assert consumers(three, "t") == 0
 
 
-@pytest.mark.parametrize("repeats_after_s", [0.3, 0.6], ids=["before it is taken back", "afterwards"])
+@pytest.mark.parametrize("repeats_after_s", [0.3, 0.6], ids=["before it is requeued", "afterwards"])
 @pytest.mark.slow
 @on_virtual_time
-def test_a_take_back_that_is_sent_twice_leaves_the_message_that_a_repeat_got(
+def test_a_duplicate_undeliver_does_not_requeue_the_message_that_a_retry_received(
     cluster: TimedCluster, repeats_after_s: float
 ) -> None:
     one, two, three = cluster.nodes
     publish(three, "t", "first", "second")
     request = {"topic": "t", "visibility_ms": 60_000, "request_id": "x"}
-    one.hears_redis_late_by(300)  # its first call learns the keys of the topic, and its second takes the message
+    one.delay_redis_replies(300)  # its first call learns the keys of the topic, and its second takes the message
     leaving, began_s = one.begin_post("/queue/consume", request), cluster.now_s
     cluster.pass_time(0.1)
     leaving.cancel()
@@ -272,9 +272,9 @@ def test_a_take_back_that_is_sent_twice_leaves_the_message_that_a_repeat_got(
     cluster.pass_time(repeats_after_s)
     delivery = two.post("/queue/consume", request).json
     assert delivery["message"]["data"] == "first"
-    cluster.pass_time(began_s + 0.75 - cluster.now_s)  # the answer to queue.undeliver is on its way
+    cluster.pass_time(began_s + 0.75 - cluster.now_s)  # the reply to queue.undeliver is in flight
     cluster.lose_connections()
-    one.hears_redis_late_by(0)
+    one.delay_redis_replies(0)
     cluster.pass_time(4)
     assert two.post("/queue/consume", request).json == delivery
 

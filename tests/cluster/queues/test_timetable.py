@@ -1,4 +1,4 @@
-"""Schedules on three nodes: the owner of the partition publishes, and each tick comes once whoever that is."""
+"""Schedules on three nodes: the partition owner publishes each tick exactly once, even when ownership moves."""
 
 from typing import Any
 
@@ -11,7 +11,7 @@ EVERY_MS = 1_000
 
 
 def owner_of(cluster: TimedCluster, shown_by: TimedNode) -> TimedNode:
-    """The node that does the duties of the topic's partition."""
+    """Return the owner of the topic's partition."""
     name = cluster.wait_until(lambda: shown_by.get(f"/queue/{TOPIC}").json["owner"], "an owner of the partition")
     return next(one for one in cluster.nodes if one.node.name == name)
 
@@ -29,7 +29,7 @@ def ticks(node: TimedNode, count: int) -> list[int]:
 
 @pytest.mark.slow
 @on_virtual_time
-def test_no_tick_is_lost_or_doubled_when_the_owner_dies_or_sleeps(cluster: TimedCluster) -> None:
+def test_no_tick_is_lost_or_duplicated_when_the_partition_owner_dies_or_hangs(cluster: TimedCluster) -> None:
     beat = {"topic": TOPIC, "name": "beat", "every_ms": EVERY_MS, "missed": "all", "data": 1}
     said = cluster.nodes[0].post("/queue/schedule", beat)
     owner = owner_of(cluster, cluster.nodes[0])
@@ -39,7 +39,7 @@ def test_no_tick_is_lost_or_doubled_when_the_owner_dies_or_sleeps(cluster: Timed
 
     owner.hang()
     seen += ticks(other, 3)
-    # It wakes with the duties in mind that were its own.
+    # It resumes, still assuming that it owns its former partitions.
     owner.go_on()
     seen += ticks(other, 2)
 

@@ -78,7 +78,7 @@ class Load:
             self.done["held"] += 1
 
     def drain(self, url: str) -> None:
-        """Take what is left, and see that nothing was lost."""
+        """Consume the remaining messages, and check that none was lost."""
         with Simpul(url) as client:
             orders = client.topic("orders")
 

@@ -15,7 +15,7 @@ REPORTS = 3
 
 
 @on_virtual_time
-def test_a_key_that_no_node_could_read_in_the_log_does_not_come_there(cluster: TimedCluster) -> None:
+def test_an_overlong_idempotency_key_is_refused_before_it_reaches_the_raft_log(cluster: TimedCluster) -> None:
     leader = cluster.leader_and_followers()[0]
     setting = {"name": "snapshot_entries", "value": 4096}
     refused = leader.post("/cluster/settings", setting, Idempotency_Key="k" * KEY_CHARACTERS)
@@ -44,7 +44,7 @@ def configure(node: TimedNode, **settings: int) -> None:
 @on_virtual_time
 @real_report_rate()
 @pytest.mark.slow
-def test_a_running_node_keeps_its_disk_and_its_partitions_whatever_is_set(
+def test_a_running_node_keeps_its_disk_and_partitions_under_any_timeout_settings(
     cluster: TimedCluster, delegation_ms: int, owner_silent_ms: int
 ) -> None:
     leader = cluster.leader_and_followers()[0]
@@ -70,7 +70,7 @@ def test_a_running_node_keeps_its_disk_and_its_partitions_whatever_is_set(
 def test_the_disk_of_a_node_that_was_silent_for_a_moment_is_not_declared_lost(
     cluster: TimedCluster, place: int
 ) -> None:
-    """Also by a leader that has never heard it."""
+    """This also holds for a leader that has never had contact with the node."""
     nodes = cluster.leader_and_followers()
     cluster.wait_until(lambda: all(owners(nodes[0]).values()), "partitions for every node")
     configure(nodes[0], delegation_ms=DELEGATION.default, owner_silent_ms=SILENT.least)
@@ -86,7 +86,7 @@ def test_the_disk_of_a_node_that_was_silent_for_a_moment_is_not_declared_lost(
 
 
 @on_virtual_time
-def test_what_a_leader_that_hangs_was_asked_to_decide_may_be_decided_later(cluster: TimedCluster) -> None:
+def test_a_proposal_sent_to_a_hung_leader_may_commit_later(cluster: TimedCluster) -> None:
     leader, one, two = cluster.leader_and_followers()
     body = {"url": two.url, "lost": decided(one)["nodes"][two.url]["disk"]}
     leader.hang()

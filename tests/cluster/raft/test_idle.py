@@ -1,4 +1,4 @@
-"""A cluster in which nothing happens: what it says to itself is counted, for what that costs is mostly being woken."""
+"""Counts the internal traffic of an idle cluster, whose main cost is waking the processes."""
 
 import re
 from pathlib import Path
@@ -26,7 +26,7 @@ def scripts_called(client: redis.Redis) -> int:
 
 
 @pytest.mark.slow
-def test_an_idle_leader_sends_heartbeats_and_answers_reports_and_redis_is_asked_five_times_a_second_by_each_node(
+def test_an_idle_cluster_sends_only_heartbeats_reports_and_periodic_redis_checks(
     tmp_path: Path, server: RedisServer
 ) -> None:
     with shared_cluster(tmp_path, server.url) as nodes, server.client() as client:
@@ -43,7 +43,7 @@ def test_an_idle_leader_sends_heartbeats_and_answers_reports_and_redis_is_asked_
     heartbeats, reports = 2 * (took_s / HEARTBEAT_S + 1), 2 * (took_s + 1)
     assert asked <= heartbeats + reports, "a report causes no round of its own"
     # Each node asks: is it still the same Redis, how full is it, has its data gone back in time, may scripts publish,
-    # and is it still heard?
+    # and does its subscription still work?
     assert commands <= 3 * 5 * (took_s + 1) + 2
 
 

@@ -33,7 +33,7 @@ class Cluster:
         return node
 
     def spawn(self, join: NodeProcess | None = None, **env: str) -> NodeProcess:
-        """Without waiting for it."""
+        """Start a node without waiting until it is ready."""
         name = f"n{len(self.nodes) + 1}"
         more = {"SIMPUL_JOIN": join.url} if join else {}
         node = NodeProcess(self.folder, self.redis_url, **{"NODE_ID": name, "METRICS_PORT": "0", **more, **env})
@@ -94,7 +94,7 @@ def test_a_learner_serves_all_of_the_api(cluster: TimedCluster) -> None:
 
 
 @pytest.mark.slow
-def test_a_node_that_joined_comes_back_as_it_was(tmp_path: Path, redis: RedisServer) -> None:
+def test_a_joined_node_keeps_its_membership_after_a_restart(tmp_path: Path, redis: RedisServer) -> None:
     with growing(tmp_path, redis.url) as cluster:
         first = cluster.add()
         second, third = cluster.add(first), cluster.add(first)
@@ -157,7 +157,7 @@ def test_a_learner_with_an_empty_folder_replaces_itself(cluster: TimedCluster) -
 
 
 @on_virtual_time
-def test_a_voter_that_loses_its_vote_is_a_member_all_the_time(cluster: TimedCluster) -> None:
+def test_a_voter_stays_a_member_throughout_its_demotion(cluster: TimedCluster) -> None:
     """So a demotion that is interrupted removes nobody."""
     first, second, third = cluster.nodes
     demotion = first.begin_post("/cluster/demote-node", {"url": third.url})
@@ -202,7 +202,7 @@ def test_a_node_that_left_is_forgotten_once_its_leases_have_ended(cluster: Timed
 
 @pytest.mark.slow
 @on_virtual_time
-def test_a_lock_of_a_removed_node_is_not_called_lost(cluster: TimedCluster) -> None:
+def test_a_lock_granted_by_a_removed_node_is_not_reported_as_lost(cluster: TimedCluster) -> None:
     first = cluster.replace_with_one_node()
     second = cluster.add(first)
     hold = {"resource": "a", "owner": "me", "ttl_ms": 60_000}
@@ -259,7 +259,7 @@ def test_from_one_voter_to_three_and_back(tmp_path: Path, redis: RedisServer) ->
 
 
 @pytest.mark.slow
-def test_a_cluster_without_half_of_its_voters_names_the_way_out_which_keeps_the_data(
+def test_a_cluster_without_quorum_names_a_recovery_procedure_that_keeps_the_data(
     tmp_path: Path, redis: RedisServer
 ) -> None:
     """docs/operate/change.md#a-lost-majority."""
@@ -301,7 +301,7 @@ def foreign_cluster(node: NodeProcess) -> str:
 
 
 @pytest.mark.slow
-def test_a_learner_that_is_told_to_leaves_when_it_is_stopped(tmp_path: Path, redis: RedisServer) -> None:
+def test_a_learner_configured_to_leave_on_stop_is_removed_at_shutdown(tmp_path: Path, redis: RedisServer) -> None:
     with growing(tmp_path, redis.url) as cluster:
         first = cluster.add()
         second = cluster.add(first, SIMPUL_LEAVE="1")

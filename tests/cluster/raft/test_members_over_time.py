@@ -56,12 +56,12 @@ def test_a_learner_that_is_silent_for_a_day_is_removed_and_costs_nothing(cluster
     """docs/guarantees.md, What a silent node costs."""
     leader, other, silent = cluster.leader_and_followers()
     assert leader.post("/cluster/demote-node", {"url": silent.url}).status == 200
-    cluster.wait_until(lambda: _partitions(leader, silent), "duties")
+    cluster.wait_until(lambda: _partitions(leader, silent), "the node to own partitions")
     assert silent.post("/lock/acquire", {"resource": "a", "owner": "me", "ttl_ms": 60_000}).status == 200
     silent.node.crash(power_loss=True)
-    cluster.wait_until(lambda: not _partitions(leader, silent), "others to take over its duties")
+    cluster.wait_until(lambda: not _partitions(leader, silent), "others to take over its partitions")
 
-    _be_silent(leader, silent, LEARNER_SILENT_S - 100)
+    _simulate_silence(leader, silent, LEARNER_SILENT_S - 100)
     cluster.pass_time(90)
     assert len(leader.get("/nodes").json["nodes"]) == 3, "a day is not over"
     cluster.pass_time(20)
@@ -80,16 +80,16 @@ def test_a_learner_that_is_silent_for_a_day_is_removed_and_costs_nothing(cluster
     silent.node.restart()
     cluster.wait_until(lambda: silent.get("/readyz").status == 200, "it to join again")
     assert silent.post("/lock/acquire", {"resource": "b", "owner": "me"}).json["granted"]
-    cluster.wait_until(lambda: _partitions(leader, silent), "duties again")
+    cluster.wait_until(lambda: _partitions(leader, silent), "the node to own partitions again")
 
 
 def _partitions(leader: TimedNode, node: TimedNode) -> list[int]:
-    """Whose duties this node does."""
+    """Return the partitions that this node owns."""
     member = leader.node.context.member
     return [at for at, owner in enumerate(member.machine.state.owners) if member.members.url_of(owner) == node.url]
 
 
-def _be_silent(leader: TimedNode, node: TimedNode, seconds: float) -> None:
-    """The leader has not heard the node for so much longer: a day of heartbeats would take a quarter of an hour."""
+def _simulate_silence(leader: TimedNode, node: TimedNode, seconds: float) -> None:
+    """Backdate the leader's last contact with the node: simulating a day of heartbeats would take 15 minutes."""
     runner = leader.node.context.member.runner
     runner.core.peers[node.url].silent_ticks += int(seconds / runner.heartbeat_s * runner.config.heartbeat_ticks)

@@ -108,7 +108,7 @@ def test_the_only_voter_moves(cluster: TimedCluster) -> None:
 
 @pytest.mark.slow
 @on_virtual_time
-def test_all_nodes_moved_while_none_ran(cluster: TimedCluster) -> None:
+def test_cluster_recovers_when_all_nodes_move_while_stopped(cluster: TimedCluster) -> None:
     for node in cluster.nodes:
         node.stop()
     moved = {old: old.move_to_next_port() for old in cluster.nodes}
@@ -152,7 +152,7 @@ def test_a_node_that_runs_gets_another_name_for_its_address(tmp_path: Path, redi
 
 @pytest.mark.slow
 @on_virtual_time
-def test_a_copy_of_a_node_takes_no_part(cluster: TimedCluster) -> None:
+def test_a_cloned_node_cannot_participate(cluster: TimedCluster) -> None:
     first, second, third = cluster.nodes
     third.stop()
     copied = cluster.new_node(NODE_ID=third.name)

@@ -1,4 +1,4 @@
-"""Every partition has one live owner: a silent node loses its partitions, and gets them back when it is heard again."""
+"""Every partition has one live owner: a silent node loses its partitions, and regains them when it reports again."""
 
 from collections.abc import Sequence
 
@@ -8,7 +8,7 @@ from simpul_server import keys
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 MOVED_S = 60.0
-"""So long a node may be silent, and then some, before its partitions are others'."""
+"""The time after which a silent node's partitions are reassigned, plus a margin."""
 
 
 def owners(node: TimedNode) -> dict[int, str]:
@@ -23,7 +23,7 @@ def wait_for_owners(cluster: TimedCluster, node: TimedNode, among: Sequence[Time
 
 
 @on_virtual_time
-def test_all_partitions_are_shared_out_and_every_node_shows_the_same_map(cluster: TimedCluster) -> None:
+def test_all_partitions_are_assigned_and_every_node_shows_the_same_map(cluster: TimedCluster) -> None:
     shown = [wait_for_owners(cluster, node, cluster.nodes) for node in cluster.nodes]
     assert set(shown[0]) == set(range(keys.PARTITIONS))
     assert shown[0] == shown[1] == shown[2]
@@ -54,7 +54,7 @@ def test_a_node_that_lost_redis_loses_its_partitions_until_it_is_back(cluster: T
 
 
 @on_virtual_time
-def test_the_owner_of_each_partition_has_taken_up_its_duties(cluster: TimedCluster) -> None:
+def test_each_partition_owner_runs_its_background_tasks(cluster: TimedCluster) -> None:
     node = cluster.nodes[0]
     shown = wait_for_owners(cluster, node, cluster.nodes)
     assignment = node.get("/cluster").json["assignment"]
@@ -64,11 +64,11 @@ def test_the_owner_of_each_partition_has_taken_up_its_duties(cluster: TimedClust
         return {int(name.split(b"{p")[1][:2]): cluster.redis.command("GET", name).decode() for name in names}
 
     taken_up = {number: f"{assignment} {owner}" for number, owner in shown.items()}
-    cluster.wait_until(lambda: on_duty() == taken_up, "all duties taken up")
+    cluster.wait_until(lambda: on_duty() == taken_up, "all owners to start their background tasks")
 
 
 @on_virtual_time
-def test_a_topic_names_its_partition_and_the_node_that_does_its_duties(cluster: TimedCluster) -> None:
+def test_a_topic_reports_its_partition_and_partition_owner(cluster: TimedCluster) -> None:
     shown = wait_for_owners(cluster, cluster.nodes[0], cluster.nodes)
     names = {one.url: one.node.name for one in cluster.nodes}
     for topic in ("a", "b", "c"):

@@ -32,7 +32,7 @@ def test_a_stall_of_half_a_second_causes_no_election(cluster: TimedCluster, role
 
 @pytest.mark.slow
 @on_virtual_time
-def test_after_a_crash_of_the_leader_another_one_decides(cluster: TimedCluster) -> None:
+def test_a_new_leader_commits_proposals_after_the_leader_crashes(cluster: TimedCluster) -> None:
     leader, *rest = cluster.leader_and_followers()
     assert decide(cluster.nodes[0], 111).status == 200
     leader.node.crash()
@@ -45,7 +45,7 @@ def test_after_a_crash_of_the_leader_another_one_decides(cluster: TimedCluster) 
 
 @pytest.mark.slow
 @on_virtual_time
-def test_a_majority_that_is_gone_is_said_to_be(cluster: TimedCluster) -> None:
+def test_loss_of_quorum_is_reported(cluster: TimedCluster) -> None:
     leader, follower, last = cluster.leader_and_followers()
     for node in (leader, follower):
         node.node.crash()
@@ -66,7 +66,7 @@ def test_a_wiped_disk_is_refused_until_the_cluster_declares_the_old_one_lost(clu
     wiped.stop()
     wiped.node.machine.disk.wipe()
     wiped.start(ready=False)
-    cluster.wait_until(lambda: wiped.logged("#a-lost-disk"), "it to be told")
+    cluster.wait_until(lambda: wiped.logged("#a-lost-disk"), "the refusal to be logged")
     assert state(wiped)["leader"] is None
     assert wiped.get("/readyz").status == 503
     lost = decided(leader)["nodes"][wiped.url]["disk"]
@@ -93,12 +93,12 @@ def test_a_leader_whose_disk_hangs_steps_down_and_returns_when_it_answers(cluste
 
 @pytest.mark.slow
 @on_virtual_time
-def test_a_node_with_another_secret_is_not_heard(cluster: TimedCluster) -> None:
+def test_a_node_with_another_cluster_secret_is_rejected(cluster: TimedCluster) -> None:
     leader, stranger, _ = cluster.leader_and_followers()
     stranger.stop()
     stranger.node.configure(SIMPUL_CLUSTER_SECRET="another-word-altogether")
     stranger.start()
-    cluster.wait_until(lambda: stranger.logged("its SIMPUL_CLUSTER_SECRET differs"), "it to be told")
+    cluster.wait_until(lambda: stranger.logged("its SIMPUL_CLUSTER_SECRET differs"), "the refusal to be logged")
     assert decide(leader, 321).status == 200
     assert state(stranger)["leader"] is None
     assert not cluster.logged(leader.node.context.config.cluster_secret)

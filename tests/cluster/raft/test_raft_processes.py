@@ -32,7 +32,7 @@ from tests.harness.support import NodeProcess, cluster, redis_server
 from tests.server.raft.disk.slow_disk_node import HANGS_WHILE
 
 BRISK = {"SIMPUL_HEARTBEAT_MS": "75", "SIMPUL_ELECTION_MS": "500"}
-"""Half the default times, where a test does not speak of them."""
+"""Half the default timeouts, for tests that do not depend on them."""
 
 
 @pytest.fixture(scope="module")
@@ -43,7 +43,7 @@ def redis_url(tmp_path_factory: pytest.TempPathFactory) -> Iterator[str]:
 
 @pytest.fixture(scope="module")
 def lasting(tmp_path_factory: pytest.TempPathFactory, redis_url: str) -> Iterator[list[NodeProcess]]:
-    """Nodes for tests that leave them as they were."""
+    """Nodes shared by the tests that leave them unchanged."""
     with cluster(tmp_path_factory.mktemp("lasting"), redis_url, CLUSTER_NAME="lasting") as nodes:
         joined(nodes)
         yield nodes
@@ -61,7 +61,7 @@ def nodes(tmp_path: Path, redis_url: str) -> Iterator[list[NodeProcess]]:
 # Deciding
 
 
-def test_every_node_takes_decisions_whoever_leads(lasting: list[NodeProcess]) -> None:
+def test_every_node_accepts_proposals_whichever_node_leads(lasting: list[NodeProcess]) -> None:
     for number, node in enumerate(lasting):
         assert decide(node, 100 + number).json == {"ok": True, "name": "outcomes_kept", "value": 100 + number}
         wait_for_value(lasting, 100 + number)
@@ -84,7 +84,7 @@ def test_a_strong_read_on_any_node_shows_what_was_decided_before_it(lasting: lis
         assert seen["settings"]["outcomes_kept"] == value
 
 
-def test_a_decision_that_breaks_a_rule_is_refused_on_every_node(lasting: list[NodeProcess]) -> None:
+def test_an_invalid_proposal_is_refused_on_every_node(lasting: list[NodeProcess]) -> None:
     for node in lasting:
         refusal = decide(node, 3)
         assert (refusal.status, refusal.json["code"], refusal.json["field"]) == (422, "field_invalid", "value")
@@ -102,11 +102,11 @@ def test_raft_is_in_the_metrics(lasting: list[NodeProcess]) -> None:
     "path", ["/raft/request_vote", "/raft/append", "/raft/snapshot", "/raft/propose", "/raft/waits"]
 )
 @pytest.mark.parametrize("body", [b"", b"{}", b"\x91\x02", b"\xff" * 100, b"\x98" + b"\xc0" * 8])
-def test_bytes_that_are_no_message_are_refused_as_such(lasting: list[NodeProcess], path: str, body: bytes) -> None:
+def test_a_malformed_raft_message_is_refused(lasting: list[NodeProcess], path: str, body: bytes) -> None:
     assert say(lasting[0], lasting[1], path, body).refusal == "raft_message_invalid"
 
 
-def test_a_parcel_that_is_not_from_its_bearer_to_this_node_is_refused(lasting: list[NodeProcess]) -> None:
+def test_a_parcel_with_the_wrong_sender_or_recipient_is_refused(lasting: list[NodeProcess]) -> None:
     one, two, three = lasting
     for cluster_name, sender, to in (
         ("other", two.url, one.url),
@@ -135,7 +135,7 @@ def disks(cluster: dict[str, Any]) -> dict[str, tuple[str, str]]:
 
 
 @pytest.mark.slow
-def test_a_restart_of_all_keeps_everything(nodes: list[NodeProcess]) -> None:
+def test_raft_state_survives_a_restart_of_all_nodes(nodes: list[NodeProcess]) -> None:
     decide(nodes[0], 666)
     before, term = decided(nodes[0]), state(nodes[0])["term"]
     for node in nodes:
@@ -150,7 +150,7 @@ def test_a_restart_of_all_keeps_everything(nodes: list[NodeProcess]) -> None:
 
 
 @pytest.mark.slow
-def test_a_straggler_gets_a_snapshot(nodes: list[NodeProcess]) -> None:
+def test_a_lagging_follower_receives_a_snapshot(nodes: list[NodeProcess]) -> None:
     straggler = others(nodes, leader_of(nodes))[0]
     kill(straggler)
     rest = others(nodes, straggler)
@@ -167,7 +167,7 @@ def test_a_straggler_gets_a_snapshot(nodes: list[NodeProcess]) -> None:
 # Disks
 
 
-def test_damage_is_named_and_the_node_does_not_start(tmp_path: Path, nodes: list[NodeProcess]) -> None:
+def test_a_corrupt_raft_file_fails_startup_with_a_clear_error(tmp_path: Path, nodes: list[NodeProcess]) -> None:
     damaged = nodes[0]
     file = raft_file(tmp_path, damaged)
     damaged.stop()
@@ -188,14 +188,14 @@ def test_two_processes_cannot_share_a_folder(tmp_path: Path, redis_url: str) -> 
 
 
 @pytest.mark.slow
-def test_other_members_than_before_are_refused(tmp_path: Path, nodes: list[NodeProcess]) -> None:
+def test_a_changed_member_list_is_refused_at_startup(tmp_path: Path, nodes: list[NodeProcess]) -> None:
     node = nodes[0]
     node.stop()
     node.env["PEERS"] = ""
     assert "was made with PEERS" in start_in_vain(node)
 
 
-def test_a_leader_whose_disk_fails_ends_and_another_takes_over(nodes: list[NodeProcess]) -> None:
+def test_a_leader_whose_disk_fails_exits_and_another_takes_over(nodes: list[NodeProcess]) -> None:
     old = leader_of(nodes)
     assert old.process
     # The kernel refuses every write that makes a file larger, as a full disk does.
@@ -218,7 +218,7 @@ def _on_hanging_disk(node: NodeProcess, hangs: Path, disk_hung_ms: int) -> None:
 
 
 @pytest.mark.slow
-def test_a_node_whose_disk_hangs_for_good_ends_and_says_so(tmp_path: Path, nodes: list[NodeProcess]) -> None:
+def test_a_node_whose_disk_hangs_permanently_exits_with_an_error(tmp_path: Path, nodes: list[NodeProcess]) -> None:
     hangs = tmp_path / "hangs"
     node = others(nodes, leader_of(nodes))[0]
     _on_hanging_disk(node, hangs, 1000)

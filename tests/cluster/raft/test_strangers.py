@@ -47,7 +47,7 @@ def unharmed(nodes: list[NodeProcess]) -> Iterator[None]:
 
 
 def wrong_disk(sender: NodeProcess, to: NodeProcess) -> bytes:
-    """A heartbeat to a disk that the addressee never had."""
+    """A heartbeat addressed to a disk id that the recipient never had."""
     beat = wire.to_wire(Heartbeat(sender.url, to.url, 1, 0, 0))
     return wire.encode(wire.Parcel(wire.VERSION, NAME, sender.url, "d", to.url, "x", 1, [beat]))
 
@@ -61,7 +61,7 @@ def last_generation(known: int) -> bytes:
     return proposal(*(RaiseGeneration(known + at, GENERATION_MAX, (), "why") for at in range(5)))
 
 
-def test_the_public_port_answers_what_nodes_say_as_any_unknown_path(nodes: list[NodeProcess]) -> None:
+def test_the_public_port_treats_peer_routes_as_unknown_paths(nodes: list[NodeProcess]) -> None:
     one, two, _ = nodes
     attacks = {path: wrong_disk(two, one) for path in PATHS} | {PROPOSE: last_generation(1)}
 
@@ -76,7 +76,7 @@ def test_the_public_port_answers_what_nodes_say_as_any_unknown_path(nodes: list[
                 assert shown(call(node.url + path, "POST", body, headers), path) == unknown
 
 
-def test_the_port_for_nodes_says_nothing_to_http(nodes: list[NodeProcess]) -> None:
+def test_the_peer_port_does_not_respond_to_http(nodes: list[NodeProcess]) -> None:
     host, _, port = state(nodes[0])["peer_address"].rpartition(":")
     with socket.create_connection((host, int(port)), 10) as stranger:
         greeted = stranger.recv(1000)
@@ -85,13 +85,13 @@ def test_the_port_for_nodes_says_nothing_to_http(nodes: list[NodeProcess]) -> No
         assert stranger.recv(1000) == b"", f"after {greeted!r} it is closed"
 
 
-def test_a_node_that_knows_another_by_a_wrong_disk_does_not_end_it(nodes: list[NodeProcess]) -> None:
+def test_a_peer_with_a_wrong_disk_id_for_a_node_cannot_terminate_it(nodes: list[NodeProcess]) -> None:
     for node in nodes:
         for sender in others(nodes, node):
             assert say(node, sender, "/raft/append", wrong_disk(sender, node)).refusal == "raft_disk_replaced"
 
 
-def test_only_the_leader_raises_generations_and_a_node_speaks_for_itself(nodes: list[NodeProcess]) -> None:
+def test_only_the_leader_raises_generations_and_no_node_can_impersonate_another(nodes: list[NodeProcess]) -> None:
     leader = leader_of(nodes)
     follower, other = others(nodes, leader)
     known = decided(leader)["generation"]
@@ -104,7 +104,7 @@ def test_only_the_leader_raises_generations_and_a_node_speaks_for_itself(nodes: 
         assert say(leader, follower, PROPOSE, body).refusal == "raft_message_invalid"
 
 
-def test_no_report_holds_locks_back_for_ever_or_speaks_for_another_node(nodes: list[NodeProcess]) -> None:
+def test_a_node_report_cannot_block_locks_forever_or_impersonate_another_node(nodes: list[NodeProcess]) -> None:
     leader = leader_of(nodes)
     follower, other = others(nodes, leader)
     for node, old_leases_ms in ((other, 0), (follower, 2**62)):
@@ -112,7 +112,7 @@ def test_no_report_holds_locks_back_for_ever_or_speaks_for_another_node(nodes: l
         assert say(leader, follower, REPORT, msgspec.msgpack.encode(report)).refusal == "raft_message_invalid"
 
 
-def test_a_wait_that_no_node_would_report_is_refused_and_makes_up_no_deadlock(nodes: list[NodeProcess]) -> None:
+def test_an_invalid_wait_report_is_refused_and_causes_no_false_deadlock(nodes: list[NodeProcess]) -> None:
     leader = leader_of(nodes)
     other = others(nodes, leader)[0]
     term = state(leader)["term"]

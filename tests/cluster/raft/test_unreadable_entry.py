@@ -25,9 +25,7 @@ def append(node: NodeProcess, data: bytes) -> int:
 
 
 @pytest.mark.slow
-def test_a_node_names_the_entry_it_cannot_read_and_the_page_that_brings_its_data_back(
-    tmp_path: Path, server: RedisServer
-) -> None:
+def test_an_unreadable_log_entry_is_reported_with_the_recovery_page(tmp_path: Path, server: RedisServer) -> None:
     with cluster(tmp_path, server.url, nodes=1) as (node,):
         held = node.post("/lock/acquire", {"resource": "r", "owner": "o", "ttl_ms": 60_000}).json
         node.stop()

@@ -18,12 +18,12 @@ def checked(url, *words, **settings):
 
 
 def broken_promises(url):
-    code, told = checked(url, "--json")
-    assert (code, told["works"]) == (0, True), told
-    return {name for name, holds in told["promises"].items() if not holds}
+    code, report = checked(url, "--json")
+    assert (code, report["works"]) == (0, True), report
+    return {name for name, holds in report["promises"].items() if not holds}
 
 
-def test_it_works_on_the_oldest_and_newest_server_and_leaves_their_keys_as_they_were(any_server):
+def test_check_passes_on_the_oldest_and_newest_server_and_leaves_keys_unchanged(any_server):
     kept = {b"other": b"1", b"simpul:simpul:{p63}:fence": b"1.set"}
     client = any_server.kept_client()
     client.mset(kept)
@@ -32,7 +32,7 @@ def test_it_works_on_the_oldest_and_newest_server_and_leaves_their_keys_as_they_
     assert {key: client.get(key) for key in client.keys()} == kept  # noqa: SIM118 - it is no dict
 
 
-def test_each_policy_and_a_short_info_put_their_own_promises_at_risk(server):
+def test_check_reports_the_guarantees_at_risk_from_each_eviction_policy_and_a_short_info(server):
     ask(server, "CONFIG", "SET", "appendonly", "yes", "appendfsync", "always")
     assert broken_promises(server.url) == set()
     with proxied(server, "master_replid", "maxmemory") as proxy:
@@ -58,7 +58,7 @@ def test_each_policy_and_a_short_info_put_their_own_promises_at_risk(server):
         ("REPLICAOF 127.0.0.1 {port}", "its role is slave"),
     ],
 )
-def test_it_says_why_simpul_does_not_work(server, command, advice):
+def test_check_explains_why_a_server_is_unusable(server, command, advice):
     ask(server, "ACL", "SETUSER", "app", "on", ">s3cret", "~*", "&*", "+@all")
     ask(server, *command.format(port=free_port()).split())
     code, said = checked(server.url.replace("//", "//app:s3cret@"))
@@ -66,13 +66,13 @@ def test_it_says_why_simpul_does_not_work(server, command, advice):
     assert ask(server, "DBSIZE") == 0
 
 
-def test_it_says_that_a_password_is_required(server):
+def test_check_reports_that_a_password_is_required(server):
     ask(server, "CONFIG", "SET", "requirepass", "s3cret")
     code, said = checked(server.url)
     assert (code, "it requires a password" in said) == (1, True), said
 
 
-def test_it_takes_the_settings_for_durability_as_a_node_does(tmp_path, server):
+def test_check_reads_the_durability_settings_like_a_node(tmp_path, server):
     def risks(**settings):
         return checked(server.url, "--json", **settings)[1]["servers"][0]["risks"].keys() - {"restart_loses"}
 
@@ -88,7 +88,7 @@ def test_it_takes_the_settings_for_durability_as_a_node_does(tmp_path, server):
         assert (risks(), risks(SIMPUL_DURABILITY="primary")) == (set(), {"failover_loses"})
 
 
-def test_it_and_a_node_warn_of_a_path_that_is_no_database(tmp_path, server):
+def test_check_and_node_warn_of_a_url_path_that_is_not_a_database(tmp_path, server):
     url = f"redis://127.0.0.1:{server.port}/db5"
     (warning,) = checked(url, "--json")[1]["warnings"]
     assert "database 0 is used" in warning
@@ -97,7 +97,7 @@ def test_it_and_a_node_warn_of_a_path_that_is_no_database(tmp_path, server):
         assert warning in node.log.read_text()
 
 
-def test_a_url_of_the_wrong_kind_is_told_the_right_one(tmp_path, server):
+def test_check_suggests_the_right_url_for_the_wrong_topology(tmp_path, server):
     sentinel = SentinelServer(tmp_path / "sentinel", DEFAULT_FLAVOUR, server.port, 1).start()
     try:
         assert f"redis+sentinel://127.0.0.1:{sentinel.port}/SERVICE" in checked(f"redis://127.0.0.1:{sentinel.port}")[1]
@@ -114,9 +114,9 @@ def test_every_primary_of_a_cluster_is_checked(tmp_path):
     with redis_cluster(tmp_path, DEFAULT_FLAVOUR) as redis:
         first, _, last = redis.primaries
         ask(last, "CONFIG", "SET", "maxmemory-policy", "allkeys-lru")
-        code, told = checked(f"redis+cluster://127.0.0.1:{first.port}", "--json")
-        evicting = [one["address"] for one in told["servers"] if "evicts_any_key" in one["risks"]]
-        assert (code, len(told["servers"]), evicting) == (0, 3, [f"127.0.0.1:{last.port}"])
+        code, report = checked(f"redis+cluster://127.0.0.1:{first.port}", "--json")
+        evicting = [one["address"] for one in report["servers"] if "evicts_any_key" in one["risks"]]
+        assert (code, len(report["servers"]), evicting) == (0, 3, [f"127.0.0.1:{last.port}"])
         assert [ask(one, "DBSIZE") for one in redis.servers] == [0, 0, 0]
         code, said = checked(first.url)
         assert (code, f"redis+cluster://127.0.0.1:{first.port}" in said) == (1, True)

@@ -1,4 +1,4 @@
-"""Answers wait for the in-sync replicas, so a failover to one of them loses nothing and holds no lock back."""
+"""Responses wait for the in-sync replicas, so a failover to one of them loses nothing and holds no lock back."""
 
 import pytest
 
@@ -26,7 +26,7 @@ def with_replicas(cluster: TimedCluster, count: int = 2) -> list[Replica]:
 
 
 def first_answer(cluster: TimedCluster, node: TimedNode) -> str:
-    """How the node answers for a free lock once it works with the new primary."""
+    """Return the node's response for a free lock once it uses the new primary."""
     generation = node.get("/raft/state").json["generation"]
     cluster.wait_until(lambda: node.get("/raft/state").json["generation"] > generation, "a generation")
     cluster.wait_until(lambda: node.post(*PUBLISH).status == 200, "writes", 2)
@@ -48,7 +48,7 @@ def first_answer(cluster: TimedCluster, node: TimedNode) -> str:
 )
 @pytest.mark.slow
 @on_virtual_time
-def test_an_answer_waits_for_every_replica_in_the_set(cluster: TimedCluster, path: str, body: dict) -> None:
+def test_a_response_waits_for_every_in_sync_replica(cluster: TimedCluster, path: str, body: dict) -> None:
     node = cluster.nodes[0]
     _, slow = with_replicas(cluster)
     assert node.post("/lock/acquire", {"resource": "held", "owner": "alice", "request_id": "repeated"}).status == 200
@@ -64,7 +64,7 @@ def test_an_answer_waits_for_every_replica_in_the_set(cluster: TimedCluster, pat
 
 @pytest.mark.slow
 @on_virtual_time
-def test_a_lost_host_holds_no_lock_back_and_costs_no_holder_its_lock(cluster: TimedCluster) -> None:
+def test_failover_to_an_in_sync_replica_causes_no_quarantine_and_loses_no_lock(cluster: TimedCluster) -> None:
     replica, _ = with_replicas(cluster)
     lost, node, _ = cluster.leader_and_followers()
     hold = acquire(lost, "held", "alice", ttl_ms=7_200_000)
@@ -78,7 +78,7 @@ def test_a_lost_host_holds_no_lock_back_and_costs_no_holder_its_lock(cluster: Ti
 @pytest.mark.parametrize("flaw", ["left the set", "was restarted", "has just joined", "has a clock that is ahead"])
 @pytest.mark.slow
 @on_virtual_time
-def test_a_failover_to_another_replica_counts_as_a_loss(cluster: TimedCluster, flaw: str) -> None:
+def test_failover_to_an_out_of_sync_replica_counts_as_data_loss(cluster: TimedCluster, flaw: str) -> None:
     leader, lost, _ = cluster.leader_and_followers()
     replica, _ = with_replicas(cluster)
     if flaw == "left the set":
@@ -119,7 +119,7 @@ def test_a_replica_that_dies_or_hangs_leaves_the_set_and_joins_again(
 
 @pytest.mark.slow
 @on_virtual_time
-def test_the_old_primary_acknowledges_nothing_while_a_failover_is_under_way(cluster: TimedCluster) -> None:
+def test_the_old_primary_acknowledges_nothing_during_a_failover(cluster: TimedCluster) -> None:
     node = cluster.nodes[0]
     replica, _ = with_replicas(cluster)
     replica.is_connected, replica.is_promoted = False, True
@@ -143,7 +143,7 @@ def test_below_the_minimum_writes_are_refused_and_the_last_replica_stays_in_the_
 
 
 @on_virtual_time
-def test_without_a_leader_answers_wait_for_the_set_as_it_was(cluster: TimedCluster) -> None:
+def test_without_a_leader_responses_wait_for_the_last_known_in_sync_set(cluster: TimedCluster) -> None:
     replica, _ = with_replicas(cluster)
     node = cluster.nodes[0]
     for other in cluster.nodes[1:]:
@@ -156,7 +156,7 @@ def test_without_a_leader_answers_wait_for_the_set_as_it_was(cluster: TimedClust
 
 
 @on_virtual_time
-def test_with_durability_primary_answers_do_not_wait_and_the_status_says_so(cluster: TimedCluster) -> None:
+def test_with_durability_primary_responses_do_not_wait_and_the_status_reports_it(cluster: TimedCluster) -> None:
     node = cluster.replace_with_one_node(SIMPUL_DURABILITY="primary")
     cluster.redis_server.add_replica()
     cluster.pass_time(5)
@@ -165,10 +165,12 @@ def test_with_durability_primary_answers_do_not_wait_and_the_status_says_so(clus
 
 
 @on_virtual_time
-def test_no_set_is_decided_while_a_node_could_not_read_it(cluster: TimedCluster) -> None:
+def test_no_in_sync_set_is_committed_while_a_node_has_an_older_log_version(cluster: TimedCluster) -> None:
     real = reporter.Report  # each test has a process of its own
     old = cluster.leader_and_followers()[1].url
-    reporter.Report = lambda **told: real(**told | {"log_version": 4 if told["node"] == old else commands.VERSION})
+    reporter.Report = lambda **fields: real(
+        **fields | {"log_version": 4 if fields["node"] == old else commands.VERSION}
+    )
     cluster.pass_time(2)
     cluster.redis_server.add_replica()
     cluster.pass_time(5)

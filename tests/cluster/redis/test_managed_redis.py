@@ -63,7 +63,7 @@ def test_a_lost_grant_is_not_given_again_by_another_node_where_no_id_changes(tmp
         assert generation(second) == 2
 
 
-def test_a_policy_that_evicts_locks_is_told_in_log_status_and_metrics_when_it_is_set(tmp_path, server):
+def test_a_policy_that_evicts_locks_is_reported_in_log_status_and_metrics(tmp_path, server):
     with cluster(tmp_path, server.url, nodes=1) as (node,):
         assert risks_in_metrics(node) == set()
         ask(server, "CONFIG", "SET", "maxmemory-policy", "allkeys-lru")
@@ -74,7 +74,7 @@ def test_a_policy_that_evicts_locks_is_told_in_log_status_and_metrics_when_it_is
 
 
 @pytest.mark.slow
-def test_a_cluster_given_as_one_server_is_told_its_url(tmp_path):
+def test_a_redis_cluster_configured_as_a_single_server_gets_the_right_url_suggested(tmp_path):
     with redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR) as redis:
         node = NodeProcess(tmp_path, redis.primaries[0].url).start(ready=False)
         try:

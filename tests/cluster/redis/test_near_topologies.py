@@ -1,4 +1,4 @@
-"""Near caches on Redis behind sentinels and on a Redis Cluster: their copies hear of writes, and keep their bound while
+"""Near caches with Sentinel and with Redis Cluster: copies are invalidated, and staleness stays bounded while
 slots move and primaries fail over to replicas that lack the last writes."""
 
 from __future__ import annotations
@@ -27,14 +27,14 @@ BOUND_MS, LONG_MS = 1_000, 20_000
 BUSY = "busy"
 """Read and written all the time."""
 LATE = "{busy}late"
-"""In the same partition: written when the replica hears nothing any more."""
+"""In the same partition: written when the replica no longer replicates."""
 OTHER = "{busy}other"
-_HEARD = re.compile(rb"^simpul_near_cache_invalidations_total ([0-9.]+)$", re.MULTILINE)
+_INVALIDATIONS = re.compile(rb"^simpul_near_cache_invalidations_total ([0-9.]+)$", re.MULTILINE)
 
 
 @contextmanager
 def recorded(nodes: Sequence[NodeProcess]) -> Iterator[Recorder]:
-    """What two clients see of one key, through nodes drawn at random, until the end of the block."""
+    """Record two clients' reads and writes of one key, through random nodes, until the end of the block."""
     recorder, ended = Recorder(), threading.Event()
 
     async def use(name: str, path: str, pause_s: float) -> None:
@@ -63,7 +63,7 @@ def recorded(nodes: Sequence[NodeProcess]) -> Iterator[Recorder]:
 
 
 def progress(recorder: Recorder, least: int = 10) -> None:
-    """Wait until both clients are answered again."""
+    """Wait until both clients get successful responses again."""
     before = {operation: len(select(recorder.history, operation, outcome="ok")) for operation in ("put", "get")}
 
     def is_made() -> bool:
@@ -72,8 +72,8 @@ def progress(recorder: Recorder, least: int = 10) -> None:
     wait_until(is_made, "reads and writes to go on")
 
 
-def heard(node: NodeProcess) -> float:
-    found = _HEARD.search(node.get("/metrics").body)
+def invalidation_count(node: NodeProcess) -> float:
+    found = _INVALIDATIONS.search(node.get("/metrics").body)
     assert found
     return float(found[1])
 
@@ -83,27 +83,29 @@ def has_copy(node: NodeProcess, key: str) -> bool:
 
 
 def subscribers(server: RedisServer) -> int:
-    """Number of nodes that hear of writes."""
+    """Number of nodes that subscribe to invalidations."""
     with server.client() as client:
         ((_, number),) = client.pubsub_numsub(KEYS.invalidate_channel)
     return int(number)
 
 
-def every_write_is_heard(nodes: Sequence[NodeProcess], keys: Sequence[str]) -> None:
-    """By the nodes that did not make it, as messages, because they hold copies."""
+def check_invalidations_arrive(nodes: Sequence[NodeProcess], keys: Sequence[str]) -> None:
+    """Check that the other nodes, which hold copies, receive an invalidation for every write."""
     writer, *others = nodes
     ok(writer.post("/cache/put", {"key": keys[0], "value": 0}))
     for node in others:
         wait_until(partial(has_copy, node, keys[0]), f"{node.name} to hold a copy")
-    before = {node.name: heard(node) for node in others}
+    before = {node.name: invalidation_count(node) for node in others}
     for key in keys:
         ok(writer.post("/cache/put", {"key": key, "value": 1}))
     for node in others:
-        wait_until(lambda node=node: heard(node) >= before[node.name] + len(keys), f"{node.name} to hear")  # type: ignore[misc]
+        wait_until(
+            lambda node=node: invalidation_count(node) >= before[node.name] + len(keys), f"invalidations at {node.name}"
+        )  # type: ignore[misc]
 
 
 def read(node: NodeProcess, key: str, consistency: str = "local") -> object:
-    """What the node answers, once it can."""
+    """Read the key, retrying until the node returns 200."""
 
     def answer() -> Answer | None:
         given = node.post("/cache/get", {"key": key, "consistency": consistency})
@@ -113,7 +115,7 @@ def read(node: NodeProcess, key: str, consistency: str = "local") -> object:
 
 
 def cut_off_replicas(primary: RedisServer) -> None:
-    """They stay, and hear nothing any more."""
+    """Stop replication. The replicas keep running."""
     ask(primary, "ACL", "SETUSER", "default", "-psync", "-sync")
     ask(primary, "CLIENT", "KILL", "TYPE", "replica")
     wait_until(lambda: ask(primary, "INFO", "replication")["connected_slaves"] == 0, "the replicas to be cut off")
@@ -140,7 +142,7 @@ def lose_what_was_written_last(nodes: Sequence[NodeProcess], primary: RedisServe
 
 
 def is_of_the_next_generation(node: NodeProcess) -> bool:
-    """And serves the partition. Of the copy in question it is not asked: that would freshen it."""
+    """Also checks that the node serves the partition, with another key: reading the copy would refresh it."""
     is_known = node.get("/raft/state").json["generation"] >= 2
     return is_known and node.post("/cache/get", {"key": OTHER, "consistency": "strong"}).status == 200
 
@@ -158,40 +160,40 @@ def one_of_each(redis: RedisCluster) -> list[str]:
 
 
 @pytest.mark.slow
-def test_on_a_cluster_copies_keep_their_bound_while_a_slot_moves_and_its_primary_is_lost(tmp_path: Path) -> None:
+def test_near_cache_staleness_stays_bounded_during_slot_migration_and_cluster_failover(tmp_path: Path) -> None:
     with (
         redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR, replicas=1, full_coverage="no") as redis,
         cluster(tmp_path, redis.url, SIMPUL_NEAR_STALE_MS=str(BOUND_MS)) as nodes,
     ):
         keys = one_of_each(redis)
         assert len(keys) == 3
-        every_write_is_heard(nodes, keys)
+        check_invalidations_arrive(nodes, keys)
         partition = KEYS.partition_of(BUSY.encode())
         target = next(one for one in redis.primaries if one is not redis.owner_of(partition))
         with recorded(nodes) as recorder:
             progress(recorder)
             redis.migrate(partition, target)
             progress(recorder)
-            every_write_is_heard(nodes, [LATE, *keys])
+            check_invalidations_arrive(nodes, [LATE, *keys])
             lose_what_was_written_last(nodes, target, recorder)
             progress(recorder)
         bound_was_kept(recorder, BOUND_MS)
-        every_write_is_heard(nodes, [LATE, *keys])
+        check_invalidations_arrive(nodes, [LATE, *keys])
 
 
 @pytest.mark.slow
-def test_behind_sentinels_copies_keep_their_bound_when_the_primary_is_lost(tmp_path: Path) -> None:
-    """With a bound that outlasts the failover: what is lost goes because of it, and not because its time is up."""
+def test_near_cache_staleness_stays_bounded_during_sentinel_failover(tmp_path: Path) -> None:
+    """The staleness bound outlasts the failover, so the failover drops the stale copy before it can expire."""
     with (
         watched(tmp_path / "redis", DEFAULT_FLAVOUR) as redis,
         cluster(tmp_path, redis.url, SIMPUL_NEAR_STALE_MS=str(LONG_MS)) as nodes,
     ):
         assert subscribers(redis.primary) == 0, "nobody has read"
-        every_write_is_heard(nodes, ["k1", "k2", "k3"])
+        check_invalidations_arrive(nodes, ["k1", "k2", "k3"])
         assert subscribers(redis.primary) == 2, "the node that wrote has not read"
         with recorded(nodes) as recorder:
             progress(recorder)
             lose_what_was_written_last(nodes, redis.primary, recorder)
             progress(recorder)
         bound_was_kept(recorder, LONG_MS)
-        every_write_is_heard(nodes, ["k1", "k2", "k3"])
+        check_invalidations_arrive(nodes, ["k1", "k2", "k3"])

@@ -26,7 +26,7 @@ BUSY = KEYS.partition_of(TOPIC.encode())
 
 
 def refusals(server: RedisServer, *kinds: str) -> int:
-    """How many calls this server answered with these errors."""
+    """How many calls this server rejected with these errors."""
     found = ask(server, "INFO", "errorstats")
     return sum(int(found[f"errorstat_{kind}"]["count"]) for kind in kinds if f"errorstat_{kind}" in found)
 
@@ -71,8 +71,8 @@ def test_every_operation_works_on_three_primaries(tmp_path: Path, flavour: str) 
 
 
 @pytest.mark.slow
-def test_a_lock_granted_while_others_are_taken_back_is_remembered(tmp_path: Path) -> None:
-    """One server takes back at once what a client that left had held, another hangs, and the owner asks anew."""
+def test_a_lock_granted_while_abandoned_partial_locks_are_released_is_remembered(tmp_path: Path) -> None:
+    """One server releases a disconnected client's lock at once, another hangs, and the owner acquires again."""
     with (
         redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR, full_coverage="no") as redis,
         cluster(tmp_path, redis.url, nodes=1) as (node,),
@@ -99,7 +99,7 @@ def test_a_lock_granted_while_others_are_taken_back_is_remembered(tmp_path: Path
 
 @contextmanager
 def left_waiting(node: NodeProcess, body: dict[str, Any]) -> Iterator[None]:
-    """A client that asks for locks, and leaves."""
+    """A client that requests locks and then disconnects."""
     content = json.dumps(body).encode()
     with socket.create_connection(("127.0.0.1", node.port)) as client:
         head = f"POST /lock/acquire HTTP/1.1\r\nHost: localhost\r\nContent-Length: {len(content)}\r\n\r\n"
@@ -113,7 +113,7 @@ def granted(answer: Answer) -> Any:
 
 @pytest.mark.slow
 def test_a_busy_slot_moves_between_primaries_without_a_failed_request(tmp_path: Path) -> None:
-    """To a primary that has other slots, and on to one that had none and was never spoken to.
+    """To a primary that has other slots, and on to one that had none and no connection yet.
 
     Each move pauses when the keys are over there and the slot is not. Calls wait for as long as the test needs.
     """

@@ -26,12 +26,12 @@ DISPENSABLE = {*_WITHOUT, *(command.partition("|")[0] for command in _WITHOUT)}
 
 
 class Served(NamedTuple):
-    """Redis in one of the topologies. `url` names the user of the page, whom nobody has made yet."""
+    """Redis in one of the topologies. `url` names the documented user, which does not exist yet."""
 
     url: str
     servers: list[RedisServer]
     section: str
-    """Of the page, with the line that makes the user."""
+    """The section of the docs page with the command that creates the user."""
     lose_data: Callable[[], object]
 
     def make_user(self) -> None:
@@ -95,7 +95,7 @@ def clustered(folder: Path, flavour: str) -> Iterator[Served]:
     ("topology", "flavour"),
     [(standalone, "redis-6.2"), (behind_sentinels, "redis-7"), (clustered, DEFAULT_FLAVOUR)],
 )
-def test_the_user_of_the_page_is_refused_nothing_that_nodes_do(
+def test_the_documented_acl_user_permits_everything_that_nodes_do(
     tmp_path: Path, topology: Callable[[Path, str], AbstractContextManager[Served]], flavour: str
 ) -> None:
     newer = release(tmp_path / "newer", STEP_OF_TWO)
@@ -121,19 +121,19 @@ def test_the_user_of_the_page_is_refused_nothing_that_nodes_do(
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("topology", "flavour"), [(standalone, "redis-7"), (clustered, DEFAULT_FLAVOUR)])
-def test_a_node_asks_a_user_without_rights_for_those_of_the_page_and_for_no_others(
+def test_a_node_asks_for_exactly_the_documented_acl_rules(
     tmp_path: Path, topology: Callable[[Path, str], AbstractContextManager[Served]], flavour: str
 ) -> None:
     with topology(tmp_path / "redis", flavour) as redis:
         words = words_of(redis.section)
         ways_in = words.index(">a-long-password") + 1
         give(redis.servers, *words[3:ways_in])
-        node, told = NodeProcess(tmp_path, redis.url), set[str]()
+        node, suggested = NodeProcess(tmp_path, redis.url), set[str]()
 
         def is_ready() -> bool:
             answer = node.get("/readyz")
-            rules = rules_told(answer.json.get("detail", ""))
-            told.update(rules)
+            rules = suggested_rules(answer.json.get("detail", ""))
+            suggested.update(rules)
             give(redis.servers, *rules)
             return answer.status == 200
 
@@ -142,7 +142,7 @@ def test_a_node_asks_a_user_without_rights_for_those_of_the_page_and_for_no_othe
             wait_until(is_ready, "the node to have all rights")
         finally:
             node.stop()
-        assert told == {*words[ways_in:]} - {f"+{command}" for command in WELCOME}
+        assert suggested == {*words[ways_in:]} - {f"+{command}" for command in WELCOME}
         left = [key for server in redis.servers for key in ask(server, "KEYS", "*rights*")]
         assert not left, "nothing is left of a trial"
 
@@ -152,10 +152,10 @@ def give(servers: list[RedisServer], *rules: str) -> None:
         ask(server, "ACL", "SETUSER", "simpul", *rules)
 
 
-def rules_told(detail: str) -> list[str]:
-    """What an operator is told to give the user."""
-    told = re.search(r"ACL SETUSER simpul (.+?)\. Nothing", detail)
-    return told[1].split() if told else []
+def suggested_rules(detail: str) -> list[str]:
+    """Return the ACL rules that an error asks the operator to grant."""
+    suggested = re.search(r"ACL SETUSER simpul (.+?)\. Nothing", detail)
+    return suggested[1].split() if suggested else []
 
 
 GROUP = [
@@ -164,9 +164,9 @@ GROUP = [
 ]
 
 
-def is_told_what_is_missing(node: NodeProcess, rule: str) -> bool:
+def reports_missing_rule(node: NodeProcess, rule: str) -> bool:
     answer = node.post("/cache/put", {"key": "k", "value": 1})
-    return answer.json.get("code") == "store_rights_missing" and rules_told(answer.json["detail"]) == [rule]
+    return answer.json.get("code") == "store_rights_missing" and suggested_rules(answer.json["detail"]) == [rule]
 
 
 @contextmanager
@@ -178,12 +178,12 @@ def node_of_a_user_with_all_rights(folder: Path, server: RedisServer) -> Iterato
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("taken", "rule"), [("resetchannels", "&simpul:simpul:*"), ("-publish", "+publish")])
-def test_a_node_finds_by_itself_that_scripts_cannot_publish_any_more(
+def test_a_node_detects_that_scripts_lost_the_publish_permission(
     tmp_path: Path, any_server: RedisServer, taken: str, rule: str
 ) -> None:
     with node_of_a_user_with_all_rights(tmp_path, any_server) as node:
         give([any_server], taken)
-        wait_until(lambda: is_told_what_is_missing(node, rule), "the missing right to be told")
+        wait_until(lambda: reports_missing_rule(node, rule), "the missing permission to be reported")
         give([any_server], rule)
         wait_until(lambda: node.get("/readyz").status == 200, "the node to go on once it has the right")
 
@@ -196,4 +196,4 @@ def test_a_group_that_redis_stopped_half_way_is_an_unknown_outcome(tmp_path: Pat
         (messages,) = any_server.client().keys("*{p*}:messages:{g}:t")
         assert any_server.client().hlen(messages) == 2, "the message was published before Redis stopped"
         assert (unknown.status, unknown.json["code"], unknown.json["retry"]) == (504, "outcome_unknown", "same-id")
-        wait_until(lambda: is_told_what_is_missing(node, "+set"), "the missing right to be told")
+        wait_until(lambda: reports_missing_rule(node, "+set"), "the missing permission to be reported")

@@ -13,7 +13,7 @@ from tests.docs.pages import page as read_page
 from tests.harness.redis_servers import SERVICE, Watched, ask, watched
 from tests.harness.support import DEFAULT_FLAVOUR, NodeProcess, cluster, wait_until
 
-HEARD_WITHIN_S = 2.0
+INVALIDATION_DEADLINE_S = 2.0
 """Sooner than the sentinels get round to demoting an old primary, which ends its subscriptions."""
 
 
@@ -62,7 +62,7 @@ def test_a_failover_is_followed_and_no_call_is_sent_twice(
 
 
 def settings_of_the_manual() -> tuple[str, ...]:
-    """Its lines of redis.conf for Sentinel, as options."""
+    """Return the manual's redis.conf lines for Sentinel as command-line options."""
     blocks = read_page("docs/operate/install.md").blocks
     conf = next(block.text for block in blocks if block.language == "text" and "min-replicas-to-write" in block.text)
     lines = [line.split() for line in conf.splitlines()]
@@ -84,7 +84,7 @@ def test_with_the_settings_of_the_manual_writes_go_on_after_the_primary_died(tmp
 
 
 @pytest.mark.slow
-def test_all_nodes_hear_each_other_through_the_new_primary(tmp_path: Path) -> None:
+def test_invalidations_reach_other_nodes_through_the_new_primary(tmp_path: Path) -> None:
     """The old primary hangs, comes back, and still takes itself for the primary."""
     with watched(tmp_path / "redis", DEFAULT_FLAVOUR) as redis, cluster(tmp_path, redis.url) as nodes:
         one, two, _ = nodes
@@ -101,13 +101,13 @@ def test_all_nodes_hear_each_other_through_the_new_primary(tmp_path: Path) -> No
             wait_until(partial(is_ready, node), "the subscription")
         for value in range(5):
             one.post("/cache/put", {"key": "near", "value": value})
-            wait_until(partial(reads, two, value), "the invalidation", HEARD_WITHIN_S)
-        assert ask(redis.primary, "INFO", "replication")["role"] == "master", "it has not heard of the failover yet"
+            wait_until(partial(reads, two, value), "the invalidation", INVALIDATION_DEADLINE_S)
+        assert ask(redis.primary, "INFO", "replication")["role"] == "master", "the old primary has not been demoted yet"
         assert {node.post("/cache/put", {"key": "near", "value": "end"}).status for node in nodes} == {200}
-        wait_until(partial(reads, two, "end"), "the last invalidation", HEARD_WITHIN_S)
+        wait_until(partial(reads, two, "end"), "the last invalidation", INVALIDATION_DEADLINE_S)
 
 
-def test_a_node_that_finds_no_sentinel_says_whom_it_asked(tmp_path: Path) -> None:
+def test_a_node_that_reaches_no_sentinel_lists_the_addresses_it_tried(tmp_path: Path) -> None:
     node = NodeProcess(tmp_path, "redis+sentinel://127.0.0.1:1,127.0.0.1:2/orders")
     try:
         node.start(ready=False)

@@ -1,4 +1,4 @@
-"""While Redis refuses writes no generation is used up, clients are told why, and all goes on by itself afterwards."""
+"""While Redis refuses writes no generation is used up, clients get the reason, and recovery is automatic."""
 
 from collections import Counter
 from collections.abc import Callable
@@ -58,7 +58,7 @@ REASONS: dict[str, tuple[str, Callable[[DeterministicValkey], None]]] = {
 @pytest.mark.slow
 @pytest.mark.parametrize("reason", [reason for reason in REASONS if reason != "no memory"])
 @on_virtual_time
-def test_a_loss_while_redis_refuses_writes_costs_one_generation_and_clients_hear_why(
+def test_data_loss_while_redis_refuses_writes_costs_one_generation_and_clients_get_the_reason(
     cluster: TimedCluster, reason: str
 ) -> None:
     node, (code, refuse) = cluster.nodes[0], REASONS[reason]

@@ -1,4 +1,4 @@
-"""Answers wait for real replicas and for the disk. test_in_sync.py has the rules, on virtual time."""
+"""Responses wait for real replicas and for the disk. test_in_sync.py has the rules, on virtual time."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -60,7 +60,7 @@ def test_a_replica_has_each_write_when_it_is_acknowledged_even_if_redis_is_full(
 
 
 @pytest.mark.slow
-def test_each_primary_of_a_redis_cluster_has_a_set_of_its_own(tmp_path: Path) -> None:
+def test_each_primary_of_a_redis_cluster_has_its_own_in_sync_set(tmp_path: Path) -> None:
     with (
         redis_cluster(tmp_path / "redis", DEFAULT_FLAVOUR, replicas=1) as redis,
         cluster(tmp_path, redis.url, nodes=1) as (node,),
@@ -73,7 +73,7 @@ def test_each_primary_of_a_redis_cluster_has_a_set_of_its_own(tmp_path: Path) ->
             assert stats["cmdstat_eval"]["rejected_calls"] == 0, "the barrier writes to a slot of this primary"
 
 
-def test_without_the_right_to_wait_a_node_works_and_says_what_a_failover_loses(tmp_path: Path) -> None:
+def test_without_the_wait_permission_a_node_works_and_warns_of_loss_on_failover(tmp_path: Path) -> None:
     with replicated(tmp_path, DEFAULT_FLAVOUR) as (primary, replica):
         ask(primary, "ACL", "SETUSER", "default", "-wait")
         with cluster(tmp_path, primary.url, nodes=1) as (node,):

@@ -1,4 +1,4 @@
-"""Every way Redis can fail is a typed answer, and the node comes back by itself."""
+"""Every way Redis can fail gives a typed error, and the node recovers by itself."""
 
 import re
 import socket
@@ -78,7 +78,7 @@ def test_a_connection_cut_between_call_and_reply_gives_504_and_is_not_sent_again
 
 
 @pytest.mark.slow
-def test_a_loading_redis_is_told_apart_from_an_absent_one(tmp_path: Path) -> None:
+def test_a_loading_redis_is_distinguished_from_an_unreachable_one(tmp_path: Path) -> None:
     with redis_server(tmp_path / "redis", DEFAULT_FLAVOUR, "--appendonly", "yes") as server:
         with server.client() as client:
             # Slow to load: the server looks at its sockets after every 1024 commands, 0.3 s apart.
@@ -110,7 +110,7 @@ def test_a_full_redis_refuses_writes_with_503_and_still_serves_reads(tmp_path: P
             full = node.post("/queue/settings", {"topic": "t", "concurrency": 1})
             assert (full.status, full.json["code"]) == (503, "store_out_of_memory")
             assert node.post("/cache/get", {"key": "k", "consistency": "strong"}).json["value"] == 1
-            assert node.get("/queues").json["topics"] == [], "whoever looks for what fills it finds out"
+            assert node.get("/queues").json["topics"] == [], "topics can be listed while Redis is full"
             removed = [node.post("/cache/invalidate", {"prefix": prefix, "all": True}).json for prefix in ("[k]", "k")]
             assert [one["invalidated"] for one in removed] == [0, 1], "what frees memory needs none"
         finally:
@@ -131,7 +131,7 @@ def test_a_primary_that_became_a_replica_gets_no_traffic(tmp_path: Path, server:
         server.client() as client,
     ):
         client.replicaof("127.0.0.1", primary.port)
-        # A duty of the node may find it out first, and end the connection that the put waits on.
+        # A background task may detect it first, and end the connection that the put waits on.
         wait_until(lambda: refused_with(node, "store_read_only"), "puts to be refused for it")
         wait_until(lambda: "slave" in node.get("/readyz").json.get("detail", ""), "the role to be seen")
         client.replicaof("NO", "ONE")
@@ -139,7 +139,7 @@ def test_a_primary_that_became_a_replica_gets_no_traffic(tmp_path: Path, server:
         assert node.get("/raft/state").json["generation"] == 2, "a replica costs no generation"
 
 
-def test_forgotten_scripts_are_loaded_again_unseen_by_the_client(tmp_path: Path, server: RedisServer) -> None:
+def test_flushed_scripts_are_reloaded_transparently(tmp_path: Path, server: RedisServer) -> None:
     with cluster(tmp_path, server.url, nodes=1) as (node,), server.client() as client:
         client.script_flush()
         assert put(node).status == 200
@@ -158,7 +158,7 @@ def test_a_node_starts_without_redis_and_serves_when_it_comes(tmp_path: Path) ->
         server.kill()
 
 
-def test_what_redis_says_goes_to_the_log_and_not_to_the_client(tmp_path: Path, server: RedisServer) -> None:
+def test_redis_error_text_is_logged_and_not_sent_to_the_client(tmp_path: Path, server: RedisServer) -> None:
     with cluster(tmp_path, server.url, nodes=1) as (node,), server.client() as client:
         lock = {"resource": "r", "owner": "o"}
         token = node.post("/lock/acquire", {**lock, "timeout": 10}).json["token"]
@@ -209,7 +209,7 @@ def test_more_calls_than_the_bound_are_refused_before_they_are_sent(tmp_path: Pa
             server.resume()
 
 
-def test_a_redis_url_that_cannot_be_used_ends_the_start_with_its_name(tmp_path: Path) -> None:
+def test_an_invalid_redis_url_fails_startup_and_names_the_setting(tmp_path: Path) -> None:
     node = NodeProcess(tmp_path, "http://127.0.0.1:1")
     with pytest.raises(AssertionError, match="REDIS_URL"):
         node.start(ready=False)

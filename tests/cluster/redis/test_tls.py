@@ -63,8 +63,8 @@ def test_every_primary_of_a_cluster_is_reached_over_tls_as_the_user_of_the_url(t
                 assert set(users) == {"app"}
 
 
-def test_a_connection_that_is_given_up_while_it_is_made_is_no_defect(tmp_path: Path) -> None:
-    """Of three sentinels the slowest is not waited for."""
+def test_cancelling_a_connection_attempt_is_not_an_internal_error(tmp_path: Path) -> None:
+    """This happens with three sentinels: the node does not wait for the slowest."""
     key, crt = certificate(tmp_path)
     server = RedisServer(tmp_path / "redis", "redis-7", "--tls-auth-clients", "no")
     port = free_port()

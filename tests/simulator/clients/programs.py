@@ -1,4 +1,4 @@
-"""Programs that use the client library as its documentation teaches. They record what the library tells them."""
+"""Programs that use the client library as its documentation teaches. They record what the library returns."""
 
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine

@@ -28,7 +28,7 @@ released and reacquired: The holder releases and acquires again, so the node is 
 renewed through another node: The holder acquires through one node and renews through the victim.
 renewed after the fault: The holder does the same, and the renewal is longer than the first lease. After the fault it
     also renews through the first node, which knows only the shorter lease.
-released by force: An operator releases the lock during the fault, and the holder is not told.
+released by force: An operator releases the lock during the fault, and the holder is not notified.
 """
 RESOURCE = "survivor"
 FINAL_WAIT_S = 2

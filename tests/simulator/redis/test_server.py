@@ -44,7 +44,7 @@ def call(*words: str | int) -> bytes:
     return packed
 
 
-def test_its_clock_stands_where_it_was_set(valkey: DeterministicValkey) -> None:
+def test_the_redis_clock_stays_at_the_time_that_was_set(valkey: DeterministicValkey) -> None:
     before = valkey.exchange("a", call("SET", "key", "value", "PX", 100) + call("TIME"))
     assert before == [("a", b"+OK\r\n*2\r\n$10\r\n1800000000\r\n$1\r\n0\r\n")]
     valkey.set_time_ms(NOW_MS + 99)
@@ -53,7 +53,7 @@ def test_its_clock_stands_where_it_was_set(valkey: DeterministicValkey) -> None:
     assert valkey.exchange("a", call("GET", "key")) == [("a", b"$-1\r\n")]
 
 
-def test_a_script_is_told_the_time_that_was_set(valkey: DeterministicValkey) -> None:
+def test_a_script_reads_the_time_that_was_set(valkey: DeterministicValkey) -> None:
     valkey.set_time_ms(NOW_MS + 7_012)
     answer = valkey.exchange("a", call("EVAL", "return redis.call('TIME')", 0))
     assert answer == [("a", b"*2\r\n$10\r\n1800000007\r\n$5\r\n12000\r\n")]
@@ -104,7 +104,7 @@ def test_info_names_the_given_identity(valkey: DeterministicValkey) -> None:
     assert replication.endswith(b"master_replid2:%b\r\n" % (b"3" * 40)) or b"role:master" in replication
 
 
-def test_a_call_that_blocks_is_found_out(valkey: DeterministicValkey, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_blocking_call_is_detected(valkey: DeterministicValkey, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("tests.simulator.redis.connection.ANSWER_S_MAX", 0.1)
     valkey.open_connection("short of patience")
     with pytest.raises(StuckError, match="BLPOP"):
@@ -130,7 +130,7 @@ def _run(valkey: DeterministicValkey) -> list[Chunks]:
     return received
 
 
-def test_equal_calls_get_equal_answers_after_a_reset_and_in_another_process(process: DeterministicValkey) -> None:
+def test_equal_calls_get_equal_replies_after_a_reset_and_in_another_process(process: DeterministicValkey) -> None:
     process.reset()
     first = _run(process)
     process.reset()
@@ -200,7 +200,7 @@ def test_a_restart_can_lose_all_data_or_the_latest(valkey: DeterministicValkey) 
         assert _replies(valkey.exchange("a", call("GET", "key"))) == [left]
 
 
-def test_a_promoted_replica_says_whom_it_followed(valkey: DeterministicValkey) -> None:
+def test_a_promoted_replica_reports_its_former_primary(valkey: DeterministicValkey) -> None:
     before = parse(_replies(valkey.exchange("a", call("INFO")))[0])
     valkey.fail_over(valkey.copy())
     valkey.open_connection("a")
@@ -209,7 +209,7 @@ def test_a_promoted_replica_says_whom_it_followed(valkey: DeterministicValkey) -
     assert not after.is_same(before.run_id, before.replication_id)
 
 
-def test_data_goes_back_in_time_in_a_running_server(valkey: DeterministicValkey) -> None:
+def test_data_can_be_rolled_back_in_a_running_server(valkey: DeterministicValkey) -> None:
     valkey.exchange("a", call("SET", "key", "old") + call("SET", "short", "", "PX", 10))
     copy = valkey.copy()
     before = valkey.exchange("a", call("INFO", "server"))

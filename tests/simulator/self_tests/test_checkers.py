@@ -52,7 +52,7 @@ def test_a_victim_of_a_deadlock_that_held_nothing_is_found() -> None:
     assert not deadlock_victims_hold_a_lock([victim, replace(victim, target="c")])
 
 
-def test_deadlocks_of_which_none_is_ended_are_found() -> None:
+def test_unresolved_deadlocks_are_found() -> None:
     lasted = _event("deadlock", "cycle", 500, 500, "refused")
     assert deadlocks_are_ended([lasted])
     assert not deadlocks_are_ended([lasted, _event("deadlock", "cycle", 800, 800)])
@@ -155,7 +155,7 @@ def test_a_grant_just_after_a_rollback_is_excused_if_the_node_of_the_first_grant
     assert check_history([first, replace(restart, target="n2"), reset, soon])
 
 
-def test_a_lease_keeps_others_out_although_its_holder_was_told_that_it_is_lost() -> None:
+def test_a_lease_still_excludes_others_after_its_holder_gets_a_lock_lost_error() -> None:
     held = _event("acquire", "r", 0, 10, token=1, ttl_ms=1_000, mode="shared")
     lost = replace(_event("renew", "r", 500, 510, "refused", token=1), code="lock_lost")
     rival = replace(_event("acquire", "r", 600, 610, token=2, ttl_ms=1_000, mode="exclusive"), client="rival")

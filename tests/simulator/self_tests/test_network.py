@@ -134,7 +134,7 @@ def test_only_a_power_loss_leaves_a_connection_half_open(pair: Pair, power_loss:
     assert pair.network.half_open(pair.server, PORT) == power_loss
 
 
-def test_nobody_answers_where_nobody_listens(pair: Pair) -> None:
+def test_connecting_to_a_port_without_a_listener_fails(pair: Pair) -> None:
     with pytest.raises(ConnectionRefusedError):
         pair.run(asyncio.open_connection(pair.server.host, PORT))
 

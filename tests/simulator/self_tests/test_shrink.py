@@ -20,7 +20,7 @@ def _run_specs(specs: Iterable[Spec]) -> Iterable[RunResult]:
     return map(_result, specs)
 
 
-def test_only_the_faults_and_clients_are_left_that_it_takes() -> None:
+def test_shrinking_keeps_only_the_faults_and_clients_needed_for_the_failure() -> None:
     small = shrink(_result(Spec(SEED)), _run_specs)
     assert small.spec.faults == (2, 5)
     assert small.spec.clients == (1,)

@@ -41,7 +41,7 @@ class Machine:
         return self.loop.create_task(work, name=name)
 
     def end_process(self, *, power_loss: bool = False) -> None:
-        """Kill the current process. With `power_loss`, its peers are not told that their connections closed."""
+        """Kill the current process. With `power_loss`, its peers are not notified that their connections closed."""
         self._suspended_at_s = None
         self.loop.kill()
         self.network.process_ended(self.loop, power_loss=power_loss)

@@ -73,7 +73,7 @@ class Network:
         self.cuts.add((source, target))
 
     def break_connections(self, one: str, other: str) -> None:
-        """Reset all connections between two machines. Both ends are told, and data in flight is lost."""
+        """Reset all connections between two machines. Both ends are notified, and data in flight is lost."""
         connected = [transport for transport in self._transports.values() if hasattr(transport, "out")]
         for transport in connected:
             if set(transport.out.route) != {one, other} or transport.out.is_broken:

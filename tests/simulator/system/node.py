@@ -116,7 +116,7 @@ class Node:
         self._server.handle_exit(signal.SIGTERM, None)
 
     def crash(self, *, power_loss: bool = False) -> None:
-        """Kill the node, as SIGKILL does. With `power_loss`, its peers are not told."""
+        """Kill the node, as SIGKILL does. With `power_loss`, its peers are not notified."""
         self.machine.world.note("fault", self.name, "crashes" + " without a word" * power_loss)
         self.machine.end_process(power_loss=power_loss)
 

@@ -18,7 +18,7 @@ Address = tuple[str, int]
 KERNEL_BYTES = 256 * 1024
 """The combined size of both kernels' socket buffers. Unread data beyond this counts as the transport's buffer."""
 HIGH_BYTES, LOW_BYTES = 64 * 1024, 16 * 1024
-"""The watermarks at which a protocol is told to pause and resume writing. They match asyncio and uvloop."""
+"""The watermarks at which a protocol is asked to pause and resume writing. They match asyncio and uvloop."""
 READ_BYTES = 256 * 1024
 """The most that a transport reads at a time. It matches asyncio and uvloop."""
 
