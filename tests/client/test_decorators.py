@@ -102,7 +102,7 @@ def test_handler_that_cannot_take_a_message_is_refused(sp: Any) -> None:
 
 
 @pytest.mark.parametrize("sp", [Simpul(NOWHERE), AsyncSimpul(NOWHERE)], ids=["blocking", "async"])
-def test_a_time_of_day_is_no_period(sp: Any) -> None:
+def test_time_of_day_is_refused_as_a_period(sp: Any) -> None:
     for moment in (datetime.now(UTC), time.time()):
         with pytest.raises(TypeError, match=r"once: .* time of day.*date\.today\(\)"):
             sp.lock("invoices", once=moment)

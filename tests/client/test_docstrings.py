@@ -42,7 +42,7 @@ def test_the_package_lists_its_names() -> None:
     assert set(simpul.__all__) <= set(dir(simpul))
 
 
-def test_what_a_method_returns_is_described_in_the_reference() -> None:
+def test_return_types_of_methods_are_in_the_reference() -> None:
     page = (ROOT / "docs/reference/client.md").read_text()
     described = set(re.findall(r"^### (\w+)$", page, re.MULTILINE))
     returned = {

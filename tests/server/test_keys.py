@@ -95,7 +95,7 @@ def test_names_that_share_a_tag_share_a_partition() -> None:
         (b"{{a}}", b"{a"),
     ],
 )
-def test_a_tag_is_what_redis_cluster_takes_for_one(name: bytes, hashed: bytes) -> None:
+def test_hash_tags_follow_the_rule_of_redis_cluster(name: bytes, hashed: bytes) -> None:
     """The first brace to the next closing one, unless there is nothing between them."""
     from zlib import crc32
 

@@ -147,7 +147,7 @@ class Filter(BaseModel):
     parent: object = None
 
 
-def test_what_the_text_of_a_value_leaves_out_is_in_its_key(rows) -> None:
+def test_state_missing_from_the_text_of_a_value_is_in_its_key(rows) -> None:
     here, there = type(rows[0])(pk=1), type(rows[0])(pk=1)
     here._state.db, there._state.db = "default", "b"
     noted = Order(1)
@@ -164,7 +164,7 @@ def test_what_the_text_of_a_value_leaves_out_is_in_its_key(rows) -> None:
     assert key(Query(Named())) is None
 
 
-def test_what_follows_from_the_text_of_a_value_is_not_in_its_key(caplog) -> None:
+def test_state_derived_from_the_text_of_a_value_is_not_in_its_key(caplog) -> None:
     @dataclass
     class Cube:
         side: int
@@ -247,7 +247,7 @@ def test_work_is_done_once_for_each_row_and_each_long_period(sp: Simpul, name, r
         sp.lock(lock, once=date.today)
 
 
-def test_what_an_earlier_release_has_done_for_a_row_stays_done(sp: Simpul, name, rows) -> None:
+def test_once_marks_of_an_earlier_release_for_a_row_stay_valid(sp: Simpul, name, rows) -> None:
     lock = name()
     sp.put(f"simpul:done:{{{lock}:Ann Lee}}", "an earlier release")
     with pytest.raises(AlreadyDone), sp.lock(lock, once=rows[0]):

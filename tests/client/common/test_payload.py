@@ -120,7 +120,7 @@ def test_a_value_is_read_back_as_the_type_that_it_had(kind: Any, value: Any) -> 
 @pytest.mark.parametrize(
     "kind", [Price, Price | None, list[Price], Article, Box, Price | Sale, Stock, int, complex, Path]
 )
-def test_what_does_not_fit_is_a_value_error(kind: Any) -> None:
+def test_value_of_the_wrong_type_raises_value_error(kind: Any) -> None:
     with pytest.raises(ValueError, match=r"."):
         decode(b'{"count":-1}', kind)
 

@@ -73,7 +73,7 @@ def test_a_lock_is_lost_before_others_can_get_it(sp: Simpul, hung: Callable[[], 
 
 
 @pytest.mark.slow
-async def test_a_release_that_no_node_answers_takes_no_longer_than_any_call(
+async def test_unanswered_release_takes_no_longer_than_any_other_call(
     urls: list[str], hung: Callable[[], None], name: Name
 ) -> None:
     with Simpul(urls, timeout=1) as sp:
@@ -288,7 +288,7 @@ def test_a_reader_becomes_the_writer_with_a_new_token(sp: Simpul, name: Name) ->
         held.check()
 
 
-def test_a_renewal_that_overtakes_the_answer_to_an_upgrade_ends_nothing(
+def test_renewal_that_overtakes_the_upgrade_response_does_not_end_the_hold(
     sp: Simpul, name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """It was sent with the token from before the upgrade, so it is refused."""
@@ -306,7 +306,7 @@ def test_a_renewal_that_overtakes_the_answer_to_an_upgrade_ends_nothing(
         held.check()
 
 
-async def test_a_grant_that_ended_before_its_answer_arrived_is_asked_for_again(
+async def test_grant_that_expired_before_its_response_arrived_is_requested_again(
     sp: Simpul, asp: AsyncSimpul, name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     lock, used = name(), name()
@@ -497,7 +497,7 @@ def test_a_block_keeps_the_lock_that_an_inner_one_has_upgraded(sp: Simpul, name:
     assert not sp.lock(lock).locked()
 
 
-async def test_a_lock_can_be_released_after_an_upgrade_whose_answer_was_lost(
+async def test_lock_can_be_released_after_an_upgrade_whose_response_was_lost(
     asp: AsyncSimpul, name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     lock, call = name(), asp._call

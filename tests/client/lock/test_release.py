@@ -181,7 +181,7 @@ async def test_a_caller_that_is_interrupted_while_it_releases_holds_nothing(
     assert not sp.lock(lock).locked()
 
 
-async def test_no_block_begins_under_a_lease_that_ended_before_its_answer_was_read(
+async def test_block_does_not_begin_if_the_lease_expired_before_the_response_was_read(
     sp: Simpul, asp: AsyncSimpul, name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The program was suspended meanwhile, or its event loop was blocked."""

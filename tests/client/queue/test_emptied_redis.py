@@ -61,7 +61,9 @@ def shown(operator: Simpul, topic: str) -> tuple:
 
 @pytest.mark.parametrize("kind", [Simpul, AsyncSimpul])
 @pytest.mark.parametrize("path", ["/cluster/emptied", "/unknown-to-release-0.1.0"])
-async def test_what_is_absent_comes_back_only_after_redis_was_emptied(own, checks, monkeypatch, kind, path) -> None:
+async def test_missing_declarations_are_restored_only_after_redis_was_emptied(
+    own, checks, monkeypatch, kind, path
+) -> None:
     monkeypatch.setattr(declarations, "_LAST_EMPTYING", replace(declarations._LAST_EMPTYING, path=path))
     (redis, node), sp, topic = own, kind(own[1].url), f"orders-{kind.__name__}-{len(path)}"
 
@@ -115,7 +117,7 @@ def test_nothing_is_redeclared_after_redis_rolled_back_to_older_data(own, checks
         assert not topic.status().subscriptions
 
 
-def test_what_others_have_chosen_since_stays_and_publishes_in_between_wait_in_the_topic(own, name, monkeypatch) -> None:
+def test_redeclaring_keeps_later_changes_and_publishes_in_between_wait_in_the_topic(own, name, monkeypatch) -> None:
     """Each call has an event loop of its own, so the client checks only when it publishes."""
     redis, node = own
     sp = AsyncSimpul(node.url)

@@ -56,7 +56,7 @@ def test_an_argument_that_would_arrive_changed_is_refused(upload, args, kwargs, 
         upload.call(*args, **kwargs)
 
 
-def test_what_a_model_reveals_or_leaves_out_on_purpose_is_no_loss(upload) -> None:
+def test_revealed_or_deliberately_excluded_model_fields_are_accepted(upload) -> None:
     upload.call(None, Login(port=22, cache=1, notes=(date(2031, 5, 1),)), own=OpenLogin(password="x"), days=("mon",))
 
 

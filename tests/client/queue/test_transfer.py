@@ -76,7 +76,9 @@ def test_every_field_arrives(sp: Simpul, name: Name, nodes: list[NodeProcess]) -
     assert [one.data for one in sp.topic(new.name, subscription="lasting").consume(2)] == ["both", "one"]
 
 
-def test_what_cannot_be_carried_over_is_counted_and_not_lost(sp: Simpul, name: Name, nodes: list[NodeProcess]) -> None:
+def test_export_counts_state_that_it_cannot_carry_over_and_loses_no_message(
+    sp: Simpul, name: Name, nodes: list[NodeProcess]
+) -> None:
     old, new = sp.topic(name()), sp.topic(name())
     members = [{"id": one, "data": 1} for one in ("runs", "stops")]
     nodes[0].ok("/queue/batch", topic=old.name, messages=members, then={"id": "then", "data": 1})

@@ -49,7 +49,7 @@ def test_reply_has_the_send_time_and_whether_the_request_was_a_retry() -> None:
     assert one.on_response(200, None, b"{}") == Reply(b"{}", one.sent_at, is_repeat=True)
 
 
-def test_a_request_that_no_node_received_before_is_no_repeat() -> None:
+def test_request_that_reached_no_node_before_is_not_marked_as_a_retry() -> None:
     """Otherwise the refused release of a lock that was lost would count as done by the first request."""
     one = exchange()
     one.begin()
@@ -144,7 +144,7 @@ def test_an_optional_request_asks_each_node_once() -> None:
         one.failed("cut off")
 
 
-def test_when_the_time_is_over_the_last_refusal_is_raised() -> None:
+def test_last_refusal_is_raised_at_the_timeout() -> None:
     one = exchange(timeout_s=0)
     one.begin()
     with pytest.raises(NoAnswer, match=r"^No node responded to POST /lock/acquire at .*: cut off\.") as unanswered:
@@ -211,9 +211,7 @@ def test_a_try_that_the_end_of_the_call_cuts_short_hides_no_reason(now: list[flo
         one.failed(TimeoutError(), was_sent=False)
 
 
-def test_the_log_says_once_that_no_node_answers_and_once_that_one_does_again(
-    caplog: pytest.LogCaptureFixture, now: list[float]
-) -> None:
+def test_outage_and_recovery_are_each_logged_once(caplog: pytest.LogCaptureFixture, now: list[float]) -> None:
     nodes = Nodes(URLS)
     exchanges = [Exchange(nodes, Call("/lock/acquire", b"{}"), 60) for _ in range(2)]
     for _ in range(20):
@@ -257,7 +255,7 @@ def test_a_refusal_names_what_the_program_wrote(field: str, reason: str, said: s
     assert refused.value.fields["field"] == field
 
 
-def test_an_answer_is_waited_for_as_long_as_the_request_asks_the_node_to_wait() -> None:
+def test_response_timeout_includes_the_wait_of_the_request() -> None:
     assert exchange(Call("/lock/acquire", b"{}", waits_s=60)).begin()[2] == RESPONSE_TIMEOUT_S + 60
     assert exchange(timeout_s=1).begin()[2] <= 1
 

@@ -63,7 +63,7 @@ def test_a_thread_gets_its_lock_though_the_node_where_it_waits_hangs(
 
 
 @pytest.mark.slow
-async def test_a_wait_that_goes_on_at_another_node_ends_with_an_answer(
+async def test_wait_that_moves_to_another_node_ends_with_a_response(
     urls: list[str], nodes: list[NodeProcess], name: Name, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """More than the client's `timeout` passes at the first node. So the whole wait does not fit in once more."""

@@ -62,7 +62,7 @@ def _requests() -> dict[str, tuple[str, type[msgspec.Struct], Needs]]:
 
 
 @pytest.mark.parametrize(("package", "request_type", "needs"), _requests().values(), ids=_requests())
-def test_whatever_a_request_names_needs_a_scope(package: str, request_type: type[msgspec.Struct], needs: Needs) -> None:
+def test_every_name_in_a_request_needs_a_scope(package: str, request_type: type[msgspec.Struct], needs: Needs) -> None:
     named = {field.name for field in msgspec.structs.fields(request_type)} & NAMES.get(package, set())
     if any(isinstance(need, NeedOfList) for need in needs):
         named -= {"prefix", "topic"}  # these choose among those that the key may see

@@ -269,7 +269,7 @@ async def settled() -> None:
         await asyncio.sleep(0)
 
 
-async def test_when_a_lease_to_fill_ends_a_waiting_reader_gets_the_next(subscribed: DirectNode) -> None:
+async def test_waiting_reader_gets_the_next_fill_lease_when_one_expires(subscribed: DirectNode) -> None:
     """No message announces the end of a lease."""
     first = await get(subscribed, "k", fill_ms=50)
     second = await get(subscribed, "k", fill_ms=50, wait_ms=30_000)
@@ -341,7 +341,7 @@ async def names(node: DirectNode) -> set[bytes]:
     return {name for some in found for name in some if name}
 
 
-async def test_names_are_kept_from_the_first_removal_by_prefix_on(node: DirectNode) -> None:
+async def test_key_names_are_indexed_from_the_first_prefix_removal_on(node: DirectNode) -> None:
     version = await put(node, "before")
     assert (version & NAMES_MARK, await names(node)) == (0, set())
     assert await node.ask("/cache/invalidate", prefix="none") == {"ok": True, "invalidated": 0}

@@ -36,7 +36,7 @@ MANY = [f"pp:{number}" for number in range(20)]
 
 
 @pytest.mark.parametrize("has_memory", [True, False])
-async def test_all_values_with_the_prefix_go(
+async def test_all_values_with_the_prefix_are_removed(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch, has_memory: bool
 ) -> None:
     """Also if there is no memory for the names of keys."""
@@ -100,7 +100,7 @@ async def test_values_put_during_the_removal_stay(node: DirectNode, has_memory: 
     assert await left(node, "{p:}1", "{p:}2") == ["{p:}1"]
 
 
-async def test_a_copy_goes_with_its_value(node: DirectNode) -> None:
+async def test_prefix_removal_drops_near_cache_copies(node: DirectNode) -> None:
     node.caches.subscribe()
     await put(node, "pp:1")
     for _ in range(2):
@@ -111,7 +111,7 @@ async def test_a_copy_goes_with_its_value(node: DirectNode) -> None:
 
 
 @pytest.mark.parametrize(("failing_call", "code"), [(1, "store_loading"), (2, "outcome_unknown")])
-async def test_a_removal_that_fails_in_the_middle_is_no_refusal(
+async def test_removal_that_fails_midway_is_not_reported_as_a_refusal(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch, failing_call: int, code: str
 ) -> None:
     def fail() -> None:
@@ -139,7 +139,7 @@ async def test_removal_that_times_out_on_the_key_name_index_can_be_repeated(
 # -- names of keys
 
 
-async def test_names_that_redis_lost_meanwhile_are_no_complete_list(node: DirectNode) -> None:
+async def test_key_name_index_that_redis_lost_meanwhile_counts_as_incomplete(node: DirectNode) -> None:
     async def lose() -> None:
         for partition in node.keys.partitions:
             await node.link.execute("DEL", partition.names)
@@ -179,7 +179,7 @@ async def test_a_node_that_stops_ends_its_search_for_names(node: DirectNode) -> 
     assert (names._build.cancelled(), names._task.done()) == (True, True)
 
 
-async def test_names_of_values_that_ended_are_forgotten_while_others_are_written(
+async def test_expired_keys_leave_the_name_index_while_others_are_written(
     node: DirectNode, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr(key_names, "SWEPT_AFTER", 6)
@@ -213,7 +213,7 @@ async def _loading() -> None:
     raise StoreLoading()
 
 
-async def test_a_sweep_goes_on_where_the_last_one_ended_and_then_begins_anew(node: DirectNode) -> None:
+async def test_sweep_resumes_where_the_last_one_ended_and_then_wraps_around(node: DirectNode) -> None:
     names, partition = node.caches.key_names, node.keys.partition_of(b"{p}")
     await remove(node, "none")
     await put(node, "{p}0", "{p}1")

@@ -5,7 +5,7 @@ import pytest
 from tools.generate.public_surface import PATH, broken, present, recorded
 
 
-def test_all_that_was_ever_public_still_is() -> None:
+def test_public_surface_of_every_release_still_exists() -> None:
     assert {line.split()[0] for line in recorded()} >= {"http", "error", "command", "setting", "metric", "python"}
     lost = "\n".join(broken(recorded(), present()))
     assert not lost, (
@@ -15,7 +15,7 @@ def test_all_that_was_ever_public_still_is() -> None:
 
 
 @pytest.mark.parametrize(
-    ("promised", "now", "told"),
+    ("promised", "now", "reported"),
     [
         ("a: default 5", "a: default 6", "default 6"),
         ("a: exists", "b: exists", "gone"),
@@ -30,5 +30,5 @@ def test_all_that_was_ever_public_still_is() -> None:
         ("a: requires x", "a: requires nothing", None),
     ],
 )
-def test_a_removal_a_new_default_or_a_narrower_limit_is_a_break(promised: str, now: str, told: str | None) -> None:
-    assert broken([promised], {now, "c: exists"}) == ([f"{promised}  (now: {told})"] if told else [])
+def test_a_removal_a_new_default_or_a_narrower_limit_is_a_break(promised: str, now: str, reported: str | None) -> None:
+    assert broken([promised], {now, "c: exists"}) == ([f"{promised}  (now: {reported})"] if reported else [])

@@ -125,7 +125,7 @@ def test_a_repeat_gets_the_results_of_the_first_time(node: NodeProcess, tag: str
     assert (other.status, other.json["code"]) == (422, "request_id_reused")
 
 
-def test_a_refused_group_is_judged_anew_with_the_same_request_id(node: NodeProcess, tag: str) -> None:
+def test_refused_group_is_evaluated_again_with_the_same_request_id(node: NodeProcess, tag: str) -> None:
     group = [
         {"op": "queue.publish", "topic": f"{tag}:t", "data": 1},
         {"op": "cache.put", "key": f"{tag}:k", "value": 1, "if_version": 0},
@@ -171,7 +171,7 @@ def refused(answer: Answer, code: str, field: str) -> Any:
     ids=["no braces", "one without", "two tags", "an empty tag", "two tags in one partition"],
 )
 @pytest.mark.parametrize("kind", ["resource", "topic", "receipt", "key", "removed"])
-def test_names_without_a_common_tag_are_refused_and_it_is_said_how_to_write_them(
+def test_names_without_a_common_hash_tag_are_refused_with_a_hint(
     node: NodeProcess, first: str, second: str, kind: str
 ) -> None:
     of_kind: dict[str, dict[str, Any]] = {

@@ -78,12 +78,12 @@ def test_every_operation_names_what_is_wrong_with_a_body(
             assert (document["code"], document["field"]) == ("field_invalid", field), value
 
 
-def test_what_is_not_json_is_400(quiet: tuple[NodeProcess, RedisServer]) -> None:
+def test_body_that_is_not_json_is_400(quiet: tuple[NodeProcess, RedisServer]) -> None:
     for body in (b"", b"   ", b"nonsense", b"{]", b"NaN", b"\xff\xfe", b"\x00", b"'single'"):
         assert refused(quiet, "/cache/put", body)["code"] == "body_not_json", body
 
 
-def test_json_that_is_no_object_is_422(quiet: tuple[NodeProcess, RedisServer]) -> None:
+def test_json_that_is_not_an_object_is_422(quiet: tuple[NodeProcess, RedisServer]) -> None:
     for body in (b"null", b"1", b'"text"', b"true"):
         document = refused(quiet, "/cache/put", body)
         assert (document["status"], document["field"]) == (422, "body"), body

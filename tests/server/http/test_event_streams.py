@@ -54,7 +54,7 @@ def test_lock_operations_cost_no_more_for_streams_that_do_not_watch_them(loop_no
         assert lines_of_lock_operations(loop_node) < 3 * alone
 
 
-def test_the_head_of_a_stream_is_an_answer_of_its_own(wire: Wire) -> None:
+def test_head_of_a_stream_is_a_response_of_its_own(wire: Wire) -> None:
     wire.send(get("/events?lock=a").replace(b"GET", b"HEAD", 1) + get("/health"))
     headers = wire.answer(has_body=False).headers
     assert (headers["content-type"], headers.get("content-length")) == ("text/event-stream", None)

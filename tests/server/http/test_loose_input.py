@@ -70,7 +70,7 @@ def test_unknown_field_error_suggests_the_right_spelling(node: NodeProcess, path
 
 
 @pytest.mark.parametrize("by", [b"4503599627370497.5", b"1.00000000000000000001", b"1e-99999999999999999999"])
-def test_a_fraction_that_a_float_loses_is_no_integer(node: NodeProcess, key: str, by: bytes) -> None:
+def test_fraction_lost_in_a_float_is_not_accepted_as_an_integer(node: NodeProcess, key: str, by: bytes) -> None:
     fields = b'"key":"%b","by":%b' % (key.encode(), by)
     for path, body, field in (
         ("/cache/increment", b"{%b}" % fields, "by"),

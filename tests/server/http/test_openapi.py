@@ -72,7 +72,7 @@ def _paths() -> list[str]:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("path", _paths())
-def test_generated_requests_never_get_a_5xx_nor_an_undocumented_answer(
+def test_generated_requests_get_no_5xx_and_no_undocumented_response(
     node: NodeProcess, operations: dict[str, Any], path: str
 ) -> None:
     operation, used_ids = operations[path], set()

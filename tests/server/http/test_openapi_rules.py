@@ -122,7 +122,7 @@ def test_enums_are_named_schemas() -> None:
     assert [one for one in unnamed if len(one) == 1 or not set(one) & set(words)] == []
 
 
-def test_every_request_and_answer_has_a_short_example() -> None:
+def test_every_request_and_response_has_a_short_example() -> None:
     contents: dict[str, dict[str, Any]] = {}
     for name, one in ENDPOINTS.items():
         contents |= {f"{name} asks": one["requestBody"]["content"]} if "requestBody" in one else {}
@@ -135,7 +135,7 @@ def test_every_request_and_answer_has_a_short_example() -> None:
                 assert 0 < max(sizes) < EXAMPLE_BYTES_MAX, name
 
 
-def test_each_example_shows_an_answer_of_its_operation() -> None:
+def test_each_example_shows_a_response_of_its_operation() -> None:
     for operation in OPERATIONS:
         examples = (*operation.examples, *(operation.variant.examples if operation.variant else ()))
         assert {type(example.response) for example in examples} <= set(operation.replies), operation.path

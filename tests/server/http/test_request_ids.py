@@ -67,7 +67,7 @@ OF_ONE_ANSWER = ("ttl_ms", "waited_ms", "expires_in_ms")
 """The response to a repeat has the remaining time."""
 
 
-def test_all_operations_on_a_name_are_here() -> None:
+def test_request_id_cases_cover_every_operation_on_a_name() -> None:
     with_id = {one.path for one in OPERATIONS if "request_id" in one.request.__struct_fields__}
     of_many_names = {"/cache/mput", "/queue/heartbeat"}
     assert {path for path in with_id if path.startswith(("/cache/", "/lock/", "/queue/"))} - of_many_names == {
@@ -139,6 +139,6 @@ def test_header_shortens_the_life_of_an_outcome_except_for_locks(
 
 
 @pytest.mark.parametrize("ttl_ms", ["", "1.5", "-1", "90 s", "9" * 17])
-def test_header_that_is_no_number_is_refused(node: NodeProcess, key: str, ttl_ms: str) -> None:
+def test_non_numeric_header_is_refused(node: NodeProcess, key: str, ttl_ms: str) -> None:
     refusal = node.post("/cache/put", {"key": key, "value": 1}, Simpul_Request_Id_Ttl_Ms=ttl_ms).json
     assert (refusal["code"], refusal["field"]) == ("field_invalid", "Simpul-Request-Id-Ttl-Ms")

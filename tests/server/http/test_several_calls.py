@@ -150,7 +150,7 @@ def unsubscribe(node: LoopNode, name: NewName) -> Request:
         (unsubscribe, "queue.unsubscribe"),
     ],
 )
-def test_a_request_that_is_half_done_when_redis_goes_is_of_unknown_outcome(
+def test_half_done_request_has_an_unknown_outcome_when_redis_fails(
     loop_node: LoopNode, name: NewName, request_for: Callable[[LoopNode, NewName], Request], changes: str
 ) -> None:
     path, body = request_for(loop_node, name)

@@ -12,7 +12,7 @@ def test_an_observation_counts_under_the_smallest_bound_it_does_not_exceed() -> 
         assert histogram.counts[at + 1] == 1
 
 
-def test_what_exceeds_every_bound_is_counted_last() -> None:
+def test_observation_above_every_bound_is_counted_in_the_last_bucket() -> None:
     histogram = LatencyHistogram()
     histogram.observe(3_600.0)
     assert histogram.counts == [0] * len(BOUNDS_S) + [1]

@@ -73,7 +73,7 @@ async def test_while_redis_refuses_writes_readers_get_what_it_has(node: Node) ->
     assert (await node.get(K, **options)).fill_token, "it is renewed early as soon as this is possible"
 
 
-async def test_readers_of_a_stale_value_share_the_answers_of_redis(node: Node) -> None:
+async def test_readers_of_a_stale_value_share_redis_replies(node: Node) -> None:
     _store(node, OTHER, left_ms=-1000)
     calls = node.caches.scripts.latency["cache.get_or_lease"].counts
     node.proxy.hold(CALLS)
@@ -86,7 +86,7 @@ async def test_readers_of_a_stale_value_share_the_answers_of_redis(node: Node) -
     assert sum(calls) == 2, "one for the first reader, and one for all who came meanwhile"
 
 
-async def test_a_reader_that_must_see_a_write_gets_no_older_answer_of_another_reader(node: Node) -> None:
+async def test_reader_that_must_see_a_write_does_not_share_an_older_reply(node: Node) -> None:
     node.write(b"1", OTHER)
     node.proxy.hold(MESSAGES)
     node.proxy.hold(CALLS)

@@ -29,7 +29,7 @@ def test_copies_are_good_for_the_bound_from_when_the_question_was_asked() -> Non
     assert good_until(freshness) == 11.5
 
 
-def test_an_answer_to_an_older_question_takes_no_time_away() -> None:
+def test_reply_to_an_older_request_does_not_shorten_validity() -> None:
     freshness = begun()
     older, newer = freshness.stamp_request(P, 10.2), freshness.stamp_request(P, 10.4)
     freshness.on_reply(P, FIRST, newer)
@@ -70,7 +70,7 @@ def test_a_comparison_from_before_the_lost_write_settles_nothing() -> None:
     assert freshness.is_suspect(P)
 
 
-def test_what_was_read_before_a_lost_write_is_not_kept() -> None:
+def test_value_read_before_a_lost_write_is_not_kept() -> None:
     freshness = begun()
     asked = freshness.stamp_request(P, 10.1)
     freshness.on_invalidation(P, FIRST + 5)
@@ -78,7 +78,7 @@ def test_what_was_read_before_a_lost_write_is_not_kept() -> None:
     assert freshness.on_reply(P, FIRST + 4, asked) is Verdict.KEEP, "all that was lost was in it"
 
 
-def test_after_a_comparison_an_older_answer_is_not_kept() -> None:
+def test_older_reply_is_not_kept_after_revalidation() -> None:
     """The write between the two may have been lost, and no invalidation will follow."""
     freshness = begun()
     asked = freshness.stamp_request(P, 10.1)
@@ -108,7 +108,7 @@ def test_messages_announced_by_a_reply_count_as_lost_when_overdue() -> None:
 @pytest.mark.parametrize(
     "end", ["they come", "a comparison", "a rollback", "another generation", "the subscription ends"]
 )
-def test_nobody_waits_for_messages_that_have_come_or_no_longer_matter(end: str) -> None:
+def test_received_or_obsolete_messages_are_not_awaited(end: str) -> None:
     freshness = begun()
     asked = freshness.stamp_request(P, 10.5)
     freshness.on_reply(P, FIRST + 1, asked)
@@ -125,7 +125,7 @@ def test_nobody_waits_for_messages_that_have_come_or_no_longer_matter(end: str) 
     assert freshness.overdue(99.0) == []
 
 
-def test_a_later_answer_does_not_give_late_messages_more_time() -> None:
+def test_later_reply_does_not_extend_the_deadline_of_late_messages() -> None:
     freshness = begun()
     freshness.on_reply(P, FIRST + 2, freshness.stamp_request(P, 10.5))
     freshness.on_reply(P, FIRST + 3, freshness.stamp_request(P, 10.7))
@@ -173,14 +173,14 @@ def test_message_received_after_the_request_is_no_sign_of_a_rollback() -> None:
     assert freshness.on_reply(P, FIRST, asked) is Verdict.KEEP
 
 
-def test_when_the_subscription_ends_no_copy_is_good_any_more() -> None:
+def test_no_copy_is_valid_after_the_subscription_ends() -> None:
     freshness = begun()
     assert freshness.is_on
     freshness.end()
     assert (freshness.is_on, good_until(freshness), freshness.is_suspect(P)) == (False, 0.0, True)
 
 
-def test_what_is_read_without_a_subscription_is_compared_before_it_is_served() -> None:
+def test_value_read_without_a_subscription_is_revalidated_before_it_is_served() -> None:
     freshness = begun()
     freshness.end()
     freshness.emptied(P)
@@ -188,7 +188,7 @@ def test_what_is_read_without_a_subscription_is_compared_before_it_is_served() -
     assert (good_until(freshness), freshness.is_suspect(P)) == (0.0, True)
 
 
-def test_what_was_asked_before_the_subscription_is_not_kept() -> None:
+def test_read_sent_before_the_subscription_is_not_kept() -> None:
     freshness = begun()
     asked = freshness.stamp_request(P, 10.5)
     freshness.end()

@@ -87,7 +87,7 @@ def test_a_node_serves_its_own_write_before_the_message_about_it() -> None:
     assert cache.get(b"k", P, 2)
 
 
-def test_what_was_read_is_kept_and_counted() -> None:
+def test_value_that_was_read_is_kept_and_counted() -> None:
     cache = opened()
     assert cache.get(b"k", P) is None
     read(cache, b"k", 7, b"value")
@@ -104,7 +104,7 @@ def test_a_failed_or_empty_read_keeps_nothing() -> None:
 # -- bounds
 
 
-def test_the_least_recently_used_entry_goes_first() -> None:
+def test_least_recently_used_entry_is_evicted_first() -> None:
     cache = opened(entries_max=3)
     for key in (b"a", b"b", b"c"):
         read(cache, key)
@@ -240,7 +240,7 @@ def test_a_write_drops_an_older_value() -> None:
     assert cache.invalidations == 1
 
 
-def test_a_publication_of_what_is_already_held_drops_nothing() -> None:
+def test_invalidation_for_the_cached_version_drops_nothing() -> None:
     cache = opened()
     read(cache, b"k", 2)
     cache.written(b"k", 2)
@@ -361,7 +361,7 @@ def test_a_copy_dropped_while_redis_confirmed_it_stays_dropped() -> None:
     assert cache.held(b"k") is None
 
 
-def test_a_copy_of_which_redis_has_another_value_goes() -> None:
+def test_copy_is_dropped_when_redis_has_another_value() -> None:
     cache = opened()
     read(cache, b"k", 2)
     cache.drop_stale(b"k", 1)
@@ -370,7 +370,7 @@ def test_a_copy_of_which_redis_has_another_value_goes() -> None:
     assert cache.held(b"k") is None
 
 
-def test_when_the_counter_goes_back_all_copies_of_the_partition_go() -> None:
+def test_counter_rollback_drops_all_copies_of_the_partition() -> None:
     cache = opened()
     read(cache, b"k", 1)
     cache.on_invalidation(b"another key", P, 2)
@@ -429,7 +429,7 @@ def test_without_a_subscription_nothing_is_served() -> None:
     assert cache.get(b"k", P) is None
 
 
-def test_what_was_read_before_the_subscription_is_served_when_it_is_found_to_be_the_latest() -> None:
+def test_value_read_before_the_subscription_is_served_after_revalidation() -> None:
     cache = NearCache(entries_max=10, bytes_max=100, bound_ms=HOUR_MS)
     read(cache, b"old", 1)
     read(cache, b"latest", 2)
@@ -439,7 +439,7 @@ def test_what_was_read_before_the_subscription_is_served_when_it_is_found_to_be_
     assert (version_of(cache, b"old"), version_of(cache, b"latest")) == (None, 2)
 
 
-def test_a_comparison_with_data_from_before_drops_even_what_it_calls_current() -> None:
+def test_revalidation_against_older_data_drops_even_matching_copies() -> None:
     cache = opened()
     read(cache, b"k")
     cache.on_invalidation(b"another key", P, 2)

@@ -36,7 +36,7 @@ async def source(node: DirectNode, **more: Any) -> str | None:
     return found["source"] if found["found"] else None
 
 
-async def test_a_copy_goes_when_redis_has_no_value_any_more(node: DirectNode, elsewhere: DirectNode) -> None:
+async def test_copy_is_dropped_when_redis_no_longer_has_the_value(node: DirectNode, elsewhere: DirectNode) -> None:
     """Its message may never come."""
     await elsewhere.ask("/cache/invalidate", key=KEY)
     assert await source(node) == "local"

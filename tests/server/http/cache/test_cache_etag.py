@@ -17,7 +17,7 @@ def put(node: NodeProcess, key: str, value: Any, **headers: str) -> Answer:
     return node.post("/cache/put", {"key": key, "value": value}, **headers)
 
 
-def test_a_get_answers_the_value_byte_for_byte_with_its_version(node: NodeProcess, name: NewName) -> None:
+def test_get_returns_the_value_byte_for_byte_with_its_version(node: NodeProcess, name: NewName) -> None:
     key = name() + "/ä ?{x}"
     value = b'{"empty": [] ,"n":123456789012345678901234567890}'
     version = node.post("/cache/put", b'{"key":"%s","value":%s}' % (key.encode(), value)).json["version"]

@@ -68,7 +68,7 @@ def test_prefix_within_one_partition_queries_only_that_partition(pair: tuple[lis
     assert remove(two, "{ca")["invalidated"] == 2
 
 
-def test_all_removes_everything(pair: tuple[list[NodeProcess], RedisServer]) -> None:
+def test_invalidate_all_removes_every_value(pair: tuple[list[NodeProcess], RedisServer]) -> None:
     (one, two, _), server = pair
     put(one, "a", "bb", "é", "a key of its own")
     assert remove(two, "", all=True)["invalidated"] >= 4
@@ -91,7 +91,7 @@ def test_all_removes_everything(pair: tuple[list[NodeProcess], RedisServer]) -> 
     ],
     ids=["put", "mput", "increment", "lease to fill", "atomic put", "atomic increment"],
 )
-def test_names_of_values_that_ended_are_swept_while_others_are_written(
+def test_expired_keys_are_swept_from_the_name_index_while_others_are_written(
     pair: tuple[list[NodeProcess], RedisServer], path: str, body: dict[str, Any]
 ) -> None:
     (one, two, _), server = pair

@@ -10,7 +10,7 @@ LONG = {"key": "long", "value": "a" * 40_000}
 
 
 @pytest.mark.parametrize("data", [*FINE.values(), *CLOSING.values()], ids=[*FINE, *CLOSING])
-def test_a_request_is_answered_the_same_each_time(loop_node: LoopNode, data: bytes) -> None:
+def test_repeated_request_head_gets_the_same_response(loop_node: LoopNode, data: bytes) -> None:
     answers = []
     for _ in range(3):
         with connected(loop_node.port) as wire:

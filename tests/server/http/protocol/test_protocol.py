@@ -27,7 +27,7 @@ def test_a_connection_serves_any_number_of_requests(wire: Wire) -> None:
         assert {"date", "content-type", "content-length"} == set(headers)
 
 
-def test_an_operation_answers_the_same_with_a_query_behind_its_path(wire: Wire) -> None:
+def test_query_string_does_not_change_the_response_of_an_operation(wire: Wire) -> None:
     for body in (b'{"key":"wire","consistency":"strong"}', b"{"):
         answers = []
         for path in ("/cache/get", "/cache/get?x=1"):
@@ -47,7 +47,7 @@ def test_pipelined_requests_are_answered_in_order(wire: Wire) -> None:
     assert wire.answer().document["version"]
 
 
-def test_long_answers_do_not_let_a_request_pass_another(loop_node: LoopNode, wire: Wire) -> None:
+def test_long_responses_keep_the_order_of_pipelined_requests(loop_node: LoopNode, wire: Wire) -> None:
     loop_node.post("/cache/put", {"key": "long", "value": "x" * 260_000})
     slow = post("/queue/consume", {"topic": "long", "wait_ms": 50})
     wire.send((post("/cache/mget", {"keys": ["long"] * 60}) + slow + PUT) * 3)

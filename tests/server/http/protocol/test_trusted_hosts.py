@@ -130,7 +130,7 @@ def test_a_web_page_cannot_read(loop_node: LoopNode, path: str) -> None:
 @pytest.mark.parametrize(
     ("site", "target"), [("same-origin", "empty"), ("none", "document"), ("cross-site", "document")]
 )
-def test_a_page_of_the_node_and_a_person_who_follows_a_link_may_read(wire: Wire, site: str, target: str) -> None:
+def test_same_origin_pages_and_followed_links_may_read(wire: Wire, site: str, target: str) -> None:
     wire.send(get("/cluster", f"Sec-Fetch-Site: {site}".encode(), f"Sec-Fetch-Dest: {target}".encode()))
     assert wire.answer().status == 200
 

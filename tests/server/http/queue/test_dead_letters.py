@@ -148,7 +148,7 @@ def let_die(node: NodeProcess, topic: str, graveyard: str, count: int) -> None:
     node.ok("/queue/consume", topic=topic, max=count, visibility_ms=100)
 
 
-def test_a_redrive_passes_over_the_letters_of_a_topic_that_takes_none(node: NodeProcess, name: NewName) -> None:
+def test_redrive_skips_dead_letters_whose_topic_refuses_them(node: NodeProcess, name: NewName) -> None:
     paused, other, graveyard = name(), name(), name()
     let_die(node, paused, graveyard, COPIED_AT_ONCE_MAX + 1)
     wait_for(node, graveyard, COPIED_AT_ONCE_MAX + 1)

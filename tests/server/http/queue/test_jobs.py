@@ -115,7 +115,7 @@ def test_each_subscription_has_its_own_end_of_a_job(jobs: Jobs) -> None:
     assert "duplicate" not in jobs.publish("j")
 
 
-def test_a_wait_for_a_job_that_goes_on_ends_with_its_state(jobs: Jobs) -> None:
+def test_wait_for_an_unfinished_job_returns_its_state(jobs: Jobs) -> None:
     jobs.publish("j")
     assert jobs.ok("find", id="j", wait_ms=1)["state"] == "ready"
 

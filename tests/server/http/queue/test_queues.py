@@ -67,9 +67,7 @@ def test_the_history_counts_the_messages_of_all_topics(loop_node: LoopNode, pref
     assert counted[0] >= len(listed(loop_node, f"prefix={prefix}")) > 1
 
 
-def test_a_topic_is_told_with_its_messages_by_state_and_a_subscription_by_itself(
-    loop_node: LoopNode, prefix: str
-) -> None:
+def test_topics_and_subscriptions_are_listed_separately_with_counts_by_state(loop_node: LoopNode, prefix: str) -> None:
     topic = f"{prefix}large"
     loop_node.post("/queue/consume", {"topic": topic})
     one = listed(loop_node, f"prefix={topic}")[topic]
@@ -142,12 +140,12 @@ def calls_about_topics(node: LoopNode, act: Callable[[], object]) -> dict[str, i
 
 
 @pytest.mark.parametrize("sort", ["name", "depth", "oldest", "dead"])
-def test_of_many_topics_only_those_of_the_page_are_counted(loop_node: LoopNode, many: str, sort: str) -> None:
+def test_with_many_topics_only_those_on_the_page_are_counted(loop_node: LoopNode, many: str, sort: str) -> None:
     made = calls_about_topics(loop_node, lambda: listed(loop_node, f"prefix={many}&sort={sort}&limit=1"))
     assert made == {"topics": 0, "count": 1, "reports": PARTITIONS + 1}
 
 
-def test_of_many_topics_the_order_is_that_of_the_last_count_and_the_numbers_are_of_now(
+def test_with_many_topics_the_order_is_from_the_last_count_and_the_numbers_are_current(
     loop_node: LoopNode, many: str
 ) -> None:
     publish(loop_node, f"{many}small", *"bcdef")
@@ -210,7 +208,7 @@ def test_topics_are_not_counted_for_later_where_redis_has_too_few_keys_for_many(
         ("order=name", "order"),
     ],
 )
-def test_what_cannot_be_listed_is_refused_with_the_field_named(loop_node: LoopNode, query: str, field: str) -> None:
+def test_invalid_listing_query_is_refused_with_the_field_named(loop_node: LoopNode, query: str, field: str) -> None:
     answer = loop_node.get(f"/queues?{query}")
     assert (answer.status, answer.json["field"]) == (422, field)
 

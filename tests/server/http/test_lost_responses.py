@@ -45,7 +45,7 @@ class Stage(NamedTuple):
 
 @pytest.fixture(scope="module")
 def stage(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Stage]:
-    folder = tmp_path_factory.mktemp("unheard")
+    folder = tmp_path_factory.mktemp("lost-responses")
     with redis_server(folder / "redis") as server, cluster(folder, server.url, nodes=1) as nodes:
         yield Stage(server, nodes[0])
 
