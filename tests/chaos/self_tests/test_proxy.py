@@ -77,7 +77,7 @@ def test_bytes_pass_both_ways(line: socket.socket) -> None:
     assert ping(line) == PONG
 
 
-def test_what_is_held_arrives_when_it_heals(proxy: Proxy, line: socket.socket) -> None:
+def test_held_data_arrives_after_the_proxy_heals(proxy: Proxy, line: socket.socket) -> None:
     assert ping(line) == PONG
     proxy.hold()
     line.sendall(PING)
@@ -108,7 +108,7 @@ def test_a_proxy_that_refuses_ends_old_and_new_connections(proxy: Proxy, line: s
         assert ping(second) == PONG
 
 
-def test_a_swallowed_answer_belongs_to_a_request_that_was_carried_out(
+def test_a_request_is_executed_even_if_its_reply_is_dropped(
     proxy: Proxy, line: socket.socket, upstream: RedisServer
 ) -> None:
     proxy.mute(FROM_TARGET)
@@ -120,7 +120,7 @@ def test_a_swallowed_answer_belongs_to_a_request_that_was_carried_out(
     assert ping(line) == b"", "a stream with a hole is not used again"
 
 
-def test_a_deaf_subscription_stays_open_and_other_connections_are_answered(
+def test_a_muted_subscription_stays_open_and_other_connections_get_replies(
     proxy: Proxy, line: socket.socket, upstream: RedisServer
 ) -> None:
     line.sendall(b"*2\r\n$9\r\nSUBSCRIBE\r\n$4\r\nnews\r\n")
@@ -134,7 +134,7 @@ def test_a_deaf_subscription_stays_open_and_other_connections_are_answered(
     assert ping(line) == b"", "a stream with a hole is not used again"
 
 
-def test_a_delay_is_that_of_each_way(proxy: Proxy, line: socket.socket) -> None:
+def test_the_delay_applies_to_each_direction(proxy: Proxy, line: socket.socket) -> None:
     assert ping(line) == PONG
     proxy.delay(60)
     started = time.monotonic()

@@ -29,16 +29,16 @@ from tests.harness.support import DEADLINE_S, wait_until
         (502, {}, "unknown", "502"),
     ],
 )
-def test_an_answer_says_whether_anything_was_changed(
+def test_the_response_determines_the_recorded_outcome(
     status: int, body: dict[str, object], outcome: Outcome, code: str
 ) -> None:
     assert classify(Reply(status, body)) == (outcome, code)
 
 
 @pytest.mark.parametrize("is_answered", [True, False])
-def test_a_client_that_goes_away_hears_what_was_answered_before_its_going_was_known(*, is_answered: bool) -> None:
+def test_a_disconnecting_client_still_reads_a_response_sent_before_the_server_closes(*, is_answered: bool) -> None:
     async def node(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        """Answers, if at all, when it has heard that the client is gone."""
+        """Respond, if at all, only after the client has closed its side."""
         await reader.read()
         writer.write(b"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\n{}" if is_answered else b"")
         writer.close()
@@ -67,7 +67,7 @@ def test_a_fault_waits_for_the_request_that_it_aims_at() -> None:
     assert recorder.next_request(lambda _: True, 0) is None
 
 
-def test_a_guarded_register_refuses_who_was_overtaken_by_a_read() -> None:
+def test_a_guarded_register_refuses_a_write_after_a_read_with_a_newer_token() -> None:
     recorder = Recorder()
     register = Register("r", recorder)
     assert register.read("guarded", "a", 1, "a") == 0
@@ -88,7 +88,7 @@ def test_a_guarded_register_cannot_help_against_a_token_given_twice() -> None:
     assert {found.rule for found in violations(recorder.history)} == {"guarded update lost", "stale writer accepted"}
 
 
-def test_a_plain_register_takes_anybody_and_loses_an_update() -> None:
+def test_a_plain_register_accepts_stale_writers_and_loses_an_update() -> None:
     recorder = Recorder()
     register = Register("r", recorder)
     for owner in ("a", "b"):
@@ -96,7 +96,7 @@ def test_a_plain_register_takes_anybody_and_loses_an_update() -> None:
     assert [found.rule for found in violations(recorder.history)] == ["plain update lost"]
 
 
-def test_a_gap_is_that_of_the_worst_node_and_counts_to_the_end() -> None:
+def test_the_longest_gap_is_that_of_the_worst_node_and_includes_the_end_of_the_window() -> None:
     history = [
         event("c", "publish", "t", (at, at), node=node)
         for node, times in {"n1": (50, 150, 250), "n2": (60, 110, 290), "n3": (10, 120, 230)}.items()
@@ -114,7 +114,7 @@ def test_a_stored_history_is_judged_again(tmp_path: Path, capsys: pytest.Capture
     assert "a holds r until 1000.00 ms, b from 15.00 ms" in capsys.readouterr().out
 
 
-def test_seeds_take_turns_among_the_chosen_nemeses() -> None:
+def test_seeds_rotate_through_the_chosen_nemeses() -> None:
     options = cli.parse(["--nemesis", "calm,flushall", "--seeds", "3", "--first", "5"])
     assert list(cli.plan(options, options.names)) == [("flushall", 5), ("calm", 6), ("flushall", 7)]
     options = cli.parse(["--seed", "9"])

@@ -32,7 +32,7 @@ Serve = Callable[[asyncio.StreamReader, asyncio.StreamWriter], Awaitable[None]]
 
 @pytest.fixture(scope="module")
 def anyio_backend() -> tuple[str, dict[str, bool]]:
-    """The loop of nodes."""
+    """Use the same event loop as the nodes."""
     return "asyncio", {"use_uvloop": True}
 
 
@@ -54,7 +54,7 @@ async def serving(at: socket.socket, serve: Serve) -> AsyncIterator[None]:
 
 
 class Node:
-    """One that listens, and remembers what it was asked."""
+    """A listening node that records its requests."""
 
     def __init__(self, url: str = "") -> None:
         """`url`: how the others know it, if not by where it listens."""
@@ -113,14 +113,14 @@ async def test_a_connection_closed_by_the_other_side_costs_one_retry_on_a_fresh_
         connection.close()
 
 
-async def test_nobody_listening_is_said_at_once() -> None:
+async def test_a_refused_connection_is_reported_at_once() -> None:
     async with Node() as node:
         connection = node.connection()
     with pytest.raises(Unreachable, match="nothing listens"):
         await connection.post(PATH, b"x", DEADLINE_S)
 
 
-async def test_an_answer_that_came_too_late_is_never_taken_for_the_next_ones() -> None:
+async def test_a_late_response_is_never_matched_to_the_next_request() -> None:
     async with Node() as node:
         is_late = asyncio.Event()
 
@@ -137,7 +137,7 @@ async def test_an_answer_that_came_too_late_is_never_taken_for_the_next_ones() -
         connection.close()
 
 
-async def test_an_answer_longer_than_was_asked_for_is_not_taken() -> None:
+async def test_an_oversized_response_is_rejected() -> None:
     async with Node() as node:
         with pytest.raises(Unreachable, match="bytes"):
             await node.connection().post(PATH, b"x" * 10_000, DEADLINE_S)
@@ -150,7 +150,7 @@ async def test_a_node_is_found_where_its_public_url_says_that_it_listens() -> No
     public = socket.create_server(("127.0.0.1", 0))
     async with Node(f"http://127.0.0.1:{public.getsockname()[1]}") as node:
 
-        async def tell(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        async def advertise_port(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
             head = await reader.readuntil(b"\r\n\r\n")
             assert head.startswith(b"GET /raft/state ")
             writer.write(b'HTTP/1.0 200 OK\r\n\r\n{"term":1,"peer_address":"127.0.0.1:%d"}' % node.port)
@@ -158,7 +158,7 @@ async def test_a_node_is_found_where_its_public_url_says_that_it_listens() -> No
             writer.write_eof()
             await reader.read()
 
-        async with serving(public, tell):
+        async with serving(public, advertise_port):
             connection = node.connection()
             assert await connection.post(PATH, b"x", DEADLINE_S) == Answer("", b"x")
             connection.close()
@@ -170,13 +170,13 @@ async def test_a_node_is_found_where_its_public_url_says_that_it_listens() -> No
 class Outcome(NamedTuple):
     answer: Answer | None
     asked: list[tuple[str, bytes]]
-    """What the node heard."""
+    """The requests that the node accepted."""
     seen: bytes
-    """What whoever stands in the way could read."""
+    """The bytes that a man in the middle could read."""
 
 
 async def through(change: Callable[[bytes], bytes], body: bytes) -> Outcome:
-    """Ask a node through somebody who changes what he likes."""
+    """Send a request through a proxy that applies `change` to the bytes."""
     way, url = bound()
     seen = b""
 
@@ -203,7 +203,7 @@ async def through(change: Callable[[bytes], bytes], body: bytes) -> Outcome:
                 connection.close()
 
 
-async def test_what_is_changed_on_the_way_is_not_heard_and_the_secret_is_never_sent() -> None:
+async def test_tampered_requests_are_rejected_and_the_secret_is_never_sent() -> None:
     faithful = await through(lambda data: data, b"three")
     assert (faithful.answer, faithful.asked) == (Answer("", b"three"), [(ME, b"three")])
     assert b"three" in faithful.seen
@@ -227,13 +227,13 @@ class _Mistaken(Network):
     ],
     ids=["another secret", "another cluster", "no member", "taken for another"],
 )
-async def test_only_members_of_the_cluster_are_heard(by: Callable[[str], Network], refusal: str) -> None:
+async def test_only_cluster_members_are_accepted(by: Callable[[str], Network], refusal: str) -> None:
     async with Node() as node:
         try:
-            told = (await node.connection(by(node.url)).post(PATH, b"x", DEADLINE_S)).text
+            result_text = (await node.connection(by(node.url)).post(PATH, b"x", DEADLINE_S)).text
         except Unreachable as error:
-            told = str(error)
-        assert refusal in told
+            result_text = str(error)
+        assert refusal in result_text
         assert node.asked == []
 
 
@@ -242,7 +242,7 @@ async def test_only_members_of_the_cluster_are_heard(by: Callable[[str], Network
     [b"", GREETING, b"HTTP/1.1 200 OK\r\n" * 1000, GREETING + bytes(NONCE_BYTES) + b"\xff" * 100],
     ids=["nothing", "half a greeting", "another protocol", "an endless frame"],
 )
-async def test_whatever_else_listens_there_is_unreachable(said: bytes) -> None:
+async def test_a_listener_that_is_not_a_node_counts_as_unreachable(said: bytes) -> None:
     async def serve(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         writer.write(said)
         writer.write_eof()
@@ -255,7 +255,7 @@ async def test_whatever_else_listens_there_is_unreachable(said: bytes) -> None:
 
 
 @pytest.mark.parametrize("has_tls", [False, True], ids=["plain", "tls"])
-async def test_strangers_are_closed_and_do_not_keep_nodes_out(
+async def test_unauthenticated_connections_are_closed_and_do_not_lock_nodes_out(
     monkeypatch: pytest.MonkeyPatch, tmp_path: Path, *, has_tls: bool
 ) -> None:
     node = Node()
@@ -289,7 +289,7 @@ async def test_strangers_are_closed_and_do_not_keep_nodes_out(
     await expect_closed(*staying[STRANGERS_MAX:])
 
 
-async def test_nodes_hear_each_other_while_their_secret_is_replaced_one_by_one() -> None:
+async def test_nodes_stay_connected_during_a_rolling_secret_rotation() -> None:
     async with Node() as node:
         # Each step of a replacement, as the nodes that have taken it and those that have not show their secrets.
         for known, shown in (([SECRET, NEXT], SECRET), ([SECRET, NEXT], NEXT), ([NEXT, SECRET], SECRET)):

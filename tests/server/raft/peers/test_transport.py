@@ -1,4 +1,4 @@
-"""Lanes, answers that ride home, bounds and chunks: two transports with real connections between them."""
+"""Lanes, piggybacked replies, bounds and chunks: two transports with real connections between them."""
 
 import asyncio
 from collections.abc import AsyncIterator, Callable
@@ -23,25 +23,25 @@ from simpul_server.raft.peers.transport import PATHS, QUEUE_MESSAGES_MAX, Events
 from tests.harness.support import DEADLINE_S, eventually
 from tests.server.raft.peers.local_listener import bound, listen, network
 
-Hear = Callable[["End", Message], None]
+OnMessage = Callable[["End", Message], None]
 
 
 class End:
-    """One node's end: a transport with its listener, and what it told its runner."""
+    """One node's end: a transport with its listener, and what it reported to its runner."""
 
-    def __init__(self, hear: Hear = lambda _end, _message: None) -> None:
-        self.heard: list[Message] = []
+    def __init__(self, on_message: OnMessage = lambda _end, _message: None) -> None:
+        self.received: list[Message] = []
         self.unreachable: list[str] = []
         self.snapshots_ended: list[bool] = []
         self.bodies: list[int] = []
         self.may_respond = asyncio.Event()
         self.may_respond.set()
-        self.hear = hear
+        self.on_message = on_message
         self._socket, self.url = bound()
 
     async def join(self, members: tuple[str, ...], hold_s: float) -> None:
         events = Events(
-            message=self._heard,
+            message=self._on_received,
             unreachable=self.unreachable.append,
             snapshot_ended=lambda _peer, delivered: self.snapshots_ended.append(delivered),
             admit=lambda _node, _disk: True,
@@ -52,9 +52,9 @@ class End:
         self.transport = Transport(identity, events, own, deadline_s=2 * DEADLINE_S, hold_s=hold_s)
         self._listener = await listen(self._socket, own, dict.fromkeys(PATHS, self._answer))
 
-    def _heard(self, message: Message) -> None:
-        self.heard.append(message)
-        self.hear(self, message)
+    def _on_received(self, message: Message) -> None:
+        self.received.append(message)
+        self.on_message(self, message)
 
     async def _answer(self, sender: str, body: bytes) -> bytes:
         self.bodies.append(len(body))
@@ -67,9 +67,9 @@ class End:
 
 
 @asynccontextmanager
-async def ends(hear: Hear, hold_s: float = 1.5 * DEADLINE_S) -> AsyncIterator[tuple[End, End]]:
-    """Two that are connected, of which the second hears with `hear`."""
-    here, there = End(), End(hear)
+async def ends(on_message: OnMessage, hold_s: float = 1.5 * DEADLINE_S) -> AsyncIterator[tuple[End, End]]:
+    """Two connected ends. The second handles messages with `on_message`."""
+    here, there = End(), End(on_message)
     for end in (here, there):
         await end.join((here.url, there.url), hold_s)
     yield here, there
@@ -88,56 +88,56 @@ def silent(_end: End, _message: Message) -> None:
     pass
 
 
-async def test_an_answer_rides_home_in_the_response() -> None:
+async def test_a_reply_is_piggybacked_on_the_response() -> None:
     async with ends(answering) as (here, there):
         here.transport.send([VoteRequest(here.url, there.url, 3, 0, 0), Heartbeat(here.url, there.url, 3, 0, 7)])
-        await eventually(lambda: len(here.heard) == 2, "both answers")
-        assert set(here.heard) == {
+        await eventually(lambda: len(here.received) == 2, "both answers")
+        assert set(here.received) == {
             VoteReply(there.url, here.url, 3, granted=True),
             HeartbeatReply(there.url, here.url, 3, 7),
         }
         assert not there.transport.counts.requests, "no request of its own"
 
 
-async def test_an_answer_that_comes_late_travels_by_itself() -> None:
+async def test_a_late_reply_is_sent_in_its_own_request() -> None:
     async with ends(silent, hold_s=0.02) as (here, there):
         here.transport.send([VoteRequest(here.url, there.url, 3, 0, 0)])
-        await eventually(lambda: there.heard, "the request")
+        await eventually(lambda: there.received, "the request")
         await eventually(lambda: not there.transport.peers[here.url].parked, "its response to leave empty")
         there.transport.send([VoteReply(there.url, here.url, 3, granted=True)])
-        await eventually(lambda: here.heard == [VoteReply(there.url, here.url, 3, granted=True)], "the answer")
+        await eventually(lambda: here.received == [VoteReply(there.url, here.url, 3, granted=True)], "the answer")
         assert sum(there.transport.counts.requests.values()) == 1
 
 
-async def test_a_heartbeat_does_not_wait_for_entries_that_are_not_answered() -> None:
+async def test_a_heartbeat_is_not_blocked_by_unacknowledged_entries() -> None:
     async with ends(answering) as (here, there):
         here.transport.send([AppendRequest(here.url, there.url, 3, 0, 0, (Entry(3, 1, b"x"),), 0)])
-        await eventually(lambda: len(there.heard) == 1, "the entries")
+        await eventually(lambda: len(there.received) == 1, "the entries")
         here.transport.send([Heartbeat(here.url, there.url, 3, 0, 7)])
-        await eventually(lambda: here.heard == [HeartbeatReply(there.url, here.url, 3, 7)], "the heartbeat's answer")
+        await eventually(lambda: here.received == [HeartbeatReply(there.url, here.url, 3, 7)], "the heartbeat's answer")
 
 
-async def test_what_waits_for_a_peer_that_hangs_is_bounded_and_the_newest_is_kept() -> None:
+async def test_the_send_queue_for_a_hung_peer_is_bounded_and_keeps_the_newest_messages() -> None:
     async with ends(silent, hold_s=0.01) as (here, there):
         there.may_respond.clear()
         here.transport.send([AppendReply(here.url, there.url, 3, 0)])
-        await eventually(lambda: there.bodies, "the first to be on its way")
+        await eventually(lambda: there.bodies, "the first message to be in flight")
         for number in range(1, 2 * QUEUE_MESSAGES_MAX):
             here.transport.send([AppendReply(here.url, there.url, 3, number)])
         assert len(here.unreachable) == QUEUE_MESSAGES_MAX - 1, "as many were dropped"
         there.may_respond.set()
-        await eventually(lambda: len(there.heard) == 1 + QUEUE_MESSAGES_MAX, "the others")
-        matches = [message.match for message in there.heard if isinstance(message, AppendReply)]
+        await eventually(lambda: len(there.received) == 1 + QUEUE_MESSAGES_MAX, "the others")
+        matches = [message.match for message in there.received if isinstance(message, AppendReply)]
         assert matches == [0, *range(QUEUE_MESSAGES_MAX, 2 * QUEUE_MESSAGES_MAX)]
 
 
-async def test_a_snapshot_travels_in_bounded_requests_and_its_end_is_told() -> None:
+async def test_a_snapshot_is_sent_in_bounded_chunks_and_its_completion_is_reported() -> None:
     async with ends(silent) as (here, there):
         members = Members((here.url, there.url))
         snapshot = Snapshot(9, 2, members, bytes(range(256)) * 4096)
         here.transport.send([InstallSnapshot(here.url, there.url, 3, snapshot)])
         await eventually(lambda: here.snapshots_ended == [True], "its end")
-        assert there.heard == [InstallSnapshot(here.url, there.url, 3, snapshot)]
+        assert there.received == [InstallSnapshot(here.url, there.url, 3, snapshot)]
         assert len(there.bodies) == len(snapshot.data) // wire.CHUNK_BYTES
         assert max(there.bodies) < wire.CHUNK_BYTES + 1024
 
