@@ -8,13 +8,13 @@ from simpul.cli.main import cli
 
 
 def make_certificates(folder: Path, *hosts: str) -> None:
-    """New ones of the same authority, where the folder has one."""
+    """Issue certificates for `hosts`, from the folder's CA if it has one."""
     made = CliRunner().invoke(cli, ["certs", *hosts, "--out", str(folder)])
     assert made.exit_code == 0, made.output
 
 
 def settings_of(folder: Path, host: str) -> dict[str, str]:
-    """Of a node that shows the certificate of this host to its clients."""
+    """The settings of a node that presents this host's certificate to its clients."""
     return {"SIMPUL_TLS_CERT": str(folder / f"{host}.pem"), "SIMPUL_TLS_KEY": str(folder / f"{host}-key.pem")}
 
 

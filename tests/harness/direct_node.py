@@ -49,7 +49,7 @@ _numbers = itertools.count(1)
 
 
 class DirectLink(BlockingRedis):
-    """Stands for Link."""
+    """A stand-in for `Link`."""
 
     address = "directly"
     is_up, may_evict, barrier = True, False, None
@@ -76,7 +76,7 @@ class DirectLink(BlockingRedis):
 
 
 class DirectSubscriber:
-    """Stands for Subscriber. A message is handed over when the test says so."""
+    """A stand-in for `Subscriber` that delivers a message only when the test asks for it."""
 
     def __init__(self, link: BlockingRedis) -> None:
         self._link = link
@@ -96,12 +96,12 @@ class DirectSubscriber:
         on_change(False)
 
     def deliver(self) -> None:
-        """Hand over the next message. If there is none yet, it must come soon."""
+        """Deliver the next message, waiting for it if necessary."""
         _, channel, message = self._link.read()
         self._handlers[channel][0](message)
 
     def skip(self) -> None:
-        """Lose the messages that have come. Redis sends the reply to PING behind them."""
+        """Drop the messages that have arrived, up to the reply to a PING."""
         reply = self._link.ask("PING")
         while reply != [b"pong", b""]:
             reply = self._link.read()
@@ -111,7 +111,7 @@ class DirectSubscriber:
 
 
 class _Scripts(Scripts):
-    """Lets a test act before a call, or after Redis has done what it says."""
+    """Runs a test's hooks before a script call, or after Redis has executed it."""
 
     def __init__(self, link: DirectLink, keys: Keys) -> None:
         primaries = SimpleNamespace(table=[link] * PARTITIONS, links=[link], is_cluster=False, trip=lambda _: None)
@@ -142,7 +142,7 @@ async def _act(acts: dict[str, Callable[[], object]], script_name: str) -> None:
 
 
 class DirectNode:
-    """Its data begins empty, and no other test sees it."""
+    """A node whose data starts empty and is isolated from other tests."""
 
     def __init__(self, link: DirectLink, keys: Keys | None = None) -> None:
         """With the `keys` of another node, it has the same data."""
@@ -177,7 +177,7 @@ class DirectNode:
         return self
 
     async def ask(self, path: str, caller: Caller = PRESENT, /, **body: Any) -> Any:
-        """The answer to a client with this request. Raises the refusal."""
+        """Send a request and return the response. Raises the refusal."""
         declared = _API[path]
         if path not in self._performs:
             self._performs[path] = declared.bind(self._services)
@@ -186,7 +186,7 @@ class DirectNode:
             return msgspec.json.decode(msgspec.json.encode(await self._performs[path](request, caller)))
 
     async def ask_another(self, path: str, /, **body: Any) -> Any:
-        """The same through another node, so that this one learns of a write only by its notification."""
+        """Like `ask`, through another node, so that this node learns of a write only by its notification."""
         other = DirectNode(self.link, self.keys)
         try:
             return await other.ask(path, **body)
@@ -194,7 +194,7 @@ class DirectNode:
             other.subscriber.close()
 
     async def refusal(self, path: str, caller: Caller = PRESENT, /, **body: Any) -> SimpulError:
-        """Of a request that must be refused."""
+        """Send a request that must be refused, and return the error."""
         with pytest.raises(SimpulError) as refused:
             await self.ask(path, caller, **body)
         return refused.value

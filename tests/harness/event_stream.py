@@ -16,7 +16,7 @@ from tests.harness.support import DEADLINE_S
 
 
 @dataclass
-class Told:
+class StreamEvent:
     """One event; `id` is empty where the stream sent none."""
 
     name: str
@@ -29,34 +29,34 @@ class Told:
 
 
 class Parser:
-    """Makes events of the lines of a stream."""
+    """Parses the lines of a stream into events."""
 
     def __init__(self) -> None:
         self.comments = 0
-        self._told = Told("", {})
+        self._pending = StreamEvent("", {})
 
-    def event_of(self, line: str) -> Told | None:
+    def event_of(self, line: str) -> StreamEvent | None:
         """The event that this line ends, if it ends one."""
         word, _, rest = line.partition(": ")
         if word == "id":
-            self._told.id = rest
+            self._pending.id = rest
         elif word == "event":
-            self._told.name = rest
+            self._pending.name = rest
         elif word == "data":
-            self._told.data = json.loads(rest)
-        elif not line and self._told.name:
-            told, self._told = self._told, Told("", {})
-            return told
+            self._pending.data = json.loads(rest)
+        elif not line and self._pending.name:
+            event, self._pending = self._pending, StreamEvent("", {})
+            return event
         elif line.startswith(":"):
             self.comments += 1
         return None
 
 
-class Heard(abc.ABC):
-    """What came so far is in `seen`; `last_id` is what a client sends back."""
+class BaseStream(abc.ABC):
+    """An event stream. `seen` has the events received so far; `last_id` is what a reconnecting client sends."""
 
     def __init__(self, last_id: str) -> None:
-        self.seen: list[Told] = []
+        self.seen: list[StreamEvent] = []
         self.last_id = last_id
         self._parser = Parser()
 
@@ -65,45 +65,45 @@ class Heard(abc.ABC):
         return self._parser.comments
 
     @abc.abstractmethod
-    def _take(self, deadline_s: float) -> Told:
-        """The next event, when it is there."""
+    def _take(self, deadline_s: float) -> StreamEvent:
+        """Wait for the next event and return it."""
 
-    def next(self, deadline_s: float = DEADLINE_S) -> Told:
-        told = self._take(deadline_s)
-        self.seen.append(told)
-        self.last_id = told.id or self.last_id
-        return told
+    def next(self, deadline_s: float = DEADLINE_S) -> StreamEvent:
+        event = self._take(deadline_s)
+        self.seen.append(event)
+        self.last_id = event.id or self.last_id
+        return event
 
-    def until(self, is_it: Callable[[Told], bool]) -> Told:
-        while not is_it(told := self.next()):
+    def until(self, is_it: Callable[[StreamEvent], bool]) -> StreamEvent:
+        while not is_it(event := self.next()):
             continue
-        return told
+        return event
 
     def names(self, number: int) -> list[tuple[str, str]]:
-        """Event and owner of the next ones."""
+        """Return the event name and owner of the next `number` events."""
         return [self.next().what for _ in range(number)]
 
 
-class Stream(Heard):
-    """Read by a thread."""
+class Stream(BaseStream):
+    """An event stream that a thread reads."""
 
     def __init__(self, connection: http.client.HTTPConnection, last_id: str = "") -> None:
         super().__init__(last_id)
         self.connection = connection
         self.is_over = threading.Event()
-        self._told: queue.Queue[Told] = queue.Queue()
+        self._pending: queue.Queue[StreamEvent] = queue.Queue()
 
-    def _take(self, deadline_s: float) -> Told:
+    def _take(self, deadline_s: float) -> StreamEvent:
         try:
-            return self._told.get(timeout=deadline_s)
+            return self._pending.get(timeout=deadline_s)
         except queue.Empty:
             raise AssertionError(f"no event within {deadline_s:g} s after {self.seen}") from None
 
     def _read(self, response: http.client.HTTPResponse) -> None:
         try:
             for raw in response:
-                if told := self._parser.event_of(raw.decode().rstrip("\n")):
-                    self._told.put(told)
+                if event := self._parser.event_of(raw.decode().rstrip("\n")):
+                    self._pending.put(event)
         except (OSError, ValueError, http.client.HTTPException):
             pass  # cut off, or closed by the test
         finally:
@@ -126,7 +126,7 @@ def watching(url: str, last_id: str = "", **query: Any) -> Iterator[Stream]:
     try:
         yield stream
     finally:
-        # The reader holds the response's lock while it waits for more: only the socket can be told from here.
+        # The reader holds the response's lock while it waits for more: only the socket can be shut down from here.
         with contextlib.suppress(OSError):  # the node may have closed it
             sock.shutdown(2)
         reader.join(DEADLINE_S)

@@ -31,7 +31,7 @@ SET = small_set(1)
 
 
 class Primary(BlockingRedis):
-    """Stands for Link. Each call is answered at once."""
+    """A stand-in for `Link` that completes each call at once."""
 
     def __init__(self, port: int, name: str) -> None:
         super().__init__(port)
@@ -48,7 +48,7 @@ class Primary(BlockingRedis):
         self.on_call: dict[str, Callable[[], Any]] = {}
         """By script: what happens before a call. A string that it returns is the error that Redis replies."""
         self.answers_lost: set[str] = set()
-        """Scripts whose answer does not arrive."""
+        """Scripts whose reply is lost."""
         self.ended: list[str] = []
         """Why the connection was closed."""
         self.has_doubtful_rights = False
@@ -104,7 +104,7 @@ _NAMES = {script.sha: name for name, script in shipped().scripts.items() if name
 
 
 class FencedRedis:
-    """Stands for Primaries."""
+    """A stand-in for `Primaries`."""
 
     def __init__(self, port: int, count: int = 1) -> None:
         self.keys = Keys(f"fenced-{next(_numbers)}")
@@ -121,22 +121,22 @@ class FencedRedis:
         self.heeded.append(error)
 
     def values(self, kind: str) -> list[str | None]:
-        """Of this key of each partition."""
+        """Return the value of this key in each partition."""
         replies = [self.links[0].ask("GET", getattr(one, kind)) for one in self.keys.partitions]
         return [reply and reply.decode() for reply in replies]
 
     def put(self, kind: str, value: Any, *numbers: int) -> None:
-        """In these partitions, or in all. None deletes it."""
+        """Set this key in the given partitions, or in all. None deletes it."""
         for one in [self.keys.partitions[number] for number in numbers] or self.keys.partitions:
             self.links[0].ask(*(("DEL", getattr(one, kind)) if value is None else ("SET", getattr(one, kind), value)))
 
     def forget(self, *numbers: int) -> None:
-        """All data of these partitions, or of all."""
+        """Delete all data of the given partitions, or of all."""
         for kind in ("fence", "tokens", "versions", "cluster"):
             self.put(kind, None, *numbers)
 
     def be_of(self, cluster_id: str, generation: int) -> None:
-        """Have the data of that cluster."""
+        """Make the data belong to that cluster and generation."""
         self.put("cluster", cluster_id)
         self.put("fence", f"{generation}.{SET.version}")
         for kind in ("tokens", "versions"):
@@ -148,7 +148,7 @@ class FencedRedis:
 
 
 class Log:
-    """Decides at once. Stands for Decisions."""
+    """A stand-in for `Decisions` that commits each command at once."""
 
     def __init__(self) -> None:
         self.machine = DecisionMachine()

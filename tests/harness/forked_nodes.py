@@ -28,7 +28,7 @@ _one_at_a_time = threading.Lock()
 
 
 class ForkedNode:
-    """What tests use of subprocess.Popen, for a process whose parent is another one."""
+    """The part of `subprocess.Popen` that tests use, for a process that is not our child."""
 
     def __init__(self, pid: int, ending: int) -> None:
         self.pid = pid
@@ -37,15 +37,15 @@ class ForkedNode:
         """A pipe that carries the exit status."""
 
     def poll(self) -> int | None:
-        return self._look(0)
+        return self._poll_exit(0)
 
     def wait(self, timeout: float | None = None) -> int:
-        code = self._look(timeout)
+        code = self._poll_exit(timeout)
         if code is None:
             raise subprocess.TimeoutExpired(COMMAND, timeout or 0)
         return code
 
-    def _look(self, timeout_s: float | None) -> int | None:
+    def _poll_exit(self, timeout_s: float | None) -> int | None:
         if self.returncode is not None:
             return self.returncode
         ending = select.poll()  # select() takes no descriptor above 1023
@@ -68,7 +68,7 @@ class ForkedNode:
 
 @functools.cache
 def _starter() -> socket.socket:
-    """The way to the process that forks, one for each test process."""
+    """The socket to the fork server. Each test process has its own."""
     ours, theirs = socket.socketpair(socket.AF_UNIX, socket.SOCK_SEQPACKET)
     command = [*PROGRAM[:-2], __file__, str(theirs.fileno())]
     process = subprocess.Popen(command, pass_fds=[theirs.fileno()])
@@ -110,12 +110,12 @@ def start(
     given: IO[Any] | None = None,
 ) -> ForkedNode:
     """Run PROGRAM with this environment. `given` is its standard input."""
-    ending, told = os.pipe()
+    ending, status_fd = os.pipe()
     inputs = [given.fileno()] if given else []
     with _one_at_a_time:
         request = json.dumps([dict(env), words]).encode()
-        socket.send_fds(_starter(), [request], [told, output.fileno(), errors.fileno(), *inputs])
-        os.close(told)
+        socket.send_fds(_starter(), [request], [status_fd, output.fileno(), errors.fileno(), *inputs])
+        os.close(status_fd)
         return ForkedNode(int(_starter().recv(16)), ending)
 
 
@@ -137,14 +137,14 @@ def _serve(requests: socket.socket) -> None:
         if not request:
             requests.close()
             sys.exit()
-        told, *streams = descriptors
+        status_fd, *streams = descriptors
         signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGCHLD])
         pid = os.fork()
         if pid == 0:
             env, words = json.loads(request)
-            _become(env, words, streams, [requests.detach(), told, *endings.values()])
+            _become(env, words, streams, [requests.detach(), status_fd, *endings.values()])
             return
-        endings[pid] = told
+        endings[pid] = status_fd
         for stream in streams:
             os.close(stream)
         signal.pthread_sigmask(signal.SIG_UNBLOCK, [signal.SIGCHLD])
@@ -166,7 +166,7 @@ def _become(env: dict[str, str], words: list[str], streams: list[int], not_ours:
 
 
 def main() -> None:
-    """First all that is the same in every fork."""
+    """Import and prepare what all forks share, then serve fork requests."""
     import click
     import simpul.blocking  # noqa: F401 - for the commands of the client
 

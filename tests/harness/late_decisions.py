@@ -1,4 +1,4 @@
-"""Decisions of one node that are taken at once, or only after their proposer has given up."""
+"""Proposals that commit at once, or only after their proposer has timed out."""
 
 import asyncio
 from typing import Any
@@ -10,7 +10,7 @@ from simpul_server.error_registry import DecisionUnknown
 
 
 class LateDecisions:
-    """While `is_late`, a proposer gets no answer, and `decide_late` takes the decision."""
+    """While `is_late`, a proposer gets no response, and `decide_late` commits the command."""
 
     def __init__(self, machine: DecisionMachine) -> None:
         self._machine = machine

@@ -29,7 +29,7 @@ _SOCK_DIAG_BY_FAMILY = 20
 _NLM_F_REQUEST = 1
 _ALL_STATES = 0xFFFFFFFF
 _INODE_AT = 16 + 4 + 48 + 16
-_CLOSING_TURNS = 5
+_CLOSING_ITERATIONS = 5
 
 
 class ProxyThread:
@@ -55,8 +55,8 @@ class ProxyThread:
         for proxy in self.proxies:
             proxy.close()
         await asyncio.gather(*(asyncio.all_tasks() - {asyncio.current_task()}), return_exceptions=True)
-        # What was closed lets go of its socket in the turns after this one; the loop must not stop before.
-        for _ in range(_CLOSING_TURNS):
+        # Closed transports release their sockets in later loop iterations, so the loop must keep running.
+        for _ in range(_CLOSING_ITERATIONS):
             await asyncio.sleep(0)
 
 
@@ -111,11 +111,11 @@ class Proxy:
         self._delay_s = delay_ms / 1000
 
     def mute(self, direction: str = FROM_TARGET) -> None:
-        """Swallow what comes from that side: requests are carried out and their answers lost, or the other way."""
+        """Discard the bytes from one side: either responses are lost after their requests ran, or requests are lost."""
         self._mute.add(direction)
 
     def deafen(self) -> None:
-        """Swallow what comes on connections that have subscribed to something; the others go on."""
+        """Discard the bytes on pub/sub connections; other connections keep working."""
         self._is_deaf = True
 
     def heal(self) -> None:
@@ -246,7 +246,7 @@ def process_of(client_port: int, server_port: int, pids: list[int]) -> int | Non
                 if str(descriptor.readlink()) == f"socket:[{inode}]":
                     return pid
             except OSError:
-                # It was closed between the listing and the look.
+                # It was closed between the listing and the read.
                 continue
     return None
 

@@ -51,14 +51,14 @@ class Member:
 
 
 class Members:
-    """Those in `cut_off` hear nobody, and nobody hears them."""
+    """A Raft group. Members in `cut_off` neither send nor receive messages."""
 
     def __init__(self, *founders: NodeId) -> None:
         self.cut_off: set[NodeId] = set()
         self.all = {id: Member(id, founders, self._carry) for id in founders}
 
     async def start(self) -> Member:
-        """All of them, until one leads and knows every node. Returns it."""
+        """Start all members, wait until a leader knows every node, and return the leader."""
         for member in self.all.values():
             member.runner.start()
         leader = await self.leader()
@@ -69,7 +69,7 @@ class Members:
         return leader
 
     def report(self, leader: Member, id: NodeId, **about: Any) -> None:
-        """The leader hears of that node's state."""
+        """Deliver a state report of that node to the leader."""
         usual = {"generation": 0, "old_leases_ms": 0, "is_troubled": False, "shipped": "", "loaded": {}, "redis": {}}
         leader.statuses.record(Report(id, **{**usual, "log_version": VERSION, **about}), leader.machine.state)
 
@@ -80,7 +80,7 @@ class Members:
         return member
 
     async def leader(self) -> Member:
-        """One that is not cut off."""
+        """Wait for a leader that is not cut off, and return it."""
         leading: list[Member] = []
 
         def has_leader() -> bool:

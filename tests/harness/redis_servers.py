@@ -175,7 +175,7 @@ class RedisCluster:
         wait_until(know_each_other, "the nodes to know each other")
 
     def _introduce(self, first: RedisServer, others: list[RedisServer]) -> None:
-        """Those that it does not know yet."""
+        """Introduce `first` to those of `others` that it does not know yet."""
         known = ask(first, "CLUSTER", "NODES").decode()
         for server in others:
             if self.id_of(server) not in known:

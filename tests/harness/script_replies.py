@@ -1,4 +1,4 @@
-"""What scripts reply, held against their headers and read as callers read it."""
+"""Checks script replies against their headers, and decodes them as callers do."""
 
 from collections.abc import Sequence
 from functools import cache, lru_cache

@@ -88,7 +88,7 @@ def free_ports(count: int) -> range:
 
 
 def _is_free(port: int) -> bool:
-    """And that for nodes that belongs to it."""
+    """Whether the port and its peer port are both free."""
     with socket.socket() as probe, socket.socket() as peer_probe:
         try:
             probe.bind(("127.0.0.1", port))
@@ -121,7 +121,7 @@ def _give_up_claims() -> None:
 
 
 def wait_until(condition: Callable[[], Value], what: str, deadline_s: float = DEADLINE_S) -> Value:
-    """The first truthy value of condition; fails the test, saying what was waited for, after the deadline."""
+    """Return the first truthy value of `condition`. After the deadline, fail the test with `what`."""
     began_at = time.monotonic()
     while True:
         value = condition()
@@ -361,7 +361,7 @@ class HttpNode:
         return call(self.url + path, "POST", body, named, self.tls)
 
     def ok(self, path: str, **body: Any) -> Any:
-        """What it answers to a request that it must not refuse."""
+        """Send a request that must succeed, and return the response body."""
         answer = self.post(path, body)
         assert answer.status == 200, answer
         return answer.json
@@ -391,7 +391,7 @@ class NodeProcess(HttpNode):
         self.process: subprocess.Popen[bytes] | ForkedNode | None = None
 
     def install(self, sources: Path) -> None:
-        """From the next start on it is the program of this source tree."""
+        """Run the code of this source tree from the next start on."""
         self.env["PYTHONPATH"] = python_path(sources)
 
     def spawn(self) -> None:
@@ -412,7 +412,7 @@ class NodeProcess(HttpNode):
         return self
 
     def wait_for(self, path: str) -> None:
-        """Until GET `path` answers 200."""
+        """Wait until GET `path` returns 200."""
         try:
             wait_until(lambda: self._is(path), f"{path} of {self.url}", START_MOST_S)
         except AssertionError as error:
@@ -432,7 +432,7 @@ class NodeProcess(HttpNode):
         self.process.send_signal(number)
 
     def stop(self) -> int:
-        """SIGTERM, and its exit code; SIGKILL if that does not end it in time."""
+        """Send SIGTERM and return the exit code. Send SIGKILL if the node does not exit in time."""
         require_slow("stops a node")
         assert self.process
         self.process.terminate()

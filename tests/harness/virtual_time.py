@@ -19,7 +19,7 @@ Backend = tuple[str, dict[str, Any]]
 BEGINS_AT_S = 1_000_000.0
 PHASE_S = 0.123
 """Replaces the random phase of background work, so that it is done at the same times in each run of a test.
-It is no round number, so that this work does not fall on the moments at which tests look."""
+It is no round number, so that this work does not fall on the moments at which tests check."""
 
 
 class VirtualTime(asyncio.SelectorEventLoop):

@@ -69,7 +69,7 @@ class Disk(PromptDisk):
 
 
 class Wire:
-    """Nodes in `away` do not answer, and hear nothing."""
+    """The network between members. Nodes in `away` neither receive requests nor respond."""
 
     def __init__(self, monkeypatch: pytest.MonkeyPatch, folder: Path) -> None:
         self.members: dict[str, Member] = {}
@@ -109,7 +109,7 @@ class Wire:
             raise Unreachable(f"no answer within {deadline_s:g} s") from None
 
     def member(self, name: str, *founders: str, **env: str) -> Member:
-        """With the disk of that name. Founders are named, too."""
+        """Create a member with the disk of that name. `founders` are names, too."""
         disk = self.disks.setdefault(name, Disk())
         usual = {
             "NODE_ID": name,
@@ -124,7 +124,7 @@ class Wire:
         return made
 
     async def found(self, *names: str) -> list[Member]:
-        """A cluster of these nodes, once each is registered. The leader comes first."""
+        """Found a cluster of these nodes and wait until each is registered. The leader comes first."""
         made = [self.member(name, *names) for name in names]
         for one in made:
             one.start()

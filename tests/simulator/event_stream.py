@@ -7,17 +7,17 @@ from contextlib import contextmanager
 from typing import Any
 from urllib.parse import urlencode
 
-from tests.harness.event_stream import Heard, Told
+from tests.harness.event_stream import BaseStream, StreamEvent
 from tests.simulator.timed import TimedCluster, TimedNode
 
 
-class TimedStream(Heard):
+class TimedStream(BaseStream):
     def __init__(self, cluster: TimedCluster, last_id: str) -> None:
         super().__init__(last_id)
         self._cluster = cluster
-        self._events: deque[Told] = deque()
+        self._events: deque[StreamEvent] = deque()
 
-    def _take(self, deadline_s: float) -> Told:
+    def _take(self, deadline_s: float) -> StreamEvent:
         self._cluster.wait_until(lambda: self._events, f"an event after {self.seen}", deadline_s)
         return self._events.popleft()
 

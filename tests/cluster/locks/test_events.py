@@ -3,12 +3,12 @@
 from typing import Any
 
 from tests.cluster.lock_requests import Waiting, acquire, release
-from tests.harness.event_stream import Heard
+from tests.harness.event_stream import BaseStream
 from tests.simulator.event_stream import watching
 from tests.simulator.timed import TimedCluster, TimedNode, on_virtual_time
 
 
-def begun(stream: Heard) -> Heard:
+def begun(stream: BaseStream) -> BaseStream:
     assert stream.next().name == "state"
     return stream
 
