@@ -3,6 +3,7 @@ gets a new address."""
 
 from __future__ import annotations
 
+import random
 import threading
 import time
 from collections import Counter
@@ -106,6 +107,9 @@ def _promote(by: NodeProcess, node: NodeProcess, **fields: str) -> None:
 def test_no_request_fails_while_nodes_come_and_go(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("simpul.transport.nodes.FIRST_REFRESH_S", 0.5)
     monkeypatch.setattr("simpul.transport.nodes.REFRESH_EVERY_S", 0.5)
+    always_moves = random.Random()
+    always_moves.random = lambda: 0.0  # by chance, all clients could stay on the first node
+    monkeypatch.setattr("simpul.transport.nodes.random", always_moves)
     with redis_server(tmp_path / "redis") as redis, growing(tmp_path, redis.url) as cluster:
         first = cluster.add()
         with Load(first.url) as load:
