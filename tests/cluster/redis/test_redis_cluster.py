@@ -128,8 +128,7 @@ def test_a_busy_slot_moves_between_primaries_without_a_failed_request(tmp_path: 
         first_publish = []
 
         def publish_to_a_new_topic() -> None:
-            """The load goes on at the neighbour, which has all of its keys. New keys can be made on neither side."""
-            progress(answers)
+            """A call that names a key which does not exist can run on neither side, and waits for the move to end."""
             first_publish.append(pool.submit(node.post, "/queue/publish", {"topic": new_topic, "data": 1}))
             wait_until(lambda: refusals(neighbour, "TRYAGAIN"), "a call that can run on neither side")
 
