@@ -35,7 +35,7 @@ def test_what_the_page_shows_is_what_was_printed(shown: str, printed: str) -> No
         ("", "a warning"),
     ],
 )
-def test_what_was_not_printed_is_told_apart(shown: str, printed: str) -> None:
+def test_output_that_was_not_printed_does_not_match(shown: str, printed: str) -> None:
     assert not matches(shown, printed, {})
 
 
@@ -48,6 +48,6 @@ def test_a_named_value_is_learned_and_then_held_to() -> None:
     assert fill('{"token":<my-token>} < file <other>', known) == '{"token":68719476737} < file <other>'
 
 
-def test_one_name_is_one_value_within_one_output() -> None:
+def test_a_repeated_placeholder_must_match_the_same_value() -> None:
     assert matches("<a> <a>", "1 1", {})
     assert not matches("<a> <a>", "1 2", {})

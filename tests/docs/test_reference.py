@@ -43,7 +43,7 @@ OTHER_WORDS = {
     *("CERT_NONE", "socket_timeout", "decode_responses"),
     # fields of refusals that their sentences do not speak of
     *("held_mode", "waits_for"),
-    # what an event tells beside its fields
+    # what an event contains besides its fields
     "because_of",
     # a field of the audit log's lines
     "left_out",

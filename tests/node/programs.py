@@ -1,4 +1,4 @@
-"""A program in either language that does what it is told.
+"""A program in either language that runs the commands it is sent.
 
 An order is a line of JSON, `[name, *arguments]`. The program says `[name, result]` when it has carried it out, with
 `{"error": code}` for an error, and `held` or `began` when its work begins. Such work lasts until the order `open`.

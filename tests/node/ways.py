@@ -1,4 +1,4 @@
-"""Proxies between one client and the nodes, which lose what a scenario tells them to."""
+"""Proxies between one client and the nodes, which drop the traffic that a scenario selects."""
 
 import socket
 import threading

@@ -262,7 +262,7 @@ def difference(tmp_path: Path, alert: str, series: dict[str, str], time: str, ex
     return "" if done.returncode == 0 else done.stdout + done.stderr
 
 
-def test_a_blocked_lock_is_told_even_if_those_who_want_it_pause_between_their_requests(tmp_path: Path) -> None:
+def test_the_blocked_lock_alert_fires_even_if_waiters_pause_between_requests(tmp_path: Path) -> None:
     values = "240 stale _ _ 300 stale _ _ 360 stale _ _ 420 stale" + " _" * 40
     series, blocked = {'simpul_lock_blocked_seconds{lock="report"}': values}, [{"lock": "report"}]
     for time, expected in (("1m", []), ("2m45s", blocked), ("3m30s", blocked), ("10m", [])):

@@ -120,7 +120,7 @@ def test_blocking_calls_and_refusals_have_spans(node: LoopNode, spans: Spans) ->
     assert message.headers["traceparent"].split("-")[1] == f"{report.context.trace_id:032x}"
 
 
-def test_a_program_that_traces_nothing_sends_nothing_more(tmp_path: Path) -> None:
+def test_messages_have_no_trace_headers_without_tracing(tmp_path: Path) -> None:
     with redis_server(tmp_path / "redis") as server:
         node = LoopNode(tmp_path / "n1", server.url).start()
         with Simpul(node.url) as sp:

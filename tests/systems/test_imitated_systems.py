@@ -70,7 +70,7 @@ def sp(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Simpul]:
     wait_until(lambda: not is_listening(port) and not is_listening(redis_port), "the node and Redis to end")
 
 
-def test_a_hang_up_is_told_from_data_without_the_event_of_linux(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_a_disconnect_is_distinguished_from_data_without_pollrdhup(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delattr(select, "POLLRDHUP")
     ours, theirs = socket.socketpair()
     with ours, theirs:

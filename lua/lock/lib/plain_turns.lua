@@ -1,7 +1,7 @@
 -- The wait queue in its most common state: the lock and the first request are exclusive, and no hold is guarded.
 --
 -- These functions do what lock/lib/turns does there, with half the commands and few functions to create. In any other state they
--- change nothing and return nothing. tests/server/lock/operations/test_plain_turns.py compares the two.
+-- change nothing and return nothing. tests/server/lock/operations/test_wait_queue_fast_path.py compares the two.
 --- @use lock/lib/lease, lock/lib/turns, lock/lib/wait_queue
 
 -- Gives the turn at a free lock to the first request, unless it has it already. Returns when that turn ends.

@@ -29,7 +29,7 @@ def caches(urls: list[str], name: Callable[[], str]) -> list[SimpulCache]:
     return [SimpulCache(url, params) for url in urls]
 
 
-def test_one_caller_computes_and_no_addition_is_lost(caches: list[SimpulCache]) -> None:
+def test_concurrent_get_or_set_computes_once_and_loses_no_increment(caches: list[SimpulCache]) -> None:
     computed, together = [], threading.Barrier(9, timeout=DEADLINE_S)
 
     def count(cache: SimpulCache) -> int:

@@ -57,7 +57,7 @@ def test_the_reported_ttl_excludes_the_stale_period(run: Runner) -> None:
     assert all(50_000 < left_ms <= 60_000 for left_ms in ttls_ms), ttls_ms
 
 
-def test_a_value_without_marks_has_the_lifetime_of_its_key(run: Runner) -> None:
+def test_a_value_without_a_stale_period_reports_the_ttl_of_its_key(run: Runner) -> None:
     run.put("a", ttl_ms=60_000)
     run.put("b")
     assert 50_000 < run.get_or_lease("a").fields[2] <= 60_000

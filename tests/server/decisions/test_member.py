@@ -182,7 +182,7 @@ class TestJoining:
         await until(lambda: all(len(one.machine.state.nodes) == 3 for one in members))
         await asyncio.sleep(1)
         assert re.search(r"the node at http://n[13]:8001 is also named n1", caplog.text)
-        assert "is called n2" not in caplog.text
+        assert "is also named n2" not in caplog.text
 
 
 class TestFatalErrors:

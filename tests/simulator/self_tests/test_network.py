@@ -111,7 +111,7 @@ def test_a_writer_is_paused_until_the_other_side_reads(pair: Pair) -> None:
 
 
 @pytest.mark.parametrize("power_loss", [False, True])
-def test_a_process_that_ends_is_noticed_unless_its_machine_has_no_power(pair: Pair, power_loss: bool) -> None:
+def test_a_peer_sees_a_process_exit_but_not_a_power_loss(pair: Pair, power_loss: bool) -> None:
     async def wait() -> bytes:
         reader, _ = await pair.connect()
         pair.world.after(1000, lambda: pair.server.end_process(power_loss=power_loss))

@@ -93,7 +93,7 @@ def test_deleting_an_unknown_topic_is_refused(run: Runner) -> None:
     assert run.kinds() == set()
 
 
-def test_a_thousand_of_a_state_are_removed_at_a_time(run: Runner) -> None:
+def test_purge_removes_at_most_1000_messages_per_call(run: Runner) -> None:
     run.publish(*(Message(f"m{number}", delay_ms=60_000) for number in range(1_000)))
     run.publish(Message("last", delay_ms=60_001))
     assert [run.purge("delayed").fields for _ in range(2)] == [[1_000, 1], [1, 0]]

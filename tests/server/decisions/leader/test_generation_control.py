@@ -325,7 +325,9 @@ class TestRefusals:
         assert leader.generation == 3
 
     @pytest.mark.parametrize("has_newer", [True, False])
-    async def test_redis_may_change_between_the_check_and_the_fence(self, leader: Leader, has_newer: bool) -> None:
+    async def test_fence_install_is_refused_if_the_fence_changed_after_the_check(
+        self, leader: Leader, has_newer: bool
+    ) -> None:
         leader.redis.forget()
         if not has_newer:
             leader.redis.be_of("ours", 1)

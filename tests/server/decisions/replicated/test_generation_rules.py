@@ -48,7 +48,7 @@ def test_beyond_the_last_generation_tokens_would_not_be_exact() -> None:
     assert raise_to(state, GENERATION_MAX + 1) == "generation_exhausted"
 
 
-def test_however_often_generations_are_skipped_half_of_them_are_left() -> None:
+def test_skipping_generations_cannot_use_up_more_than_half_of_them() -> None:
     state = State()
     for number in (GENERATION_MAX, SKIPPED_TO_MAX + 1):
         assert raise_to(state, number) == "field_invalid"

@@ -33,7 +33,7 @@ def test_any_name_can_stand_in_a_path(loop_node: LoopNode, name: str) -> None:
     assert loop_node.get(f"/cache/{quote(name)}").status == 200
 
 
-def test_the_name_of_an_operation_is_a_name_like_any_other(loop_node: LoopNode) -> None:
+def test_an_operation_name_is_a_valid_key_lock_or_topic_name(loop_node: LoopNode) -> None:
     for operation in OPERATIONS:
         package, _, name = operation.path[1:].partition("/")
         if package == "cache":

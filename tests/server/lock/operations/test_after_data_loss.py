@@ -178,7 +178,7 @@ class TestWhatNodesRemember:
 
 class TestReentry:
     @pytest.mark.parametrize("size", [{}, {"limit": 1}], ids=["lock", "semaphore"])
-    async def test_a_released_hold_is_not_entered_beside_a_later_one(
+    async def test_reentry_of_a_released_hold_is_refused_after_a_data_loss(
         self, redis: Redis, one: LockNode, two: LockNode, size: dict[str, Any]
     ) -> None:
         """The granting node does not know of the release, and the other node has forgotten it."""

@@ -212,7 +212,7 @@ async def test_bulk_calls_leave_the_window_to_other_clients() -> None:
         assert [type(error) for error in errors] == [OutcomeUnknown] * (64 + CALLS_MIN) + [StoreUnavailable]
 
 
-async def test_a_call_that_was_held_back_when_the_connection_ended_changed_nothing() -> None:
+async def test_an_unsent_call_fails_with_store_unavailable_when_the_connection_closes() -> None:
     async with connected(silence) as (shared, _):
         futures = [shared.send(call(number), Rank.BEGINNING) for number in range(CALLS_MIN + 1)]
         shared.close("enough")

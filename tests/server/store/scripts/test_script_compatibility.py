@@ -94,7 +94,7 @@ def test_keys_that_only_some_topics_need_are_left_out_when_asked_to() -> None:
     assert sent(own, own, subscription) == ([one.ready + b"k\1s", one.urgent + b"k\1s", one.shared + b"k"], [])
 
 
-def test_the_items_of_a_batch_follow_as_they_were_sent() -> None:
+def test_batch_items_keep_their_order_when_a_call_is_translated() -> None:
     items, keys = [b"a", 1, b"b", 2], [b"E1", b"E2"]
     more = script("fence outcome hold+", "fence note owner id+ delivery+")
     assert sent(BATCH, more, PLACE, keys, items, owner=b"w") == ([OUTCOME, *keys], [ABSENT, b"w", *items])

@@ -282,7 +282,7 @@ async def test_a_reader_waits_no_longer_than_it_says(subscribed: DirectNode) -> 
     assert response["filling_ms"] > 0
 
 
-async def test_a_limited_number_of_readers_waits(subscribed: DirectNode) -> None:
+async def test_the_number_of_readers_waiting_for_a_fill_is_limited(subscribed: DirectNode) -> None:
     await get(subscribed, "k", fill_ms=30_000)
     waiting = [asyncio.create_task(get(subscribed, "k", fill_ms=30_000)) for _ in range(10)]
     await settled()
