@@ -254,8 +254,8 @@ _in_lua("jobs: a batch is followed twice", job=text("make_ready(queue, id, prior
 _in_lua(
     "jobs: a dead member has not failed", job=text('how == "done" and 0', '(how == "done" or how == "buried") and 0')
 )
-_in_lua("jobs: the rate forgets deliveries", rate=text('"rate_log", count)', '"rate_log", 1)'))
-_in_lua("jobs: the rate of a key permits one more", rate=text("queue.config.key_rate)", "queue.config.key_rate + 1)"))
+_in_lua("jobs: the rate forgets deliveries", rate=text('"rate_log"), count)', '"rate_log"), 1)'))
+_in_lua("jobs: the rate of a key permits one more", rate=text("config.key_rate, 1)", "config.key_rate + 1, 1)"))
 _in_lua("jobs: a time of delivery means now", store=text("< 0 and -delay_ms", "< 0 and 0"))
 
 
