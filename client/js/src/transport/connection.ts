@@ -61,7 +61,8 @@ export class SocketConnection implements Connection {
     if (authorization) this.#commonHeaders += `authorization: ${authorization}\r\n`;
     const isSecure = url.protocol === "https:";
     const host = url.hostname.replace(/^\[|\]$/g, "");
-    const onread = { buffer: readBuffer, callback: (bytes: number) => this.#onRead(bytes) };
+    // Bun 1.3 passes a buffer of its own, and leaves ours unchanged.
+    const onread = { buffer: readBuffer, callback: (bytes: number, data: Buffer) => this.#onRead(data, bytes) };
     const options = { host, port: Number(url.port || (isSecure ? 443 : 80)), onread };
     const servername = net.isIP(host) ? undefined : host;
     this.#socket = isSecure ? tls.connect({ ...options, ca, servername }) : net.connect(options);
@@ -112,10 +113,10 @@ export class SocketConnection implements Connection {
     listener?.onResponse({ status, retryAfter: at < 0 ? undefined : headers[at + 1], text });
   }
 
-  #onRead(bytes: number): boolean {
+  #onRead(data: Buffer, bytes: number): boolean {
     this.#listener?.onData();
     // Without a listener, the bytes arrived on an idle connection.
-    if (!this.#listener || typeof this.#parser.execute(readBuffer, 0, bytes) !== "number") {
+    if (!this.#listener || typeof this.#parser.execute(data, 0, bytes) !== "number") {
       this.#fail(Object.assign(new Error("invalid HTTP response"), { code: "HPE_INVALID" }));
     }
     return true;
