@@ -103,21 +103,22 @@ async def test_publish_inside_a_step_passes_or_waits_without_using_an_attempt(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(run, "MEMORY_RETRY_S", 0.01)
-    (url, filled_to), large = store, "x" * 10_000
+    (url, filled_to), large = store, [letter * 900_000 for letter in "abc"]  # more than 1 % of maxmemory
     with Simpul(url) as sp:
         target = sp.topic(name())
 
         @sp.task(sp.topic(name(), max_deliveries=1), keep=3600)
         def forward() -> None:
             current_job().step("small", target.publish, "small")
-            current_job().step("large", target.publish, large)
+            for data in large:
+                current_job().step(f"large {data[0]}", target.publish, data)
 
         job = forward.enqueue()
         with ExitStack() as full:
-            full.enter_context(filled_to(97))
+            full.enter_context(filled_to(110))
             async with workers_of(sp):
-                await until(lambda: "runs its step 'large' again" in caplog.text, "the refusal")
-                assert [message.data for message in target.peek()] == ["small"]
+                await until(lambda: "runs its step 'large " in caplog.text, "the refusal")
+                assert target.peek()[0].data == "small"
                 await asyncio.to_thread(full.close)
                 await result_of(job)
-        assert ([message.data for message in target.peek()], job.status().attempts) == (["small", large], 1)
+        assert ([message.data for message in target.peek()], job.status().attempts) == (["small", *large], 1)

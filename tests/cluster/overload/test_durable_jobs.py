@@ -82,7 +82,7 @@ def test_step_that_publishes_without_end_is_refused_above_maxmemory(server: Redi
     request = {"topic": "t", "data": "x" * 100_000}
     with filled_to(server, node, 110):
         codes = {node.post("/queue/publish", request, Simpul_In_Step="1").json.get("code") for _ in range(100)}
-        assert codes == {None, "store_out_of_memory"}
+        assert codes == {None, "store_nearly_full"}
         assert used_percent(server) < 115, "all of them would add 17 %"
 
 

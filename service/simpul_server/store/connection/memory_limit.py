@@ -128,7 +128,8 @@ class MemoryLimit:
         """The same for a write that `take` has refused, and whose class is refused only from this level."""
         if refused_from is not None:
             await self.wait_for_eviction()
-            if self.level >= refused_from:
+            # A write without credit is not even sent. It would grow a buffer of Redis, whose release would renew it.
+            if self.level >= refused_from or (self.level is Level.FULL and not self._has_credit()):
                 raise self._refuse(self.percent_max, self._resumes_percent)
         self.count(size)
 
@@ -154,12 +155,17 @@ class MemoryLimit:
     def overdraw(self, size: int) -> bool:
         """Whether a step's write may pass although Redis is at `maxmemory`. Freed memory renews the credit, so jobs
         that finish make room for the next, while a step that writes without end is stopped."""
-        if self._overdraft + self._overdrawn_since_poll > self._bytes(OVERDRAFT_POINTS):
-            if self._overdrawn_since_poll:
-                self._poll()
+        if not self._has_credit():
             return False
         self._overdrawn_since_poll += size * _STORED_PER_SENT
         return True
+
+    def _has_credit(self) -> bool:
+        if self._overdraft + self._overdrawn_since_poll <= self._bytes(OVERDRAFT_POINTS):
+            return True
+        if self._overdrawn_since_poll:
+            self._poll()
+        return False
 
     def has_room_for_evictable(self, size: int) -> bool:
         unseen = self._evictable_in_flight + self._evictable_since_poll
