@@ -20,11 +20,11 @@ _log = logging.getLogger("simpul")
 async def running_workers(
     client: AsyncBaseClient, workers: Sequence[RegisteredWorker], pool: MakePool = Tasks
 ) -> AsyncIterator[None]:
-    stop = asyncio.Event()
+    stop, is_leaving = asyncio.Event(), False  # workers that fail also set `stop`
 
     def log_failure(task: asyncio.Task[None]) -> None:
         # The end of the block, which raises the error, may be days away.
-        if not stop.is_set() and not task.cancelled() and task.exception():
+        if not is_leaving and not task.cancelled() and task.exception():
             _log.error("The workers have stopped, and run no more jobs", exc_info=task.exception())
 
     running = asyncio.create_task(run_crews([Crew(client, workers, pool)], stop=stop), name="simpul workers")
@@ -35,6 +35,7 @@ async def running_workers(
         running.add_done_callback(log_failure)
         yield
     finally:
+        is_leaving = True
         stop.set()
         with shielded():
             await running

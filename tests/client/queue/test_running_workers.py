@@ -69,6 +69,7 @@ async def test_failure_of_the_workers_is_logged_at_once_and_raised_at_the_end(
     with pytest.raises(MemoryError):
         async with asp.running_workers():
             await eventually(lambda: "The workers have stopped" in caplog.text, "the error in the log")
+    assert "The workers have stopped" in caplog.text  # the error at the end would hide a failed wait
 
 
 def test_workers_declare_the_schedules_of_their_tasks(sp: Simpul, name: Name) -> None:
