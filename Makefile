@@ -23,12 +23,12 @@ help:  ## Show this list
 run: $(VENV)/.run $(if $(findstring --redis-url,$(ARGS)),,redis)  ## Start Redis and three nodes on 8001-8003 and follow their logs; ARGS="--nodes 1" goes to simpul up
 	@$(BIN)/simpul up $(ARGS)
 
-PYTEST := $(BIN)/python -m pytest -q -n 4 --dist loadfile --no-loadscope-reorder
+PYTEST := $(BIN)/python -m pytest -q --dist loadfile --no-loadscope-reorder
 test: $(VENV)/.test redis js  ## The quick tests of every capability; ARGS="tests/lua -k fence" chooses some
-	@$(PYTEST) -m "not slow" $(ARGS)
+	@$(PYTEST) -n 3 -m "not slow" $(ARGS)
 
 test-slow: $(VENV)/.test $(VENV)/.load redis js  ## The other tests: long ones, and repeats on other versions of Redis; takes ARGS, too
-	@$(PYTEST) -m slow $(ARGS)
+	@$(PYTEST) -n 4 -m slow $(ARGS)
 
 # The client's tests that depend on the interpreter: annotations, frames, contexts and asyncio.
 INTERPRETER_TESTS := deferred_annotations task_arguments payload name_templates decorators end_of_run exception_copy hooks job_context \

@@ -23,6 +23,7 @@ def _nodes() -> list[Any]:
 
 
 @pytest.mark.parametrize("release", RELEASES)
+@pytest.mark.slow
 def test_each_manifest_is_valid(release: str) -> None:
     try:
         import kubernetes_validate

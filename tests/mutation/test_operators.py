@@ -71,6 +71,7 @@ def test_a_mutant_keeps_its_name_when_another_function_changes() -> None:
     assert original < moved
 
 
+@pytest.mark.slow
 def test_each_mutant_that_is_listed_as_equivalent_exists() -> None:
     files = {name.partition(":")[0] for name in EQUIVALENT}
     existing = {

@@ -3,6 +3,8 @@
 import gc
 from pathlib import Path
 
+import pytest
+
 from simpul_server.lock.holds.hold import _hold, client_ms
 from tests.mutation.python_injection import PythonInjector, inject
 from tests.mutation.python_operators import mutants_of
@@ -21,6 +23,7 @@ def test_a_line_is_recorded_for_each_test_that_runs_it() -> None:
     assert in_fork(covered_twice) == [{"service/simpul_server/lock/holds/hold.py"}] * 2
 
 
+@pytest.mark.slow
 def test_injection_works_while_a_node_freezes_objects() -> None:
     name = "service/simpul_server/lock/holds/hold.py:_hold:never:1"
     (mutant,) = (one for one in mutants_of("service/simpul_server/lock/holds/hold.py") if one.name == name)

@@ -333,6 +333,7 @@ def play_in_both_clients(scenario: Callable[[Stage], None], nodes: list[NodeProc
 
 
 @pytest.mark.parametrize("scenario", QUICK)
+@pytest.mark.slow
 def test_with_a_healthy_node(scenario: Callable[[Stage], None], healthy_node) -> None:
     node, redis = healthy_node
     play_in_both_clients(scenario, [node] * 3, redis)

@@ -278,6 +278,7 @@ def test_the_blocked_lock_alert_fires_even_if_waiters_pause_between_requests(tmp
         (1, 2, "SimpulDataLost SimpulRedisRestarted"),
     ],
 )
+@pytest.mark.slow
 def test_a_restart_that_may_have_lost_nothing_has_an_alert_of_its_own(
     tmp_path: Path, losses: int, generations: int, raised: str
 ) -> None:

@@ -70,6 +70,7 @@ def test_an_entry_that_breaks_a_rule_is_refused_by_name(tmp_path: Path, text: st
 
 
 @pytest.mark.parametrize("folder", ["service", "client/simpul"])
+@pytest.mark.slow
 def test_an_error_that_is_kept_is_raised_without_its_earlier_frames(folder: str) -> None:
     """Each raise adds frames to an error, and they keep all their variables in memory."""
     found = [

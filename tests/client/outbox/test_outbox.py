@@ -129,6 +129,7 @@ def test_relay_publishes_with_the_options_and_headers_of_the_caller(sp: Simpul, 
     assert round((found["until_ms"] - found["now_ms"]) / 1000 / DAY_S) == 2  # the delay counts from `enqueue`
 
 
+@pytest.mark.slow
 def test_job_beyond_the_longest_delay_waits_in_its_row_and_an_expired_one_is_dropped(
     sp: Simpul, orm: Orm, note: Any, ran: list, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -141,6 +142,7 @@ def test_job_beyond_the_longest_delay_waits_in_its_row_and_an_expired_one_is_dro
     assert "has expired in the outbox" in caplog.text
 
 
+@pytest.mark.slow
 def test_rows_of_dead_and_cancelled_jobs_are_deleted(sp: Simpul, orm: Orm, note: Any, ran: list) -> None:
     dead, cancelled = orm.commit(note.call("fail"), note.call("cancelled"))
     sp.job(note.topic, cancelled).cancel()
@@ -148,6 +150,7 @@ def test_rows_of_dead_and_cancelled_jobs_are_deleted(sp: Simpul, orm: Orm, note:
     assert (ran, state_of(sp, note.topic, dead)) == ([], "dead")
 
 
+@pytest.mark.slow
 def test_stopping_worker_deletes_the_rows_of_its_last_jobs(
     sp: Simpul, orm: Orm, note: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -173,6 +176,7 @@ def test_running_relay_publishes_a_purged_job_again_and_then_backs_off(sp: Simpu
         wait_until(lambda: orm.sql("SELECT check_at FROM {table}") != [0], "the next check to be set")
 
 
+@pytest.mark.slow
 def test_row_stays_until_the_copies_of_all_subscriptions_have_ended(
     sp: Simpul, orm: Orm, name: Callable[[], str]
 ) -> None:
@@ -193,6 +197,7 @@ def test_row_stays_until_the_copies_of_all_subscriptions_have_ended(
         wait_until(lambda: not check_again(), "an empty outbox")
 
 
+@pytest.mark.slow
 def test_unreadable_row_does_not_block_the_others(
     sp: Simpul, orm: Orm, note: Any, ran: list, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -204,6 +209,7 @@ def test_unreadable_row_does_not_block_the_others(
     assert f"Job {broken!r} of {note.topic!r} could not be published" in caplog.text
 
 
+@pytest.mark.slow
 def test_refused_job_does_not_fail_the_commit_and_is_published_later(
     sp: Simpul, orm: Orm, note: Any, ran: list, caplog: pytest.LogCaptureFixture
 ) -> None:
@@ -231,6 +237,7 @@ def test_only_the_first_commit_of_an_outage_waits(
     assert (caplog.text.count("stays in the outbox"), caplog.text.count("publish: NoAnswer")) == (2, 1)
 
 
+@pytest.mark.slow
 def test_relay_keeps_no_connection_between_sweeps(
     sp: Simpul, orm: Orm, note: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:

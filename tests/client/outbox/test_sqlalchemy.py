@@ -47,6 +47,7 @@ def count_rows(outbox: Outbox[Any], engine: Engine) -> int:
         return connection.scalar(select(func.count()).select_from(outbox.table))
 
 
+@pytest.mark.slow
 async def test_async_client_serves_both_kinds_of_session(
     asp: AsyncSimpul, name: Callable[[], str], engine: Engine, async_engine: AsyncEngine
 ) -> None:

@@ -88,6 +88,7 @@ async def test_step_beside_a_failing_step_runs_once_and_the_next_one_waits_for_t
 
 
 @pytest.mark.parametrize("ending", ["raises", "sleeps", "returns"])
+@pytest.mark.slow
 async def test_step_in_a_thread_is_stored_however_the_function_ends(
     sp: Simpul, enqueue: Enqueue, payments: Payments, ending: str
 ) -> None:
@@ -316,6 +317,7 @@ async def test_step_that_is_not_awaited_is_stored_and_a_later_one_is_reported(
 
 
 @pytest.mark.parametrize("ending", ["returns", "sleeps", "has a time limit"])
+@pytest.mark.slow
 async def test_job_that_abandons_a_hung_step_goes_on(
     asp: AsyncSimpul, enqueue: Enqueue, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch, ending: str
 ) -> None:
@@ -442,6 +444,7 @@ async def test_leftover_step_whose_result_cannot_be_stored_is_not_repeated(
 
 @pytest.mark.parametrize("is_first_step", [False, True])
 @pytest.mark.parametrize("order", [1, -1])
+@pytest.mark.slow
 async def test_race_of_steps_has_the_same_winner_in_every_run(
     asp: AsyncSimpul, enqueue: Enqueue, order: int, is_first_step: bool
 ) -> None:
@@ -504,6 +507,7 @@ def without_collector(monkeypatch: pytest.MonkeyPatch) -> Iterator[None]:
 @pytest.mark.usefixtures("without_collector")
 @pytest.mark.parametrize("client", ["sp", "asp"])
 @pytest.mark.parametrize("ending", ["raises", "sleeps", "is cancelled"])
+@pytest.mark.slow
 async def test_local_variables_are_freed_when_a_run_ends(
     sp: Simpul, asp: AsyncSimpul, enqueue: Enqueue, client: str, ending: str
 ) -> None:

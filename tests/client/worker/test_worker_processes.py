@@ -128,6 +128,7 @@ def has_ended(process: int) -> bool:
     return state.stdout.strip()[:1] in ("", "Z")
 
 
+@pytest.mark.slow
 def test_a_child_that_hangs_or_dies_costs_one_attempt_of_one_job(worker: Worker) -> None:
     """Each job has only one attempt, and quick jobs make the parent fetch those behind the bad ones in advance."""
     names = [*["pid"] * 50, "hang", *["pid"] * 10, "die", *["pid"] * 10]

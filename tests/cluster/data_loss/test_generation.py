@@ -43,6 +43,7 @@ def test_a_fence_with_an_unknown_script_set_is_repaired_without_a_new_generation
 
 
 @on_virtual_time
+@pytest.mark.slow
 def test_two_clusters_on_one_redis_are_isolated(cluster: TimedCluster) -> None:
     other = cluster.new_node(CLUSTER_NAME="other")
     other.start()

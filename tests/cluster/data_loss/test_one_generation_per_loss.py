@@ -18,6 +18,7 @@ def serves(node: TimedNode) -> bool:
 
 @pytest.mark.parametrize(("is_lost_again", "raised_to"), [(False, 2), (True, 3)], ids=["one loss", "two losses"])
 @on_virtual_time
+@pytest.mark.slow
 def test_a_lost_response_to_the_leader_neither_wastes_a_generation_nor_hides_a_loss(
     cluster: TimedCluster, *, is_lost_again: bool, raised_to: int
 ) -> None:

@@ -33,6 +33,7 @@ def test_a_long_lease_granted_before_a_crash_holds_the_lock_back_after_a_loss(cl
 
 
 @on_virtual_time
+@pytest.mark.slow
 def test_a_node_that_stalls_during_its_start_is_not_ready_before_it_can_grant_locks(cluster: TimedCluster) -> None:
     leader, restarted, _ = cluster.leader_and_followers()
     restarted.stop()

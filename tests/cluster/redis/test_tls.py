@@ -94,6 +94,7 @@ def test_cancelling_a_connection_attempt_is_not_an_internal_error(tmp_path: Path
     assert reported == []
 
 
+@pytest.mark.slow
 def test_certificates_are_read_once_and_again_when_their_file_was_replaced(tmp_path: Path) -> None:
     _, crt = certificate(tmp_path)
 

@@ -30,6 +30,7 @@ def hold(run: Runner, how: str) -> int:
 
 
 @pytest.mark.parametrize("how", [*ASKED, "upgraded", "downgraded", "waited", "restored"])
+@pytest.mark.slow
 def test_after_any_eviction_nothing_is_granted_until_the_last_lease_has_ended(run: Runner, how: str) -> None:
     for evicted in (kinds for size in (1, 2, 3) for kinds in combinations(KINDS, size)):
         run.lose_everything(0)

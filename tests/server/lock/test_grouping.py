@@ -33,6 +33,7 @@ def spread(partitions: int) -> list[str]:
 
 
 @given(NAMES, st.randoms())
+@pytest.mark.slow
 def test_the_order_is_that_of_partitions_and_names_however_they_are_asked_for(names: list[str], random: object) -> None:
     groups = grouped(KEYS, names)
     numbers = [group[0].partition.number for group in groups]

@@ -72,6 +72,7 @@ def test_competing_membership_changes_are_safe_only_after_a_commit_in_the_new_te
     assert any(outcome.violation for outcome in outcomes)
 
 
+@pytest.mark.slow
 def test_one_seed_gives_one_trace_and_another_seed_another() -> None:
     first, again, other = (simulate(Spec(seed, 5)) for seed in (7, 7, 8))
     assert first.digest == again.digest

@@ -111,6 +111,7 @@ def test_a_named_dead_letter_that_was_redriven_meanwhile_stays(run: Runner) -> N
 @pytest.mark.parametrize(
     ("state", "more"), [("ready", {}), ("ready", {"priority": 1}), ("delayed", {"delay_ms": 9_000})]
 )
+@pytest.mark.slow
 def test_a_purge_of_large_messages_stops_after_eight_megabytes(run: Runner, state: str, more: dict[str, int]) -> None:
     names = [f"m{number:02}" for number in range(12)]
     run.publish(*(Message(name, b"1" * 1024 * 1024, **more) for name in names))

@@ -148,7 +148,7 @@ async def test_audit_detects_a_near_cache_that_breaks_its_bound(emptied: RedisSe
 @pytest.mark.slow
 async def test_audit_detects_a_key_deleted_directly_in_redis(emptied: RedisServer) -> None:
     """By hand, or by Redis itself for want of memory: no invalidation is sent, and the counter does not rise."""
-    async with connected_node(emptied, LONG_MS) as node:
+    async with connected_node(emptied, 3_000) as node:
         reading = asyncio.create_task(kept_good(node))
         node.elsewhere.redis.delete(_key_of(node))
         await node.local(K)

@@ -39,6 +39,7 @@ def test_each_lock_is_listed_on_one_page_with_its_first_holder(node: NodeProcess
     assert all(lock["expires_in_ms"] > lock["held_ms"] >= 0 for lock in locks)
 
 
+@pytest.mark.slow
 def test_a_page_ends_after_so_many_keys_and_the_next_one_goes_on(
     loop_node: LoopNode, name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
 ) -> None:

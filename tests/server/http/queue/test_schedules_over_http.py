@@ -122,6 +122,7 @@ def test_a_large_payload_is_not_scheduled(node: NodeProcess, name: NewName) -> N
     assert (answer.status, answer.json["field"]) == (413, "data")
 
 
+@pytest.mark.slow
 def test_schedules_that_a_node_cannot_use_wait_and_the_others_publish(node: NodeProcess, name: NewName) -> None:
     """As those that a node with other time zones accepted, or a newer release."""
     topic, unusable = name(), [f"unusable{number}" for number in range(17)]

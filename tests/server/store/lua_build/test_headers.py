@@ -6,6 +6,8 @@ from collections.abc import Callable, Iterator
 from importlib import import_module
 from pathlib import Path
 
+import pytest
+
 from simpul_server.error_registry import BY_CODE
 from simpul_server.store.lua_build import bundle
 from simpul_server.store.lua_build.bundle import LuaScript
@@ -96,6 +98,7 @@ def test_every_script_is_called() -> None:
     assert set(re.findall(r'Script\("([\w.]+)"', sources)) == set(SCRIPTS) - OF_THE_LEADER
 
 
+@pytest.mark.slow
 def test_callers_name_arguments_of_the_header() -> None:
     """Those that they leave out may be absent: the others are asked for when the call is made."""
     found = list(calls())
@@ -170,6 +173,7 @@ def test_every_script_has_tests_of_its_own() -> None:
     assert breaking(lambda script: any((ROOT / "tests/lua").glob(script.name.replace(".", "/**/test_") + ".py"))) == []
 
 
+@pytest.mark.slow
 def test_the_registry_has_no_dead_entries() -> None:
     replied = {reply.code for script in SCRIPTS.values() for reply in script.replies}
     sources = "".join(
