@@ -7,6 +7,7 @@ from time import perf_counter, sleep
 import pytest
 import redis
 
+from simpul_server.keys import PARTITIONS
 from tests.cluster.raft_cluster import delegation_left_s, joined
 from tests.harness.support import NodeProcess, RedisServer, shared_cluster, wait_until
 from tests.simulator.timed import TimedCluster, on_virtual_time, real_report_rate
@@ -21,6 +22,12 @@ def requests(node: NodeProcess) -> float:
     return sum(map(float, _REQUESTS.findall(node.get("/metrics").body)))
 
 
+def has_swept_every_partition(node: NodeProcess) -> bool:
+    """A node does that once, a few seconds after its start."""
+    sweeps = f'simpul_script_seconds_count{{script="cache.list_evictable"}} {PARTITIONS}.0'
+    return sweeps.encode() in node.get("/metrics").body
+
+
 def scripts_called(client: redis.Redis) -> int:
     return int(client.info("commandstats")["cmdstat_evalsha"]["calls"])
 
@@ -32,6 +39,7 @@ def test_an_idle_cluster_sends_only_heartbeats_reports_and_periodic_redis_checks
     with shared_cluster(tmp_path, server.url) as nodes, server.client() as client:
         leader = joined(nodes)
         wait_until(lambda: all(delegation_left_s(node) > 0 for node in nodes), "all nodes to be at work")
+        wait_until(lambda: all(map(has_swept_every_partition, nodes)), "the first sweep of the eviction index")
         called = -1
         while called != (called := scripts_called(client)):
             sleep(1)  # the partitions get their owners, who look at them once
