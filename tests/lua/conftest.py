@@ -24,5 +24,5 @@ def servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, Redi
 
 @pytest.fixture
 def run(any_server: SteppedRedis) -> Runner:
-    any_server.begin_second()
+    any_server.reset_clock()
     return Runner(any_server)

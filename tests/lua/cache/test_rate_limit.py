@@ -2,7 +2,10 @@
 
 from random import Random
 
+import pytest
+
 from tests.lua.runner import Reply, Runner, out_of_memory
+from tests.simulator.redis import determinism
 
 HOUR_MS = 3_600_000
 
@@ -30,6 +33,7 @@ def test_changed_limit_applies_to_the_same_count(run: Runner) -> None:
     assert ask(run, limit=2, cost=0).fields == [1, 0, 0]
 
 
+@pytest.mark.skipif(bool(determinism.skip_reason()), reason="it moves the clock of Redis by hours")
 def test_no_window_admits_more_than_the_limit_and_the_log_stays_short(run: Runner) -> None:
     random, now_ms, limit = Random(1), 0, 1_000_000_000
     admitted: list[tuple[int, int]] = []
@@ -37,10 +41,9 @@ def test_no_window_admits_more_than_the_limit_and_the_log_stays_short(run: Runne
         cost, passed_ms = random.randrange(limit // 30), random.randrange(HOUR_MS // 50)
         if ask(run, limit, cost).fields[0]:
             admitted.append((now_ms, cost))
-            # The real clock adds to the time that the test passes, by less than the deadline of a hang.
-            assert sum(cost for at_ms, cost in admitted if at_ms >= now_ms - HOUR_MS + 60_000) <= limit
+            assert sum(cost for at_ms, cost in admitted if at_ms >= now_ms - HOUR_MS + 1_000) <= limit
             assert run.redis.strlen(run.key("rate_window", "a")) < 800
-        run.pass_time(passed_ms)
+        run.advance_clock(passed_ms)  # `pass_time` would move the log's entries across the borders of its slots
         now_ms += passed_ms
     assert 2 * limit < sum(cost for _, cost in admitted)
     assert len(admitted) < 300
