@@ -9,7 +9,9 @@ from collections.abc import Generator, Iterator
 from pathlib import Path
 
 import pytest
+from click.testing import CliRunner
 from hypothesis import HealthCheck, settings
+from simpul.cli.main import cli
 
 from simpul_server.decisions.node import fence_scripts
 from simpul_server.store.scripts import scripts
@@ -83,6 +85,20 @@ def _commands_are_generated_once() -> Iterator[None]:
     with pytest.MonkeyPatch.context() as patch:
         for module in (scripts, fence_scripts):
             patch.setattr(module, "commands_of", kept_commands_of)
+        yield
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _commands_are_invoked_through_their_program() -> Iterator[None]:
+    """click keeps a command's help option from its first use. Invoked alone, it would lack -h in all later tests."""
+    invoke = CliRunner.invoke
+
+    def checked(runner, command, *arguments, **options):
+        assert command is cli, f"invoke simpul.cli.main.cli, with {command.name!r} among its arguments"
+        return invoke(runner, command, *arguments, **options)
+
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(CliRunner, "invoke", checked)
         yield
 
 

@@ -8,9 +8,10 @@ from pathlib import Path
 
 import pytest
 from click.testing import CliRunner
+from simpul.cli.main import cli
 
 from simpul_server.cli.common import Failure
-from simpul_server.cli.host import backups, commands, machine
+from simpul_server.cli.host import backups, machine
 from simpul_server.cli.host.machine import Machine
 from simpul_server.runtime import backup_status
 from simpul_server.settings import config
@@ -60,7 +61,7 @@ def test_backup_keeps_the_newest_and_leaves_other_files_alone(
     earlier = set(os.listdir(folder))
     for day in range(3, 10):
         (folder / f"2020-01-0{day}T030000.000Z").mkdir()
-    assert CliRunner().invoke(commands.backup, ["--to", str(folder)]).exit_code == 0
+    assert CliRunner().invoke(cli, ["host", "backup", "--to", str(folder)]).exit_code == 0
     assert len(os.listdir(folder)) == len(earlier) + 8, "without --keep, no backup is deleted"
 
     backups.back_up(replace(host, has_redis=False), folder, keep=1)

@@ -6,20 +6,19 @@ from pathlib import Path
 
 import pytest
 from click.testing import CliRunner, Result
+from simpul.cli.main import cli
 
-from simpul_server.cli.cluster import cluster as command
-from simpul_server.cli.keys import keys
 from tests.harness.support import HttpNode, RedisServer, call, cluster
 
 EMPTY = {"format": 1, "cluster_id": "c", "tenants": [], "keys": [], "are_keys_enforced": False, "settings": {}}
 
 
 def _run(node: HttpNode, *words: str, stdin: bytes | None = None) -> Result:
-    return CliRunner().invoke(command, [*words, "--url", node.url], stdin, catch_exceptions=False)
+    return CliRunner().invoke(cli, ["cluster", *words, "--url", node.url], stdin, catch_exceptions=False)
 
 
 def _create_key(node: HttpNode, *words: str) -> str:
-    return CliRunner().invoke(keys, ["create", *words, "--url", node.url]).stdout.strip()
+    return CliRunner().invoke(cli, ["keys", "create", *words, "--url", node.url]).stdout.strip()
 
 
 @pytest.mark.slow
@@ -83,5 +82,5 @@ def test_export_of_a_restarted_survivor_has_the_last_change(
     ],
 )
 def test_import_refuses_other_files_before_any_request(text: bytes, message: str) -> None:
-    result = CliRunner().invoke(command, ["import", "-"], text, catch_exceptions=False)
+    result = CliRunner().invoke(cli, ["cluster", "import", "-"], text, catch_exceptions=False)
     assert (result.exit_code, message in result.stderr) == (1, True), result.stderr
