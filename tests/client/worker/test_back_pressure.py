@@ -5,6 +5,7 @@ import threading
 from collections.abc import Callable, Iterator
 from contextlib import AbstractContextManager, ExitStack, suppress
 from functools import partial
+from string import ascii_letters
 from typing import Any
 
 import pytest
@@ -103,7 +104,9 @@ async def test_publish_inside_a_step_passes_or_waits_without_using_an_attempt(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(run, "MEMORY_RETRY_S", 0.01)
-    (url, filled_to), large = store, [letter * 900_000 for letter in "abc"]  # more than 1 % of maxmemory
+    # Each is far below the credit of 1 % of maxmemory, and together they are four times as much. A buffer that Redis
+    # releases counts as freed memory, and can renew the credit by the size of one message.
+    (url, filled_to), large = store, [letter * 100_000 for letter in ascii_letters[:32]]
     with Simpul(url) as sp:
         target = sp.topic(name())
 
@@ -121,4 +124,5 @@ async def test_publish_inside_a_step_passes_or_waits_without_using_an_attempt(
                 assert target.peek()[0].data == "small"
                 await asyncio.to_thread(full.close)
                 await result_of(job)
-        assert ([message.data for message in target.peek()], job.status().attempts) == (["small", *large], 1)
+        assert [message.data for message in target.peek(max=100)] == ["small", *large]
+        assert job.status().attempts == 1
