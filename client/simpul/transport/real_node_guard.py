@@ -11,6 +11,7 @@ from functools import cache
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
+from simpul.common.environment import reader_of
 from simpul.error import SimpulError
 
 if TYPE_CHECKING:
@@ -28,6 +29,7 @@ _DJANGO_ADVICE = (
     'Set TEST_RUNNER = "simpul.django.testing.Runner", or let the test inherit from SimpulMixin of that module. '
     f"With {GUARD}={ALLOWED}, tests may use these nodes."
 )
+_read_guard = reader_of(GUARD)
 _log = logging.getLogger("simpul")
 
 
@@ -36,7 +38,7 @@ def require_fixture(urls: Sequence[str]) -> None:
 
     Django's tests get only a warning if the project uses neither integration: such projects predate the guard.
     """
-    guard = os.environ.get(GUARD)
+    guard = _read_guard()
     if not guard and (_IS_DJANGO_TEST_COMMAND or _is_django_set_up_for_tests()):
         if _uses_integration():
             guard = _DJANGO
@@ -72,7 +74,8 @@ def _uses_integration() -> bool:
 
 def _is_django_set_up_for_tests() -> bool:
     """Every test runner of Django calls `setup_test_environment`, which leaves this mark."""
-    return hasattr(getattr(sys.modules.get("django.test.utils"), "_TestState", None), "saved_data")
+    utils = sys.modules.get("django.test.utils")
+    return utils is not None and hasattr(getattr(utils, "_TestState", None), "saved_data")
 
 
 def _is_django_test_command() -> bool:

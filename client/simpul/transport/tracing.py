@@ -11,6 +11,7 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext
 from typing import Any, Protocol
 
 from simpul.api_types import MESSAGE_HEADERS_MAX
+from simpul.common.environment import reader_of
 from simpul.error import SimpulError
 
 try:
@@ -40,6 +41,7 @@ _EXPECTED_CODES = frozenset(
 )
 """Outcomes that a correct program expects: a condition that is not met, or something that does not exist."""
 _NO_SPAN = nullcontext()
+_read_provider_name = reader_of("OTEL_PYTHON_TRACER_PROVIDER")
 
 
 class Message(Protocol):
@@ -138,7 +140,9 @@ def is_on() -> bool:
     """Other libraries install the package, too. Spans that nobody records would cost more than an empty job."""
     if not IS_INSTALLED:
         return False
-    if not isinstance(trace.get_tracer_provider(), trace.ProxyTracerProvider):
+    # Without a provider, `get_tracer_provider` searches the environment, which is slow.
+    may_have_provider = getattr(trace, "_TRACER_PROVIDER", True) is not None or _read_provider_name() is not None
+    if may_have_provider and not isinstance(trace.get_tracer_provider(), trace.ProxyTracerProvider):
         return True
     return bool(otel_context.get_current()) and trace.get_current_span().get_span_context().is_valid
 
