@@ -203,10 +203,13 @@ class AsyncBaseClient:
         except StopIteration as end:
             return end.value  # type: ignore[no-any-return]
 
-    async def _call(self, call: Call, *, timeout_s: float | None = None) -> Reply:
+    def _call(self, call: Call, *, timeout_s: float | None = None) -> Coroutine[Any, Any, Reply]:
         timeout_s = self._timeout_s if timeout_s is None else timeout_s
         if call.is_background or not tracing.is_on():
-            return await self._send(call, {}, timeout_s)
+            return self._send(call, {}, timeout_s)
+        return self._send_traced(call, timeout_s)
+
+    async def _send_traced(self, call: Call, timeout_s: float) -> Reply:
         with tracing.request(call.method, call.path, call.published_in) as headers:
             return await self._send(call, headers, timeout_s)
 

@@ -99,7 +99,7 @@ class Connection(asyncio.Protocol):
             self._is_spent = True  # these bytes belong to no request
             return
         try:
-            response = self._parser.feed(data)
+            response = self._parser.feed(bytes(data))  # the event loop of Windows passes a bytearray
         except OSError as error:
             self._fail(error)
             return

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from functools import lru_cache
 from urllib.parse import quote, urlsplit
 
 import h11
@@ -22,6 +23,7 @@ _USUAL_HEAD = re.compile(
     rb"HTTP/1\.1 (200|4\d\d) [^\r\n]*\r\n%bcontent-length: (\d{1,9})\r\n%b\r\n" % (_OTHER_HEADERS, _OTHER_HEADERS),
     re.IGNORECASE,
 )
+_USUAL_HEAD_BYTES_MAX = 4096
 _HEAD_BYTES_MAX = 1 << 20
 _REDIRECTS = frozenset({301, 302, 303, 307, 308})
 _UNESCAPED = "%/?:@!$&'()*+,;=[]"
@@ -79,6 +81,13 @@ def _lines(headers: Mapping[str, str]) -> bytes:
     return lines.encode("latin-1")
 
 
+@lru_cache(256)
+def _usual_head(head: bytes) -> tuple[int, int] | None:
+    """Its status and the length of its body. Heads repeat, because they differ only in that length and the date."""
+    match = _USUAL_HEAD.fullmatch(head)
+    return None if match is None else (int(match[1]), int(match[2]))
+
+
 class ResponseParser:
     """Parses one response."""
 
@@ -97,11 +106,12 @@ class ResponseParser:
             raise ConnectionResetError
         if self._missing_bytes:
             return self._add_to_body(data)
-        head = _USUAL_HEAD.match(data)
+        body_at = data.find(b"\r\n\r\n", 0, _USUAL_HEAD_BYTES_MAX) + 4
+        head = _usual_head(data[:body_at])
         if head is None:
             self._general = _GeneralParser()
             return self._general.feed(data)
-        status, length, content = int(head[1]), int(head[2]), data[head.end() :]
+        (status, length), content = head, data[body_at:]
         if len(content) == length:
             return Response(status, None, content, False)
         self._status, self._missing_bytes, self._chunks = status, length, list[bytes]()
