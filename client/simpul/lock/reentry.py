@@ -56,10 +56,13 @@ def _is_context_manager(frame: FrameType) -> bool:
 
 
 def here(caller: str, generator: Block | None) -> Place:
+    owner = context_owner(caller)
+    if owner == caller:  # a task, which no job of a thread pool shares with other work
+        return Place(caller, owner, caller, None, generator)
     job: FrameType | None = sys._getframe(1)
     while job is not None and job.f_code.co_qualname != _JOB:
         job = job.f_back
-    return Place(caller, context_owner(caller), task_owner(), job, generator)
+    return Place(caller, owner, task_owner(), job, generator)
 
 
 def owner_at(place: Place, names: Sequence[str], *, reentrant: bool) -> str:
