@@ -73,23 +73,31 @@ async def _run_async(worker: RegisteredWorker, attempt: Attempt) -> bytes | None
     job, hooks = _begin(worker, attempt), worker.hooks.around_job
     with tracing.handling(attempt.message):
         try:
-            async with job._run if hooks else _NO_HOOKS, AsyncExitStack() if hooks else _NO_HOOKS as stack:
+            if not hooks:
+                with _KeepContext(attempt):
+                    return await _call_async(worker, job._run)
+            async with job._run, AsyncExitStack() as stack:
                 with _KeepContext(attempt):
                     for hook in hooks:
                         if isinstance(manager := hook(job), AbstractAsyncContextManager):
                             await stack.enter_async_context(manager)
                         else:
                             stack.enter_context(manager)
-                    function, args, kwargs, encode_result = _invocation(worker, attempt)
-                    try:
-                        async with job._run:
-                            return encode_result(await function(*args, **kwargs))
-                    except* Suspended as suspension:  # a task group wraps it
-                        _on_suspended(attempt, suspension)
+                    return await _call_async(worker, job._run)
         except AlreadyDone as done:
             _on_already_done(attempt, done)
         except Suspended as suspension:  # from a step of a hook
             _on_suspended(attempt, suspension)
+    return None
+
+
+async def _call_async(worker: RegisteredWorker, run: Run) -> bytes | None:
+    function, args, kwargs, encode_result = _invocation(worker, run.attempt)
+    try:
+        async with run:
+            return encode_result(await function(*args, **kwargs))
+    except* Suspended as suspension:  # a task group wraps it
+        _on_suspended(run.attempt, suspension)
     return None
 
 

@@ -133,6 +133,8 @@ class Driver:
             self._waiters.remove(waiter)
 
     async def _wait_async(self, wait: Wait) -> None:
+        if wait.until():
+            return
         ends_at, changed, loop = steady_s() + wait.timeout_s, asyncio.Event(), asyncio.get_running_loop()
 
         def wake() -> None:

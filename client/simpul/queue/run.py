@@ -72,12 +72,25 @@ class Run:
     steps that are still running.
     """
 
+    is_visible = False
+    """Whether the function has asked for its job, and so may have created tasks for steps."""
+    _depth = 0
+    _is_busy = False
+    """Whether a request is in flight that may end the delivery."""
+    _is_suspended = False
+    _is_ending = False
+    _has_returned = False
+    _is_out_of_time = False
+    _permit: object = None
+    _store_error: SimpulError | None = None
+    _rejection: str | None = None
+    _refused_step: str | None = None
+    """The step that has failed because Redis refused a write for lack of memory."""
+
     def __init__(self, attempt: Attempt, client: Any, visibility_s: float) -> None:
         self.attempt = attempt
         self.driver = Driver(client)
         self.patience_s = max(visibility_s, PATIENCE_S_MIN)
-        self.is_visible = False
-        """Whether the function has asked for its job, and so may have created tasks for steps."""
         self._began_at = steady_s()
         self._lock = threading.Lock()
         self._steps: list[Activity] = []
@@ -85,18 +98,6 @@ class Run:
         self._refused: list[Activity] = []
         self._tasks: set[asyncio.Task[Any]] = set()
         """The tasks that have called for a step, a sleep or a wait."""
-        self._depth = 0
-        self._is_busy = False
-        """Whether a request is in flight that may end the delivery."""
-        self._is_suspended = False
-        self._is_ending = False
-        self._has_returned = False
-        self._is_out_of_time = False
-        self._permit: object = None
-        self._store_error: SimpulError | None = None
-        self._rejection: str | None = None
-        self._refused_step: str | None = None
-        """The step that has failed because Redis refused a write for lack of memory."""
 
     # -- steps
 

@@ -36,7 +36,6 @@ class RunningJob:
     def __init__(self, run: Run) -> None:
         self._attempt = attempt = run.attempt
         self._run = run
-        self._journal = Journal(run)
         message = attempt.message
         self.message = message
         """The message of the job."""
@@ -48,6 +47,12 @@ class RunningJob:
         self.headers = message.headers
         self.worker = attempt.worker_name
         """The name under which the worker is listed."""
+
+    @property
+    def _journal(self) -> Journal:
+        """Most jobs have no steps, and need none. Two threads may ask at once."""
+        journal: Journal = vars(self).get("_steps") or vars(self).setdefault("_steps", Journal(self._run))
+        return journal
 
     @property
     def task(self) -> str | None:
