@@ -74,6 +74,8 @@ class JobStatus:
     finished_at: float | None
     steps: Mapping[str, str] = field(default_factory=dict)
     """The state of each step by its name: done, sleeping, slept, waiting, received or timed_out."""
+    are_steps_dropped: bool = False
+    """Whether `steps` is empty because they were deleted at the job's end, when Redis was nearly full."""
 
 
 def finding(source: Source, message_id: str, wait: float | None) -> Steps[bytes]:
@@ -134,6 +136,7 @@ def status(source: Source, job_id: str) -> Steps[JobStatus]:
         started_at=message.delivered_at,
         finished_at=message.died_at if found.finished_ms is None else found.finished_ms / 1000,
         steps={step.name: step.state for step in found.journal.steps} if found.journal else {},
+        are_steps_dropped=bool(found.journal_dropped),
     )
 
 

@@ -11,7 +11,7 @@ from simpul import Simpul, current_job
 from simpul_server.limits import SMALL_REQUEST_BYTES_MAX
 from tests.client.worker.running import result_of, workers_of
 from tests.cluster.overload.levels import ballasted_node, filled_to, used_percent
-from tests.harness.support import HttpNode, NodeProcess, RedisServer
+from tests.harness.support import DEADLINE_S, HttpNode, NodeProcess, RedisServer
 
 pytestmark = pytest.mark.slow
 
@@ -103,6 +103,8 @@ def test_journal_is_optional_only_when_its_job_is_done(
     found = {name: node.ok("/queue/find", topic="t", id=name) for name in results}
     assert [name for name, job in found.items() if "journal" in job] == expected
     assert [name for name, job in found.items() if not job.get("journal_dropped")] == expected
+    with Simpul(node.url, timeout=DEADLINE_S) as sp:
+        assert [name for name in results if not sp.job("t", name).status().are_steps_dropped] == expected
     assert ("journals of finished jobs are dropped" in node.log.read_text()) == ("large" not in kept)
 
 
