@@ -289,7 +289,8 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         if better is not None and now - self._without_redis_since > WITHOUT_REDIS_S:
             self._without_redis_since = None
             handed = await self._runner.hand_over(HAND_OVER_S, better)
-            log.warning("Redis is unreachable from this node; leadership %s", "handed over" if handed else "kept")
+            reached = "a different Redis than the others" if is_outvoted else "no Redis"
+            log.warning("This node reaches %s; leadership %s", reached, "handed over" if handed else "kept")
 
     async def _forget_longer_delegations(self) -> None:
         command = self.node_statuses.outlived_delegation(self._machine.state)
