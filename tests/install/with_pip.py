@@ -6,6 +6,7 @@ with our own distributions removed from it.
 
 import os
 import select
+import shutil
 import signal
 import subprocess
 import sys
@@ -119,7 +120,8 @@ def user(with_all_dependencies) -> Environment:
 
 
 def require_commit(commit: str) -> None:
-    if subprocess.run(["git", "cat-file", "-e", commit], cwd=ROOT, capture_output=True, check=False).returncode:
+    command = ["git", "cat-file", "-e", commit]
+    if not shutil.which("git") or subprocess.run(command, cwd=ROOT, capture_output=True, check=False).returncode:
         pytest.skip("this copy lacks the history of the repository")
 
 
