@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import Iterator
+from functools import wraps
 from pathlib import Path
 
 import pytest
@@ -156,4 +157,26 @@ def test_a_provider_may_be_named_in_the_environment_after_the_import(monkeypatch
     monkeypatch.setattr(trace, "_TRACER_PROVIDER_SET_ONCE", Once())
     assert tracing.message_headers("orders", None) is None
     monkeypatch.setenv("OTEL_PYTHON_TRACER_PROVIDER", "sdk_tracer_provider")
+    assert "traceparent" in (tracing.message_headers("orders", None) or {})
+
+
+@pytest.mark.parametrize("kind", ["function", "proxy"])
+def test_provider_from_a_wrapped_get_tracer_provider_enables_tracing(
+    monkeypatch: pytest.MonkeyPatch, kind: str
+) -> None:
+    """New Relic's agent supplies its provider this way, and never sets the global one."""
+    provider, original = TracerProvider(shutdown_on_exit=False), trace.get_tracer_provider
+
+    class Proxy:
+        """Forwards attributes, as the wrappers of wrapt do."""
+
+        def __getattr__(self, name: str) -> object:
+            return getattr(original, name)
+
+        def __call__(self) -> TracerProvider:
+            return provider
+
+    wrapper = Proxy() if kind == "proxy" else wraps(original)(lambda: provider)
+    monkeypatch.setattr(trace, "_TRACER_PROVIDER", None)
+    monkeypatch.setattr(trace, "get_tracer_provider", wrapper)
     assert "traceparent" in (tracing.message_headers("orders", None) or {})

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
+from types import FunctionType
 from typing import Any, Protocol
 
 from simpul.api_types import MESSAGE_HEADERS_MAX
@@ -140,11 +141,18 @@ def is_on() -> bool:
     """Other libraries install the package, too. Spans that nobody records would cost more than an empty job."""
     if not IS_INSTALLED:
         return False
-    # Without a provider, `get_tracer_provider` searches the environment, which is slow.
-    may_have_provider = getattr(trace, "_TRACER_PROVIDER", True) is not None or _read_provider_name() is not None
-    if may_have_provider and not isinstance(trace.get_tracer_provider(), trace.ProxyTracerProvider):
+    if _may_have_provider() and not isinstance(trace.get_tracer_provider(), trace.ProxyTracerProvider):
         return True
     return bool(otel_context.get_current()) and trace.get_current_span().get_span_context().is_valid
+
+
+def _may_have_provider() -> bool:
+    """Whether to call `get_tracer_provider`. Without a provider it searches the environment, which is slow."""
+    if getattr(trace, "_TRACER_PROVIDER", True) is not None or _read_provider_name() is not None:
+        return True
+    # Monitoring agents such as New Relic's wrap the function, and never set the global provider.
+    getter = trace.get_tracer_provider
+    return type(getter) is not FunctionType or getter.__globals__ is not trace.__dict__
 
 
 def _tracer() -> trace.Tracer:
