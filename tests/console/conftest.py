@@ -60,6 +60,7 @@ def page(tab: Page) -> Iterator[Page]:
         if getattr(event, "type", "error") == "error" and not re.search("status of (404|422)", str(event)):
             errors.append(str(event))
 
+    tab.set_viewport_size(WINDOW)
     tab.goto("/")
     tab.on("pageerror", record)
     tab.on("console", record)

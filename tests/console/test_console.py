@@ -450,3 +450,15 @@ def test_job_page_explains_a_dropped_journal(page: Page, node: NodeProcess) -> N
     with changed_response(page, "**/queue/find", journal_dropped=True):
         open_page(page, "topics", "dropped", "job", "done")
         expect(page.get_by_role("region", name="Steps")).to_contain_text("because Redis was nearly full")
+
+
+def test_chart_does_not_widen_the_page_before_it_is_resized(page: Page, node: NodeProcess) -> None:
+    node.ok("/queue/publish", topic="charted", data=1)
+    open_page(page, "topics", "charted")
+    expect(page.locator(".uplot").first).to_be_attached()
+    widen = """() => {
+      document.querySelector(".uplot").style.width = "5000px";
+      return document.documentElement.scrollWidth > innerWidth;
+    }"""
+    assert page.evaluate(widen) is False
+    node.ok("/queue/delete", topic="charted")
