@@ -52,8 +52,8 @@ async def hold(lock_of: Callable[[str], Any], caller: int) -> None:
 
 
 async def checked(round_trip: Call, caller: int) -> None:
-    if await round_trip(caller) != caller:
-        raise BenchError("a job had a wrong result")
+    if (result := await round_trip(caller)) != caller:
+        raise BenchError(f"{round_trip!r} returned {result!r} instead of {caller}")
 
 
 async def result_of(task: Any, number: int) -> object:

@@ -11,6 +11,8 @@ from saq import Queue, Worker
 from saq.job import TERMINAL_STATUSES
 
 RESULT_S = 60
+SWEEP_S = 24 * 3600
+"""A worker sweeps at its start and then at this interval. A sweep aborts any job that is just being dequeued."""
 
 
 async def empty(_context: object, *, number: int) -> int:
@@ -32,8 +34,10 @@ async def round_trips(url: str) -> AsyncIterator[Callable[[int], Awaitable[int]]
 
     # SAQ unsubscribes whenever nobody listens, and would miss notifications until it has subscribed again.
     subscribed = asyncio.create_task(queue.listen(["no job"], lambda *_: False, None))
-    while not await queue.redis.pubsub_numpat():  # noqa: ASYNC110 - SAQ does not report it
-        await asyncio.sleep(0.01)
+    async with asyncio.timeout(RESULT_S):
+        # SAQ reports neither the subscription nor the first sweep.
+        while not (await queue.redis.pubsub_numpat() and await queue.redis.exists(queue.namespace("sweep"))):  # noqa: ASYNC110
+            await asyncio.sleep(0.01)
     try:
         yield round_trip
     finally:
@@ -44,4 +48,5 @@ async def round_trips(url: str) -> AsyncIterator[Callable[[int], Awaitable[int]]
 
 if __name__ == "__main__":
     logging.getLogger("saq").setLevel(logging.ERROR)  # it warns of its idle tasks when it stops
-    asyncio.run(Worker(Queue.from_url(sys.argv[1]), [("empty", empty)], concurrency=int(sys.argv[2])).start())
+    jobs = Queue.from_url(sys.argv[1])
+    asyncio.run(Worker(jobs, [("empty", empty)], concurrency=int(sys.argv[2]), timers={"sweep": SWEEP_S}).start())
