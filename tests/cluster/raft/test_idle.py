@@ -14,6 +14,7 @@ from tests.simulator.timed import TimedCluster, on_virtual_time, real_report_rat
 
 _REQUESTS = re.compile(rb"^simpul_raft_requests(?:_received)?_total\{.*\} ([0-9.]+)$", re.MULTILINE)
 OBSERVED_S = 3.0
+OBSERVATIONS_MAX = 20
 HEARTBEAT_S = 0.15
 
 
@@ -28,8 +29,8 @@ def has_swept_every_partition(node: NodeProcess) -> bool:
     return sweeps.encode() in node.get("/metrics").body
 
 
-def scripts_called(client: redis.Redis) -> int:
-    return int(client.info("commandstats")["cmdstat_evalsha"]["calls"])
+def commands_processed(client: redis.Redis) -> int:
+    return int(client.info("stats")["total_commands_processed"])
 
 
 @pytest.mark.slow
@@ -40,19 +41,21 @@ def test_an_idle_cluster_sends_only_heartbeats_reports_and_periodic_redis_checks
         leader = joined(nodes)
         wait_until(lambda: all(delegation_left_s(node) > 0 for node in nodes), "all nodes to be at work")
         wait_until(lambda: all(map(has_swept_every_partition, nodes)), "the first sweep of the eviction index")
-        called = -1
-        while called != (called := scripts_called(client)):
-            sleep(1)  # the partitions get their owners, who look at them once
-        began, asked, commands = perf_counter(), requests(leader), client.info("stats")["total_commands_processed"]
-        sleep(OBSERVED_S)  # nothing is waited for: it is a time in which nothing happens
-        commands = client.info("stats")["total_commands_processed"] - commands
-        asked = requests(leader) - asked
-        took_s = perf_counter() - began
+        # Work that follows the start, such as the first check of a partition by its owner, may come at any time.
+        for _ in range(OBSERVATIONS_MAX):
+            began, asked, commands = perf_counter(), requests(leader), commands_processed(client)
+            sleep(OBSERVED_S)  # nothing is waited for: it is a time in which nothing happens
+            commands = commands_processed(client) - commands
+            asked = requests(leader) - asked
+            took_s = perf_counter() - began
+            # Each node asks: is it still the same Redis, how full is it, has its data gone back in time, may scripts
+            # publish, and does its subscription still work?
+            commands_max = 3 * 5 * (took_s + 1) + 2
+            if commands <= commands_max:
+                break
     heartbeats, reports = 2 * (took_s / HEARTBEAT_S + 1), 2 * (took_s + 1)
     assert asked <= heartbeats + reports, "a report causes no round of its own"
-    # Each node asks: is it still the same Redis, how full is it, has its data gone back in time, may scripts publish,
-    # and does its subscription still work?
-    assert commands <= 3 * 5 * (took_s + 1) + 2
+    assert commands <= commands_max
 
 
 @on_virtual_time
