@@ -51,9 +51,9 @@ async def hold(lock_of: Callable[[str], Any], caller: int) -> None:
         pass
 
 
-async def checked(round_trip: Call, caller: int) -> None:
+async def checked(side: str, round_trip: Call, caller: int) -> None:
     if (result := await round_trip(caller)) != caller:
-        raise BenchError(f"{round_trip!r} returned {result!r} instead of {caller}")
+        raise BenchError(f"a job on {side} returned {result!r} instead of {caller}")
 
 
 async def result_of(task: Any, number: int) -> object:
@@ -74,15 +74,15 @@ def rows(stage: Stage, run: Callable[[Any], Any]) -> Iterator[Row]:
         yield "strong `get`", partial(read, partial(sp.get, strong=True)), partial(read, peer.get)
         yield "`put`", lambda caller: sp.put(KEYS[caller], VALUE), lambda caller: peer.set(KEYS[caller], VALUE)
         yield "`async with` a lock", partial(hold, sp.lock), partial(hold, partial(peer.lock, timeout=30))
-        plain, durable = (partial(checked, partial(result_of, task)) for task in tasks_of(sp))
+        plain, durable = (partial(checked, "Simpul", partial(result_of, task)) for task in tasks_of(sp))
         stage.start(sys.executable, "-m", "loadtest.programs.async_tasks", env={"SIMPUL_URL": node_url})
         with stage.if_installed():
             require_library("saq", "saq")
             stage.start(sys.executable, "-m", "loadtest.peers.saq_jobs", redis_url, str(CONCURRENCY))
             on_saq = run(clients.enter_async_context(import_module("loadtest.peers.saq_jobs").round_trips(redis_url)))
-            yield "a job and its result · SAQ", plain, partial(checked, on_saq)
+            yield "a job and its result · SAQ", plain, partial(checked, "SAQ", on_saq)
         with stage.if_installed():
-            yield f"a job of {STEPS} steps · DBOS", durable, partial(checked, dbos_workflow(stage))
+            yield f"a job of {STEPS} steps · DBOS", durable, partial(checked, "DBOS", dbos_workflow(stage))
     finally:
         run(clients.aclose())
 

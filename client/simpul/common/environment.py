@@ -6,7 +6,7 @@ import os
 from collections.abc import Callable
 
 
-def reader_of(name: str) -> Callable[[], str | None]:
+def environment_reader(name: str) -> Callable[[], str | None]:
     """A fast `os.environ.get(name)`. That call catches two exceptions if the variable is not set."""
     key = name.upper() if os.name == "nt" else os.fsencode(name)
 

@@ -57,7 +57,7 @@ def _is_context_manager(frame: FrameType) -> bool:
 
 def here(caller: str, generator: Block | None) -> Place:
     owner = context_owner(caller)
-    if owner == caller:  # a task, which no job of a thread pool shares with other work
+    if owner == caller:  # the caller is a task; the job of a thread pool matters only for threads
         return Place(caller, owner, caller, None, generator)
     job: FrameType | None = sys._getframe(1)
     while job is not None and job.f_code.co_qualname != _JOB:

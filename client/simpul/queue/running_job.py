@@ -50,8 +50,8 @@ class RunningJob:
 
     @property
     def _journal(self) -> Journal:
-        """Most jobs have no steps, and need none. Two threads may ask at once."""
-        journal: Journal = vars(self).get("_steps") or vars(self).setdefault("_steps", Journal(self._run))
+        """Created at first use, because most jobs have no steps. `setdefault` gives racing threads the same one."""
+        journal: Journal = vars(self).get("_journal") or vars(self).setdefault("_journal", Journal(self._run))
         return journal
 
     @property

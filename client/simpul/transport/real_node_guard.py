@@ -11,7 +11,7 @@ from functools import cache
 from pathlib import PurePath
 from typing import TYPE_CHECKING, Any
 
-from simpul.common.environment import reader_of
+from simpul.common.environment import environment_reader
 from simpul.error import SimpulError
 
 if TYPE_CHECKING:
@@ -29,7 +29,7 @@ _DJANGO_ADVICE = (
     'Set TEST_RUNNER = "simpul.django.testing.Runner", or let the test inherit from SimpulMixin of that module. '
     f"With {GUARD}={ALLOWED}, tests may use these nodes."
 )
-_read_guard = reader_of(GUARD)
+_read_guard = environment_reader(GUARD)
 _log = logging.getLogger("simpul")
 
 

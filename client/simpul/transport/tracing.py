@@ -12,7 +12,7 @@ from types import FunctionType
 from typing import Any, Protocol
 
 from simpul.api_types import MESSAGE_HEADERS_MAX
-from simpul.common.environment import reader_of
+from simpul.common.environment import environment_reader
 from simpul.error import SimpulError
 
 try:
@@ -42,7 +42,7 @@ _EXPECTED_CODES = frozenset(
 )
 """Outcomes that a correct program expects: a condition that is not met, or something that does not exist."""
 _NO_SPAN = nullcontext()
-_read_provider_name = reader_of("OTEL_PYTHON_TRACER_PROVIDER")
+_read_provider_name = environment_reader("OTEL_PYTHON_TRACER_PROVIDER")
 
 
 class Message(Protocol):

@@ -2,11 +2,11 @@
 
 import os
 
-from simpul.common.environment import reader_of
+from simpul.common.environment import environment_reader
 
 
 def test_reader_follows_changes_of_the_environment(monkeypatch):
-    read = reader_of("SIMPUL_EXAMPLE")
+    read = environment_reader("SIMPUL_EXAMPLE")
     monkeypatch.setenv("SIMPUL_EXAMPLE", "é")
     assert read() == "é"
     monkeypatch.delenv("SIMPUL_EXAMPLE")
@@ -14,7 +14,7 @@ def test_reader_follows_changes_of_the_environment(monkeypatch):
 
 
 def test_reader_follows_an_environment_that_was_replaced_by_a_dict(monkeypatch):
-    read = reader_of("SIMPUL_EXAMPLE")
+    read = environment_reader("SIMPUL_EXAMPLE")
     with monkeypatch.context() as patch:
         patch.setattr(os, "environ", {"SIMPUL_EXAMPLE": "1"})
         assert read() == "1"

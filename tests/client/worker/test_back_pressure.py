@@ -104,8 +104,8 @@ async def test_publish_inside_a_step_passes_or_waits_without_using_an_attempt(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     monkeypatch.setattr(run, "MEMORY_RETRY_S", 0.01)
-    # Each is far below the credit of 1 % of maxmemory, and together they are four times as much. A buffer that Redis
-    # releases counts as freed memory, and can renew the credit by the size of one message.
+    # Steps may write 1 % above maxmemory, and these messages total four times that. Each is small, because a buffer
+    # that Redis releases counts as freed memory, and may let one more message pass.
     (url, filled_to), large = store, [letter * 100_000 for letter in ascii_letters[:32]]
     with Simpul(url) as sp:
         target = sp.topic(name())

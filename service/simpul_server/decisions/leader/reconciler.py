@@ -289,8 +289,8 @@ class Reconciler(background.Daemon, work="reconciling Redis"):
         if better is not None and now - self._without_redis_since > WITHOUT_REDIS_S:
             self._without_redis_since = None
             handed = await self._runner.hand_over(HAND_OVER_S, better)
-            reached = "a different Redis than the others" if is_outvoted else "no Redis"
-            log.warning("This node reaches %s; leadership %s", reached, "handed over" if handed else "kept")
+            problem = "is not the one that the other nodes use" if is_outvoted else "is unreachable"
+            log.warning("This node's Redis %s; leadership %s", problem, "handed over" if handed else "kept")
 
     async def _forget_longer_delegations(self) -> None:
         command = self.node_statuses.outlived_delegation(self._machine.state)
