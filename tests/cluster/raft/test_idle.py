@@ -2,19 +2,19 @@
 
 import re
 from pathlib import Path
-from time import perf_counter, sleep
+from time import monotonic, perf_counter, sleep
 
 import pytest
 import redis
 
 from simpul_server.keys import PARTITIONS
+from simpul_server.monitoring import history
 from tests.cluster.raft_cluster import delegation_left_s, joined
 from tests.harness.support import NodeProcess, RedisServer, shared_cluster, wait_until
 from tests.simulator.timed import TimedCluster, on_virtual_time, real_report_rate
 
 _REQUESTS = re.compile(rb"^simpul_raft_requests(?:_received)?_total\{.*\} ([0-9.]+)$", re.MULTILINE)
 OBSERVED_S = 3.0
-OBSERVATIONS_MAX = 20
 HEARTBEAT_S = 0.15
 
 
@@ -29,8 +29,8 @@ def has_swept_every_partition(node: NodeProcess) -> bool:
     return sweeps.encode() in node.get("/metrics").body
 
 
-def commands_processed(client: redis.Redis) -> int:
-    return int(client.info("stats")["total_commands_processed"])
+def scripts_called(client: redis.Redis) -> int:
+    return int(client.info("commandstats")["cmdstat_evalsha"]["calls"])
 
 
 @pytest.mark.slow
@@ -41,21 +41,21 @@ def test_an_idle_cluster_sends_only_heartbeats_reports_and_periodic_redis_checks
         leader = joined(nodes)
         wait_until(lambda: all(delegation_left_s(node) > 0 for node in nodes), "all nodes to be at work")
         wait_until(lambda: all(map(has_swept_every_partition, nodes)), "the first sweep of the eviction index")
-        # Work that follows the start, such as the first check of a partition by its owner, may come at any time.
-        for _ in range(OBSERVATIONS_MAX):
-            began, asked, commands = perf_counter(), requests(leader), commands_processed(client)
-            sleep(OBSERVED_S)  # nothing is waited for: it is a time in which nothing happens
-            commands = commands_processed(client) - commands
-            asked = requests(leader) - asked
-            took_s = perf_counter() - began
-            # Each node asks: is it still the same Redis, how full is it, has its data gone back in time, may scripts
-            # publish, and does its subscription still work?
-            commands_max = 3 * 5 * (took_s + 1) + 2
-            if commands <= commands_max:
-                break
+        # All nodes sample their history at each full minute of this clock, which reads every partition.
+        wait_until(lambda: 2 < monotonic() % history.EVERY_S < history.EVERY_S - 20, "a time between two samples")
+        called = -1
+        while called != (called := scripts_called(client)):
+            sleep(1)  # a new owner checks each of its partitions once
+        began, asked, commands = perf_counter(), requests(leader), client.info("stats")["total_commands_processed"]
+        sleep(OBSERVED_S)  # nothing is waited for: it is a time in which nothing happens
+        commands = client.info("stats")["total_commands_processed"] - commands
+        asked = requests(leader) - asked
+        took_s = perf_counter() - began
     heartbeats, reports = 2 * (took_s / HEARTBEAT_S + 1), 2 * (took_s + 1)
     assert asked <= heartbeats + reports, "a report causes no round of its own"
-    assert commands <= commands_max
+    # Each node asks: is it still the same Redis, how full is it, has its data gone back in time, may scripts publish,
+    # and does its subscription still work?
+    assert commands <= 3 * 5 * (took_s + 1) + 2
 
 
 @on_virtual_time
