@@ -9,7 +9,7 @@ from tests.docs.pages import Page, page
 from tests.harness.support import ROOT
 from tests.install.with_pip import require_commit
 
-LAST_RELEASE = "3c2a413c"
+LAST_RELEASE = "536836cf"
 """0.5.0."""
 
 

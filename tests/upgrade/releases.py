@@ -9,7 +9,7 @@ from pathlib import Path
 
 from tests.harness.support import ROOT, NodeProcess
 
-LATEST = "3c2a413c"
+LATEST = "536836cf"
 """The release from which the checkout must be reached node by node."""
 
 
