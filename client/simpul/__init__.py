@@ -28,17 +28,17 @@ if TYPE_CHECKING:
         VersionMismatch,
     )
     from simpul.queue.failure import Reject, Retry, UnknownTask
-    from simpul.queue.hooks import around_every_job
-    from simpul.queue.jobs import BatchStatus, JobStatus
-    from simpul.queue.journal import Signal
     from simpul.queue.publish_options import JobOptions
     from simpul.queue.publishing import Published
-    from simpul.queue.running_job import BatchEnd, RunningJob, current_job
-    from simpul.queue.tasks import TaskCall
     from simpul.queue.topic_admin import Found, Peeked
     from simpul.queue.topic_settings import TopicSettings
     from simpul.queue.topic_status import TopicStatus
-    from simpul.worker.program import run_worker
+    from simpul.steps.journal import Signal
+    from simpul.steps.running_job import BatchEnd, RunningJob, current_job
+    from simpul.tasks.functions import TaskCall
+    from simpul.tasks.jobs import BatchStatus, JobStatus
+    from simpul.worker.hooks import around_every_job
+    from simpul.worker_program.program import run_worker
 
 __all__ = [
     "AlreadyDone",
@@ -112,17 +112,17 @@ _MODULES = {
         "TimeLimitExceeded",
     },
     "simpul.queue.failure": {"Reject", "Retry", "UnknownTask"},
-    "simpul.queue.hooks": {"around_every_job"},
-    "simpul.queue.jobs": {"BatchStatus", "JobStatus"},
-    "simpul.queue.journal": {"Signal"},
+    "simpul.worker.hooks": {"around_every_job"},
+    "simpul.tasks.jobs": {"BatchStatus", "JobStatus"},
+    "simpul.steps.journal": {"Signal"},
     "simpul.queue.publish_options": {"JobOptions"},
     "simpul.queue.publishing": {"Published"},
-    "simpul.queue.running_job": {"BatchEnd", "RunningJob", "current_job"},
-    "simpul.queue.tasks": {"TaskCall"},
+    "simpul.steps.running_job": {"BatchEnd", "RunningJob", "current_job"},
+    "simpul.tasks.functions": {"TaskCall"},
     "simpul.queue.topic_admin": {"Found", "Peeked"},
     "simpul.queue.topic_settings": {"TopicSettings"},
     "simpul.queue.topic_status": {"TopicStatus"},
-    "simpul.worker.program": {"run_worker"},
+    "simpul.worker_program.program": {"run_worker"},
 }
 """The others are in simpul.errors."""
 

@@ -23,11 +23,11 @@ from simpul.common.payload import encode
 from simpul.common.require_list import require_list
 from simpul.common.seconds import to_ms
 from simpul.lock.hold import Hold
-from simpul.queue.hooks import Hooks
 from simpul.queue.message import Delivered, Source
 from simpul.queue.publish_options import PublishOptions, outgoing, takes_publish_options
 from simpul.transport.call import Call, call
 from simpul.transport.request_id import new_request_id
+from simpul.worker.hooks import Hooks
 
 
 @dataclass

@@ -9,16 +9,46 @@ from importlib.machinery import ModuleSpec
 from types import ModuleType
 
 _MOVED = {
+    "simpul.aio.background_workers": "simpul.aio.workers",
+    "simpul.aio.crew": "simpul.aio.workers",
+    "simpul.aio.handler_pool": "simpul.worker.handler_pool",
+    "simpul.aio.health": "simpul.worker.health",
+    "simpul.aio.heartbeat": "simpul.worker.heartbeat",
+    "simpul.aio.worker": "simpul.worker.worker",
+    "simpul.aio.worker_services": "simpul.worker.services",
     "simpul.batching": "simpul.queue.publishing",
+    "simpul.blocking.background_workers": "simpul.blocking.workers",
+    "simpul.blocking.crew": "simpul.blocking.workers",
     "simpul.cache_calls": "simpul.cache.cache_calls",
     "simpul.message": "simpul.queue.failure",
+    "simpul.queue.argument_loss": "simpul.tasks.argument_loss",
     "simpul.queue.batching": "simpul.queue.publishing",
+    "simpul.queue.execution": "simpul.worker.execution",
+    "simpul.queue.flow": "simpul.steps.waits",
+    "simpul.queue.hooks": "simpul.worker.hooks",
+    "simpul.queue.jobs": "simpul.tasks.jobs",
+    "simpul.queue.journal": "simpul.steps.journal",
+    "simpul.queue.origin": "simpul.tasks.origin",
+    "simpul.queue.pace": "simpul.worker.pace",
+    "simpul.queue.run": "simpul.steps.run",
+    "simpul.queue.running_job": "simpul.steps.running_job",
+    "simpul.queue.step_order": "simpul.steps.step_order",
+    "simpul.queue.task_schedules": "simpul.worker.task_schedules",
+    "simpul.queue.tasks": "simpul.tasks.functions",
+    "simpul.queue.worker_options": "simpul.worker.registration",
     "simpul.schedules": "simpul.queue.schedules",
     "simpul.topic_admin": "simpul.queue.topic_admin",
     "simpul.topic_settings": "simpul.queue.topic_settings",
     "simpul.topic_status": "simpul.queue.topic_status",
+    "simpul.worker.child": "simpul.worker_program.child",
+    "simpul.worker.exception_copy": "simpul.worker_program.exception_copy",
+    "simpul.worker.frames": "simpul.worker_program.frames",
+    "simpul.worker.guardian": "simpul.worker_program.guardian",
+    "simpul.worker.loading": "simpul.worker_program.loading",
+    "simpul.worker.log_setup": "simpul.worker_program.log_setup",
+    "simpul.worker.processes": "simpul.worker_program.processes",
+    "simpul.worker.program": "simpul.worker_program.program",
 }
-"""The modules that define public classes."""
 
 
 class FormerModules:

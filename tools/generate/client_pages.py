@@ -16,20 +16,20 @@ from simpul.cache.cache_calls import Entry
 from simpul.cache.rate_limit import RateVerdict
 from simpul.cli.main import cli
 from simpul.queue.failure import Reject, Retry, UnknownTask
-from simpul.queue.hooks import around_every_job
-from simpul.queue.jobs import BatchStatus, JobStatus
-from simpul.queue.journal import Signal
 from simpul.queue.publish_options import JobOptions, PublishOptions
 from simpul.queue.publishing import Published
-from simpul.queue.running_job import BatchEnd, RunningJob, current_job
 from simpul.queue.schedules import Schedule
-from simpul.queue.tasks import TaskCall
 from simpul.queue.topic_admin import DeadGroup, DeadGroups, Found, ListedTopic, ListedWorker, Peeked, RunningMessage
 from simpul.queue.topic_settings import TopicSettings
 from simpul.queue.topic_status import TopicStatus
 from simpul.queue.transfer import Exported, Imported
 from simpul.sqlalchemy import Outbox
-from simpul.worker.program import run_worker
+from simpul.steps.journal import Signal
+from simpul.steps.running_job import BatchEnd, RunningJob, current_job
+from simpul.tasks.functions import TaskCall
+from simpul.tasks.jobs import BatchStatus, JobStatus
+from simpul.worker.hooks import around_every_job
+from simpul.worker_program.program import run_worker
 
 from tools.generate.page_parts import with_parts
 

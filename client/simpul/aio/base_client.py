@@ -12,8 +12,6 @@ from types import TracebackType
 from typing import TYPE_CHECKING, Any
 from weakref import WeakSet, ref
 
-import msgspec
-
 from simpul.aio.connections import Connections
 from simpul.aio.publisher import Publisher
 from simpul.aio.shared_reads import SharedReads
@@ -24,20 +22,20 @@ from simpul.cache.writer import CacheWriter
 from simpul.common.argument_names import explains_arguments
 from simpul.common.cancellation import shielded
 from simpul.common.seconds import require_seconds, warn_of_hours
-from simpul.error import SimpulError
 from simpul.queue import declarations
 from simpul.queue.declarations import Declarations
-from simpul.queue.hooks import AsyncJobHook, Hooks, PublishHook
 from simpul.queue.message import Source
 from simpul.queue.publishing import publisher_of
-from simpul.queue.worker_options import RegisteredWorker
 from simpul.transport import tracing
 from simpul.transport.api_key import find_key
-from simpul.transport.call import LIST_NODES, RELEASE_TIMEOUT_S, Call, Reply, Result, Steps
+from simpul.transport.call import LIST_NODES, Call, Reply
 from simpul.transport.certificate_authority import Authority, context_of
+from simpul.transport.flow_driver import run_flow_async
 from simpul.transport.nodes import REFRESH_TIMEOUT_S, Headers, nodes_at
 from simpul.transport.response_errors import ConnectionFailed
 from simpul.transport.retry_policy import Exchange
+from simpul.worker.hooks import AsyncJobHook, Hooks, PublishHook
+from simpul.worker.registration import RegisteredWorker
 
 if TYPE_CHECKING:
     from typing import Self
@@ -177,31 +175,7 @@ class AsyncBaseClient:
             return await self._run(self._cache_reader.read(key, strong=strong))
         return await reads.read(self, key, strong=bool(strong))
 
-    async def _run(self, steps: Steps[Result], spent_s: float = 0.0) -> Result:
-        """Send the requests of `steps`, and return its result. After an interruption they may send some more, to
-        release what was granted to them. `spent_s` is subtracted from the timeout of the first request.
-        """
-        timeout_s = None
-        try:
-            call = next(steps)
-            if spent_s:
-                call = msgspec.structs.replace(call, spent_s=spent_s)
-            while True:
-                try:
-                    if timeout_s is None:
-                        reply = await self._call(call, timeout_s=None)
-                    else:
-                        with shielded():
-                            reply = await self._call(call, timeout_s=timeout_s)
-                except SimpulError as error:
-                    call = steps.throw(error)
-                except BaseException as interruption:
-                    timeout_s = RELEASE_TIMEOUT_S
-                    call = steps.throw(interruption)
-                else:
-                    call = steps.send(reply)
-        except StopIteration as end:
-            return end.value  # type: ignore[no-any-return]
+    _run = run_flow_async
 
     def _call(self, call: Call, *, timeout_s: float | None = None) -> Coroutine[Any, Any, Reply]:
         timeout_s = self._timeout_s if timeout_s is None else timeout_s

@@ -22,13 +22,13 @@ from simpul.common.argument_names import explains_arguments
 from simpul.common.payload import Data
 from simpul.lock.hold import LockOptions  # async only
 from simpul.queue import schedules, topic_admin
-from simpul.queue.jobs import require_topic_name
 from simpul.queue.publish_options import JobOptions, checked, outgoing
-from simpul.queue.tasks import TaskCall, call_by_name
 from simpul.queue.topic_admin import ListedTopic, ListedWorker, TopicOrder
 from simpul.queue.topic_settings import TopicSettings
-from simpul.queue.worker_options import OutboxRelay
+from simpul.tasks.functions import TaskCall, call_by_name
+from simpul.tasks.jobs import require_topic_name
 from simpul.transport import tracing
+from simpul.worker.registration import OutboxRelay
 
 
 @explains_arguments
@@ -311,7 +311,7 @@ class AsyncSimpul(AsyncCacheClient):
 
         The workers then finish the messages that they are handling, and requeue those that they have only prefetched.
         """
-        from simpul.aio.crew import run_workers  # noqa: PLC0415 - most programs have no workers
+        from simpul.aio.workers import run_workers  # noqa: PLC0415 - most programs have no workers
 
         await run_workers(self, self._workers)
 
@@ -321,7 +321,7 @@ class AsyncSimpul(AsyncCacheClient):
 
         This installs no signal handlers. The end of the block stops the workers as SIGTERM stops `run_workers`.
         """
-        from simpul.aio.background_workers import running_workers  # noqa: PLC0415 - most programs have no workers
+        from simpul.aio.workers import running_workers  # noqa: PLC0415 - most programs have no workers
 
         return running_workers(self, self._workers)
 

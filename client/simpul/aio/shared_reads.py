@@ -18,7 +18,7 @@ from simpul.cache.reader import CacheReader
 from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError
 from simpul.transport import tracing
-from simpul.transport.call import Result, Steps
+from simpul.transport.call import Flow, Result
 
 SHARED_S = 1.0
 """How many seconds a shared request may take, but at most a third of the client's timeout. A shard that hangs delays
@@ -32,7 +32,7 @@ class _Client(Protocol):
     _cache_reader: CacheReader
     _timeout_s: float
 
-    async def _run(self, steps: Steps[Result], spent_s: float = 0.0) -> Result: ...
+    async def _run(self, flow: Flow[Result], spent_s: float = 0.0) -> Result: ...
 
 
 class _Caller(NamedTuple):
@@ -99,9 +99,9 @@ class SharedReads:
         try:
             keys = [*dict.fromkeys(caller.key for caller in callers)]
             contexts = tuple(caller.trace_context for caller in callers if caller.trace_context)
-            steps = client._cache_reader.read_batch(keys, strong=strong, is_optional=True, linked_to=contexts)
+            flow = client._cache_reader.read_batch(keys, strong=strong, is_optional=True, linked_to=contexts)
             async with asyncio.timeout(_limit_s(client)):
-                reads = dict(zip(keys, await client._run(steps), strict=True))
+                reads = dict(zip(keys, await client._run(flow), strict=True))
         except (SimpulError, TimeoutError, ValueError) as error:  # ValueError: a key has no form in UTF-8
             _log.debug("A request for %d reads failed, so each is sent alone: %r", len(callers), error)
             if isinstance(error, (NoAnswer, TimeoutError)) or getattr(error, "status", 0) >= 500:

@@ -13,12 +13,12 @@ from simpul.common import function_checks
 from simpul.common.argument_names import explains_arguments
 from simpul.common.seconds import to_ms
 from simpul.errors import MessageUnknown
-from simpul.queue import jobs
-from simpul.queue.jobs import BatchStatus, JobStatus
-from simpul.queue.origin import Origin, origin_of
 from simpul.queue.publish_options import JobOptions, checked, outgoing
-from simpul.queue.tasks import TaskCall, TaskFunction, name_of_task
-from simpul.queue.worker_options import tasks_of
+from simpul.tasks import jobs
+from simpul.tasks.functions import TaskCall, TaskFunction, name_of_task
+from simpul.tasks.jobs import BatchStatus, JobStatus
+from simpul.tasks.origin import Origin, origin_of
+from simpul.worker.registration import tasks_of
 
 Arguments = ParamSpec("Arguments")
 Result = TypeVar("Result")

@@ -17,18 +17,19 @@ from simpul.common.payload import Data, encode
 from simpul.common.require_list import require_list, require_values
 from simpul.common.seconds import seconds_to_wait
 from simpul.errors import AlreadyAcked
-from simpul.queue import jobs, schedules, settling, topic_admin, topic_status, transfer
+from simpul.queue import schedules, settling, topic_admin, topic_status, transfer
 from simpul.queue.failure import Failure
 from simpul.queue.message import Delivered, fetching
 from simpul.queue.publish_options import PublishOptions, checked, outgoing, takes_publish_options
 from simpul.queue.publishing import Published, publish_all
-from simpul.queue.running_job import cancel
 from simpul.queue.schedules import Missed, Schedule
 from simpul.queue.topic_admin import DeadGroups, Found, Peeked, RestingState, State
 from simpul.queue.topic_settings import TopicSettings, read_topic
 from simpul.queue.topic_status import TopicStatus
 from simpul.queue.transfer import Exported, Imported
-from simpul.queue.worker_options import RegisteredWorker, options_of, register
+from simpul.steps.running_job import cancel
+from simpul.tasks import jobs
+from simpul.worker.registration import RegisteredWorker, options_of, register
 
 
 @explains_arguments

@@ -22,20 +22,20 @@ from simpul.cache.writer import CacheWriter
 from simpul.common.argument_names import explains_arguments
 from simpul.common.owner import process_owner
 from simpul.common.seconds import require_seconds, warn_of_hours
-from simpul.error import SimpulError
 from simpul.queue import declarations
 from simpul.queue.declarations import Declarations
-from simpul.queue.hooks import Hooks, JobHook, PublishHook
 from simpul.queue.message import Source
 from simpul.queue.publishing import publisher_of
-from simpul.queue.worker_options import RegisteredWorker
 from simpul.transport import tracing
 from simpul.transport.api_key import find_key
-from simpul.transport.call import LIST_NODES, RELEASE_TIMEOUT_S, Call, Reply, Result, Steps
+from simpul.transport.call import LIST_NODES, Call, Reply
 from simpul.transport.certificate_authority import Authority, context_of
+from simpul.transport.flow_driver import run_flow
 from simpul.transport.nodes import REFRESH_TIMEOUT_S, Headers, nodes_at
 from simpul.transport.response_errors import ConnectionFailed
 from simpul.transport.retry_policy import Exchange
+from simpul.worker.hooks import Hooks, JobHook, PublishHook
+from simpul.worker.registration import RegisteredWorker
 
 if TYPE_CHECKING:
     from typing import Self
@@ -177,25 +177,7 @@ class BaseClient:
     def _read(self, key: str, *, strong: bool) -> Read:
         return self._run(self._cache_reader.read(key, strong=strong))
 
-    def _run(self, steps: Steps[Result]) -> Result:
-        """Send the requests of `steps`, and return its result. After an interruption they may send some more, to
-        release what was granted to them.
-        """
-        timeout_s = None
-        try:
-            call = next(steps)
-            while True:
-                try:
-                    reply = self._call(call, timeout_s=timeout_s)
-                except SimpulError as error:
-                    call = steps.throw(error)
-                except BaseException as interruption:
-                    timeout_s = RELEASE_TIMEOUT_S
-                    call = steps.throw(interruption)
-                else:
-                    call = steps.send(reply)
-        except StopIteration as end:
-            return end.value  # type: ignore[no-any-return]
+    _run = run_flow
 
     def _start_watching(self) -> None:
         state = self._state

@@ -27,7 +27,7 @@ from simpul.common.name_template import fitted
 from simpul.common.payload import decode, encode
 from simpul.common.require_list import require_list
 from simpul.common.seconds import to_ms
-from simpul.transport.call import Call, Steps, call
+from simpul.transport.call import Call, Flow, call
 from simpul.transport.request_id import new_request_id
 
 _decode_put = msgspec.json.Decoder(PutDone).decode
@@ -79,7 +79,7 @@ def get_request(key: str, *, strong: bool, stale: float, fill: float, wait: floa
     )
 
 
-def latest(key: str, kind: Any = None) -> Steps[Entry | None]:
+def latest(key: str, kind: Any = None) -> Flow[Entry | None]:
     """A strong read."""
     reply = yield call(GetRequest(key=key, consistency="strong"))
     return msgspec.json.decode(reply.body, type=Read).entry(kind)
@@ -127,7 +127,7 @@ def put_many(values: Mapping[str, Any], ttl: float | None) -> list[PutManyReques
     return [PutManyRequest(items=items, request_id=new_request_id()) for items in batches]
 
 
-def invalidate(keys: Sequence[str], tag: str | None = None, prefix: str | None = None) -> Steps[int]:
+def invalidate(keys: Sequence[str], tag: str | None = None, prefix: str | None = None) -> Flow[int]:
     """Removes values by their keys, a tag or a prefix. Returns how many there were."""
     if sum((bool(keys), tag is not None, prefix is not None)) != 1:
         raise TypeError("invalidate: name keys, or a tag, or a prefix")

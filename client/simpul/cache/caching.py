@@ -26,7 +26,7 @@ from simpul.common.seconds import require_seconds, to_ms
 from simpul.common.value_changes import warn_of_change
 from simpul.error import NoAnswer, SimpulError
 from simpul.errors import FillSuperseded, VersionMismatch
-from simpul.transport.call import Call, Reply, Steps
+from simpul.transport.call import Call, Flow, Reply
 
 BYPASS_S = 5.0
 """How many seconds a function bypasses the cache after no node has responded. This saves time, because a request to
@@ -111,7 +111,7 @@ class CachedFunction:
     def tags(self, args: tuple[Any, ...], kwargs: dict[str, Any]) -> list[str]:
         return [tag.fill(args, kwargs) for tag in self._tags]
 
-    def lookup(self, key: str) -> Steps[Found]:
+    def lookup(self, key: str) -> Flow[Found]:
         """Reads the value. If another caller is computing it, waits for that. Finds nothing while the cache is
         unavailable.
         """
@@ -133,7 +133,7 @@ class CachedFunction:
             return Found()
         return found
 
-    def _read(self, key: str, *, strong: bool = False, waits: bool = False) -> Steps[Found]:
+    def _read(self, key: str, *, strong: bool = False, waits: bool = False) -> Flow[Found]:
         """`waits`: another caller is computing the value. Only then may the response take longer than usual; otherwise
         a slow response means that the node hangs."""
         stale, lease_s = self._caching.stale, self._lease_s
@@ -147,7 +147,7 @@ class CachedFunction:
             return Found(None, False, read.fill_token, read.sent_at, lease_s, incompatible_version=read.version)
         return Found(entry, read.stale, read.fill_token, read.sent_at, lease_s, read.filling_ms is not None)
 
-    def store(self, key: str, value: Any, found: Found, tags: Sequence[str]) -> Steps[Reply] | None:
+    def store(self, key: str, value: Any, found: Found, tags: Sequence[str]) -> Flow[Reply] | None:
         """Without a lease, nothing is stored: the key or a tag may have been invalidated during the computation."""
         if found.fill_token is None:
             return None
@@ -160,10 +160,10 @@ class CachedFunction:
             self._has_warned = warn_of_change(name, value, request.value, self._kind)
         return self._write(request)
 
-    def _write(self, request: PutRequest) -> Steps[Reply]:
+    def _write(self, request: PutRequest) -> Flow[Reply]:
         return self._writer.write(request, evictable=True, is_optional=True)
 
-    def release_lease(self, key: str, found: Found) -> Steps[Reply] | None:
+    def release_lease(self, key: str, found: Found) -> Flow[Reply] | None:
         """Let another caller compute the value after the function has failed. One of the callers that wait for the
         result is woken.
 
@@ -176,12 +176,12 @@ class CachedFunction:
             return None
         return _send_optional(cache_calls.release_lease(key, found.fill_token))
 
-    def finish(self, key: str, steps: Steps[Reply] | None, found: Found) -> Steps[None]:
+    def finish(self, key: str, flow: Flow[Reply] | None, found: Found) -> Flow[None]:
         """Sends what `store` or `release_lease` returned."""
-        if steps is None:
+        if flow is None:
             return
         try:
-            yield from steps
+            yield from flow
         except FillSuperseded:
             # The key was written or removed in the meantime, so this value may be out of date for others.
             self._adjust_lease(key, steady_s() - found.read_at, found)
@@ -192,7 +192,7 @@ class CachedFunction:
                     key, found.fill_token, will_be_refused_again=error.retry == "no"
                 )
 
-    def _release_after_rejection(self, key: str, fill_token: str, *, will_be_refused_again: bool) -> Steps[None]:
+    def _release_after_rejection(self, key: str, fill_token: str, *, will_be_refused_again: bool) -> Flow[None]:
         """Releases the lease on a value whose result was rejected, for example because it is too large. Otherwise
         others would wait for it.
         """
@@ -239,7 +239,7 @@ def _optional(call: Call) -> Call:
     return call.as_optional()
 
 
-def _send_optional(call: Call) -> Steps[Reply]:
+def _send_optional(call: Call) -> Flow[Reply]:
     return (yield _optional(call))
 
 

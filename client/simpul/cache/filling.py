@@ -13,7 +13,7 @@ from simpul.cache.writer import CacheWriter
 from simpul.common.seconds import require_seconds
 from simpul.error import SimpulError
 from simpul.errors import VersionMismatch
-from simpul.transport.call import Steps
+from simpul.transport.call import Flow
 
 
 def require_compute(seconds: float) -> None:
@@ -21,7 +21,7 @@ def require_compute(seconds: float) -> None:
         raise ValueError(f"compute: {seconds:g} is not above 0 and up to {FILL_S_MAX:g} seconds")
 
 
-def value_or_lease(reader: CacheReader, key: str, compute_s: float, *, strong: bool) -> Steps[Read]:
+def value_or_lease(reader: CacheReader, key: str, compute_s: float, *, strong: bool) -> Flow[Read]:
     """Only the second read waits, so that a slow response to the first one means that the node hangs."""
     require_compute(compute_s)
     read = yield from reader.read(key, strong=strong, fill=compute_s)
@@ -34,7 +34,7 @@ def value_or_lease(reader: CacheReader, key: str, compute_s: float, *, strong: b
 
 def put_unless_there(
     writer: CacheWriter, key: str, value: Any, ttl: float | None, kind: Any, *, evictable: bool
-) -> Steps[Any]:
+) -> Flow[Any]:
     """Returns the value that won. The put does not name the lease, so a value that took longer is stored, too."""
     try:
         yield from writer.write(cache_calls.put_request(key, value, ttl=ttl, if_version=0), evictable=evictable)
@@ -44,7 +44,7 @@ def put_unless_there(
     return value
 
 
-def release_lease(key: str, read: Read) -> Steps[None]:
+def release_lease(key: str, read: Read) -> Flow[None]:
     """Lets the next caller compute the value. If that fails, the lease expires."""
     if read.fill_token is not None:
         with suppress(SimpulError):

@@ -9,7 +9,7 @@ import msgspec
 from simpul.api_types import Touched
 from simpul.cache import cache_calls
 from simpul.errors import KeyAbsent
-from simpul.transport.call import Steps, read
+from simpul.transport.call import Flow, read
 
 
 class _KeyList(msgspec.Struct):
@@ -17,7 +17,7 @@ class _KeyList(msgspec.Struct):
     cursor: str | None
 
 
-def list_keys(prefix: str) -> Steps[list[str]]:
+def list_keys(prefix: str) -> Flow[list[str]]:
     keys, cursor = set[str](), None
     while True:
         page = msgspec.json.decode((yield read("/cache-keys", prefix=prefix, cursor=cursor)).body, type=_KeyList)
@@ -26,7 +26,7 @@ def list_keys(prefix: str) -> Steps[list[str]]:
             return sorted(keys)
 
 
-def remaining_ttl(key: str) -> Steps[float | None]:
+def remaining_ttl(key: str) -> Flow[float | None]:
     """A touch never shortens a lifetime, so the shortest one only reports it. Nodes of every release support this."""
     try:
         reply = yield cache_calls.touch(key, 0.001, ())

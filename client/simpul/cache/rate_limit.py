@@ -9,7 +9,7 @@ import msgspec
 from simpul import api_types
 from simpul.common.seconds import to_ms
 from simpul.errors import NotFound, ScriptAbsent
-from simpul.transport.call import Steps, call
+from simpul.transport.call import Flow, call
 from simpul.transport.request_id import new_request_id
 
 
@@ -27,7 +27,7 @@ class RateVerdict:
         return self.allowed
 
 
-def rate_limit(key: str, limit: int, per: float, cost: int, request_id: str | None) -> Steps[RateVerdict]:
+def rate_limit(key: str, limit: int, per: float, cost: int, request_id: str | None) -> Flow[RateVerdict]:
     request = api_types.RateLimitRequest(
         key=key,
         limit=limit,

@@ -17,7 +17,7 @@ from simpul.common.clock import steady_s
 from simpul.common.payload import decode
 from simpul.common.require_list import require_list
 from simpul.errors import FieldInvalid, FieldUnknown
-from simpul.transport.call import Call, Reply, Steps, call
+from simpul.transport.call import Call, Flow, Reply, call
 
 
 class _ManyReads(msgspec.Struct):
@@ -42,7 +42,7 @@ class CacheReader:
         fill: float = 0,
         wait: float = 0,
         is_optional: bool = False,
-    ) -> Steps[Read]:
+    ) -> Flow[Read]:
         """Reads one value, with the arguments of `cache_calls.get_request`."""
         uses_copies = self._local.entries_max and not strong
         if uses_copies and (copy := self._local.get(key)) is not None:
@@ -61,7 +61,7 @@ class CacheReader:
             self._local.keep(key, read, began_at)
         return read
 
-    def read_many(self, keys: Iterable[str], kind: Any, *, strong: bool) -> Steps[dict[str, Any]]:
+    def read_many(self, keys: Iterable[str], kind: Any, *, strong: bool) -> Flow[dict[str, Any]]:
         """Reads several values. Returns those that exist, by key, in the order of `keys`."""
         uses_copies = self._local.entries_max and not strong
         reads = {key: self._local.get(key) if uses_copies else None for key in require_list("keys", keys)}
@@ -80,7 +80,7 @@ class CacheReader:
 
     def read_batch(
         self, keys: list[str], *, strong: bool, is_optional: bool = False, linked_to: tuple[str, ...] = ()
-    ) -> Steps[list[Read]]:
+    ) -> Flow[list[Read]]:
         """Reads the keys with one request, even those that have a local copy. Its span is `linked_to` these trace
         contexts."""
         request = GetManyRequest(keys=keys, consistency="strong" if strong else None)
@@ -95,7 +95,7 @@ class CacheReader:
 
     def _send_for_copies(
         self, request: GetRequest | GetManyRequest, keys: Sequence[str], to_call: Callable[[Request], Call]
-    ) -> Steps[Reply]:
+    ) -> Flow[Reply]:
         """Nodes of release 0.4.0 or earlier do not know `max_age_ms`. They allow no copies, and only a strong read
         is certain to see this client's writes."""
         max_age_ms = self._local.max_age_ms(keys)

@@ -13,7 +13,7 @@ from simpul.cache import cache_calls
 from simpul.cache.local_cache import LocalCache
 from simpul.common.clock import steady_s
 from simpul.errors import FieldUnknown
-from simpul.transport.call import Call, Reply, Steps, call
+from simpul.transport.call import Call, Flow, Reply, call
 
 FALLBACK_S = 10.0
 """How many seconds a field is left out after a node has refused it."""
@@ -32,28 +32,26 @@ class CacheWriter:
         self._fallback_until = 0.0
         self._skip_logged_at = -math.inf
 
-    def change(self, key: str, request: Call) -> Steps[Reply]:
+    def change(self, key: str, request: Call) -> Flow[Reply]:
         """Sends a request that may change the value of `key`."""
         with self._local.writing((key,)):
             return (yield request)
 
-    def invalidate(self, keys: Sequence[str], tag: str | None = None, prefix: str | None = None) -> Steps[int]:
+    def invalidate(self, keys: Sequence[str], tag: str | None = None, prefix: str | None = None) -> Flow[int]:
         """A tag or a prefix drops all copies. Their tags are not known here."""
         with self._local.writing(keys or None):
             return (yield from cache_calls.invalidate(keys, tag, prefix))
 
-    def write(
-        self, request: PutRequest | PutManyRequest, *, evictable: bool, is_optional: bool = False
-    ) -> Steps[Reply]:
-        steps = self._put(request, evictable=evictable, is_optional=is_optional)
-        return self._dropping_copies(request, steps) if self._local.entries_max else steps
+    def write(self, request: PutRequest | PutManyRequest, *, evictable: bool, is_optional: bool = False) -> Flow[Reply]:
+        flow = self._put(request, evictable=evictable, is_optional=is_optional)
+        return self._dropping_copies(request, flow) if self._local.entries_max else flow
 
-    def _dropping_copies(self, request: PutRequest | PutManyRequest, steps: Steps[Reply]) -> Steps[Reply]:
+    def _dropping_copies(self, request: PutRequest | PutManyRequest, flow: Flow[Reply]) -> Flow[Reply]:
         keys = (request.key,) if isinstance(request, PutRequest) else (item.key for item in request.items)
         with self._local.writing(keys):
-            return (yield from steps)
+            return (yield from flow)
 
-    def _put(self, request: PutRequest | PutManyRequest, *, evictable: bool, is_optional: bool) -> Steps[Reply]:
+    def _put(self, request: PutRequest | PutManyRequest, *, evictable: bool, is_optional: bool) -> Flow[Reply]:
         """Falls back to ordinary values on nodes that do not know `evictable`. The fallback keeps the request id: nodes
         treat a put with and without it as the same request."""
         if evictable and steady_s() >= self._fallback_until:

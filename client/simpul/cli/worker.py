@@ -68,9 +68,9 @@ def worker(
         raise click.UsageError("--max-jobs replaces child processes: add --processes")
     if concurrency is not None and processes is not None:
         raise click.UsageError("Each process runs one job at a time: give --processes or --concurrency")
-    from simpul.aio.health import HealthEndpointError  # noqa: PLC0415
-    from simpul.worker.loading import NoWorkers  # noqa: PLC0415
-    from simpul.worker.program import run_worker  # noqa: PLC0415
+    from simpul.worker.health import HealthEndpointError  # noqa: PLC0415
+    from simpul.worker_program.loading import NoWorkers  # noqa: PLC0415
+    from simpul.worker_program.program import run_worker  # noqa: PLC0415
 
     if url is not None:
         os.environ["SIMPUL_URL"] = url

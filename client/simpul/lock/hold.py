@@ -39,7 +39,7 @@ from simpul.common.seconds import seconds_to_wait, to_ms, warn_of_hours
 from simpul.error import SimpulError
 from simpul.errors import LockHeld, LockLost, LockNotHeld, LockQuarantine, LockReleased, TokenStale
 from simpul.lock.place import Block, Place
-from simpul.transport.call import Call, Reply, Steps, call
+from simpul.transport.call import Call, Flow, Reply, call
 from simpul.transport.error_messages import about_own_hold
 from simpul.transport.request_id import new_request_id
 
@@ -95,7 +95,7 @@ class LockOptions(msgspec.Struct, frozen=True):
     def renamed(self, names: tuple[str, ...]) -> LockOptions:
         return msgspec.structs.replace(self, names=names)
 
-    def acquire(self, owner: str, caller: str, kind: str, enclosing: Iterable[Hold]) -> Steps[Reply]:
+    def acquire(self, owner: str, caller: str, kind: str, enclosing: Iterable[Hold]) -> Flow[Reply]:
         """Requests the lock until it is granted or the time to wait is over. `caller` names a thread or a task, as
         `kind` says. It does not wait for the end of an `enclosing` hold, whose block it is in itself.
         """
@@ -153,7 +153,7 @@ class LockOptions(msgspec.Struct, frozen=True):
         is_own = (held.owner, held._caller) == (owner, caller) and not set(held.names).isdisjoint(self.names)
         return is_own and not may_join and held._is_endless and held.left > 0
 
-    def _release_if_granted(self, owner: str, request_id: str) -> Steps[None]:
+    def _release_if_granted(self, owner: str, request_id: str) -> Flow[None]:
         """Releases what was granted to a caller that was interrupted before the response arrived. Repeating the request
         returns the token. A release without a token could arrive late, and end a later hold of the same owner.
         """
@@ -415,7 +415,7 @@ class Hold:
     def _release_request(self) -> Call:
         return self._options.release(self.owner, self.tokens)
 
-    def _upgrade(self, wait: float | None) -> Steps[int]:
+    def _upgrade(self, wait: float | None) -> Flow[int]:
         self._require_own()
         left_s = seconds_to_wait(wait)
         while True:

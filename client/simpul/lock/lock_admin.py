@@ -8,7 +8,7 @@ from urllib.parse import quote
 import msgspec
 
 from simpul.api_types import EndedHold, ForceReleased, ForceReleaseRequest
-from simpul.transport.call import Call, Steps, call, read
+from simpul.transport.call import Call, Flow, call, read
 from simpul.transport.request_id import new_request_id
 
 _PAGE = 100
@@ -49,7 +49,7 @@ class _Inspected(msgspec.Struct):
     holder_count: int
 
 
-def is_held(names: Iterable[str]) -> Steps[bool]:
+def is_held(names: Iterable[str]) -> Flow[bool]:
     """Whether any of these locks is held."""
     for name in names:
         if msgspec.json.decode((yield read(f"/lock/{quote(name, safe='')}")).body, type=_Inspected).holder_count:

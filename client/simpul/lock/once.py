@@ -13,7 +13,7 @@ from simpul.cache import cache_calls
 from simpul.common.name_template import fitted, name_of
 from simpul.error import AlreadyDone
 from simpul.lock.hold import Hold
-from simpul.transport.call import Steps
+from simpul.transport.call import Flow
 
 _DAY_S = 86_400.0
 KEPT_S = 364 * _DAY_S
@@ -23,7 +23,7 @@ _WORK_BYTES_MAX = 487
 """What a key of 512 bytes leaves for the name of the lock and the period."""
 
 
-def begin(held: Hold) -> Steps[None]:
+def begin(held: Hold) -> Flow[None]:
     """Store the markers before the work begins. Raises AlreadyDone."""
     note = _marker_of(held)
     # Earlier releases name every period by its text, also one that the text does not identify.
@@ -35,7 +35,7 @@ def begin(held: Hold) -> Steps[None]:
     yield cache_calls.put(note, f"{held.owner}, begun at {began}", ttl=KEPT_S)
 
 
-def _require_undone(held: Hold, note: str) -> Steps[None]:
+def _require_undone(held: Hold, note: str) -> Flow[None]:
     known = yield from cache_calls.latest(note)
     if known is not None and (yield from cache_calls.latest(note + _UNFINISHED)) is None:
         raise AlreadyDone(
@@ -44,7 +44,7 @@ def _require_undone(held: Hold, note: str) -> Steps[None]:
         )
 
 
-def mark_done(held: Hold) -> Steps[None]:
+def mark_done(held: Hold) -> Flow[None]:
     """Record that the work is done. Call this after it has succeeded, while the lock is held."""
     if held._once is not None:
         held.check()

@@ -13,11 +13,11 @@ from typing import Any, TypeVar
 from simpul.error import NoAnswer, SimpulError
 from simpul.errors import MessageUnknown, SubscriptionUnknown
 from simpul.outbox.rows import FIRST_CHECK_S, Row
-from simpul.queue import jobs
 from simpul.queue.publishing import publish_all
 from simpul.queue.topic_settings import read_topic
 from simpul.queue.topic_status import status_of
-from simpul.transport.call import Steps
+from simpul.tasks import jobs
+from simpul.transport.call import Flow
 
 Item = TypeVar("Item")
 
@@ -50,7 +50,7 @@ class _Lookup:
     def __init__(self) -> None:
         self._subscriptions: Sequence[str] | None = None
 
-    def has_ended(self, row: Row) -> Steps[bool | None]:
+    def has_ended(self, row: Row) -> Flow[bool | None]:
         """None if the cluster lacks the job."""
         with suppress(MessageUnknown):
             return (yield from jobs.has_ended(_Queue(row.topic), row.id))
@@ -75,7 +75,7 @@ class RowPublisher:
         self._paused_until = 0.0
         """In an outage, callers leave publishing to the relays for a while, so that not every commit waits."""
 
-    def publish_committed(self, rows: Sequence[Row]) -> Steps[None]:
+    def publish_committed(self, rows: Sequence[Row]) -> Flow[None]:
         """Raises no error, because the caller has committed."""
         for topic, of_topic in by_topic((row.topic, row) for row in rows).items():
             if time.monotonic() < self._paused_until:
@@ -88,7 +88,7 @@ class RowPublisher:
                     self._paused_until = time.monotonic() + _OUTAGE_PAUSE_S
                 warn_unpublished(of_topic, described(error))
 
-    def check(self, rows: Sequence[Row]) -> Steps[Checked]:
+    def check(self, rows: Sequence[Row]) -> Flow[Checked]:
         """Looks up the job of each row of one topic, and publishes those that the cluster lacks."""
         checked, lookup = Checked(), _Lookup()
         for row in rows:
@@ -107,7 +107,7 @@ class RowPublisher:
                 checked.check_at[row.id] = time.time() + wait_s
         return checked
 
-    def _check(self, row: Row, lookup: _Lookup) -> Steps[float | None]:
+    def _check(self, row: Row, lookup: _Lookup) -> Flow[float | None]:
         """The seconds until the row's next check, or None if its job has ended."""
         job, has_ended = row.stored_job(), (yield from lookup.has_ended(row))
         if has_ended:
@@ -120,7 +120,7 @@ class RowPublisher:
         # A delayed job is not missed before it is due, but its cancellation must be noticed while it is kept.
         return min(row.delay_left_s(job), _DELAYED_BACKOFF_S_MAX) or _backoff_s(row)
 
-    def _publish(self, topic: str, rows: Sequence[Row]) -> Steps[None]:
+    def _publish(self, topic: str, rows: Sequence[Row]) -> Flow[None]:
         source, declared = _Queue(topic), self._client._declared
         yield from declared.send(source)
         keep = (declared.value(source, "keep_finished_ms") or 0) / 1000 if self._keep is None else self._keep

@@ -15,7 +15,7 @@ from simpul.error import NoAnswer
 from simpul.outbox.publishing import Item, RowPublisher, by_topic, described
 from simpul.outbox.rows import Row
 from simpul.outbox.store import Store
-from simpul.transport.call import Steps
+from simpul.transport.call import Flow
 
 SWEEP_INTERVAL_S = 2.0
 _DELETE_INTERVAL_S = 0.25
@@ -28,7 +28,7 @@ _UNREADABLE = "its table cannot be read"
 _UNDELETED = "the rows of ended jobs cannot be deleted"
 _log = logging.getLogger("simpul")
 
-Send = Callable[[Steps[Any]], Awaitable[Any]]
+Send = Callable[[Flow[Any]], Awaitable[Any]]
 Query = Callable[[Callable[[], Any]], Awaitable[Any]]
 
 
@@ -71,8 +71,8 @@ class Sweeper:
 def check_blocking(store: Store, publisher: RowPublisher, client: Any, topic: str, ids: Sequence[str]) -> None:
     """`Sweeper.check` in the calling thread, with a blocking client. It sees that thread's open transaction."""
 
-    async def send(steps: Steps[Any]) -> Any:
-        return client._run(steps)
+    async def send(flow: Flow[Any]) -> Any:
+        return client._run(flow)
 
     async def query(function: Callable[[], Any]) -> Any:
         return function()

@@ -13,7 +13,7 @@ from simpul.api_types import MESSAGE_HEADERS_MAX, OutgoingMessage
 from simpul.common.payload import encode
 from simpul.common.seconds import to_ms
 from simpul.queue.publish_options import JobOptions, outgoing
-from simpul.queue.tasks import TaskCall
+from simpul.tasks.functions import TaskCall
 
 FIRST_CHECK_S = 5.0
 """How long relays leave a new row to its caller."""

@@ -22,7 +22,7 @@ from simpul.error import NoAnswer, SimpulError
 from simpul.errors import NotFound, ScopeMissing
 from simpul.queue import schedules, topic_admin, topic_settings
 from simpul.queue.message import Source
-from simpul.transport.call import Call, Steps
+from simpul.transport.call import Call, Flow
 
 POLL_INTERVAL_S = 2.0
 _LAST_EMPTYING = Call("/cluster/emptied", b"", is_optional=True, is_background=True)
@@ -88,8 +88,8 @@ class Declarations:
         """The latest emptying that this client knows of."""
         self._settings: dict[_Queue, dict[str, Any]] = {}
         """The settings that this program has applied."""
-        self._kept: dict[_Declared, Callable[[], Steps[bool]]] = {}
-        """How to restore each declaration. The steps return whether it was absent."""
+        self._kept: dict[_Declared, Callable[[], Flow[bool]]] = {}
+        """How to restore each declaration. The flow returns whether it was absent."""
         self._due: set[_Declared] = set()
 
     # -- settings
@@ -106,7 +106,7 @@ class Declarations:
         """The named value of a setting, in the unit of the HTTP API."""
         return self._named.get((source.name, source.subscription), {}).get(setting)
 
-    def send(self, source: Source) -> Steps[None]:
+    def send(self, source: Source) -> Flow[None]:
         """Change the settings that differ from the named ones, unless that was done already."""
         queue = source.name, source.subscription
         fields = self.unsent.get(queue)
@@ -130,7 +130,7 @@ class Declarations:
             yield from self._keep_subscription(source.name, source.subscription)
         self.unsent.pop(queue, None)
 
-    def configure(self, source: Source, settings: Mapping[str, Any]) -> Steps[None]:
+    def configure(self, source: Source, settings: Mapping[str, Any]) -> Flow[None]:
         """Change settings now. The named settings are sent first, because they would otherwise undo this change
         later.
         """
@@ -139,7 +139,7 @@ class Declarations:
         yield topic_settings.change(source.name, source.subscription, fields)
         yield from self._keep_settings((source.name, source.subscription), fields)
 
-    def _keep_settings(self, queue: _Queue, fields: Mapping[str, Any]) -> Steps[None]:
+    def _keep_settings(self, queue: _Queue, fields: Mapping[str, Any]) -> Flow[None]:
         topic, subscription = queue
         self._settings[queue] = in_force = {**self._settings.get(queue, {}), **fields}
         kind = _Kind.SETTINGS if subscription is None else _Kind.SUBSCRIPTION_SETTINGS
@@ -148,22 +148,22 @@ class Declarations:
 
     # -- subscriptions and schedules
 
-    def subscribe(self, topic: str, subscription: str) -> Steps[None]:
+    def subscribe(self, topic: str, subscription: str) -> Flow[None]:
         yield from topic_admin.subscribe(topic, subscription)
         yield from self._keep_subscription(topic, subscription)
 
-    def _keep_subscription(self, topic: str, subscription: str) -> Steps[None]:
+    def _keep_subscription(self, topic: str, subscription: str) -> Flow[None]:
         restore = partial(topic_admin.subscribe, topic, subscription)
         return self._keep(_Declared(_Kind.SUBSCRIPTION, topic, subscription), restore)
 
-    def unsubscribe(self, topic: str, subscription: str, force: bool) -> Steps[int]:
+    def unsubscribe(self, topic: str, subscription: str, force: bool) -> Flow[int]:
         purged = yield from topic_admin.unsubscribe(topic, subscription, force)
         for kind in (_Kind.SUBSCRIPTION, _Kind.SUBSCRIPTION_SETTINGS):
             self._kept.pop(_Declared(kind, topic, subscription), None)
         self._settings.pop((topic, subscription), None)
         return purged
 
-    def schedule(self, topic: str, request: ScheduleRequest) -> Steps[list[datetime]]:
+    def schedule(self, topic: str, request: ScheduleRequest) -> Flow[list[datetime]]:
         times = yield from schedules.declare(topic, request)
         declared = _Declared(_Kind.SCHEDULE, topic, request.name)
         yield from self._keep(declared, partial(schedules.restore, topic, request))
@@ -172,14 +172,14 @@ class Declarations:
     def has_schedule(self, topic: str, name: str) -> bool:
         return _Declared(_Kind.SCHEDULE, topic, name) in self._kept
 
-    def unschedule(self, topic: str, name: str) -> Steps[bool]:
+    def unschedule(self, topic: str, name: str) -> Flow[bool]:
         reply = yield schedules.unschedule(topic, name)
         self._kept.pop(_Declared(_Kind.SCHEDULE, topic, name), None)
         return schedules.was_there(reply.body)
 
     # -- after Redis was emptied
 
-    def _keep(self, declared: _Declared, restore: Callable[[], Steps[bool]]) -> Steps[None]:
+    def _keep(self, declared: _Declared, restore: Callable[[], Flow[bool]]) -> Flow[None]:
         self._kept[declared] = restore
         if not self.is_watched:
             self.is_watched, self._polled_at = True, steady_s()
@@ -191,7 +191,7 @@ class Declarations:
     def is_poll_due(self) -> bool:
         return self.is_watched and steady_s() >= self._polled_at + POLL_INTERVAL_S
 
-    def watch(self) -> Steps[None]:
+    def watch(self) -> Flow[None]:
         """Polls whether Redis was emptied, and if so restores what is missing. What fails is retried at the next
         poll."""
         if not self.is_watched:
@@ -204,7 +204,7 @@ class Declarations:
                 self._emptied, self._due = last, set(self._kept)
             yield from self._restore()
 
-    def _restore(self) -> Steps[None]:
+    def _restore(self) -> Flow[None]:
         """Raises NoAnswer."""
         unavailable = set[str]()
         for declared in sorted(self._due):
@@ -223,7 +223,7 @@ class Declarations:
             self._due.discard(declared)
 
 
-def _last_emptying() -> Steps[_Loss]:
+def _last_emptying() -> Flow[_Loss]:
     try:
         return msgspec.json.decode((yield _LAST_EMPTYING).body, type=_Loss)
     except NotFound:

@@ -14,7 +14,7 @@ from simpul.common.error_chain import error_chain
 from simpul.common.seconds import not_seconds, to_ms
 
 _FRAMES_MAX = 20
-_OWN_FRAMES = ("simpul.aio", "simpul.blocking", "simpul.queue", "simpul.worker")
+_OWN_FRAMES = {f"simpul.{name}" for name in ("aio", "blocking", "queue", "steps", "tasks", "worker", "worker_program")}
 """Packages, because the module of a child process is named `__main__`."""
 
 

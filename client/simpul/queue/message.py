@@ -16,7 +16,7 @@ from simpul.api_types import CONSUME_BATCH_MAX, ConsumeRequest, Delivery, Undeli
 from simpul.common.payload import Data, decode
 from simpul.common.seconds import to_ms
 from simpul.error import JobCancelled, SimpulError, TimeLimitExceeded
-from simpul.transport.call import Call, Steps, call
+from simpul.transport.call import Call, Flow, call
 from simpul.transport.request_id import new_request_id
 from simpul.transport.tracing import contexts_of
 
@@ -55,9 +55,7 @@ def consuming(
     )
 
 
-def fetching(
-    source: Source, consumer: str, most: int, wait_s: float, visibility: float | None
-) -> Steps[list[Delivery]]:
+def fetching(source: Source, consumer: str, most: int, wait_s: float, visibility: float | None) -> Flow[list[Delivery]]:
     """Fetches messages. If the caller is interrupted before it has the response, the messages in it are requeued. A
     repeat of the request, without the wait, returns them.
     """

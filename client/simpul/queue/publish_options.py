@@ -7,7 +7,7 @@ import math
 import time
 from collections.abc import Callable, Mapping
 from datetime import datetime
-from typing import Any, TypedDict, TypeVar, Unpack
+from typing import Any, Protocol, TypedDict, TypeVar, Unpack
 
 import msgspec
 
@@ -16,7 +16,6 @@ from simpul.common.argument_names import ARGUMENTS_OF, meant_by
 from simpul.common.moment import moment
 from simpul.common.payload import encode, to_json
 from simpul.common.seconds import to_ms
-from simpul.queue.hooks import Hooks
 from simpul.transport import tracing
 
 Method = TypeVar("Method", bound=Callable[..., Any])
@@ -80,6 +79,10 @@ def checked(options: JobOptions) -> JobOptions:
         if name not in _NAMES:
             raise TypeError(f"{name} is not a job option{meant_by(name, _NAMES)}. These are: {', '.join(_NAMES)}")
     return options
+
+
+class Hooks(Protocol):
+    def publish_headers(self, topic: str, headers: Mapping[str, str] | None) -> Mapping[str, str] | None: ...
 
 
 def outgoing(topic: str, data: Any, hooks: Hooks | None = None, /, **options: Unpack[JobOptions]) -> OutgoingMessage:

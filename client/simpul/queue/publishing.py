@@ -14,7 +14,7 @@ from simpul import api_types
 from simpul.api_types import BODY_BYTES_MAX, PUBLISH_BATCH_MAX, OutgoingMessage, PublishedBatch, PublishRequest
 from simpul.error import SimpulError
 from simpul.errors import BatchTooLarge, BodyTooLarge
-from simpul.transport.call import Call, Steps, call
+from simpul.transport.call import Call, Flow, call
 from simpul.transport.request_id import new_request_id
 
 _BATCH_BYTES_MAX = BODY_BYTES_MAX // 4
@@ -196,7 +196,7 @@ def in_requests(messages: Iterable[OutgoingMessage]) -> Iterator[list[OutgoingMe
         yield [item.message for item in batch]
 
 
-def publish_all(topic: str, messages: Iterable[OutgoingMessage]) -> Steps[list[Published]]:
+def publish_all(topic: str, messages: Iterable[OutgoingMessage]) -> Flow[list[Published]]:
     """Publishes messages with as few requests as possible. Raises the first refusal; later messages are then not
     published.
     """

@@ -17,7 +17,7 @@ from simpul.common.payload import decode, encode
 from simpul.common.seconds import to_ms
 from simpul.errors import FieldInvalid, ScopeMissing
 from simpul.queue.cron import normalised
-from simpul.transport.call import Call, Steps, call, read
+from simpul.transport.call import Call, Flow, call, read
 from simpul.transport.request_id import new_request_id
 
 Missed = Literal["once", "skip", "all"]
@@ -95,7 +95,7 @@ def request(
     )
 
 
-def declare(topic: str, schedule: ScheduleRequest) -> Steps[list[datetime]]:
+def declare(topic: str, schedule: ScheduleRequest) -> Flow[list[datetime]]:
     """Creates or changes a schedule, and returns its next times. If no time is left before its end, it is removed
     instead: programs name their schedules whenever they start, also long after the end.
     """
@@ -112,7 +112,7 @@ def declare(topic: str, schedule: ScheduleRequest) -> Steps[list[datetime]]:
     return [_in_utc(time_ms) for time_ms in msgspec.json.decode(reply.body, type=Scheduled).next_ms]
 
 
-def restore(topic: str, schedule: ScheduleRequest) -> Steps[bool]:
+def restore(topic: str, schedule: ScheduleRequest) -> Flow[bool]:
     """Creates a schedule again, unless there is one of this name or its time is over. Returns whether it did."""
     planned = yield from stored(topic)
     if any(existing.name == schedule.name for existing in planned):
@@ -126,7 +126,7 @@ def restore(topic: str, schedule: ScheduleRequest) -> Steps[bool]:
     return True
 
 
-def _end(topic: str, over: ScheduleRequest) -> Steps[None]:
+def _end(topic: str, over: ScheduleRequest) -> Flow[None]:
     """Removes a schedule that is over, unless it is stored with the same times. Then its last message may not be
     published yet, for example because the topic is full, and the cluster removes it afterwards. A program
     that may not read the schedules cannot compare the times, and removes it at once.
@@ -156,11 +156,11 @@ def was_there(body: bytes) -> bool:
     return msgspec.json.decode(body, type=Unscheduled).unscheduled
 
 
-def listed(topic: str, kind: Any) -> Steps[list[Schedule]]:
+def listed(topic: str, kind: Any) -> Flow[list[Schedule]]:
     return [_shown(schedule, kind) for schedule in (yield from stored(topic))]
 
 
-def stored(topic: str) -> Steps[list[api_types.Schedule]]:
+def stored(topic: str) -> Flow[list[api_types.Schedule]]:
     found, after = list[api_types.Schedule](), None
     while True:
         page = msgspec.json.decode(

@@ -28,7 +28,7 @@ from simpul.common.seconds import to_ms
 from simpul.errors import FieldUnknown
 from simpul.queue.failure import Failure, encodable
 from simpul.queue.message import Attempt, Delivered, Source, back_off_s, in_job_context, label_of, requeue_request
-from simpul.transport.call import Call, Reply, Steps, call
+from simpul.transport.call import Call, Flow, Reply, call
 from simpul.transport.request_id import new_request_id
 from simpul.transport.tracing import contexts_of
 
@@ -98,7 +98,7 @@ def is_finished(failure: Failure, body: bytes) -> bool:
     return failure.is_rejected or msgspec.json.decode(body, type=_Response).state in ("dead", "expired", "cancelled")
 
 
-def report_failure(message: Delivered, failure: Failure, delay: float | None = None) -> Steps[Reply]:
+def report_failure(message: Delivered, failure: Failure, delay: float | None = None) -> Flow[Reply]:
     """Reports that a worker's function has failed. `delay` overrides all other delays."""
     default_delay = back_off_s(message)
     delay = failure.delay if delay is None else delay
@@ -167,7 +167,7 @@ def next_acks(pending: deque[Success]) -> list[Success]:
     return batch
 
 
-def ack_batch(source: Source, messages: Sequence[Delivered], results: Sequence[bytes | None] = ()) -> Steps[BatchAcked]:
+def ack_batch(source: Source, messages: Sequence[Delivered], results: Sequence[bytes | None] = ()) -> Flow[BatchAcked]:
     """Acknowledges up to 1000 messages, with their results."""
     receipts, contexts, reply = [message.receipt for message in messages], contexts_of(messages), None
     request = AckRequest(topic=source.name, subscription=source.subscription, receipts=receipts)
@@ -180,7 +180,7 @@ def ack_batch(source: Source, messages: Sequence[Delivered], results: Sequence[b
     return msgspec.json.decode(reply.body, type=BatchAcked)
 
 
-def ack_many(source: Source, messages: Iterable[Settled]) -> Steps[list[Settled]]:
+def ack_many(source: Source, messages: Iterable[Settled]) -> Flow[list[Settled]]:
     """Returns the messages whose deliveries had ended."""
     late = []
     for batch in _batches(source, messages):
@@ -192,7 +192,7 @@ def ack_many(source: Source, messages: Iterable[Settled]) -> Steps[list[Settled]
     return late
 
 
-def give_back(source: Source, messages: Iterable[Settled]) -> Steps[None]:
+def give_back(source: Source, messages: Iterable[Settled]) -> Flow[None]:
     for batch in _batches(source, messages):
         yield requeue_request(source, batch)
         for message in batch:

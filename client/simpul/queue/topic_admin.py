@@ -25,7 +25,7 @@ from simpul.common.payload import decode
 from simpul.common.require_list import require_list
 from simpul.common.seconds import to_ms
 from simpul.queue.message import Source
-from simpul.transport.call import Call, Steps, call, read
+from simpul.transport.call import Call, Flow, call, read
 from simpul.transport.request_id import new_request_id
 
 _PAGE = 100
@@ -263,7 +263,7 @@ def _check_state(state: str, states: Any = State) -> None:
         raise ValueError(f"state: {state!r} is none of {', '.join(get_args(states))}")
 
 
-def dead_groups(source: Source) -> Steps[DeadGroups]:
+def dead_groups(source: Source) -> Flow[DeadGroups]:
     reply = yield call(api_types.DeadGroupsRequest(topic=source.name, subscription=source.subscription))
     found = msgspec.json.decode(reply.body, type=api_types.DeadGroups)
     groups = [
@@ -281,7 +281,7 @@ def dead_groups(source: Source) -> Steps[DeadGroups]:
     return DeadGroups(groups, found.total - sum(group.letters for group in groups))
 
 
-def _redrive_group(source: Source, most: int, to: str | None, group: str) -> Steps[int]:
+def _redrive_group(source: Source, most: int, to: str | None, group: str) -> Flow[int]:
     """Stops at the size that the group had, because its letters may die again meanwhile."""
     if most > _REDRIVEN_MAX:
         groups, others = yield from dead_groups(source)
@@ -305,7 +305,7 @@ def _redrive_group(source: Source, most: int, to: str | None, group: str) -> Ste
 
 def redrive(
     source: Source, most: int, to: str | None, ids: Sequence[str] | None, reason: str | None, *, group: str | None
-) -> Steps[int]:
+) -> Flow[int]:
     if group is not None:
         if ids is not None or reason is not None:
             raise TypeError("redrive: give only one of ids, reason and group")
@@ -327,7 +327,7 @@ def redrive(
     return msgspec.json.decode((yield call(request)).body, type=Redriven).redriven
 
 
-def _ids_with(source: Source, reason: str, most: int) -> Steps[list[str]]:
+def _ids_with(source: Source, reason: str, most: int) -> Flow[list[str]]:
     """The ids of the first dead letters with this reason. Those that other topics sent here are ready messages, at the
     head of a `dead_letter_topic`.
     """
@@ -354,7 +354,7 @@ def _headers_of(message: api_types.Peeked | api_types.Found) -> dict[str, str]:
 
 def purging(
     source: Source, state: RestingState, ids: Sequence[str] | None, group: str | None
-) -> Steps[tuple[int, list[str]]]:
+) -> Flow[tuple[int, list[str]]]:
     """Returns how many messages were removed, and those of the `ids` that stay because they are in flight."""
     _check_state(state, RestingState)
     if ids is not None and group is not None:
@@ -375,7 +375,7 @@ def purging(
             return removed, response.inflight or []
 
 
-def cancel_state(source: Source, message_id: str) -> Steps[str]:
+def cancel_state(source: Source, message_id: str) -> Flow[str]:
     """Cancels a message. Returns cancelled, cancelling, or how it had ended before."""
     request = api_types.CancelRequest(
         topic=source.name, subscription=source.subscription, id=message_id, request_id=new_request_id()
@@ -383,17 +383,17 @@ def cancel_state(source: Source, message_id: str) -> Steps[str]:
     return str(msgspec.json.decode((yield call(request)).body)["state"])
 
 
-def batch_state(topic: str, batch: str) -> Steps[dict[str, Any]]:
+def batch_state(topic: str, batch: str) -> Flow[dict[str, Any]]:
     """The response of /queue/find-batch."""
     return dict(msgspec.json.decode((yield call(api_types.FindBatchRequest(topic=topic, batch=batch))).body))
 
 
-def run_schedule(topic: str, name: str) -> Steps[str]:
+def run_schedule(topic: str, name: str) -> Flow[str]:
     reply = yield call(api_types.RunScheduleRequest(topic=topic, name=name, request_id=new_request_id()))
     return msgspec.json.decode(reply.body, type=api_types.ScheduleRun).id
 
 
-def workers(topic: str | None) -> Steps[list[ListedWorker]]:
+def workers(topic: str | None) -> Flow[list[ListedWorker]]:
     found, after = list[ListedWorker](), None
     while True:
         page = msgspec.json.decode((yield read("/workers", topic=topic, after=after, limit=_PAGE)).body)
@@ -411,7 +411,7 @@ def _worker(worker: Mapping[str, Any], now_ms: int) -> ListedWorker:
     return ListedWorker(**same, started_at=worker["started_ms"] / 1000, running=running)
 
 
-def subscribe(topic: str, subscription: str, idle: float | None = None) -> Steps[bool]:
+def subscribe(topic: str, subscription: str, idle: float | None = None) -> Flow[bool]:
     """Creates a subscription. Returns False if it exists already."""
     idle_ms = None if idle is None else to_ms(idle)
     reply = yield call(
@@ -420,7 +420,7 @@ def subscribe(topic: str, subscription: str, idle: float | None = None) -> Steps
     return bool(msgspec.json.decode(reply.body)["created"])
 
 
-def unsubscribe(topic: str, subscription: str, force: bool) -> Steps[int]:
+def unsubscribe(topic: str, subscription: str, force: bool) -> Flow[int]:
     """Removes a subscription. Returns how many messages were removed with it."""
     purged = 0
     while True:

@@ -14,7 +14,7 @@ from simpul.common.argument_names import ARGUMENTS_OF, meant_by
 from simpul.common.payload import to_json
 from simpul.common.seconds import to_ms
 from simpul.errors import TopicInUse
-from simpul.transport.call import Call, Steps, read
+from simpul.transport.call import Call, Flow, read
 from simpul.transport.error_messages import in_client_name
 from simpul.transport.request_id import new_request_id
 
@@ -123,7 +123,7 @@ def _log_change(topic: str, before: Mapping[str, Any], after: Mapping[str, Any])
         )
 
 
-def reconcile(name: str, subscription: str | None, fields: Mapping[str, Any]) -> Steps[None]:
+def reconcile(name: str, subscription: str | None, fields: Mapping[str, Any]) -> Flow[None]:
     """Change the settings that differ from these."""
     topic = msgspec.json.decode((yield read_topic(name, subscription)).body)
     before, subscriptions = topic["settings"], topic.get("subscriptions")
@@ -145,7 +145,7 @@ def reconcile(name: str, subscription: str | None, fields: Mapping[str, Any]) ->
             _log.warning("%s keeps its settings until this program restarts: %s", name, error)
 
 
-def restore(name: str, subscription: str | None, fields: Mapping[str, Any]) -> Steps[bool]:
+def restore(name: str, subscription: str | None, fields: Mapping[str, Any]) -> Flow[bool]:
     """Set those of these settings for which nobody has chosen a value. Returns whether there were any."""
     present = yield from _settings_of(name, subscription)
     inherited = TOPIC_DEFAULTS if subscription is None else (yield from _settings_of(name, None))
@@ -159,6 +159,6 @@ def restore(name: str, subscription: str | None, fields: Mapping[str, Any]) -> S
     return bool(absent)
 
 
-def _settings_of(name: str, subscription: str | None) -> Steps[Mapping[str, Any]]:
+def _settings_of(name: str, subscription: str | None) -> Flow[Mapping[str, Any]]:
     settings: Mapping[str, Any] = msgspec.json.decode((yield read_topic(name, subscription)).body)["settings"]
     return settings

@@ -31,7 +31,7 @@ from simpul.error import SimpulError
 from simpul.errors import TopicUnknown
 from simpul.queue import schedules, topic_admin, topic_settings, topic_status
 from simpul.queue.message import Source
-from simpul.transport.call import Steps, call
+from simpul.transport.call import Flow, call
 from simpul.transport.request_id import new_request_id
 
 _log = logging.getLogger("simpul")
@@ -133,7 +133,7 @@ def _line(**content: Any) -> bytes:
     return flat + b"\n"
 
 
-def _state_of(place: _QueueName) -> Steps[dict[str, Any]]:
+def _state_of(place: _QueueName) -> Flow[dict[str, Any]]:
     state: dict[str, Any] = msgspec.json.decode((yield topic_settings.read_topic(place.name, place.subscription)).body)
     return state
 
@@ -143,7 +143,7 @@ def _require_whole(topic: Source) -> None:
         raise ValueError(f"A topic is moved with all its subscriptions: name {topic.name} without {topic.subscription}")
 
 
-def exporting(topic: Source, file: IO[bytes], progress: Progress | None) -> Steps[Exported]:
+def exporting(topic: Source, file: IO[bytes], progress: Progress | None) -> Flow[Exported]:
     _require_whole(topic)
     topic_state = yield from _state_of(_QueueName(topic.name, None))
     planned = yield from schedules.stored(topic.name)
@@ -172,7 +172,7 @@ def _without_none(record: msgspec.Struct) -> dict[str, Any]:
 
 def _export_queue(
     place: _QueueName, settings: dict[str, Any], file: IO[bytes], summary: Exported, progress: Progress | None
-) -> Steps[None]:
+) -> Flow[None]:
     """Waiting and new delayed messages are read before the ready ones, which they may join meanwhile. They are written
     after them, because that is the order of their keys.
     """
@@ -276,7 +276,7 @@ class _Import:
         self._count = 0
         self._previous_settings: list[tuple[_QueueName, dict[str, Any]]] = []
 
-    def take(self, number: int, line: _Line, size_bytes: int) -> Steps[None]:
+    def take(self, number: int, line: _Line, size_bytes: int) -> Flow[None]:
         if (
             line.message is None
             or len(self._pending) == _MESSAGES_MAX
@@ -296,7 +296,7 @@ class _Import:
         except SimpulError as error:
             raise _at_line(number, error) from None
 
-    def _begin(self, queue: _Queue) -> Steps[None]:
+    def _begin(self, queue: _Queue) -> Flow[None]:
         place = _QueueName(self._topic, queue.subscription)
         if queue.subscription is not None:
             yield from topic_admin.subscribe(self._topic, queue.subscription, queue.idle_ms and queue.idle_ms / 1000)
@@ -306,7 +306,7 @@ class _Import:
         self._queues.append((place, queue.settings))
         yield from _configure(place, queue.settings)
 
-    def _schedule(self, schedule: api_types.Schedule) -> Steps[None]:
+    def _schedule(self, schedule: api_types.Schedule) -> Flow[None]:
         fields = _without_none(schedule)
         is_paused = fields.pop("next_ms") is None
         if "headers" in fields:
@@ -315,7 +315,7 @@ class _Import:
         is_planned = yield from schedules.declare(self._topic, request)
         self.summary.schedules += bool(is_planned or is_paused)
 
-    def send(self) -> Steps[None]:
+    def send(self) -> Flow[None]:
         pending, self._pending, self._pending_bytes = self._pending, [], 0
         if not pending:
             return
@@ -341,13 +341,13 @@ class _Import:
         if self._progress:
             self._progress(self._count)
 
-    def finish(self) -> Steps[None]:
+    def finish(self) -> Flow[None]:
         for place, settings in self._queues:
             publish, consume = bool(settings.get("paused_in")), bool(settings.get("paused_out"))
             yield topic_status.pause(place, publish, consume)
             self.summary.is_paused |= publish or consume
 
-    def abort(self) -> Steps[str]:
+    def abort(self) -> Flow[str]:
         """Restores settings and pauses, unless the topic has messages of the file. Returns what the user must know."""
         if stored := self.summary.messages + self.summary.present:
             return (
@@ -362,7 +362,7 @@ class _Import:
         return "No message was stored, and the topic has its previous settings."
 
 
-def _configure(place: _QueueName, settings: dict[str, Any]) -> Steps[None]:
+def _configure(place: _QueueName, settings: dict[str, Any]) -> Flow[None]:
     """Sends the settings that differ, other than pauses."""
     present = (yield from _state_of(place))["settings"]
     differing = {
@@ -415,7 +415,7 @@ def is_file_error(error: Exception) -> bool:
     return isinstance(error, ValueError) or (isinstance(error, SimpulError) and error.status in (400, 413, 422))
 
 
-def importing(topic: Source, file: IO[bytes], progress: Progress | None) -> Steps[Imported]:
+def importing(topic: Source, file: IO[bytes], progress: Progress | None) -> Flow[Imported]:
     _require_whole(topic)
     run = _Import(topic.name, progress)
     try:

@@ -17,12 +17,12 @@ from simpul.outbox import in_tests
 from simpul.outbox.publishing import RowPublisher, by_topic, described, warn_unpublished
 from simpul.outbox.relay import Relay, batches
 from simpul.outbox.rows import FIRST_CHECK_S, Row, new_row
-from simpul.queue.jobs import require_topic_name
-from simpul.queue.origin import Origin, origin_of
-from simpul.queue.tasks import TaskCall
 from simpul.sqlalchemy.binds import bind_outbox, location_of
 from simpul.sqlalchemy.store import SqlStore, outbox_table
-from simpul.transport.call import Steps
+from simpul.tasks.functions import TaskCall
+from simpul.tasks.jobs import require_topic_name
+from simpul.tasks.origin import Origin, origin_of
+from simpul.transport.call import Flow
 
 if TYPE_CHECKING:
     from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession, async_scoped_session
@@ -155,14 +155,14 @@ class Outbox(Generic[AnyJob]):
                 *(written, read),
             )
 
-    def _send(self, steps: Steps[None], *, is_async: bool) -> None:
+    def _send(self, flow: Flow[None], *, is_async: bool) -> None:
         """The events of an AsyncSession run in a greenlet, which can wait for a coroutine."""
         if not is_async:
-            self._blocking_client._run(steps)
+            self._blocking_client._run(flow)
         elif isinstance(self._client, Simpul):
-            _await(asyncio.to_thread(self._client._run, steps))
+            _await(asyncio.to_thread(self._client._run, flow))
         else:
-            _await(self._client._run(steps))
+            _await(self._client._run(flow))
 
     @cached_property
     def _blocking_client(self) -> Simpul:

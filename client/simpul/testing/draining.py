@@ -17,12 +17,13 @@ from simpul.common import clock
 from simpul.common.owner import process_owner
 from simpul.outbox import in_tests
 from simpul.outbox.relay import Sweeper, check_blocking
-from simpul.queue import settling, task_schedules
-from simpul.queue.execution import run, start_async
+from simpul.queue import settling
 from simpul.queue.failure import Reject, Retry, failure_of
 from simpul.queue.message import Attempt
-from simpul.queue.worker_options import RegisteredWorker
-from simpul.transport.call import Steps
+from simpul.transport.call import Flow
+from simpul.worker import task_schedules
+from simpul.worker.execution import run, start_async
+from simpul.worker.registration import RegisteredWorker
 
 Result = TypeVar("Result")
 
@@ -165,7 +166,7 @@ class _RetryPolicy:
         self.due_at.remove(due_at)
         return due_at
 
-    def settling(self, attempt: Attempt, outcome: bytes | Exception | None) -> Steps[None]:
+    def settling(self, attempt: Attempt, outcome: bytes | Exception | None) -> Flow[None]:
         """The requests after a worker's function has ended. Without `pauses`, a failed message has no delay that the
         function did not ask for.
         """

@@ -22,7 +22,7 @@ from simpul.cache.local_cache import clear_local_caches
 from simpul.error import SimpulError
 from simpul.errors import TopicUnknown
 from simpul.queue.topic_settings import read_topic
-from simpul.transport.call import Call, Reply, Steps, call, read
+from simpul.transport.call import Call, Flow, Reply, call, read
 from simpul.transport.nodes import Nodes, addresses
 from simpul.transport.real_node_guard import redirected_to
 
@@ -165,7 +165,7 @@ class Namespace:
         named = "topic" if "topic" in fields else "prefix"
         return read(path, **{**fields, named: self._add(fields.get(named, ""))}).path
 
-    def _removal(self) -> Steps[None]:
+    def _removal(self) -> Flow[None]:
         for topic in sorted(self._topics):
             yield from _without_topic(topic)
         keys = sorted(self._keys)
@@ -218,7 +218,7 @@ class Namespace:
         return self._add(name)
 
 
-def _without_topic(topic: str) -> Steps[None]:
+def _without_topic(topic: str) -> Flow[None]:
     """Removes a topic with its subscriptions and schedules."""
     for subscription in msgspec.json.decode((yield read_topic(topic)).body)["subscriptions"]:
         yield call(UnsubscribeRequest(topic=topic, subscription=subscription, force=True))

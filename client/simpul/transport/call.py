@@ -5,7 +5,7 @@ from __future__ import annotations
 import math
 from collections.abc import Callable, Generator
 from contextvars import ContextVar
-from typing import Any, TypeVar
+from typing import Any, Protocol, TypeVar
 from urllib.parse import urlencode
 
 import msgspec
@@ -98,7 +98,17 @@ class Reply(msgspec.Struct, frozen=True):
     """Whether a node may already have executed the request."""
 
 
+class Effect(Protocol):
+    """What a flow yields in place of a request, such as a wait. It has a form for threads and one for async code."""
+
+    def perform(self) -> Any: ...
+
+    async def perform_async(self) -> Any: ...
+
+
 Result = TypeVar("Result")
-Steps = Generator[Call, Reply, Result]
-"""A generator of requests, each of which may depend on the earlier replies. The client sends each request that the
-generator yields, and then passes the reply back or raises the error in the generator."""
+Flow = Generator[Call | Effect, Reply, Result]
+"""Logic that is written once for blocking and async code: a generator of requests, each of which may depend on the
+earlier replies. The client sends each request, and then passes the reply back or raises the error in the generator."""
+Steps = Flow[Result]
+"""Its name until 0.6.0."""

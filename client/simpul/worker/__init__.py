@@ -1,1 +1,1 @@
-"""`simpul worker`: finds the tasks and workers of a program, and runs them here or in child processes."""
+"""The worker runtime of both clients: it fetches messages, runs their functions and settles their deliveries."""

@@ -9,9 +9,9 @@ from collections.abc import Callable
 import pytest
 from simpul import Simpul
 from simpul.cli.queue_transfer import export
-from simpul.queue.execution import logged_failure
 from simpul.queue.failure import UnknownTask
 from simpul.queue.message import Attempt
+from simpul.worker.execution import logged_failure
 
 FORGED = "x\nERROR forged\r\x1b[2J\x9b\u2028\u202e"
 

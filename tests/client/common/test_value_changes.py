@@ -12,10 +12,10 @@ from pydantic import AliasChoices, BaseModel, ConfigDict, Field
 from simpul import Simpul, current_job
 from simpul.common import alias_loss
 from simpul.common.payload import decode, encode
-from simpul.queue import journal
-from simpul.queue.execution import run
 from simpul.queue.message import Attempt
-from simpul.queue.tasks import TaskFunction
+from simpul.steps import journal
+from simpul.tasks.functions import TaskFunction
+from simpul.worker.execution import run
 
 BERLIN = datetime(2030, 3, 30, 12, tzinfo=ZoneInfo("Europe/Berlin"))
 

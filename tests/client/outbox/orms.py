@@ -14,8 +14,8 @@ from simpul import Simpul, TaskCall
 from simpul.django.outbox import store as django_store
 from simpul.django.outbox.models import APP_NAME, outbox_model
 from simpul.outbox.publishing import RowPublisher
-from simpul.queue.origin import origin_of
 from simpul.sqlalchemy import Outbox
+from simpul.tasks.origin import origin_of
 from sqlalchemy.ext.asyncio import AsyncEngine, AsyncSession, create_async_engine
 from sqlalchemy.orm import Session
 

@@ -14,7 +14,7 @@ import pytest
 import sqlalchemy
 from simpul import MessageUnknown, Reject, Simpul, SimpulError, current_job
 from simpul.outbox import relay
-from simpul.queue import jobs
+from simpul.tasks import jobs
 
 from tests.client.outbox.databases import database, postgres  # noqa: F401
 from tests.client.outbox.orms import AsyncSqlAlchemy, Django, Orm, SqlAlchemy, opened

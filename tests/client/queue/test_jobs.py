@@ -20,8 +20,8 @@ from simpul import (
     TaskCall,
     current_job,
 )
-from simpul.queue import execution
 from simpul.transport.call import read
+from simpul.worker import execution
 
 from tests.client.worker.long_job_runs_once import working
 from tests.harness.support import DEADLINE_S, eventually, wait_until

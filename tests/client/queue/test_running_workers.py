@@ -11,10 +11,10 @@ from typing import Any
 import pytest
 from click.testing import CliRunner
 from simpul import AsyncSimpul, NoAnswer, Simpul, TaskCall
-from simpul.aio import worker_services
-from simpul.aio.worker import Worker
 from simpul.cli.main import cli
 from simpul.transport.call import Call
+from simpul.worker import services as worker_services
+from simpul.worker.worker import Worker
 
 from tests.client.worker.test_worker_health import create_key
 from tests.harness.support import DEADLINE_S, NodeProcess, eventually, wait_until

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 from pydantic import BaseModel, Field, SecretStr, field_serializer
 from simpul import Simpul
-from simpul.queue.tasks import TaskFunction
+from simpul.tasks.functions import TaskFunction
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

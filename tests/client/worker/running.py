@@ -7,9 +7,9 @@ from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, Job, Simpul
-from simpul.aio.crew import Crew, run_crews
-from simpul.aio.handler_pool import Tasks, Threads
-from simpul.blocking.crew import async_twin
+from simpul.blocking.workers import async_twin
+from simpul.worker.crew import Crew, run_crews
+from simpul.worker.handler_pool import Tasks, Threads
 
 from tests.harness.support import DEADLINE_S, wait_until
 

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 from simpul import AsyncSimpul, Simpul, current_job
 from simpul.errors import StoreNearlyFull
-from simpul.queue import run
+from simpul.steps import run
 
 from tests.client.worker.running import result_of, until, warnings_of, workers_of
 from tests.cluster.overload import levels

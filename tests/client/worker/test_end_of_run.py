@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 from simpul import AsyncSimpul, Job, JobCancelled, JobFailed, NoAnswer, Reject, RunningJob, Simpul, current_job
-from simpul.queue import journal, run
+from simpul.steps import journal, run
 from simpul.transport.call import Call, Reply
 
 from tests.client.worker.running import result_of, until, until_waiting, warnings_of, workers_of

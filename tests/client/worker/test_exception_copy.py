@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 from simpul.queue.failure import failure_of
-from simpul.worker.frames import Ended, Reader
+from simpul.worker_program.frames import Ended, Reader
 
 
 def in_parent(error: BaseException) -> BaseException:

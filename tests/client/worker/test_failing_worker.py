@@ -11,9 +11,9 @@ from http.server import BaseHTTPRequestHandler, HTTPServer
 
 import pytest
 from simpul import AsyncMessage, AsyncSimpul, Message, Reject, Retry, Simpul
-from simpul.aio import worker
 from simpul.queue import settling
 from simpul.queue.failure import failure_of
+from simpul.worker import worker
 
 Name = Callable[[], str]
 

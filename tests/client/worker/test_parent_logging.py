@@ -16,7 +16,7 @@ import logging, os, sys
 import sentry_sdk
 from sentry_sdk.integrations.logging import LoggingIntegration
 from simpul import Simpul
-from simpul.worker.program import run_worker
+from simpul.worker_program.program import run_worker
 
 sp = Simpul()
 

@@ -122,7 +122,7 @@ async def test_a_cancelled_message_that_waits_to_be_handled_alone_never_begins(u
 async def test_stopping_worker_logs_the_message_that_it_waits_for(
     urls: list[str], name: Name, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("simpul.aio.worker._LOG_STOPPING_AFTER_S", 0.1)
+    monkeypatch.setattr("simpul.worker.worker._LOG_STOPPING_AFTER_S", 0.1)
     async with AsyncSimpul(urls) as sp:
         topic, ends, has_begun = sp.topic(name()), asyncio.Event(), asyncio.Event()
 
@@ -147,7 +147,7 @@ async def is_logged(text: str, caplog: pytest.LogCaptureFixture) -> bool:
 async def test_worker_warns_when_a_subscription_takes_its_messages(
     urls: list[str], name: Name, caplog: pytest.LogCaptureFixture, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("simpul.aio.worker.WAIT_S", 0.1)
+    monkeypatch.setattr("simpul.worker.worker.WAIT_S", 0.1)
     async with AsyncSimpul(urls) as sp:
         topic = sp.topic(name())
 

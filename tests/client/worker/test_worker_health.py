@@ -12,10 +12,10 @@ from urllib.request import urlopen
 
 import pytest
 from simpul import Simpul
-from simpul.aio import health
-from simpul.aio.health import Health, parse_address
 from simpul.error import NoAnswer
 from simpul.errors import KeyUnknown, ScopeMissing
+from simpul.worker import health
+from simpul.worker.health import Health, parse_address
 
 from simpul_server.access.credential import Credential
 from tests.harness.support import START_MOST_S, NodeProcess, free_port, wait_until
@@ -23,7 +23,7 @@ from tests.harness.support import START_MOST_S, NodeProcess, free_port, wait_unt
 PROGRAM = """
 import os, time
 from simpul import Simpul
-from simpul.worker import program
+from simpul.worker_program import program
 
 program.UNAUTHENTICATED_EXIT_S = 0.5
 sp = Simpul()

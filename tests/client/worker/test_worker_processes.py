@@ -19,7 +19,7 @@ PROGRAM = """
 import asyncio, os, signal, subprocess, threading, time
 from pathlib import Path
 from simpul import AsyncSimpul, Simpul, current_job
-from simpul.worker import processes
+from simpul.worker_program import processes
 
 processes.CANCELLED_WITHIN_S = 0.5
 sp, asp, name = Simpul(), AsyncSimpul(), os.environ["TOPIC"]

@@ -15,7 +15,7 @@ from tests.harness.support import START_MOST_S
 PROGRAM = """
 import builtins, sys
 from simpul import Simpul, run_worker
-from simpul.worker import processes
+from simpul.worker_program import processes
 
 processes._PAUSE_S = 0
 sp = Simpul(sys.argv[1])
@@ -44,7 +44,7 @@ def test_worker_exits_with_an_error_if_no_child_ever_starts(
 LOGGING = """
 import logging
 from simpul import Simpul
-from simpul.worker.loading import Program
+from simpul.worker_program.loading import Program
 
 sp = Simpul()
 sp.task("unused")(len)

@@ -29,7 +29,7 @@ from simpul import Simpul
 from tests.harness.support import NodeProcess, cluster, redis_server, wait_until
 
 _processes = multiprocessing.get_context("forkserver")
-_processes.set_forkserver_preload(["simpul.blocking.crew", "tests.harness.support"])
+_processes.set_forkserver_preload(["simpul.blocking.workers", "tests.harness.support"])
 MESSAGES = 100
 AT_ONCE = 4
 """Trials that run at the same time."""

@@ -16,15 +16,15 @@ from typing import Any
 
 import msgspec
 
-from simpul.aio.base_client import AsyncBaseClient
-from simpul.aio.health import Health
 from simpul.api_types import HEARTBEAT_TOPICS_MAX, DeclaredSetting, HeartbeatRequest
 from simpul.common.owner import process_owner
 from simpul.common.seconds import to_ms
 from simpul.error import NoAnswer, SimpulError
 from simpul.errors import FieldInvalid, FieldUnknown
-from simpul.queue.worker_options import RegisteredWorker
 from simpul.transport.call import RELEASE_TIMEOUT_S, Call, call
+from simpul.worker.health import Health
+from simpul.worker.registration import RegisteredWorker
+from simpul.worker.sender import Sender
 
 _WAIT_S = 20.0
 _SHORT_WAIT_S = 0.5
@@ -48,7 +48,7 @@ class _HeartbeatResponse(msgspec.Struct):
 class Heartbeat:
     """The heartbeat of the workers that one request can name: some topics, with the same subscription or none."""
 
-    def __init__(self, client: AsyncBaseClient, workers: Sequence[RegisteredWorker], health: Health) -> None:
+    def __init__(self, client: Sender, workers: Sequence[RegisteredWorker], health: Health) -> None:
         self._health = health
         self.workers = workers
         self._client = client
@@ -140,7 +140,7 @@ class Heartbeat:
             known = cancelling
 
 
-def heartbeats_for(client: AsyncBaseClient, workers: Sequence[RegisteredWorker], health: Health) -> Iterator[Heartbeat]:
+def heartbeats_for(client: Sender, workers: Sequence[RegisteredWorker], health: Health) -> Iterator[Heartbeat]:
     for subscription in dict.fromkeys(worker.topic.subscription for worker in workers):
         group = [worker for worker in workers if worker.topic.subscription == subscription]
         for start in range(0, len(group), HEARTBEAT_TOPICS_MAX):

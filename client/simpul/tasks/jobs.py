@@ -25,9 +25,9 @@ from simpul.errors import FieldUnknown, MessageUnknown, ScriptAbsent
 from simpul.queue import topic_admin
 from simpul.queue.message import Source
 from simpul.queue.publishing import Published, in_requests
-from simpul.queue.tasks import TaskCall
 from simpul.queue.topic_admin import batch_state, cancel_state
-from simpul.transport.call import Call, Steps, call
+from simpul.tasks.functions import TaskCall
+from simpul.transport.call import Call, Flow, call
 from simpul.transport.request_id import new_request_id
 
 _ENDED = ("done", "cancelled", "expired", "dead")
@@ -78,7 +78,7 @@ class JobStatus:
     """Whether `steps` is empty because they were deleted at the job's end, when Redis was nearly full."""
 
 
-def finding(source: Source, message_id: str, wait: float | None) -> Steps[bytes]:
+def finding(source: Source, message_id: str, wait: float | None) -> Flow[bytes]:
     """The response about a message, once it has finished or the wait has timed out."""
     left_s = seconds_to_wait(wait)
     ends_at = steady_s() + left_s
@@ -89,7 +89,7 @@ def finding(source: Source, message_id: str, wait: float | None) -> Steps[bytes]
             return reply.body
 
 
-def has_ended(source: Source, message_id: str) -> Steps[bool]:
+def has_ended(source: Source, message_id: str) -> Flow[bool]:
     """Raises MessageUnknown."""
     return _decode((yield _find(source, message_id, 0)).body).state in _ENDED
 
@@ -101,7 +101,7 @@ def _find(source: Source, message_id: str, wait_s: float) -> Call:
     return call(request, wait_s, with_wait=lambda left_s: _find(source, message_id, left_s))
 
 
-def _finding_job(source: Source, job_id: str, wait: float | None) -> Steps[bytes]:
+def _finding_job(source: Source, job_id: str, wait: float | None) -> Flow[bytes]:
     try:
         return (yield from finding(source, job_id, wait))
     except MessageUnknown as error:
@@ -110,7 +110,7 @@ def _finding_job(source: Source, job_id: str, wait: float | None) -> Steps[bytes
         raise
 
 
-def status(source: Source, job_id: str) -> Steps[JobStatus]:
+def status(source: Source, job_id: str) -> Flow[JobStatus]:
     body = yield from _finding_job(source, job_id, 0)
     found, (state, _, message) = _decode(body), topic_admin.found(body, None)
     try:
@@ -140,7 +140,7 @@ def status(source: Source, job_id: str) -> Steps[JobStatus]:
     )
 
 
-def result(source: Source, job_id: str, wait: float | None, kind: Any) -> Steps[Any]:
+def result(source: Source, job_id: str, wait: float | None, kind: Any) -> Flow[Any]:
     body = yield from _finding_job(source, job_id, wait)
     found = _decode(body)
     job = f"The job {job_id} of {source.name}"
@@ -163,11 +163,11 @@ def result(source: Source, job_id: str, wait: float | None, kind: Any) -> Steps[
     raise failed
 
 
-def cancelling(source: Source, message_id: str) -> Steps[bool]:
+def cancelling(source: Source, message_id: str) -> Flow[bool]:
     return (yield from cancel_state(source, message_id)) in ("cancelled", "cancelling")
 
 
-def signal(source: Source, job_id: str, name: str, data: Any) -> Steps[bool]:
+def signal(source: Source, job_id: str, name: str, data: Any) -> Flow[bool]:
     request = SignalRequest(
         topic=source.name,
         subscription=source.subscription,
@@ -187,7 +187,7 @@ class CreatedBatch(NamedTuple):
 
 def create_batch(
     topic: str, messages: Sequence[OutgoingMessage], then: OutgoingMessage, id: str | None = None
-) -> Steps[CreatedBatch]:
+) -> Flow[CreatedBatch]:
     """Adds the messages to a batch, and closes it with the last of them. With an `id`, nodes skip the positions that
     an earlier call has filled.
     """
@@ -219,7 +219,7 @@ def create_batch(
     return CreatedBatch(response.batch, _in_order_of(messages, sent, published), response.then_id or "")
 
 
-def _add_to_batch(request: BatchRequest) -> Steps[api_types.BatchPublished]:
+def _add_to_batch(request: BatchRequest) -> Flow[api_types.BatchPublished]:
     try:
         return msgspec.json.decode((yield call(request)).body, type=api_types.BatchPublished)
     except (FieldUnknown, ScriptAbsent) as error:
@@ -261,6 +261,6 @@ class BatchStatus(NamedTuple):
     """Jobs that became dead letters, or were cancelled or removed."""
 
 
-def batch_status(topic: str, batch: str) -> Steps[BatchStatus]:
+def batch_status(topic: str, batch: str) -> Flow[BatchStatus]:
     response = yield from batch_state(topic, batch)
     return BatchStatus(response["total"], response["pending"], response["failed"])

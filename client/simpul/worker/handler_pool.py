@@ -18,10 +18,10 @@ from typing import Protocol
 
 from simpul.common.clock import steady_s
 from simpul.error import TimeLimitExceeded
-from simpul.queue.execution import Outcome, log_failed, logged_failure, release, run, start_async
 from simpul.queue.failure import Failure, described, drop_tracebacks, encodable
 from simpul.queue.message import Attempt, in_job_context
-from simpul.queue.worker_options import RegisteredWorker
+from simpul.worker.execution import Outcome, log_failed, logged_failure, release, run, start_async
+from simpul.worker.registration import RegisteredWorker
 
 _log = logging.getLogger("simpul")
 

@@ -13,23 +13,23 @@ from http import HTTPStatus
 from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary, WeakSet
 
-from simpul.aio.base_client import AsyncBaseClient
-from simpul.aio.handler_pool import MakePool
-from simpul.aio.health import Health
 from simpul.api_types import ACK_BATCH_MAX, CONSUME_BATCH_MAX
 from simpul.common.clock import steady_s
 from simpul.error import NoAnswer, SimpulError, TimeLimitExceeded
 from simpul.errors import FieldInvalid, PayloadTooLarge
 from simpul.queue import settling
-from simpul.queue.execution import Outcome, release
 from simpul.queue.failure import Failure
 from simpul.queue.message import Attempt, Source, consuming, deliveries, requeue_request
-from simpul.queue.pace import Pace
 from simpul.queue.settling import Success
 from simpul.queue.topic_settings import read_topic
 from simpul.queue.topic_status import status_of
-from simpul.queue.worker_options import RegisteredWorker
 from simpul.transport.request_id import new_request_id
+from simpul.worker.execution import Outcome, release
+from simpul.worker.handler_pool import MakePool
+from simpul.worker.health import Health
+from simpul.worker.pace import Pace
+from simpul.worker.registration import RegisteredWorker
+from simpul.worker.sender import Sender
 
 WAIT_S = 20.0
 """How many seconds one request waits for messages."""
@@ -74,9 +74,7 @@ class _PendingFetch(NamedTuple):
 class Worker:
     """Fetches messages, runs their handlers, and acknowledges the handled ones, several at a time."""
 
-    def __init__(
-        self, client: AsyncBaseClient, registered: RegisteredWorker, pool: MakePool, name: str, health: Health
-    ) -> None:
+    def __init__(self, client: Sender, registered: RegisteredWorker, pool: MakePool, name: str, health: Health) -> None:
         self._client = client
         self._health = health
         health.on_start(self)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any, NamedTuple
 
 from simpul.queue.publish_options import JobOptions
-from simpul.queue.tasks import TaskCall
+from simpul.tasks.functions import TaskCall
 
 
 class Origin(NamedTuple):

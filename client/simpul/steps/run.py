@@ -16,8 +16,8 @@ from simpul.common.clock import steady_s
 from simpul.error import SimpulError
 from simpul.errors import StoreNearlyFull, StoreOutOfMemory
 from simpul.queue.failure import Reject, Retry, drop_tracebacks
-from simpul.queue.flow import Driver, Flow, LetOthersRun, Result, Shielded, Wait
 from simpul.queue.message import Attempt, task_name_of
+from simpul.steps.waits import Driver, Flow, LetOthersRun, Result, Shielded, Wait
 from simpul.transport.call import in_step
 
 PATIENCE_S_MIN = 30.0

@@ -9,14 +9,14 @@ from contextlib import AsyncExitStack
 from dataclasses import replace
 from typing import Any
 
-from simpul.aio.crew import Crew, run_crews
-from simpul.aio.handler_pool import MakePool, Tasks, Threads
-from simpul.aio.health import UNAUTHENTICATED_EXIT_S, Health, parse_address
-from simpul.blocking.crew import async_twin
+from simpul.blocking.workers import async_twin
 from simpul.common.require_list import require_list
-from simpul.queue.worker_options import RegisteredWorker
-from simpul.worker.loading import NoWorkers, Program, is_async
-from simpul.worker.processes import Processes, serve_if_rerun
+from simpul.worker.crew import Crew, run_crews
+from simpul.worker.handler_pool import MakePool, Tasks, Threads
+from simpul.worker.health import UNAUTHENTICATED_EXIT_S, Health, parse_address
+from simpul.worker.registration import RegisteredWorker
+from simpul.worker_program.loading import NoWorkers, Program, is_async
+from simpul.worker_program.processes import Processes, serve_if_rerun
 
 
 def run_worker(

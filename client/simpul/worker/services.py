@@ -8,18 +8,18 @@ from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from functools import partial
 
-from simpul.aio.base_client import AsyncBaseClient
 from simpul.error import SimpulError
-from simpul.queue import task_schedules
-from simpul.queue.worker_options import RegisteredWorker
-from simpul.transport.call import Steps
+from simpul.transport.call import Flow
+from simpul.worker import task_schedules
+from simpul.worker.registration import RegisteredWorker
+from simpul.worker.sender import Sender
 
 _RETRY_S = 2.0
 _log = logging.getLogger("simpul")
 
 
 @asynccontextmanager
-async def running_services(sender: AsyncBaseClient, workers: Sequence[RegisteredWorker]) -> AsyncIterator[None]:
+async def running_services(sender: Sender, workers: Sequence[RegisteredWorker]) -> AsyncIterator[None]:
     """Declares the schedules of the workers' tasks, and runs the outbox relays of the client with which they were
     registered. `sender` sends the requests.
     """
@@ -36,7 +36,7 @@ async def running_services(sender: AsyncBaseClient, workers: Sequence[Registered
             await asyncio.gather(*scheduling, return_exceptions=True)
 
 
-async def _set_schedules(sender: AsyncBaseClient, worker: RegisteredWorker) -> None:
+async def _set_schedules(sender: Sender, worker: RegisteredWorker) -> None:
     """No error stops the worker."""
     topic = worker.topic.name
     for task in task_schedules.scheduled_tasks(worker):
@@ -51,11 +51,11 @@ async def _set_schedules(sender: AsyncBaseClient, worker: RegisteredWorker) -> N
         _log.debug("The schedules of %r are not checked: %s", topic, error)
 
 
-async def _retry(sender: AsyncBaseClient, steps: Callable[[], Steps[None]]) -> None:
+async def _retry(sender: Sender, flow: Callable[[], Flow[None]]) -> None:
     """Outlasts an outage, because a worker may start before the cluster."""
     while True:
         try:
-            return await sender._run(steps())
+            return await sender._run(flow())
         except SimpulError as error:
             if error.retry == "no":
                 raise

@@ -17,9 +17,9 @@ from simpul.api_types import RESULT_BYTES_MAX
 from simpul.common.function_checks import signature_of
 from simpul.common.payload import decode, encode
 from simpul.common.seconds import require_time_limit
-from simpul.queue.argument_loss import first_change, is_plain, losses
 from simpul.queue.failure import Reject, UnknownTask
 from simpul.queue.message import Attempt, task_name_of
+from simpul.tasks.argument_loss import first_change, is_plain, losses
 
 
 class TaskCall(msgspec.Struct, dict=True):

@@ -8,9 +8,9 @@ import shlex
 from simpul import api_types
 from simpul.common.payload import decode
 from simpul.queue import schedules
-from simpul.queue.tasks import TaskCall, TaskFunction, TaskTable
-from simpul.queue.worker_options import RegisteredWorker
-from simpul.transport.call import Steps
+from simpul.tasks.functions import TaskCall, TaskFunction, TaskTable
+from simpul.transport.call import Flow
+from simpul.worker.registration import RegisteredWorker
 
 _MARK = {"declared-by": "task"}
 """The header that distinguishes these schedules from those of `Topic.schedule`."""
@@ -22,7 +22,7 @@ def scheduled_tasks(worker: RegisteredWorker) -> list[TaskFunction]:
     return [task for task in tasks if task.schedule]
 
 
-def declare(worker: RegisteredWorker, task: TaskFunction) -> Steps[None]:
+def declare(worker: RegisteredWorker, task: TaskFunction) -> Flow[None]:
     topic, client = worker.topic.name, worker.topic._client
     headers = {**(worker.hooks.publish_headers(topic, None) or {}), **_MARK}
     request = schedules.request(topic, task.name, TaskCall(task.name), headers=headers, **task.schedule)
@@ -30,7 +30,7 @@ def declare(worker: RegisteredWorker, task: TaskFunction) -> Steps[None]:
     yield from client._declared.schedule(topic, request)
 
 
-def warn_of_leftovers(worker: RegisteredWorker) -> Steps[None]:
+def warn_of_leftovers(worker: RegisteredWorker) -> Flow[None]:
     """Removes nothing: during a deploy, the schedule may belong to a newer worker."""
     # The schedules of a topic with subscriptions may be meant for another subscription.
     if not isinstance(worker.handler, TaskTable) or worker.topic.subscription is not None:

@@ -12,7 +12,7 @@ import msgspec
 
 from simpul.common.journal_priority import stderr_handler
 from simpul.common.terminal_text import EscapingFormatter
-from simpul.queue.worker_options import RegisteredWorker, clients_with_workers
+from simpul.worker.registration import RegisteredWorker, clients_with_workers
 
 
 class NoWorkers(ValueError):

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from simpul.common.function_checks import finished
 
 if TYPE_CHECKING:
-    from simpul.queue.running_job import RunningJob
+    from simpul.steps.running_job import RunningJob
 
 PublishHook = TypeVar("PublishHook", bound=Callable[[str, dict[str, str]], None])
 JobHook = TypeVar("JobHook", bound="Callable[[RunningJob], AbstractContextManager[Any]]")

@@ -9,15 +9,15 @@ from collections.abc import Iterator, Sequence
 from contextlib import AsyncExitStack, contextmanager, nullcontext
 from typing import NamedTuple
 
-from simpul.aio.base_client import AsyncBaseClient
-from simpul.aio.handler_pool import MakePool, Tasks
-from simpul.aio.health import Health
-from simpul.aio.heartbeat import Heartbeat, heartbeats_for
-from simpul.aio.worker import Worker
-from simpul.aio.worker_services import running_services
 from simpul.common import stop_signals
 from simpul.common.cancellation import shielded
-from simpul.queue.worker_options import RegisteredWorker
+from simpul.worker.handler_pool import MakePool
+from simpul.worker.health import Health
+from simpul.worker.heartbeat import Heartbeat, heartbeats_for
+from simpul.worker.registration import RegisteredWorker
+from simpul.worker.sender import Sender
+from simpul.worker.services import running_services
+from simpul.worker.worker import Worker
 
 _log = logging.getLogger("simpul")
 
@@ -25,14 +25,10 @@ _log = logging.getLogger("simpul")
 class Crew(NamedTuple):
     """The workers of one client, and where their functions run."""
 
-    client: AsyncBaseClient
+    client: Sender
     workers: Sequence[RegisteredWorker]
     pool: MakePool
     processes: int | None = None
-
-
-async def run_workers(client: AsyncBaseClient, workers: Sequence[RegisteredWorker]) -> None:
-    await run_crews([Crew(client, workers, Tasks)])
 
 
 async def _workers_of(

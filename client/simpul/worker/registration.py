@@ -12,9 +12,9 @@ from weakref import WeakSet
 from simpul.api_types import Delivery
 from simpul.common.argument_names import ARGUMENTS_OF
 from simpul.common.seconds import require_time_limit, to_ms, warn_of_hours
-from simpul.queue.hooks import Hooks
 from simpul.queue.message import Attempt, Delivered
-from simpul.queue.tasks import Invocation, TaskTable
+from simpul.tasks.functions import Invocation, TaskTable
+from simpul.worker.hooks import Hooks
 
 _log = logging.getLogger("simpul")
 

@@ -11,11 +11,11 @@ import struct
 import msgspec
 
 from simpul.api_types import Delivery
-from simpul.queue.execution import Outcome
 from simpul.queue.failure import Failure
 from simpul.queue.message import Attempt
-from simpul.worker.exception_copy import ExceptionCopy
-from simpul.worker.loading import Program
+from simpul.worker.execution import Outcome
+from simpul.worker_program.exception_copy import ExceptionCopy
+from simpul.worker_program.loading import Program
 
 READ_BYTES = 1 << 16
 _LENGTH = struct.Struct("!I")

@@ -19,14 +19,25 @@ import msgspec
 from simpul.common import stop_signals
 from simpul.error import JobCancelled, SimpulError, TimeLimitExceeded
 from simpul.queue import settling
-from simpul.queue.execution import Outcome, logged_failure, release, run, start_async
 from simpul.queue.failure import Failure
 from simpul.queue.message import Attempt, Delivered
-from simpul.queue.worker_options import RegisteredWorker
-from simpul.transport.call import Steps
-from simpul.worker.frames import READ_BYTES, Cancel, Ended, Frame, Load, Progress, Reader, Ready, Reporting, Work
-from simpul.worker.loading import is_async
-from simpul.worker.log_setup import log_destinations
+from simpul.transport.call import Flow
+from simpul.worker.execution import Outcome, logged_failure, release, run, start_async
+from simpul.worker.registration import RegisteredWorker
+from simpul.worker_program.frames import (
+    READ_BYTES,
+    Cancel,
+    Ended,
+    Frame,
+    Load,
+    Progress,
+    Reader,
+    Ready,
+    Reporting,
+    Work,
+)
+from simpul.worker_program.loading import is_async
+from simpul.worker_program.log_setup import log_destinations
 
 _POLL_EVERY_S = 0.1
 
@@ -142,7 +153,7 @@ def _handle(
     return ended
 
 
-def _report(worker: RegisteredWorker, attempt: Attempt, failure: Failure) -> Steps[None]:
+def _report(worker: RegisteredWorker, attempt: Attempt, failure: Failure) -> Flow[None]:
     message = attempt.message
     if attempt.progress is not None:
         with suppress(SimpulError):

@@ -32,10 +32,10 @@ from simpul.error import SimpulError
 from simpul.errors import FieldInvalid, FieldUnknown, JournalFull, ScriptAbsent
 from simpul.queue import settling
 from simpul.queue.failure import Failure, Reject
-from simpul.queue.flow import Flow, Shielded, Wait
-from simpul.queue.run import Activity, Run
-from simpul.queue.step_order import StepOrder
-from simpul.queue.tasks import TaskFunction
+from simpul.steps.run import Activity, Run
+from simpul.steps.step_order import StepOrder
+from simpul.steps.waits import Flow, Shielded, Wait
+from simpul.tasks.functions import TaskFunction
 from simpul.transport.call import Call, call
 from simpul.transport.request_id import new_request_id
 

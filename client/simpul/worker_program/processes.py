@@ -16,19 +16,19 @@ from collections.abc import AsyncIterator, Iterator, Mapping
 from contextlib import asynccontextmanager, suppress
 from typing import NamedTuple, cast
 
-from simpul.aio.handler_pool import Owner
-from simpul.aio.worker import STUCK_S
 from simpul.common.clock import steady_s
 from simpul.error import JobCancelled
-from simpul.queue.execution import Outcome, log_failed
 from simpul.queue.failure import Failure
 from simpul.queue.message import Attempt
-from simpul.queue.worker_options import RegisteredWorker
-from simpul.worker import guardian
-from simpul.worker.child import main as run_child
-from simpul.worker.frames import READ_BYTES, Cancel, Ended, Load, Progress, Reader, Ready, Reporting, Work
-from simpul.worker.loading import Program
-from simpul.worker.log_setup import log_destinations
+from simpul.worker.execution import Outcome, log_failed
+from simpul.worker.handler_pool import Owner
+from simpul.worker.registration import RegisteredWorker
+from simpul.worker.worker import STUCK_S
+from simpul.worker_program import guardian
+from simpul.worker_program.child import main as run_child
+from simpul.worker_program.frames import READ_BYTES, Cancel, Ended, Load, Progress, Reader, Ready, Reporting, Work
+from simpul.worker_program.loading import Program
+from simpul.worker_program.log_setup import log_destinations
 
 CANCELLED_WITHIN_S = 5.0
 """How long the function of a cancelled job has to stop by itself. Then its process is killed."""
@@ -45,7 +45,7 @@ _INTERPRETER_OPTIONS = (
     *(f"-W{option}" for option in sys.warnoptions),
     *(f"-X{name}" if value is True else f"-X{name}={value}" for name, value in sys._xoptions.items()),
 )
-_CHILD_COMMAND = (sys.executable, *_INTERPRETER_OPTIONS, "-P", "-m", "simpul.worker.child")
+_CHILD_COMMAND = (sys.executable, *_INTERPRETER_OPTIONS, "-P", "-m", "simpul.worker_program.child")
 _RERUN = "SIMPUL_WORKER_CHILD"
 """Set for a child that reruns its parent's command. The value is the file descriptor of its socket."""
 _log = logging.getLogger("simpul")

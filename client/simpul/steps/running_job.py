@@ -12,10 +12,10 @@ from simpul.api_types import PROGRESS_BYTES_MAX
 from simpul.common.function_checks import finished
 from simpul.common.payload import encode
 from simpul.error import JobCancelled
-from simpul.queue.flow import Flow
-from simpul.queue.journal import WAIT_FOR_ANY, Journal, Signal, name_of_wait, result_of, signal_names
 from simpul.queue.message import Delivered, cancelled, task_name_of
-from simpul.queue.run import Activity, Run, RunEnded
+from simpul.steps.journal import WAIT_FOR_ANY, Journal, Signal, name_of_wait, result_of, signal_names
+from simpul.steps.run import Activity, Run, RunEnded
+from simpul.steps.waits import Flow
 
 Arguments = ParamSpec("Arguments")
 Result = TypeVar("Result")

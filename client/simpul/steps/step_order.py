@@ -6,8 +6,8 @@ import bisect
 from collections import deque
 from collections.abc import Iterable
 
-from simpul.queue.flow import Driver, Flow, LetOthersRun, Result, Wait
-from simpul.queue.run import Activity
+from simpul.steps.run import Activity
+from simpul.steps.waits import Driver, Flow, LetOthersRun, Result, Wait
 
 
 class StepOrder:

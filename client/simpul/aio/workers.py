@@ -1,4 +1,4 @@
-"""Workers that run beside the rest of a program, such as a web server."""
+"""Runs the workers of an async client: alone, or beside the rest of a program, such as a web server."""
 
 from __future__ import annotations
 
@@ -8,12 +8,16 @@ from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 
 from simpul.aio.base_client import AsyncBaseClient
-from simpul.aio.crew import Crew, run_crews
-from simpul.aio.handler_pool import MakePool, Tasks
 from simpul.common.cancellation import shielded
-from simpul.queue.worker_options import RegisteredWorker
+from simpul.worker.crew import Crew, run_crews
+from simpul.worker.handler_pool import MakePool, Tasks
+from simpul.worker.registration import RegisteredWorker
 
 _log = logging.getLogger("simpul")
+
+
+async def run_workers(client: AsyncBaseClient, workers: Sequence[RegisteredWorker]) -> None:
+    await run_crews([Crew(client, workers, Tasks)])
 
 
 @asynccontextmanager

@@ -17,11 +17,11 @@ from simpul.common.function_checks import finished
 from simpul.error import AlreadyDone, JobCancelled
 from simpul.queue.failure import Failure, Reject, Retry, UnknownTask, drop_tracebacks, failure_of, why_to_retry
 from simpul.queue.message import Attempt, in_job_context
-from simpul.queue.run import Run, Suspended
-from simpul.queue.running_job import RunningJob, make_current
-from simpul.queue.tasks import Invocation
-from simpul.queue.worker_options import RegisteredWorker
+from simpul.steps.run import Run, Suspended
+from simpul.steps.running_job import RunningJob, make_current
+from simpul.tasks.functions import Invocation
 from simpul.transport import tracing
+from simpul.worker.registration import RegisteredWorker
 
 Outcome = bytes | Failure | None
 """How an attempt has ended: with a task's result as JSON, with a failure, or successfully without a result."""

@@ -1,0 +1,74 @@
+"""Workers that run blocking functions. One event loop fetches and acknowledges messages for all their threads."""
+
+from __future__ import annotations
+
+import asyncio
+import threading
+from collections.abc import Iterator, Sequence
+from concurrent.futures import Future
+from contextlib import contextmanager
+from contextvars import copy_context
+
+from simpul.aio import AsyncSimpul
+from simpul.aio import workers as async_workers
+from simpul.blocking.base_client import BaseClient
+from simpul.worker.crew import Crew, run_crews
+from simpul.worker.handler_pool import Threads
+from simpul.worker.registration import RegisteredWorker
+
+
+def run_workers(client: BaseClient, workers: list[RegisteredWorker]) -> None:
+    _require_no_event_loop()
+    asyncio.run(_run(client, workers))
+
+
+def _require_no_event_loop() -> None:
+    try:
+        asyncio.get_running_loop()
+    except RuntimeError:
+        return
+    raise RuntimeError(
+        "run_workers() of Simpul would block the event loop that runs here: use AsyncSimpul with async functions and "
+        "`await sp.run_workers()`, or run the workers in a program of their own."
+    )
+
+
+async def _run(client: BaseClient, workers: list[RegisteredWorker]) -> None:
+    async with async_twin(client) as twin:
+        await run_crews([Crew(twin, workers, Threads)])
+
+
+def async_twin(client: BaseClient) -> AsyncSimpul:
+    """An async client that shares the nodes and the declarations of a blocking one."""
+    twin = AsyncSimpul(client._nodes.urls, key=client._key, timeout=client._timeout_s, tls=client._tls)
+    twin._nodes, twin._headers, twin._declared = client._nodes, client._headers, client._declared
+    return twin
+
+
+@contextmanager
+def running_workers(client: BaseClient, workers: Sequence[RegisteredWorker]) -> Iterator[None]:
+    """The event loop has a thread of its own."""
+    started, stop, ended = Future[None](), Future[None](), Future[None]()
+
+    async def work() -> None:
+        async with async_twin(client) as twin, async_workers.running_workers(twin, workers, Threads):
+            started.set_result(None)
+            await asyncio.wrap_future(stop)
+
+    def run() -> None:
+        try:
+            asyncio.run(work())
+        except BaseException as error:
+            if not started.done():
+                started.set_exception(error)
+            ended.set_exception(error)
+        else:
+            ended.set_result(None)
+
+    threading.Thread(target=copy_context().run, args=(run,), name="simpul-workers", daemon=True).start()
+    try:
+        started.result()
+        yield
+    finally:
+        stop.set_result(None)
+        ended.result()

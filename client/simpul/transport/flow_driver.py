@@ -1,0 +1,67 @@
+"""Runs a flow, in blocking and in async code."""
+
+from __future__ import annotations
+
+from typing import Protocol
+
+import msgspec
+
+from simpul.common.cancellation import shielded
+from simpul.error import SimpulError
+from simpul.transport.call import RELEASE_TIMEOUT_S, Call, Flow, Reply, Result
+
+
+class Caller(Protocol):
+    def _call(self, call: Call, *, timeout_s: float | None = None) -> Reply: ...
+
+
+class AsyncCaller(Protocol):
+    async def _call(self, call: Call, *, timeout_s: float | None = None) -> Reply: ...
+
+
+def run_flow(client: Caller, flow: Flow[Result]) -> Result:
+    """Sends the requests of a flow, and returns its result. After an interruption the flow may send some more, to
+    release what was granted to it.
+    """
+    timeout_s = None
+    try:
+        call = next(flow)
+        while True:
+            try:
+                reply = client._call(call, timeout_s=timeout_s) if isinstance(call, Call) else call.perform()
+            except SimpulError as error:
+                call = flow.throw(error)
+            except BaseException as interruption:
+                timeout_s = RELEASE_TIMEOUT_S
+                call = flow.throw(interruption)
+            else:
+                call = flow.send(reply)
+    except StopIteration as end:
+        return end.value  # type: ignore[no-any-return]
+
+
+async def run_flow_async(client: AsyncCaller, flow: Flow[Result], spent_s: float = 0.0) -> Result:
+    """`run_flow` for async code. `spent_s` is subtracted from the timeout of the first request."""
+    timeout_s = None
+    try:
+        call = next(flow)
+        if spent_s and isinstance(call, Call):
+            call = msgspec.structs.replace(call, spent_s=spent_s)
+        while True:
+            try:
+                if not isinstance(call, Call):
+                    reply = await call.perform_async()
+                elif timeout_s is None:
+                    reply = await client._call(call, timeout_s=None)
+                else:
+                    with shielded():
+                        reply = await client._call(call, timeout_s=timeout_s)
+            except SimpulError as error:
+                call = flow.throw(error)
+            except BaseException as interruption:
+                timeout_s = RELEASE_TIMEOUT_S
+                call = flow.throw(interruption)
+            else:
+                call = flow.send(reply)
+    except StopIteration as end:
+        return end.value  # type: ignore[no-any-return]
