@@ -4475,7 +4475,7 @@ paths:
           content:
             application/json:
               schema:
-                $ref: '#/components/schemas/Step'
+                $ref: '#/components/schemas/StoredStep'
               examples:
                 '1':
                   value:
@@ -13327,8 +13327,32 @@ components:
           maxLength: 512
           minLength: 1
           description: 'Subscription of the topic. Without it: the topic''s own queue.'
+        following:
+          type: array
+          items:
+            $ref: '#/components/schemas/FollowingStep'
+          maxItems: 100
+          minItems: 1
+          description: Further steps, each with `name` and `result`, which are stored after this one in their order. A refused
+            request stores none of its steps.
       required:
       - receipt
+      - name
+      - result
+      additionalProperties: false
+    FollowingStep:
+      type: object
+      description: A further result to store.
+      properties:
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the step, unique in its job.
+        result:
+          description: 'Result of the step: any JSON. At most 1048576 bytes.'
+      required:
       - name
       - result
       additionalProperties: false
@@ -16131,6 +16155,67 @@ components:
             `late`: its wait has timed out. `ended`: it is finished, or is a dead letter that moves to another topic.'
       required:
       - outcome
+    StoredStep:
+      type: object
+      description: The step as it is stored.
+      properties:
+        name:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: Name of the step, unique in its job. A wait without `signals` has the name of its signal.
+        state:
+          type: string
+          enum:
+          - done
+          - received
+          - sleeping
+          - slept
+          - timed_out
+          - waiting
+          description: '`done` for a result; `sleeping`, then `slept`; `waiting`, then `received` or `timed_out`.'
+        at_ms:
+          type: integer
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: When it was stored, in milliseconds since 1970.
+        until_ms:
+          type:
+          - integer
+          - 'null'
+          minimum: 1
+          maximum: 100000000000000
+          format: int64
+          description: When the sleep ends or the wait times out, in milliseconds since 1970.
+        result:
+          description: Result of a `done` step, byte for byte.
+        signals:
+          type: array
+          items:
+            pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+            type: string
+            maxLength: 512
+            minLength: 1
+          maxItems: 100
+          minItems: 1
+          description: 'For a wait for one of several signals: their names.'
+        signal:
+          pattern: ^[^\x00-\x1f\x7f-\x9f]+$
+          type: string
+          maxLength: 512
+          minLength: 1
+          description: 'The one of `signals` that the wait has received: the first that was sent to the job.'
+        following:
+          type: array
+          items:
+            $ref: '#/components/schemas/Step'
+          description: The same for each step of `following`.
+      required:
+      - name
+      - state
+      - at_ms
     RunJournal:
       type: object
       description: What a delivered job has stored, and whether it should wait before it stores more.

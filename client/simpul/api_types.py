@@ -897,6 +897,11 @@ class Signalled(Struct, kw_only=True):
     outcome: str
 
 
+class FollowingStep(Struct, kw_only=True, omit_defaults=True):
+    name: str
+    result: Raw
+
+
 class StepRequest(Request):
     path = "/queue/step"
     receipt: str
@@ -904,6 +909,18 @@ class StepRequest(Request):
     result: Raw
     topic: str | None = None
     subscription: str | None = None
+    following: list[FollowingStep] | None = None
+
+
+class StoredStep(Struct, kw_only=True):
+    name: str
+    state: str
+    at_ms: int
+    until_ms: int | None = None
+    result: Raw | UnsetType = UNSET
+    signals: list[str] | None = None
+    signal: str | None = None
+    following: list[Step] | None = None
 
 
 class StepsRequest(Request):

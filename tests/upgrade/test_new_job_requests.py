@@ -1,4 +1,4 @@
-"""With the scripts of 0.5.0, the requests of 0.6.0 are refused and change nothing."""
+"""With the scripts of 0.5.0, the requests of later releases are refused and change nothing."""
 
 from pathlib import Path
 
@@ -29,6 +29,8 @@ def test_old_scripts_refuse_new_features_and_serve_an_import(tmp_path: Path, ser
     }
     with running([node]):
         assert {node.post(path, body).json["code"] for path, body in requests.items()} == {"script_absent"}
+        steps = {**delivery, "name": "a", "result": 1, "following": [{"name": "b", "result": 2}]}
+        assert node.post("/queue/step", steps).json["code"] == "field_unknown"
         assert node.ok("/queue/steps", **delivery) == stored.answers["running job"]["answer"]
         assert node.ok("/queue/import", topic="new", messages=[message])["stored"] == 1
         assert node.get("/queue/new").json["ready"] == 1

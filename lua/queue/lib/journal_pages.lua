@@ -43,19 +43,20 @@ local function find_step(journal, name)
   return string.find(index, mark, 1, true) and find_entry(text_of(journal), step_section, name)
 end
 
--- Adds a step or a signal, or returns a refusal if it does not fit. save_journal writes it.
-local function add_entry(journal, section, entry)
+-- Adds steps or signals, or returns a refusal if they do not all fit. save_journal writes them.
+local function add_entries(journal, section, entries)
   local unit, count_max = "steps", steps_max
   if section == signal_section then
     unit, count_max = "signals", signals_max
   end
-  if journal.full[unit] + #entries_in(journal.last, section) >= count_max then
+  if journal.full[unit] + #entries_in(journal.last, section) + #entries > count_max then
     return { JOURNAL_FULL, unit, count_max }
   end
-  if journal.full.bytes + #journal.last + #entry > journal_bytes_max then
+  local last = journal.last .. table.concat(entries)
+  if journal.full.bytes + #last > journal_bytes_max then
     return { JOURNAL_FULL, "bytes", journal_bytes_max }
   end
-  journal.last = journal.last .. entry
+  journal.last = last
 end
 
 -- A text in which a step has another state; nothing if the step is not in the text.

@@ -45,7 +45,7 @@ end
 if is_late and not open_waits[1] then
   return { OK, "late" }
 end
-local refusal = add_entry(journal, signal_section, journal_entry(signal_section, name, "sent", now_ms, 0, ARGV.data))
+local refusal = add_entries(journal, signal_section, { journal_entry(signal_section, name, "sent", now_ms, 0, ARGV.data) })
 if refusal then
   return refusal
 end

@@ -1,5 +1,6 @@
---- queue.step: store the result of a step of a delivered job.
--- Promises: a stale receipt stores nothing. The first result of a name stays for as long as the job exists.
+--- queue.step: store the results of steps of a delivered job.
+-- Promises: a stale receipt stores nothing. The first result of a name stays for as long as the job exists. The steps are
+--   stored in their order, all or none.
 -- KEYS: fence queue
 -- ARGV:
 --   id: of the message
@@ -7,9 +8,10 @@
 --   generation: generation of its delivery
 --   name: of the step
 --   result: JSON
+--   following?: further steps, as a MessagePack array of name, result, name, result and so on
 -- Replies:
---   OK entry:bytes: the step as it is stored (see queue/lib/journal), which may be an earlier one of this name
--- Complexity: O(b) with b bytes in the result. A repeat reads the journal, about 1 MiB at most
+--   OK entry:bytes: the step of each name as it is stored (see queue/lib/journal), which may be an earlier one
+-- Complexity: O(b) with b bytes in the results. A repeat reads the journal, about 1 MiB at most
 -- Retry: always safe
 --- @use lib/memory, queue/lib/journal, queue/lib/journal_pages, queue/lib/queue, queue/lib/receipt
 local queue, refusal = open_queue(KEYS.fence, ARGV.fence, KEYS.queue)
@@ -21,15 +23,26 @@ if code ~= OK then
   return { code }
 end
 local journal = open_journal(queue, ARGV.id)
-local entry = find_step(journal, ARGV.name)
-if entry then
-  return { OK, entry }
+local steps = ARGV.following ~= "" and cmsgpack.unpack(ARGV.following) or {}
+steps[-1], steps[0] = ARGV.name, ARGV.result
+local entries, new_entries, is_listed = {}, {}, {}
+for at = -1, #steps, 2 do
+  local name = steps[at]
+  if not is_listed[name] then
+    local entry = find_step(journal, name)
+    if not entry then
+      entry = journal_entry(step_section, name, "done", queue.now_ms, 0, steps[at + 1])
+      new_entries[#new_entries + 1] = entry
+    end
+    entries[#entries + 1], is_listed[name] = entry, true
+  end
 end
-entry = journal_entry(step_section, ARGV.name, "done", queue.now_ms, 0, ARGV.result)
-refusal = add_entry(journal, step_section, entry)
-if refusal then
-  return refusal
+if new_entries[1] then
+  refusal = add_entries(journal, step_section, new_entries)
+  if refusal then
+    return refusal
+  end
+  ignore_maxmemory(queue.messages)
+  save_journal(journal)
 end
-ignore_maxmemory(queue.messages)
-save_journal(journal)
-return { OK, entry }
+return { OK, table.concat(entries) }

@@ -37,7 +37,7 @@ local is_new = not entry
 if is_new then
   local ends_at = ARGV.duration_ms ~= "" and now_ms + ARGV.duration_ms or 0
   entry = journal_entry(step_section, name, ARGV.state, now_ms, ends_at, ARGV.signals)
-  local refusal = add_entry(journal, step_section, entry)
+  local refusal = add_entries(journal, step_section, { entry })
   if refusal then
     return refusal
   end

@@ -1,6 +1,10 @@
-"""Store the result of a step of a delivered job."""
+"""Store the results of steps of a delivered job."""
+
+from typing import Annotated
 
 import msgspec
+from msgspec import UNSET, Meta, UnsetType
+from msgspec.structs import asdict
 
 from simpul_server.api.memory_classes import BEGUN
 from simpul_server.api.names import Name, encode_name
@@ -8,7 +12,7 @@ from simpul_server.api.operation import Example, operation
 from simpul_server.api.payload import check_payload
 from simpul_server.api.response_guarantees import CHANGED
 from simpul_server.api.scope import Need
-from simpul_server.error_registry import JournalFull, PayloadTooLarge
+from simpul_server.error_registry import FieldInvalid, FieldUnknown, JournalFull, PayloadTooLarge, ScriptAbsent
 from simpul_server.limits import STEP_BYTES_MAX
 from simpul_server.queue.context import QueueContext
 from simpul_server.queue.fields import TOPIC_DEFAULT, Receipt
@@ -19,6 +23,16 @@ from simpul_server.store.connection.congestion import Rank
 from simpul_server.store.scripts.script_call import Script
 
 STEP = Script("queue.step", needs_memory=True, rank=Rank.ENDING)
+FOLLOWING_MAX = 100
+
+
+class FollowingStep(msgspec.Struct, forbid_unknown_fields=True):
+    """A further result to store."""
+
+    name: Name
+    """Name of the step, unique in its job."""
+    result: msgspec.Raw
+    """Result of the step: any JSON."""
 
 
 class StepRequest(msgspec.Struct, forbid_unknown_fields=True):
@@ -31,6 +45,16 @@ class StepRequest(msgspec.Struct, forbid_unknown_fields=True):
     """Result of the step: any JSON."""
     topic: Name = TOPIC_DEFAULT
     subscription: Name | None = None
+    following: Annotated[list[FollowingStep], Meta(min_length=1, max_length=FOLLOWING_MAX)] | UnsetType = UNSET
+    """Further steps, each with `name` and `result`, which are stored after this one in their order. A refused request
+    stores none of its steps."""
+
+
+class StoredStep(Step):
+    """The step as it is stored."""
+
+    following: list[Step] | UnsetType = UNSET
+    """The same for each step of `following`."""
 
 
 @operation(
@@ -43,15 +67,37 @@ class StepRequest(msgspec.Struct, forbid_unknown_fields=True):
     examples=(
         Example(
             {"topic": "t", "receipt": "1.1.1763890000123.order-17", "name": "charge", "result": {"payment": "p-1"}},
-            EXAMPLE,
+            StoredStep(**asdict(EXAMPLE)),
         ),
     ),
 )
-async def step(queues: QueueContext, request: StepRequest) -> Step:
+async def step(queues: QueueContext, request: StepRequest) -> StoredStep:
     """Store the result of a step, so that later attempts of the job skip it.
 
     If the job already has a step of this name, that one stays and is returned. So a retry needs no request id.
     """
-    name, result = encode_name("name", request.name), check_payload("result", request.result, STEP_BYTES_MAX)
-    reply = await queues.call_on_delivery(STEP, request, name=name, result=result)
-    return decode_journal(reply.entry).steps[0]
+    name, result = _checked("", request)
+    following = _pack_following(request.name, request.following) if request.following else b""
+    try:
+        reply = await queues.call_on_delivery(STEP, request, name=name, result=result, following=following)
+    except ScriptAbsent:
+        if following:  # respond as the nodes of those scripts do, because clients would wait for newer scripts
+            raise FieldUnknown(field="following") from None
+        raise
+    first, *others = decode_journal(reply.entry).steps
+    return StoredStep(**asdict(first), following=others or UNSET)
+
+
+def _checked(path: str, given: StepRequest | FollowingStep) -> tuple[bytes, bytes]:
+    return encode_name(f"{path}name", given.name), check_payload(f"{path}result", given.result, STEP_BYTES_MAX)
+
+
+def _pack_following(first_name: str, following: list[FollowingStep]) -> bytes:
+    names = {first_name}
+    texts: list[str] = []  # Lua's cmsgpack cannot read binary values
+    for position, given in enumerate(following):
+        if given.name in names:
+            raise FieldInvalid(field=f"following[{position}].name", reason="is in the request twice")
+        names.add(given.name)
+        texts += (part.decode() for part in _checked(f"following[{position}].", given))
+    return msgspec.msgpack.encode(texts)

@@ -1,5 +1,6 @@
 """queue.step stores a result only under a valid receipt."""
 
+import msgspec
 import pytest
 
 from simpul_server.queue.steps.journal import Journal, decode_journal
@@ -73,3 +74,13 @@ def test_long_journal_of_layout_5_continues_in_pages_and_leaves_with_its_job(run
     assert [failed.error for failed in journal.errors] == ["no stock", "again"]
     run.call("queue.cancel", "topic", id="j")
     assert "messages" not in run.kinds()
+
+
+def test_name_that_is_twice_in_one_call_is_stored_once(run: Runner) -> None:
+    run.publish("j")
+    following = msgspec.msgpack.encode(["b", "2", "a", "3", "b", "4"])
+    run.call("queue.step", "topic", name="a", result="1", following=following, **deliver(run))
+    assert [(step.name, step.result) for step in journal_of(run).steps] == [
+        ("a", msgspec.Raw(b"1")),
+        ("b", msgspec.Raw(b"2")),
+    ]

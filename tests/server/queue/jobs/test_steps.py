@@ -136,3 +136,44 @@ async def test_limits_refuse_one_more_step_signal_or_byte_and_keep_the_rest(node
     for number in range(JOURNAL_BYTES_MAX // STEP_BYTES_MAX - 1):
         await node.ask("/queue/step", **delivery, name=str(number), result=large)
     assert (await node.refusal("/queue/step", **delivery, name="a", result=large)).code == "journal_full"
+
+
+def together(*steps: tuple[str, Any]) -> dict[str, Any]:
+    """The fields of one request for these names and results."""
+    first, *following = ({"name": name, "result": result} for name, result in steps)
+    return first | {"following": following}
+
+
+async def test_steps_of_one_request_keep_their_order_and_their_first_results(node: DirectNode) -> None:
+    delivery, names = await start(node), [f"é {number}" for number in range(100, -1, -1)]
+    earlier = await node.ask("/queue/step", **delivery, name=names[7], result="earlier")
+    stored = await node.ask("/queue/step", **delivery, **together(*((name, [name]) for name in names)))
+    assert await node.ask("/queue/step", **delivery, **together(*((name, 0) for name in names))) == stored
+    steps = [stored, *stored.pop("following")]
+    assert steps.pop(7) == earlier
+    assert [(step["name"], step["result"]) for step in steps] == [(name, [name]) for name in names if name != names[7]]
+    assert (await node.ask("/queue/steps", **delivery))["steps"] == [earlier, *steps]
+
+
+@pytest.mark.parametrize(
+    ("following", "code"),
+    [
+        ([("a", 2)], "field_invalid"),
+        ([("b", 2), ("b", 3)], "field_invalid"),
+        ([("b\1", 2)], "field_invalid"),
+        ([("b", "x" * STEP_BYTES_MAX)], "payload_too_large"),
+        ([(name, "x" * (STEP_BYTES_MAX - 2)) for name in "bcde"], "journal_full"),
+    ],
+)
+async def test_refused_request_stores_none_of_its_steps(node: DirectNode, following: Any, code: str) -> None:
+    delivery = await start(node)
+    assert (await node.refusal("/queue/step", **delivery, **together(("a", 1), *following))).code == code
+    assert (await node.ask("/queue/steps", **delivery))["steps"] == []
+
+
+async def test_each_step_of_a_request_counts_for_the_limit_of_steps(node: DirectNode) -> None:
+    delivery, steps = await start(node), [(str(number), 0) for number in range(STEPS_MAX + 1)]
+    for first in range(0, STEPS_MAX - 100, 100):
+        await node.ask("/queue/step", **delivery, **together(*steps[first : first + 100]))
+    assert (await node.refusal("/queue/step", **delivery, **together(*steps[-101:]))).code == "journal_full"
+    await node.ask("/queue/step", **delivery, **together(*steps[-100:]))
