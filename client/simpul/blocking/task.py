@@ -100,7 +100,8 @@ class Task(Generic[Arguments, Result]):
         """The same task with other JobOptions for its jobs: `resize.options(delay=5, key="ada").enqueue("a.png")`."""
         return Task(self._topic, self._task, self._options | checked(options))
 
-    def call(self, /, *args: Arguments.args, **kwargs: Arguments.kwargs) -> TaskCall:
+    # With Any, one list or variable still takes the calls of different tasks.
+    def call(self, /, *args: Arguments.args, **kwargs: Arguments.kwargs) -> TaskCall[Result | Any]:
         """A job that is not enqueued yet, for `Simpul.batch` or an outbox.
 
         It also serves as the data of `publish` and `schedule`. Their own arguments then apply, not the task's options.

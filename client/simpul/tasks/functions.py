@@ -9,20 +9,20 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property, partial
 from types import SimpleNamespace
-from typing import Any, NamedTuple, get_type_hints
+from typing import Any, Generic, NamedTuple, get_type_hints
 
 import msgspec
 
 from simpul.api_types import RESULT_BYTES_MAX
 from simpul.common.function_checks import signature_of
-from simpul.common.payload import decode, encode
+from simpul.common.payload import Data, decode, encode
 from simpul.common.seconds import require_time_limit
 from simpul.queue.failure import Reject, UnknownTask
 from simpul.queue.message import Attempt, task_name_of
 from simpul.tasks.argument_loss import first_change, is_plain, losses
 
 
-class TaskCall(msgspec.Struct, dict=True):
+class TaskCall(msgspec.Struct, Generic[Data], dict=True):
     """The data of a job: which task is called with which arguments. Made by `Task.call`."""
 
     task: str
