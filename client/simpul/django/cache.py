@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+import logging
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from datetime import datetime, timedelta
+from functools import cache
 from math import inf
 from time import time
 from typing import TYPE_CHECKING, Any
 
-from django.core.cache.backends.base import DEFAULT_TIMEOUT, default_key_func, get_key_func
+from django.core.cache.backends.base import DEFAULT_TIMEOUT, default_key_func
+from django.utils.module_loading import import_string
 
 from simpul import Simpul
 from simpul.django.cache_core import CoreCache, on_outage
@@ -18,14 +21,15 @@ from simpul.django.hashed_keys import HashedKeys, is_hash_or_original, may_begin
 if TYPE_CHECKING:
     from simpul.redis_lock import Lock
 
+_log = logging.getLogger("simpul")
+
 
 class SimpulCache(CoreCache):
     """A cache in a Simpul cluster. LOCATION names the nodes. This class adds the methods of django-redis."""
 
     def __init__(self, location: str | Sequence[str], params: Mapping[str, Any]) -> None:
         super().__init__(location, params)
-        reverse_key = params.get("REVERSE_KEY_FUNCTION")
-        self._reverse_key = get_key_func(reverse_key) if reverse_key else None
+        self._reverse_key = params.get("REVERSE_KEY_FUNCTION")
 
     def lock(  # noqa: PLR0917 - the signature of django-redis
         self,
@@ -101,9 +105,11 @@ class SimpulCache(CoreCache):
     def _original_of(self, stored: str) -> str:
         """The key that the program has given. With Django's KEY_FUNCTION, a stored key lacks the KEY_PREFIX."""
         is_default = self.key_func is default_key_func
-        if self._reverse_key is None:
+        if (reverse_key := self._reverse_key) and not callable(reverse_key):
+            reverse_key = _import_reverse_key(str(reverse_key))
+        if not reverse_key:
             return stored.split(":", 1 if is_default else 2)[-1]
-        original: str = self._reverse_key(f"{self.key_prefix}:{stored}" if is_default else stored)
+        original: str = reverse_key(f"{self.key_prefix}:{stored}" if is_default else stored)
         return original
 
     def _pattern(self, pattern: str, version: int | None, prefix: str) -> KeyPattern:
@@ -111,6 +117,17 @@ class SimpulCache(CoreCache):
         if self.key_func is default_key_func:
             return KeyPattern(f"{escaped_version}:{pattern}")
         return KeyPattern(self.key_func(pattern, escape_pattern(prefix), escaped_version))
+
+
+@cache
+def _import_reverse_key(path: str) -> Callable[[str], str] | None:
+    """The setting may be left over from django-redis, which need not be installed."""
+    try:
+        function: Callable[[str], str] = import_string(path)
+    except (ImportError, TypeError, ValueError) as error:
+        _log.warning("REVERSE_KEY_FUNCTION %r is ignored: %s. Correct it, or remove it from CACHES.", path, error)
+        return None
+    return function
 
 
 def _matching(client: Simpul, scope: str, pattern: KeyPattern) -> list[str]:

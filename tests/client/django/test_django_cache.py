@@ -151,3 +151,27 @@ def test_pattern_with_many_stars_does_not_backtrack() -> None:
     keys = ["".join(letters) for length in range(5) for letters in itertools.product("ab", repeat=length)]
     for pattern in map("".join, itertools.product("ab*?", repeat=5)):
         assert list(filter(KeyPattern(pattern).matches, keys)) == fnmatch.filter(keys, pattern)
+
+
+@pytest.mark.parametrize(
+    "leftover", ["uninstalled.util.default_reverse_key", "os.removed", "no_dots", ".relative.key", True]
+)
+def test_unusable_reverse_key_function_is_ignored_with_one_warning(
+    urls: list[str], name: Callable[[], str], caplog: pytest.LogCaptureFixture, leftover: object
+) -> None:
+    for _ in range(2):  # Django makes a backend for each thread
+        cache = SimpulCache(urls, {"KEY_PREFIX": name(), "REVERSE_KEY_FUNCTION": leftover})
+        cache.set("a:b", 1)
+        assert (cache.get("a:b"), cache.keys("*"), cache.delete_pattern("a*")) == (1, ["a:b"], 1)
+    assert caplog.text.count("REVERSE_KEY_FUNCTION") == 1
+
+
+def test_reverse_key_function_is_imported_only_when_keys_are_listed(
+    urls: list[str], name: Callable[[], str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """Its module may use the cache while it is imported, or need models that are not loaded yet."""
+    prefix = name()
+    cache = SimpulCache(urls, {"KEY_PREFIX": prefix, "REVERSE_KEY_FUNCTION": "os.defined_later"})
+    cache.set("a", 1)
+    monkeypatch.setattr(os, "defined_later", str.upper, raising=False)
+    assert cache.keys("*") == [f"{prefix.upper()}:1:A"]
