@@ -127,6 +127,8 @@ class AsyncCacheClient(AsyncBaseClient):
         A refusal is a result, not an error, and counts nothing. Each pair of `key` and `per` has its own count, and a
         changed `limit` applies at once. An allowed call that you repeat with the same `request_id` counts once. This
         needs nodes of release 0.6.0.
+
+        `key` may be any text. `cost=0` counts nothing and is always allowed, so check its `remaining`.
         """
         return await self._run(rate_limit(key, limit, per, cost, request_id))
 

@@ -7,6 +7,8 @@ from dataclasses import dataclass
 import msgspec
 
 from simpul import api_types
+from simpul.common.name_template import fitted
+from simpul.common.payload import plain
 from simpul.common.seconds import to_ms
 from simpul.errors import NotFound, ScriptAbsent
 from simpul.transport.call import Flow, call
@@ -29,7 +31,7 @@ class RateVerdict:
 
 def rate_limit(key: str, limit: int, per: float, cost: int, request_id: str | None) -> Flow[RateVerdict]:
     request = api_types.RateLimitRequest(
-        key=key,
+        key=_fitted_key(key),
         limit=limit,
         per_ms=to_ms(per),
         cost=None if cost == 1 else cost,
@@ -42,3 +44,10 @@ def rate_limit(key: str, limit: int, per: float, cost: int, request_id: str | No
         raise
     verdict = msgspec.json.decode(reply.body, type=api_types.RateVerdict)
     return RateVerdict(verdict.allowed, verdict.remaining, verdict.retry_after_ms / 1000)
+
+
+def _fitted_key(key: str) -> str:
+    """The same key as in the TypeScript client, where an unpaired surrogate becomes U+FFFD."""
+    if not isinstance(text := plain(key), str):
+        return key  # such as a UUID, which the encoder writes as text
+    return fitted(text if text.isascii() else text.encode("utf-16", "surrogatepass").decode("utf-16", "replace"))

@@ -2,12 +2,30 @@
 
 import asyncio
 from collections.abc import Callable
+from uuid import uuid4
 
+import httpx2
 import pytest
 from simpul import AsyncSimpul, RateVerdict, Simpul
 from simpul.errors import FieldInvalid
 
+from tests.harness.support import DEADLINE_S
+
 DAY_S = 86400
+ODD_KEYS = [
+    "",
+    "a\tb",
+    "a\nb",
+    "a?b",
+    "\x00\x85",
+    "{}{\t",
+    "a\ud800",
+    "\ufeff\udc00\t",
+    "x" * 512,
+    "x" * 513,
+    "x" * 514,
+]
+ODD_KEYS += ["é" * 256, "é" * 257, "x" + "😀" * 200, "x" * 299 + "\ud800" * 99]
 
 
 def test_verdict_has_what_is_left_and_when_to_retry(sp: Simpul, name: Callable[[], str]) -> None:
@@ -24,3 +42,16 @@ def test_verdict_has_what_is_left_and_when_to_retry(sp: Simpul, name: Callable[[
 async def test_concurrent_calls_share_the_limit(asp: AsyncSimpul, name: Callable[[], str]) -> None:
     key = name()
     assert sum(map(bool, await asyncio.gather(*(asp.rate_limit(key, limit=7, per=DAY_S) for _ in range(20))))) == 7
+
+
+def test_any_text_is_a_key_with_its_own_count(sp: Simpul) -> None:
+    assert all(sp.rate_limit(key, limit=1, per=DAY_S) for key in ODD_KEYS)
+    assert not any(sp.rate_limit(key, limit=1, per=DAY_S) for key in ODD_KEYS)
+
+
+def test_key_that_nodes_accept_shares_its_count_with_http_callers(sp: Simpul, urls: list[str]) -> None:
+    for key in ("ü" * 256, "100%#\u2028", uuid4()):
+        assert sp.rate_limit(key, limit=1, per=DAY_S)
+        request = {"key": str(key), "limit": 1, "per_ms": DAY_S * 1000}
+        response = httpx2.post(f"{urls[0]}/cache/rate-limit", json=request, timeout=DEADLINE_S, trust_env=False)
+        assert response.json()["allowed"] is False
