@@ -21,6 +21,7 @@ from simpul.cache.writer import CacheWriter
 from simpul.common.clock import steady_s
 from simpul.common.function_checks import signature_of
 from simpul.common.name_template import NameTemplate
+from simpul.common.orm_rows import LOAD_ADVICE, describe_unloaded, rows_in
 from simpul.common.require_list import require_list
 from simpul.common.seconds import require_seconds, to_ms
 from simpul.common.value_changes import warn_of_change
@@ -95,6 +96,7 @@ class CachedFunction:
         self._function = function
         self._has_warned = False
         """Whether it was logged that the cached result differs from the computed one."""
+        self._has_warned_of_unloaded = False
         self._bypass_until = 0.0
         self._log_muted_until = 0.0
         """Until when errors of the cache are not logged again."""
@@ -151,12 +153,17 @@ class CachedFunction:
         """Without a lease, nothing is stored: the key or a tag may have been invalidated during the computation."""
         if found.fill_token is None:
             return None
-        options = self._caching
+        options, name = self._caching, getattr(self._function, "__qualname__", key)
+        if problem := next(filter(None, map(describe_unloaded, rows_in(value))), None):
+            if not self._has_warned_of_unloaded:
+                self._has_warned_of_unloaded = True
+                _log.warning("%s(): the result is not cached: %s. %s. This is logged once.", name, problem, LOAD_ADVICE)
+            # Not for the whole ttl: a function that has just created the row will load it the next time.
+            return self._write(cache_calls.put_absence(key, min(options.ttl, found.lease_s), found.fill_token))
         request = cache_calls.put_request(
             key, value, ttl=options.ttl, stale=options.stale, tags=tags, fill_token=found.fill_token
         )
         if not self._has_warned and isinstance(request.value, msgspec.Raw):
-            name = getattr(self._function, "__qualname__", key)
             self._has_warned = warn_of_change(name, value, request.value, self._kind)
         return self._write(request)
 

@@ -16,6 +16,8 @@ from typing import TYPE_CHECKING, Any, TypeVar, cast, get_args, get_origin
 import msgspec
 
 from simpul.common.alias_loss import warning_of_aliases
+from simpul.common.orm_rows import warn_of_omissions
+from simpul.common.sqlmodel_decoding import converting_rows
 
 if TYPE_CHECKING:
     # Type checkers know this default without the package, so a bare `Message` has data of any type.
@@ -58,6 +60,7 @@ def _as_json(value: Any) -> Any:
     if not hasattr(value, "model_dump_json"):
         raise TypeError(f"{type(value).__name__} has no form in JSON")
     raw: bytes = value.model_dump_json(by_alias=True).encode()
+    warn_of_omissions(value)
     if _PERHAPS_NAN.search(raw):
         _refuse_nan(value.model_dump(by_alias=True), raw, type(value).__name__)
     return msgspec.Raw(raw)
@@ -112,7 +115,7 @@ def _decoder(kind: Any) -> Callable[[bytes], Any]:
     from pydantic import TypeAdapter  # noqa: PLC0415 - there if the program has it
 
     adapter: TypeAdapter[Any] = TypeAdapter(kind)
-    return warning_of_aliases(adapter.core_schema, adapter.validate_json, to_json)
+    return warning_of_aliases(adapter.core_schema, converting_rows(kind, adapter.validate_json), to_json)
 
 
 def _from_json(kind: type[Any], value: Any) -> Any:
@@ -132,7 +135,8 @@ def _from_json(kind: type[Any], value: Any) -> Any:
 
 @lru_cache
 def _model_decoder(kind: Any) -> Callable[[bytes], Any]:
-    return warning_of_aliases(getattr(kind, "__pydantic_core_schema__", None), kind.model_validate_json, to_json)
+    validate = converting_rows(kind, kind.model_validate_json)
+    return warning_of_aliases(getattr(kind, "__pydantic_core_schema__", None), validate, to_json)
 
 
 def _plain_or_nothing(value: Any) -> Any:

@@ -12,6 +12,7 @@ from typing import Any
 
 import msgspec
 
+from simpul.common.orm_rows import is_table_model, unloaded_columns, written_fields
 from simpul.common.payload import decode, to_json
 
 _SCALARS = (str, int, float, type(None))
@@ -54,9 +55,10 @@ def _first_difference(given: Any, arrived: Any, path: str) -> str | None:
         elif isinstance(given, (list, tuple)) and len(given) == len(arrived):
             parts = [(item, arrived[index], f"{path}[{index}]") for index, item in enumerate(given)]
         elif _is_record(given):
-            parts = [
-                (getattr(given, name), getattr(arrived, name, None), f"{path}.{name}") for name in fields_of(given)
-            ]
+            names = fields_of(given)
+            if is_table_model(type(given)):  # the encoder has warned of the columns that it left out
+                names = [name for name in names if name in arrived.model_fields_set]
+            parts = [(getattr(given, name), getattr(arrived, name, None), f"{path}.{name}") for name in names]
         else:
             return f"{path} would arrive with another value"
         pending += reversed(parts)
@@ -109,9 +111,10 @@ def _is_record(value: Any) -> bool:
 
 
 def fields_of(record: Any) -> list[str]:
-    """Without those that a model leaves out on purpose."""
+    """Without those that a model leaves out on purpose, and the unloaded columns of a row."""
     if hasattr(record, "model_fields_set"):
-        declared = [name for name, field in type(record).model_fields.items() if not field.exclude]
+        unloaded = unloaded_columns(record)
+        declared = [name for name in written_fields(record.__class__) if name not in unloaded]
         return [*declared, *(record.model_extra or ())]
     if dataclasses.is_dataclass(record):
         return [field.name for field in dataclasses.fields(record) if hasattr(record, field.name)]

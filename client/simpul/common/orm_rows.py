@@ -1,0 +1,83 @@
+"""Finds the rows of SQLAlchemy and SQLModel in a value, and what their JSON lacks. It never queries a database."""
+
+from __future__ import annotations
+
+import dataclasses
+import logging
+import sys
+from collections import deque
+from collections.abc import Iterator
+from functools import cache, lru_cache
+from typing import Any
+
+LOAD_ADVICE = "Call session.refresh(row) after the commit or set expire_on_commit=False, and undefer deferred columns"
+_SCALARS = frozenset({str, int, float, bool, type(None)})
+_log = logging.getLogger("simpul")
+
+
+def is_table_model(kind: object) -> bool:
+    """Whether this is a class of SQLModel with `table=True`."""
+    return hasattr(kind, "__sqlmodel_relationships__") and hasattr(kind, "__mapper__")
+
+
+def rows_in(value: Any) -> Iterator[Any]:
+    """The rows that have a form in JSON, at any depth: those of SQLModel, and mapped dataclasses."""
+    pending, seen = [value] if "sqlalchemy.orm" in sys.modules else [], set()
+    while pending:
+        kind: Any = type(part := pending.pop())
+        if kind in _SCALARS or id(part) in seen:
+            continue
+        seen.add(id(part))
+        if issubclass(kind, dict):
+            pending += part.values()
+        elif issubclass(kind, (list, tuple, set, frozenset, deque)):
+            pending += part
+        elif names := written_fields(kind):
+            if "_sa_instance_state" in (loaded := getattr(part, "__dict__", {})):
+                yield part
+                pending += map(loaded.get, names)
+            else:
+                pending += [getattr(part, name, None) if name not in loaded else loaded[name] for name in names]
+
+
+@lru_cache(maxsize=1024)
+def written_fields(kind: Any) -> tuple[str, ...]:
+    """The fields that the JSON of a record has. Other types have none."""
+    if hasattr(kind, "model_fields_set"):
+        return tuple(name for name, field in kind.model_fields.items() if not field.exclude)
+    if dataclasses.is_dataclass(kind):
+        return tuple(field.name for field in dataclasses.fields(kind))
+    return (*getattr(kind, "__struct_fields__", ()), *(field.name for field in getattr(kind, "__attrs_attrs__", ())))
+
+
+def unloaded_columns(row: Any) -> list[str]:
+    """The expired or deferred columns that cannot be encoded. Other values than rows have none."""
+    state = getattr(row, "__dict__", {}).get("_sa_instance_state")
+    if state is None or not state.has_identity:
+        return []
+    if dataclasses.is_dataclass(row) and state.session is not None and state.async_session is None:
+        return []  # a dataclass is encoded through its attributes, which load themselves
+    return [name for name in written_fields(state.class_) if name not in vars(row)]
+
+
+def describe_unloaded(row: Any) -> str | None:
+    names = unloaded_columns(row)
+    return f"{type(row).__name__} has expired or unloaded columns ({', '.join(names)})" if names else None
+
+
+def warn_of_omissions(model: Any) -> None:
+    """Logs what Pydantic silently leaves out of the SQLModel rows in a model."""
+    for row in rows_in(model) if "sqlmodel" in sys.modules else ():
+        if problem := describe_unloaded(row):
+            _warn_once(f"{problem}, which arrive as their defaults. {LOAD_ADVICE}")
+        for name in getattr(row, "__sqlmodel_relationships__", ()):
+            if vars(row).get(name):
+                _warn_once(
+                    f"{type(row).__name__}.{name} is a relationship, which arrives empty. If you need it, use a model "
+                    "without table=True that has it as a field"
+                )
+
+
+@cache
+def _warn_once(message: str) -> None:
+    _log.warning("%s. This is logged once.", message)

@@ -1,0 +1,230 @@
+"""Rows of SQLModel and SQLAlchemy as arguments, results, steps and cached values."""
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from datetime import UTC, date, datetime, timedelta
+from decimal import Decimal
+from enum import Enum
+from typing import Any
+from uuid import UUID, uuid4
+
+import pytest
+from pydantic import BaseModel, PastDate, field_validator
+from simpul import AsyncSimpul, Simpul, current_job
+from simpul.common import orm_rows
+from simpul.common.payload import decode, encode
+from sqlalchemy import JSON, Float, StaticPool, String, inspect
+from sqlalchemy.orm import DeclarativeBase, Mapped, MappedAsDataclass, defer, mapped_column
+from sqlmodel import Field, Relationship, Session, SQLModel, create_engine
+
+from tests.harness.support import DEADLINE_S
+
+PRICE = Decimal("12.50")
+
+
+class Size(Enum):
+    SMALL = 1
+    LARGE = 2
+
+
+class Maker(SQLModel, table=True):
+    id: int | None = Field(None, primary_key=True)
+    founded: date | None = None
+
+
+class Product(SQLModel, table=True):
+    id: int | None = Field(None, primary_key=True)
+    price: Decimal = Field(Decimal(0), max_digits=8, decimal_places=2)
+    active: bool = True
+    code: UUID = Field(default_factory=uuid4, alias="Code")
+    size: Size = Size.LARGE
+    added: datetime = datetime(2030, 1, 2, 3, tzinfo=UTC)
+    warranty: timedelta | None = timedelta(days=2)
+    label: bytes = b"new"
+    secret: str = Field("", exclude=True)
+    maker_id: int | None = Field(None, foreign_key="maker.id")
+    maker: Maker | None = Relationship()
+
+
+class Problem(BaseModel):
+    reason: str
+
+
+class Unvalidated(SQLModel, table=True):
+    """What the database returns here differs from what validation would make of it."""
+
+    id: int = Field(None, primary_key=True)
+    balance: Decimal = Field(gt=0)
+    password: str
+    due: date = Field(None, nullable=True)
+    born: PastDate = Field(sa_type=Maker.__table__.c.founded.type)
+    problems: list[Problem] = Field(sa_type=JSON)
+    day: date = Field(sa_type=String)
+    weight: Decimal = Field(sa_type=Float)
+
+    @field_validator("password")
+    @classmethod
+    def hashed(cls, password: str) -> str:
+        return f"hash of {password}"
+
+
+class Page(BaseModel):
+    items: list[Product]
+
+
+class Offer(SQLModel):
+    item: Product
+
+
+@dataclass
+class Line:
+    item: Product
+
+
+class Base(MappedAsDataclass, DeclarativeBase):
+    pass
+
+
+class Note(Base):
+    __tablename__ = "note"
+    id: Mapped[int] = mapped_column(primary_key=True)
+    text: Mapped[str] = mapped_column(default="", deferred=True)
+
+
+SHAPES = pytest.mark.parametrize(
+    ("kind", "wrap", "unwrap"),
+    [
+        pytest.param(Product, lambda row: row, lambda row: row, id="row"),
+        pytest.param(Product | None, lambda row: row, lambda row: row, id="optional"),
+        pytest.param(Maker | Product | Problem, lambda row: row, lambda row: row, id="union"),
+        pytest.param(dict[str, list[Product]], lambda row: {"a": [row]}, lambda rows: rows["a"][0], id="collections"),
+        pytest.param(Page, lambda row: Page(items=[row]), lambda page: page.items[0], id="pydantic"),
+        pytest.param(list[Offer], lambda row: [Offer(item=row)], lambda offers: offers[0].item, id="sqlmodel"),
+        pytest.param(Line, Line, lambda line: line.item, id="dataclass"),
+    ],
+)
+
+
+@pytest.fixture
+def session() -> Iterator[Session]:
+    orm_rows._warn_once.cache_clear()
+    engine = create_engine("sqlite://", poolclass=StaticPool, connect_args={"check_same_thread": False})
+    for base in (SQLModel, Base):
+        base.metadata.create_all(engine)
+    with Session(engine) as session:
+        session.add_all([Product(price=PRICE, active=False, maker=Maker()), Note(1, "long")])
+        session.commit()
+        session.expunge_all()
+        yield session
+    engine.dispose()
+
+
+def columns(row: SQLModel) -> dict[str, tuple[type, Any]]:
+    return {name: (type(value := getattr(row, name)), value) for name in type(row).model_fields}
+
+
+def cached_as(sp: Simpul, key: str, kind: Any, compute: Callable[[], Any]) -> Any:
+    compute.__annotations__["return"] = kind
+    return sp.cached(key, ttl=3600, compute=60)(compute)
+
+
+@SHAPES
+def test_cache_hit_of_a_row_equals_the_miss(sp, name, session, caplog, *, kind, wrap, unwrap) -> None:
+    product = cached_as(sp, name(), kind, lambda: wrap(session.get(Product, 1)))
+    miss, hit = unwrap(product()), unwrap(product())
+    assert hit is not miss
+    assert (columns(hit), hit.price * 2, caplog.text) == (columns(miss), 25, "")
+
+
+@SHAPES
+def test_committed_row_is_returned_uncached_and_frees_the_lease(
+    sp, name, session, caplog, *, kind, wrap, unwrap
+) -> None:
+    row, key = session.get(Product, 1), name()
+    result = wrap(row)
+    session.commit()
+    product = cached_as(sp, key, kind, lambda: result)
+    assert unwrap(product()) is row
+    read = sp._run(sp._cache_reader.read(key, strong=True, fill=60))
+    assert (read.found, read.filling_ms, read.fill_token) == (False, None, None)
+    assert unwrap(product()) is row
+    assert not session.in_transaction()
+    assert ["session.refresh" in message for message in caplog.messages] == [True]
+
+
+@pytest.mark.parametrize(("deferred", "is_cached"), [("price", False), ("secret", True)])
+async def test_deferred_column_prevents_caching_unless_excluded(
+    asp: AsyncSimpul, name, session, deferred, is_cached
+) -> None:
+    @asp.cached(name(), ttl=3600, compute=60)
+    async def product() -> Product:
+        return session.get(Product, 1, options=[defer(getattr(Product, deferred))])
+
+    miss, second = await product(), await product()
+    assert (second is not miss, second.price) == (is_cached, PRICE)
+
+
+@pytest.mark.parametrize("is_attached", [True, False])
+def test_mapped_dataclass_is_cached_if_its_columns_can_be_loaded(sp, name, session, is_attached) -> None:
+    row, key = session.get(Note, 1), name()
+    if not is_attached:
+        session.close()
+    assert cached_as(sp, key, Note, lambda: row)() is row
+    assert sp.get(key, strong=True) == ({"id": 1, "text": "long"} if is_attached else None)
+
+
+def test_row_keeps_its_types_as_argument_step_and_result(sp, name, session, caplog) -> None:
+    seen = []
+
+    def unchanged(row: Product) -> Product:
+        seen.append(columns(row))
+        return row
+
+    @sp.task(name(), keep=3600)
+    def forward(row: Product) -> Product:
+        return unchanged(current_job().step("copy", unchanged, row))
+
+    row = session.get(Product, 1)
+    with sp.running_workers():
+        unchanged(forward.enqueue(row).result(wait=DEADLINE_S))
+    assert seen == [columns(row)] * 3
+    assert "logged once" not in caplog.text
+
+
+def test_conversion_runs_no_validators_and_keeps_the_types_of_the_database(session) -> None:
+    plain = {"password": "a", "problems": [{"reason": "b"}], "day": "2030-01-02", "weight": 0.1}
+    session.add(row := Unvalidated(balance=-PRICE, born=date.max, **plain))
+    session.commit()
+    session.refresh(row)
+    assert columns(decode(row.model_dump_json(warnings=False).encode(), Unvalidated)) == columns(row)
+
+
+def test_row_in_a_union_does_not_absorb_other_members() -> None:
+    values = [Problem(reason="sold out"), Maker(founded=date.min), Product(), None]
+    copies = decode(encode(values), list[Product | Maker | Problem | None])
+    assert [*map(type, copies)] == [*map(type, values)]
+    assert decode(b'{"price":"12.50","dropped":1}', Product | Problem).price == PRICE
+
+
+def test_converted_row_can_be_merged_into_a_session(session) -> None:
+    merged = session.merge(decode(encode(session.get(Product, 1)), Product))
+    assert inspect(merged).persistent
+    assert not session.is_modified(merged)
+
+
+def test_expired_argument_is_sent_with_one_warning_that_says_refresh(sp, name, session, caplog) -> None:
+    @sp.task(name())
+    def ship(row: Product) -> None: ...
+
+    row = session.get(Product, 1)
+    for _ in range(2):
+        session.commit()
+        ship.enqueue(row)
+    assert ["session.refresh" in message for message in caplog.messages] == [True]
+
+
+def test_loaded_relationship_is_left_out_with_a_warning(session, caplog) -> None:
+    row = session.get(Product, 1)
+    assert row.maker is not None
+    assert decode(encode(Page(items=[row])), Page).items[0].maker is None
+    assert ["Product.maker" in message for message in caplog.messages] == [True]
