@@ -80,7 +80,7 @@ class LuaInjector:
         """Rebuild only the scripts that use the changed file. Building all scripts takes half a second."""
         library, scripts = Library(self._tree), dict(self._scripts.scripts)
         for path in self._dependents[str(changed.relative_to(self._tree).with_suffix(""))]:
-            script = bundle._script(library, path)
+            script = bundle._script(library, self._tree, path, indented=False)
             scripts[script.name] = script
         return replace(self._scripts, scripts=scripts)
 
