@@ -9,6 +9,7 @@ import hashlib
 import re
 import tomllib
 import zlib
+from collections.abc import Iterable
 from dataclasses import dataclass, fields, replace
 from functools import cache
 from pathlib import Path
@@ -31,6 +32,7 @@ from simpul_server.store.lua_build.lua_replies import check_replies
 UNPACKED_BYTES_MAX = 4 << 20
 """Maximum size of an unpacked script set. A set that claims to be larger is not one of ours."""
 _TABLES = {"KEYS", "ARGV", "FIRST"}
+_INDENTATION = re.compile(r"^ +", re.MULTILINE)
 _FENCE_CHECK = """--- @use lib/fence
 if redis.call("GET", KEYS.fence) ~= ARGV.fence then
   return refuse_fence(redis.call("GET", KEYS.fence), ARGV.fence)
@@ -83,17 +85,26 @@ def shipped() -> ScriptSet:
     return _with_prelude(movable_time.BEGINNING, found) if movable_time.IS_ON else found
 
 
+def readable_sources() -> dict[str, str]:
+    """The shipped scripts with their indentation, for people. Their line numbers are those that Redis reports."""
+    prelude = movable_time.BEGINNING if movable_time.IS_ON else ""
+    return {name: prelude + script.source for name, script in build(sources_dir(), indented=True).scripts.items()}
+
+
 def _with_prelude(lua: str, found: ScriptSet) -> ScriptSet:
     scripts = {name: script.with_prelude(lua) for name, script in found.scripts.items()}
     return _set_of(scripts, found.layout, found.reads)
 
 
-def build(root: Path) -> ScriptSet:
-    """Build all scripts lua/<noun>/[<group>/]<operation>.lua below root. Raises BundleError."""
+def build(root: Path, *, indented: bool = False) -> ScriptSet:
+    """Build all scripts lua/<noun>/[<group>/]<operation>.lua below root. Raises BundleError.
+
+    Without indentation, a linked function is the same text at every depth, so that its copies pack well.
+    """
     scripts, library = {}, Library(root)
     for path in sorted(root.glob("*/**/*.lua"), key=lambda path: _name_of(root, path)):
         if path.parent.name != "lib":
-            script = _script(library, root, path)
+            script = _script(library, root, path, indented=indented)
             if script.name in scripts:
                 raise BundleError(f"{script.name}: two files have this name")
             scripts[script.name] = script
@@ -125,13 +136,25 @@ class _Packed(msgspec.Struct, array_like=True):
 
 def pack(script_set: ScriptSet) -> bytes:
     """The set in the form for the Raft log, with everything that is needed to run and to call it."""
-    # Scripts of the same noun and of similar length have many parts in common. They compress best next to each other,
-    # because zlib finds repetitions only within 32 KB.
-    scripts = sorted(
-        script_set.scripts.values(), key=lambda script: (script.name.partition(".")[0], len(script.source))
-    )
-    packed = _Packed(script_set.layout, script_set.reads, scripts)
+    packed = _Packed(script_set.layout, script_set.reads, _by_similarity(script_set.scripts.values()))
     return zlib.compress(msgspec.msgpack.encode(packed), 9)
+
+
+def _by_similarity(scripts: Iterable[LuaScript]) -> list[LuaScript]:
+    """An order in which each script is followed by the most similar one, because zlib looks back only 32 KB."""
+    left = sorted(scripts, key=lambda script: -len(script.source))
+    lines = {script.name: set(script.source.split("\n")) for script in left}
+
+    def share_of_common_lines(script: LuaScript) -> float:
+        own, previous = lines[script.name], lines[ordered[-1].name]
+        common = len(own & previous)
+        return common / (len(own) + len(previous) - common)
+
+    ordered: list[LuaScript] = []
+    while left:
+        ordered.append(max(left, key=share_of_common_lines) if ordered else left[0])
+        left.remove(ordered[-1])
+    return ordered
 
 
 def unpack(data: bytes) -> ScriptSet:
@@ -159,7 +182,7 @@ def _name_of(root: Path, path: Path) -> str:
     return f"{path.relative_to(root).parts[0]}.{path.stem}"
 
 
-def _script(library: Library, root: Path, path: Path) -> LuaScript:
+def _script(library: Library, root: Path, path: Path, *, indented: bool) -> LuaScript:
     name = _name_of(root, path)
     lines, body = split_header(path)
     if " KEYS: fence" in "\n".join(lines) and not ("KEYS.fence" in body and "ARGV.fence" in body):
@@ -171,6 +194,8 @@ def _script(library: Library, root: Path, path: Path) -> LuaScript:
     outside = "".join(text for text in statements(without_texts(body)) if not re.match(r"\s*(local )?function ", text))
     check_replies(name, outside, {reply.code: reply for reply in replies})
     code = _NameResolver(header, library.vocabulary).resolve(linked.text)
+    if not indented:
+        code = _INDENTATION.sub("", code)
     source = f"-- {name}: made from lua/{path.relative_to(root).as_posix()}\n{code}"
     parts = {field.name: getattr(header, field.name) for field in fields(header)}
     parts["replies"] = replies

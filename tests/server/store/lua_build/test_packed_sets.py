@@ -9,7 +9,7 @@ import pytest
 
 from simpul_server.decisions.decide import REQUEST_BYTES_MAX
 from simpul_server.store.lua_build import bundle
-from simpul_server.store.lua_build.bundle import UNPACKED_BYTES_MAX, pack, shipped, unpack
+from simpul_server.store.lua_build.bundle import UNPACKED_BYTES_MAX, pack, readable_sources, shipped, unpack
 from simpul_server.store.lua_build.lua_header import BundleError
 
 PUT = shipped().scripts["cache.put"]
@@ -21,12 +21,19 @@ def test_a_packed_set_is_the_same_set_again_with_all_that_a_caller_needs() -> No
     assert again.scripts["cache.put"].args == PUT.args
 
 
-def test_shipped_set_is_small_enough_for_nodes_of_0_4_0() -> None:
+def test_shipped_set_is_small_enough_for_nodes_of_0_6_0() -> None:
     """They stage it during an upgrade, so their limits count, whatever ours become."""
     packed = pack(shipped())
     rest_of_the_decision_bytes = 1024
     assert len(packed) + rest_of_the_decision_bytes <= min(REQUEST_BYTES_MAX, 256 << 10)
     assert len(zlib.decompress(packed)) <= min(UNPACKED_BYTES_MAX, 4 << 20)
+
+
+def test_shipped_scripts_are_the_readable_ones_line_by_line_without_indentation() -> None:
+    readable = readable_sources()
+    assert "\n  return " in readable["cache.put"]
+    for name, script in shipped().scripts.items():
+        assert script.source.splitlines() == [line.lstrip() for line in readable[name].splitlines()]
 
 
 @pytest.mark.parametrize("share", [0.0, 0.01, 0.5, 0.99])

@@ -1,0 +1,24 @@
+"""A node of the last release can fetch, stage and unpack the script set of this checkout."""
+
+from pathlib import Path
+
+import pytest
+
+from simpul_server.store.lua_build.bundle import shipped
+from tests.cluster.releases import stage, upgrade
+from tests.harness.support import ROOT, NodeProcess, RedisServer, founders, running, wait_until
+from tests.upgrade.releases import LATEST, Release
+
+
+@pytest.mark.slow
+def test_node_of_the_last_release_stages_the_shipped_scripts(tmp_path: Path, server: RedisServer) -> None:
+    release, own = Release(LATEST, tmp_path), shipped()
+    with running([release.install(node) for node in founders(tmp_path, server.url)]) as (old, _, new):
+        new.command = NodeProcess.command
+        upgrade(new, ROOT)
+        wait_until(lambda: stage(old, own).status == 200, "the old node to stage the set")
+        wait_until(lambda: old.get(f"/scripts/{own.version}").status == 200, "the old node to unpack the set")
+        shown = old.get(f"/scripts/{own.version}").json["scripts"]
+        assert {name: script["source"] for name, script in shown.items()} == {
+            name: script.source for name, script in own.scripts.items()
+        }
